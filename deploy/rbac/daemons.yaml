@@ -48,6 +48,10 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [list, update, patch]
+  # Rook's sidecar reads the CephCluster before it changes the label.
+  - apiGroups: [ceph.rook.io]
+    resources: [cephclusters]
+    verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -81,5 +81,7 @@ def test_a_mgr_may_label_its_pod() -> None:
     (role,) = [
         one for one in listed if (one["kind"], one["metadata"]["name"]) == ("Role", "rook-ceph-mgr")
     ]
-    (rule,) = role["rules"]
-    assert (rule["resources"], rule["verbs"]) == (["pods"], ["list", "update", "patch"])
+    assert [(rule["resources"], rule["verbs"]) for rule in role["rules"]] == [
+        (["pods"], ["list", "update", "patch"]),
+        (["cephclusters"], ["get"]),
+    ]
