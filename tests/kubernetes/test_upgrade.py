@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from functools import partial
+from itertools import dropwhile
 from typing import Any
 
 import pytest
@@ -21,6 +22,13 @@ from orchestrator.cli import cli
 from orchestrator.model.upgrade import TIMES_PREFIX
 from tests.applications import use, witness
 from tests.kubernetes.deletion import CONFIRMED, apply, delete, gone, manifest, pods, until_gone
+from tests.kubernetes.served import (
+    PATIENCE_SECONDS,
+    SERVED,
+    apply_filesystem_and_store,
+    delete_filesystem_and_store,
+    until_ready,
+)
 from tests.kubernetes.site import MANIFESTS, Site, until
 from tests.waiting import eventually
 
@@ -28,8 +36,6 @@ pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
 OLD, NEW = "18.2.7", "20.2.4"
 ORDER = ("mon", "mgr", "osd", "mds", "rgw")
-SERVED = ("cephfilesystem/files", "cephobjectstore/objects")
-PATIENCE_SECONDS = 1800
 
 
 def small_cluster(image: str) -> dict[str, Any]:
@@ -40,12 +46,16 @@ def small_cluster(image: str) -> dict[str, Any]:
         "osd_pool_default_pg_num": "8",
     }
     spec["healthCheck"]["livenessProbe"] = {kind: {"disabled": True} for kind in ORDER[:3]}
+    # On a busy node, a pod without a request gets hardly any processor time beside the operator.
+    spec["resources"] = {kind: {"requests": {"cpu": "200m"}} for kind in ORDER[:3]}
     return manifest({**spec, "cephVersion": {"image": image}})
 
 
-def filesystem_and_store() -> list[dict[str, Any]]:
-    by_kind = {one["kind"]: one for one in yaml.safe_load_all(use.RESOURCES.read_text())}
-    return [by_kind["CephFilesystem"], by_kind["CephObjectStore"]]
+def destroy_cluster(site: Site) -> None:
+    site.patch(CONFIRMED)
+    delete(site)
+    delete_filesystem_and_store(site)
+    until_gone(site)
 
 
 @pytest.fixture(scope="module")
@@ -55,12 +65,10 @@ def old(site: Site) -> Site:
     image = operator_image.ensure_older_ceph()
     images.load(site.cluster.lab, site.cluster.nodes, image)
     if not gone(site) and site.get(demo.NAME)["spec"]["cephVersion"]["image"] != image:
-        site.patch(CONFIRMED)
-        delete(site)
-        until_gone(site)
+        destroy_cluster(site)
     apply(site, small_cluster(image))
     until_ready(site, demo.NAME)
-    apply(site, *filesystem_and_store())
+    apply_filesystem_and_store(site)
     site.kubectl("apply", "--filename", str(MANIFESTS / "toolbox.yaml"))
     site.renew_toolbox()
     until_ready(site, *SERVED)
@@ -74,11 +82,6 @@ def shell_of(site: Site) -> use.Shell:
 
 def wait_for(read: Callable[[], Any], good: Callable[[Any], bool]) -> None:
     eventually(read, PATIENCE_SECONDS, good=good, pause=5)
-
-
-def until_ready(site: Site, *names: str) -> None:
-    for name in names:
-        wait_for(partial(site.get, name), lambda one: one.get("status", {}).get("phase") == "Ready")
 
 
 def until_status_says(site: Site, words: str) -> None:
@@ -153,6 +156,15 @@ def test_all_daemons_were_upgraded_in_cephs_order(old: Site) -> None:
     assert old.ceph("osd", "dump")["require_osd_release"] == "tentacle"
 
 
+def test_osds_stopped_one_by_one_and_the_mons_knew_at_once(old: Site) -> None:
+    """Clients wait for timeouts unless an OSD that stops tells the mons that it is dead."""
+    log = old.toolbox("ceph", "log", "last", "10000", "info", "cluster")
+    events = re.findall(r"osd\.(\d+) (?:\S+ )?(marked itself down and dead|failed|boot)", log)
+    restarts = list(dropwhile(lambda event: event[1] == "boot", events))
+    assert [what for _, what in restarts] == ["marked itself down and dead", "boot"] * 3
+    assert sorted(osd for osd, _ in restarts[::2]) == ["0", "1", "2"]
+
+
 def test_standby_replay_was_off_while_the_mds_were_upgraded(old: Site) -> None:
     now = old.ceph("fs", "get", "files")["mdsmap"]
     (active,) = (one for one in now["info"].values() if one["state"] == "up:active")
@@ -169,10 +181,7 @@ def test_the_time_of_each_part_is_recorded(old: Site) -> None:
 
 
 def test_the_upgraded_cluster_makes_room_for_the_example(old: Site) -> None:
-    old.patch(CONFIRMED)
-    delete(old)
-    old.kubectl("delete", "--ignore-not-found", *SERVED, timeout=PATIENCE_SECONDS)
-    until_gone(old)
+    destroy_cluster(old)
     demo.build(old.kubeconfig)
     old.renew_toolbox()
     assert upgraded(old) == ["mon", "mgr", "osd"]

@@ -1,0 +1,31 @@
+"""A filesystem and an object store, for tests that need MDS and gateways."""
+
+from functools import partial
+
+import yaml
+
+from tests.applications import use
+from tests.kubernetes.deletion import apply
+from tests.kubernetes.site import Site
+from tests.waiting import eventually
+
+SERVED = ("cephfilesystem/files", "cephobjectstore/objects")
+PATIENCE_SECONDS = 1800
+
+
+def apply_filesystem_and_store(site: Site) -> None:
+    by_kind = {one["kind"]: one for one in yaml.safe_load_all(use.RESOURCES.read_text())}
+    apply(site, by_kind["CephFilesystem"], by_kind["CephObjectStore"])
+
+
+def delete_filesystem_and_store(site: Site) -> None:
+    site.kubectl("delete", "--ignore-not-found", *SERVED, timeout=PATIENCE_SECONDS)
+
+
+def until_ready(site: Site, *names: str) -> None:
+    for name in names:
+        eventually(partial(site.get, name), PATIENCE_SECONDS, good=_is_ready, pause=5)
+
+
+def _is_ready(resource: dict) -> bool:
+    return bool(resource.get("status", {}).get("phase") == "Ready")
