@@ -139,7 +139,9 @@ class Keeper:
     def _delete_orphans(self, name: str) -> None:
         """Delete the service's Deployments on nodes that no longer exist."""
         names = kubernetes_services.deployments_by_node(name, self._deployments(name))
-        existing = {self._node, *self._api.nodes(self._cluster.hostname_label)}
+        existing = set(self._api.nodes(self._cluster.hostname_label))
+        if self._node not in existing:
+            return  # the caller names nodes by another label, so all of them would seem deleted
         for node in sorted(names.keys() - existing):
             self._delete_object("Deployment", names[node])
 
