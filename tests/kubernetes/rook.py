@@ -19,6 +19,7 @@ SERVER_SIDE = (
     "uid",
 )
 NOTE = {"banzaicloud.com/last-applied": "UEsDBBQACAAIAAAAAAAAAAAAAAAAAAAAAAAIAAAAb3JpZ2luYWw="}
+KEY_VERSION = "cephx-key-identifier"
 VERSIONS = {"rook-version": "v1.20.1", "ceph-version": "20.2.4-0"}
 LOGGING = [
     "--default-log-to-stderr=true",
@@ -52,8 +53,8 @@ def stripped(live: Mapping[str, Any]) -> Object:
     return {**found, "metadata": metadata}
 
 
-def deployment(live: Mapping[str, Any], fsid: str) -> Object:
-    """A daemon's Deployment as Rook's operator writes it."""
+def deployment(live: Mapping[str, Any], fsid: str, key_versions: Mapping[str, str]) -> Object:
+    """A daemon's Deployment as Rook writes it. `key_versions` has each Secret's resourceVersion."""
     found = stripped(live)
     labels = found["metadata"]["labels"]
     kind = labels["app"].removeprefix("rook-ceph-")
@@ -66,12 +67,21 @@ def deployment(live: Mapping[str, Any], fsid: str) -> Object:
     }
     pod = template["spec"]
     pod["securityContext"] = {}
+    if kind in ("mon", "mgr", "mds", "rgw"):
+        template["metadata"]["annotations"][KEY_VERSION] = key_versions[keyring_secret(found)]
     if kind != "osd":  # Debian's OSDs look for object classes below the folder that they start in
         for container in pod["containers"]:
             container["workingDir"] = "/var/log/ceph"
-    BUILDERS[kind](pod, fsid, labels["ceph_daemon_id"])
-    _probed(pod, kind, labels["ceph_daemon_id"])
+    if kind in BUILDERS:
+        BUILDERS[kind](pod, fsid, labels["ceph_daemon_id"])
+        _probed(pod, kind, labels["ceph_daemon_id"])
     return found
+
+
+def keyring_secret(live: Mapping[str, Any]) -> str:
+    """The name of the Secret with the key of a mon, mgr, MDS or gateway."""
+    name = live["metadata"]["name"]
+    return "rook-ceph-mons-keyring" if name.startswith("rook-ceph-mon-") else f"{name}-keyring"
 
 
 def _mon(pod: Object, fsid: str, mon: str) -> None:

@@ -1,4 +1,4 @@
-"""A cluster made by Rook is taken over: nothing is created again, and no daemon restarts.
+"""A cluster made by Rook is taken over and given back as the guide says. No daemon restarts.
 
 The session's cluster becomes one that Rook made: every object is written as Rook writes it, and
 what only this operator has is taken away. Then the operator starts, as after Rook's was removed.
@@ -9,13 +9,20 @@ from typing import Any
 
 import pytest
 
+from handbook.shown import Block, blocks
 from lab.kubernetes import demo
-from tests.kubernetes import rook
+from tests import shown
+from tests.contract.paths import ROOT
+from tests.kubernetes import rook, served
 from tests.kubernetes.site import Site, until
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
-KINDS = "app in (rook-ceph-mon,rook-ceph-mgr,rook-ceph-osd)"
+GUIDE = ROOT / "docs" / "from-rook.md"
+STOP_ROOK, AWAIT_TAKE_OVER, GIVE_BACK = (one for one in blocks(GUIDE) if one.run == "nodes")
+APPS = [f"rook-ceph-{kind}" for kind in ("mon", "mgr", "osd", "mds", "rgw", "crashcollector")]
+KINDS = f"app in ({','.join(APPS)})"
+RECORD = f"{rook.OURS}record"
 SECRETS = ("rook-ceph-mon", "rook-ceph-mons-keyring", "rook-ceph-admin-keyring", "rook-ceph-config")
 NOTES = ("ceph-orchestrator-devices", "rook-ceph-detect-version")
 
@@ -28,10 +35,10 @@ def before() -> dict[str, Any]:
 
 @pytest.fixture(scope="module", autouse=True)
 def rooks(built: Site, before: dict[str, Any]) -> None:
-    built.healthy()
+    served.apply_filesystem_and_store(built)
+    served.until_ready(built, *served.SERVED)
     before["fsid"] = built.ceph("status")["fsid"]
-    scale(built, 0)
-    until(lambda: not built.names("pods", "app=rook-ceph-operator"), 90, "the operator has ended")
+    follow_guide(built, STOP_ROOK)
     rewrite(built, before["fsid"])
     for name in built.names("deployments", KINDS):
         built.kubectl("rollout", "status", f"deployment/{name}", "--timeout=600s", timeout=660)
@@ -39,28 +46,40 @@ def rooks(built: Site, before: dict[str, Any]) -> None:
     until(lambda: healthy(built), 240, "Rook's cluster is healthy")
     before |= look(built)
     before["mons"] = built.get("configmap/rook-ceph-mon-endpoints")["data"]
-    scale(built, 1)
-    until(lambda: adopted(built), 600, "every Deployment is noted as kept")
+    deploy_operator(built)
+    until(lambda: all(records(built)), 600, "every Deployment is noted as kept")
     until(lambda: converged(built), 300, "the operator found nothing left to do")
+    follow_guide(built, AWAIT_TAKE_OVER)
 
 
-def scale(site: Site, count: int) -> None:
-    site.kubectl("scale", demo.OPERATOR, f"--replicas={count}")
+def follow_guide(site: Site, block: Block) -> None:
+    shown.run([block], ROOT, KUBECONFIG=str(site.kubeconfig))
+
+
+def deploy_operator(site: Site) -> None:
+    site.kubectl("apply", "--kustomize", str(demo.ON_NODES if site.cluster else demo.DEPLOY))
+
+
+def key_versions(site: Site) -> dict[str, str]:
+    found = (one["metadata"] for one in site.get("secrets")["items"])
+    return {
+        one["name"]: one["resourceVersion"] for one in found if one["name"].endswith("-keyring")
+    }
 
 
 def rewrite(site: Site, fsid: str) -> None:
     """Every object as Rook writes it, and nothing beside them."""
     deployments = site.get("deployments", "--selector", KINDS)["items"]
-    keyrings = [name for name in site.names("secrets") if name.endswith("-keyring")]
-    secrets = [site.get(f"secret/{name}") for name in sorted({*SECRETS, *keyrings})]
+    secrets = [site.get(f"secret/{name}") for name in sorted({*SECRETS, *key_versions(site)})]
+    put(site, *map(rook.unlabelled, secrets))
+    versions = key_versions(site)
     put(
         site,
-        *(rook.deployment(one, fsid) for one in deployments),
+        *(rook.deployment(one, fsid, versions) for one in deployments),
         *(
             rook.stripped(one)
             for one in site.get("services", "--selector", "rook_cluster")["items"]
         ),
-        *(rook.unlabelled(one) for one in secrets),
         rook.unlabelled(site.get("configmap/rook-config-override")),
         rook.endpoints(site.get("configmap/rook-ceph-mon-endpoints")),
     )
@@ -94,6 +113,7 @@ def look(site: Site) -> dict[str, Any]:
                 container["restartCount"] for container in one["status"]["containerStatuses"]
             )
             for one in site.get("pods", "--selector", KINDS)["items"]
+            if "deletionTimestamp" not in one["metadata"]
         },
         "deployments": {
             one["metadata"]["name"]: (one["metadata"]["uid"], one["spec"])
@@ -106,21 +126,26 @@ def look(site: Site) -> dict[str, Any]:
         "monmap": site.ceph("mon", "dump")["epoch"],
         "osds": {one["osd"]: (one["uuid"], one["up_from"]) for one in osds},
         "secrets": {name: site.get(f"secret/{name}")["data"] for name in SECRETS[:3]},
+        "key_versions": key_versions(site),
     }
+
+
+def assert_unchanged(site: Site, before: dict[str, Any]) -> None:
+    for name, now in look(site).items():
+        assert now == before[name], name
 
 
 def test_it_is_recognised_and_no_pod_starts_again(built: Site, before: dict[str, Any]) -> None:
     built.healthy()
-    after = look(built)
-    assert after == {name: before[name] for name in after}
+    assert_unchanged(built, before)
     status = built.get("cephcluster/rook-ceph")["status"]
     assert (status["ceph"]["fsid"], status["phase"]) == (before["fsid"], "Ready")
     assert built.ceph("status")["fsid"] == before["fsid"]
 
 
-def adopted(site: Site) -> bool:
+def records(site: Site) -> list[str]:
     found = site.get("deployments", "--selector", KINDS)["items"]
-    return all(rook.OURS + "record" in one["metadata"]["annotations"] for one in found)
+    return [one["metadata"]["annotations"].get(RECORD, "") for one in found]
 
 
 def converged(site: Site) -> bool:
@@ -146,13 +171,35 @@ def test_its_mons_keep_their_places_whatever_the_order_of_rooks_lists(
     assert now["maxMonId"] == old["maxMonId"]
 
 
-def test_from_then_on_an_edit_by_hand_is_undone(built: Site) -> None:
+def test_a_repair_restarts_no_daemon(built: Site, before: dict[str, Any]) -> None:
+    built.kubectl("annotate", "deployments", "--selector", KINDS, "--overwrite", f"{RECORD}=edited")
+    until(lambda: "edited" not in records(built), 300, "all Deployments are repaired", pause=5)
+    assert_unchanged(built, before)
+
+
+def test_the_way_back_leaves_rook_no_reason_for_a_restart(
+    built: Site, before: dict[str, Any]
+) -> None:
+    """Rook restarts a daemon if its template or the version of its keyring Secret has changed."""
+    follow_guide(built, GIVE_BACK)
+    try:
+        assert built.names("pods", "app in (rook-ceph-operator,rook-discover)") == []
+        assert "automountServiceAccountToken" not in built.get("serviceaccount/rook-ceph-osd")
+        assert_unchanged(built, before)
+    finally:
+        deploy_operator(built)
+
+
+def test_an_edit_by_hand_is_undone_with_rooks_template(built: Site, before: dict[str, Any]) -> None:
     name = built.names("deployments", "app=rook-ceph-mgr")[-1]
     built.kubectl("scale", f"deployment/{name}", "--replicas=0")
-    until(lambda: replicas(built, name) == 1, 180, "the mgr is back")
+    until(lambda: built.get(f"deployment/{name}")["spec"]["replicas"] == 1, 180, "the mgr is back")
     built.kubectl("rollout", "status", f"deployment/{name}", "--timeout=360s", timeout=400)
+    assert look(built)["deployments"] == before["deployments"]
+
+
+def test_rooks_filesystem_and_store_can_be_deleted(built: Site) -> None:
+    served.delete_filesystem_and_store(built)
+    selector = "app in (rook-ceph-mds,rook-ceph-rgw)"
+    until(lambda: built.names("deployments,pods", selector) == [], 60, "their daemons are gone")
     built.healthy()
-
-
-def replicas(site: Site, name: str) -> int:
-    return int(site.get(f"deployment/{name}")["spec"]["replicas"])
