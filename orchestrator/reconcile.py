@@ -53,6 +53,18 @@ class Ansible(Protocol):
     def release(self, variables: Variables) -> Outcome: ...
 
 
+@dataclass(frozen=True, slots=True)
+class ObjectDeletion:
+    """The errand of `orchestrator delete KIND/NAME`: delete these pools or other resources."""
+
+    objects: Children
+
+
+@dataclass(frozen=True, slots=True)
+class Release:
+    """The errand of `orchestrator release`: give the adopted cluster back."""
+
+
 @dataclass(slots=True, kw_only=True)
 class World:
     """The dependencies of a reconcile pass (stores, Ansible, clock), and state between passes.
@@ -64,9 +76,7 @@ class World:
     - `failed_hosts`: hosts that are skipped in this run because a task failed there
     - `given_up`: changes that are not tried again in this run, and why
     - `refused`: since when Ceph has refused all OSD restarts
-    - `leaving`: resources to delete, such as pools; if set, nothing else is planned and the status
-      is not written
-    - `releasing`: the adopted cluster is given back; nothing else is planned
+    - `errand`: what is planned instead of the manifest; the status is then not written
     - `locks`: the variables of the last playbook run, if its lock must still be released
     """
 
@@ -88,8 +98,7 @@ class World:
     restarts: dict[ClusterKey, Restarts] = field(default_factory=dict)
     refused: dict[ClusterKey, datetime | None] = field(default_factory=dict)
     locks: dict[ClusterKey, Variables] = field(default_factory=dict)
-    leaving: Children = ()
-    releasing: bool = False
+    errand: ObjectDeletion | Release | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -181,7 +190,7 @@ def _plan(cluster: CephCluster, world: World, facts: Facts) -> Plan:
     plan = skipped_steps.drop_failed_steps(
         _with_children(found, cluster, world, usable), world.given_up
     )
-    plan = plan if world.leaving else upgrade_reasons.block_if_upgrade_unfinished(plan, usable)
+    plan = plan if world.errand else upgrade_reasons.block_if_upgrade_unfinished(plan, usable)
     if plan.restarts is not None:
         world.restarts[cluster.key] = plan.restarts
         if not plan.asks:
@@ -192,7 +201,7 @@ def _plan(cluster: CephCluster, world: World, facts: Facts) -> Plan:
 def _packages(cluster: CephCluster, world: World, facts: Facts) -> package_plan.PackagePlan:
     """Plan the hosts' packages. They depend on the CephCluster and on the other objects."""
     failed = any(kind is PackageStep for kind, _, _ in world.given_up)
-    if cluster.deleting or world.leaving or facts.in_kubernetes or failed:
+    if cluster.deleting or world.errand or facts.in_kubernetes or failed:
         return package_plan.PackagePlan()
     return package_plan.of(Objects(cluster=cluster, children=world.children(cluster)), facts)
 
@@ -209,12 +218,12 @@ def _with_children(plan: Plan, cluster: CephCluster, world: World, facts: Facts)
     """
     if cluster.deleting:
         return plan
-    if world.releasing:
+    if isinstance(world.errand, Release):
         return giving_back.plan(plan, facts)
     wanted = Objects(cluster=cluster, children=world.children(cluster))
     facts = in_service.of(facts)
-    if world.leaving:
-        return leaving.plan_deletion(world.leaving, wanted, facts, plan)
+    if isinstance(world.errand, ObjectDeletion):
+        return leaving.plan_deletion(world.errand.objects, wanted, facts, plan)
     return leaving.add_not_in_manifest_notices(beside.plan(wanted, facts, plan), wanted, facts)
 
 
@@ -423,7 +432,7 @@ def _end_failed_pass(
 
 
 def _finish_pass(cluster: CephCluster, world: World, result: Result) -> Result:
-    if (cluster.deleting or world.releasing) and result.plan.converged:
+    if (cluster.deleting or isinstance(world.errand, Release)) and result.plan.converged:
         return _forget_cluster(cluster, world, result)
     condition = status.end_of_pass_condition(result.plan, result.outcome, deleting=cluster.deleting)
     _write_status(cluster, world, result.facts, condition, result.plan.devices)
@@ -445,7 +454,7 @@ def _write_status(
     condition: Condition,
     devices: Sequence[Decision] = (),
 ) -> None:
-    if world.leaving or world.releasing:
+    if world.errand:
         return  # the plan says nothing about the rest of the cluster
     previous = world.statuses.get(cluster.key)
     now = world.now()

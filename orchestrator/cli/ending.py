@@ -16,7 +16,7 @@ from orchestrator.kinds import leaving
 from orchestrator.model.manifest import SpecError
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.plan import Plan
-from orchestrator.reconcile import Result, failed_before_any_result
+from orchestrator.reconcile import ObjectDeletion, Release, Result, failed_before_any_result
 from orchestrator.stores import AccessError, SilentError, StoreError
 
 CONVERGED, FAILED, USAGE, BLOCKED, PENDING = 0, 1, 2, 3, 10
@@ -111,7 +111,7 @@ def exit_code_and_messages(station: app.Workstation, result: Result) -> tuple[in
         held = (one for one in result.plan.blocked if one.code in SHOWN_AFTER_FAILURE)
         blocked = (f"blocked: {plans.reason_text(one)}" for one in held)
         return FAILED, (failure_text(result.outcome), *blocked, *lacking, *output)
-    deleting = station.cluster.deleting or station.world.leaving
+    deleting = station.cluster.deleting or isinstance(station.world.errand, ObjectDeletion)
     answered = result.facts and result.facts.cluster
     checks = station.health_checks() if answered and not deleting else {}
     words = (
@@ -122,14 +122,18 @@ def exit_code_and_messages(station: app.Workstation, result: Result) -> tuple[in
     )
     if result.plan.blocked:
         return BLOCKED, words
-    if station.world.leaving:
-        return CONVERGED, (
-            *words,
-            *(f"{leaving.label(one)}: deleted" for one in station.world.leaving),
-        )
-    if station.cluster.deleting or station.world.releasing:
-        return CONVERGED, (*words, f"{key}: {'released' if station.world.releasing else 'deleted'}")
-    return CONVERGED, (*words, f"{key}: converged, {station.health() or 'health not known yet'}")
+    return CONVERGED, (*words, *_success_lines(station))
+
+
+def _success_lines(station: app.Workstation) -> list[str]:
+    key, errand = station.cluster.key, station.world.errand
+    if isinstance(errand, ObjectDeletion):
+        return [f"{leaving.label(one)}: deleted" for one in errand.objects]
+    if isinstance(errand, Release):
+        return [f"{key}: released"]
+    if station.cluster.deleting:
+        return [f"{key}: deleted"]
+    return [f"{key}: converged, {station.health() or 'health not known yet'}"]
 
 
 def failure_text(outcome: Outcome) -> str:

@@ -12,6 +12,7 @@ from orchestrator.kinds import leaving
 from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.objects import Child, Children
 from orchestrator.model.plan import Plan, Reason
+from orchestrator.reconcile import ObjectDeletion
 
 LOST = "\nWhat is removed is lost. There is no way back."
 
@@ -24,8 +25,8 @@ def plan(station: app.Workstation, wanted: Mapping[str, Kind]) -> Plan:
     """
     known, seen = station.deletable()
     ending.exit_if_no_facts(station, seen)
-    station.world.leaving = tuple(
-        _find_resource(name, kind, known) for name, kind in wanted.items()
+    station.world.errand = ObjectDeletion(
+        tuple(_find_resource(name, kind, known) for name, kind in wanted.items())
     )
     found, _ = station.plan()
     rehearsed = station.rehearse() if found.steps else ()

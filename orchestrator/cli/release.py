@@ -10,6 +10,7 @@ import click
 from orchestrator import app
 from orchestrator.cli import ending, options, passwords, reading
 from orchestrator.console import documents, plans
+from orchestrator.reconcile import Release
 
 
 @click.command(epilog=ending.EXIT_CODES)
@@ -48,7 +49,7 @@ def release(  # noqa: PLR0913 - one for each option
         reading.quiet_progress_view() if check else view,
         given,
     )
-    station.world.releasing = True
+    station.world.errand = Release()
     if check:
         wanted, seen = station.plan()
         ending.exit_if_no_facts(station, seen)
