@@ -12,10 +12,12 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from lab import cache, disks, images, keys, podman, proc
-from lab.settings import Lab
+from lab.settings import Lab, Options
 
 SETUP = Path(__file__).parent / "files" / "guest-image.sh"
-SUITE = "forky"  # older kernels take much longer to boot
+OLDER_SETUP = SETUP.with_name("guest-older.sh")
+SUITE = "forky"  # of the kernel and its container; older kernels take much longer to boot
+SUITES = (SUITE, "trixie")
 SCRIPTS = "/usr/local/lib/lab"
 DISKS = "/disks"
 FIRST_DISK = "b"  # disk a has the guest's system
@@ -23,18 +25,20 @@ NO_CONNECTION = 255
 CPU_SHARES = 4096  # otherwise a whole guest gets as little as one process
 
 
-def folder() -> Path:
+def folder(suite: str = SUITE) -> Path:
     """Return the folder with the kernel and the system disk for new guests."""
-    text = f"{images.recipe(SUITE).image}\n{SETUP.read_text()}"
-    return cache.folder("guests") / hashlib.sha256(text.encode()).hexdigest()[:12]
+    parent, script = (cache.folder("guests"), SETUP) if suite == SUITE else (folder(), OLDER_SETUP)
+    text = f"{images.recipe(suite).image}\n{script.read_text()}"
+    return parent / hashlib.sha256(text.encode()).hexdigest()[:12]
 
 
-def ensure() -> None:
-    """Make that folder from the image of ordinary hosts, if it is missing."""
-    wanted = folder()
-    with cache.one_at_a_time(wanted.parent):
-        if not wanted.exists():
-            _make(images.ensure(SUITE), wanted)
+def ensure(suite: str = SUITE) -> str:
+    """Make that folder if it is missing. Return the image for the containers of guests."""
+    with cache.one_at_a_time(folder().parent):
+        for one in (SUITE, suite):
+            if not folder(one).exists():
+                _make(one)
+    return images.ensure(SUITE)
 
 
 def remove_all() -> None:
@@ -52,9 +56,10 @@ def disk_names(lab: Lab, host: str) -> dict[str, str]:
 
 def words(lab: Lab, host: str, image: str) -> Iterator[str]:
     """Yield the options of podman that only guests need."""
+    system = folder((lab.options() or Options()).suite)
     # In podman's own group, all containers together get as much processor time as one process.
     yield from ("--cgroup-parent", "/", "--cpu-shares", str(CPU_SHARES))
-    yield from ("--tmpfs", "/run:exec", "--volume", f"{folder()}:/guest:ro")
+    yield from ("--tmpfs", "/run:exec", "--volume", f"{system}:/guest:ro")
     yield from ("--volume", f"{lab.disks}:{DISKS}", "--pull", "never", image, f"{SCRIPTS}/guest.sh")
     for letter, name in disk_names(lab, host).items():
         yield f"{name}={DISKS}/{disks.image(lab, host, letter).name}"
@@ -69,14 +74,16 @@ def ready(lab: Lab, name: str, address: str) -> subprocess.CompletedProcess[str]
     return podman.attempt("exec", name, "false")
 
 
-def _make(image: str, wanted: Path) -> None:
+def _make(suite: str) -> None:
+    image, wanted = images.ensure(suite), folder(suite)
+    older = ("--volume", f"{folder()}:/newest:ro", "--volume", f"{OLDER_SETUP}:/older.sh:ro")
     print("making the kernel and the disk of guests (half a minute, once)", flush=True)
     part = wanted.with_suffix(".part")
     part.mkdir(exist_ok=True)
     podman.run(
         *("run", "--rm", "--network", "host", "--privileged", "--systemd=false", *podman.limits()),
         *("--volume", f"{part}:/out", "--volume", f"{SETUP}:/setup.sh:ro", "--pull", "never"),
-        *(image, "/setup.sh"),
+        *((image, "/setup.sh") if suite == SUITE else (*older, image, "/older.sh")),
         timeout=1800,
     )
     for old in wanted.parent.glob("[0-9a-f]*"):

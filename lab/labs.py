@@ -20,19 +20,23 @@ def up(lab: Lab, count: int | None, options: Options, *, rebuild: bool = False) 
         down(lab)  # if the folder is gone, its keys are too, and old hosts are useless
     elif made != options:
         raise LabError(refusal(lab, made, options))
-    if options.own_kernel and options.suite != guests.SUITE:
-        raise LabError("--own-kernel works only with --ceph 20")
+    if options.own_kernel and options.suite not in guests.SUITES:
+        raise LabError("--own-kernel works only with --ceph 20 or 18")
     if options.own_kernel and options.empty:
         raise LabError("--own-kernel does not work with --empty")
     _refuse_deep(lab)
     names = wanted_hosts(lab.hosts(), count)
-    image = images.ensure(options.suite, empty=options.empty)
-    if options.own_kernel:
-        guests.ensure()
+    image = _ensure_image(options)
     lab.remember(options)
     net = network.ensure(lab, ipv6=options.ipv6)
     _prepare(lab, names, options, net)
     return hosts.boot(lab, names, image, net)
+
+
+def _ensure_image(options: Options) -> str:
+    if options.own_kernel:
+        return guests.ensure(options.suite)
+    return images.ensure(options.suite, empty=options.empty)
 
 
 def _refuse_deep(lab: Lab) -> None:
@@ -59,7 +63,7 @@ def start(lab: Lab, host: str) -> None:
     """Start one host with its old disks. It keeps its files too, if its container still exists."""
     known(lab, host)
     options = lab.options() or Options()
-    hosts.boot(lab, [host], images.ensure(options.suite, empty=options.empty), subnet(lab))
+    hosts.boot(lab, [host], _ensure_image(options), subnet(lab))
 
 
 def add_disk(lab: Lab, host: str, size: str | None) -> str:

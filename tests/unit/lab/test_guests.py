@@ -43,7 +43,7 @@ def test_a_guest_that_does_not_answer_is_not_up_yet(lab, monkeypatch):
     assert guests.ready(lab, "name", "10.224.0.11").words == ("exec", "name", "false")
 
 
-def test_only_ceph_20_has_guests_and_they_keep_their_disks(lab, monkeypatch):
+def test_ceph_16_has_no_guests_and_guests_keep_their_disks(lab, monkeypatch):
     monkeypatch.setattr(labs.os, "geteuid", lambda: 0)
     lab.remember(Options(own_kernel=True, ceph=16))
     with pytest.raises(LabError, match="--own-kernel works only with --ceph 20"):
