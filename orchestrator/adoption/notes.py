@@ -42,7 +42,7 @@ def _unmanaged(facts: Facts, documents: Sequence[Document]) -> Iterator[str]:
             yield f"{host.name}: ceph.conf; update its mon_host yourself when mons move"
     for one in documents:
         if one.kind == "CephObjectStore":
-            yield f"object store {one.name}: realm, zone, S3 users, and the gateways' options"
+            yield f"object store {one.name}: realm, zone, and the present S3 users"
 
 
 def _crush(facts: Facts, cluster: Cluster) -> Iterator[str]:

@@ -5,12 +5,13 @@ from collections.abc import Iterator
 
 from orchestrator.adoption.documents import Document, Fields, given
 from orchestrator.kinds.clients import rules as client_rules
-from orchestrator.kinds.object_stores import adopted_gateways, gateways
+from orchestrator.kinds.object_stores import found_gateways, gateways
 from orchestrator.kinds.object_stores import planning as stores
 from orchestrator.kinds.pools import statistics
 from orchestrator.kinds.pools.spec import PoolSpec
 from orchestrator.model.facts import Cluster, CrushRule, Daemon, DaemonType, Facts, Host, Pool
 from orchestrator.planning.adoption import file_options
+from orchestrator.planning.options import option_values
 
 PARAMETERS = ("compression_mode", "compression_algorithm", "target_size_ratio")
 """Other parameters, such as pg_num, stay as they are: the autoscaler may change them."""
@@ -78,28 +79,36 @@ def _filesystem_of(host: Host, mds: Daemon, cluster: Cluster) -> str:
 def _object_stores(facts: Facts, cluster: Cluster) -> Iterator[Document]:
     """One store for each zone that has gateways. It has the name of the zone."""
     pools = {one.name: one for one in cluster.pools or ()}
-    known = [name.removesuffix(".rgw.meta") for name in pools if name.endswith(".rgw.meta")]
-    zones: dict[str, list[tuple[Host, Daemon]]] = {}
-    for host, daemon in facts.daemons(DaemonType.RGW):
-        zone = _option(host, daemon, cluster, "rgw_zone") or (known[0] if len(known) == 1 else "")
-        if (
-            zone
-            and daemon.running
-            and not (daemon.record and gateways.belongs_to_store(zone, daemon.id))
-        ):
-            zones.setdefault(zone, []).append((host, daemon))
+    zones: dict[str, list[found_gateways.FoundGateway]] = {}
+    for gateway in found_gateways.find_gateways(facts):
+        if gateway.zone and gateway.daemon.running:
+            zones.setdefault(gateway.zone, []).append(gateway)
     for zone, found in zones.items():
         *names, data = stores.pool_names(zone)
         metadata = [_pool(pools[name], cluster) for name in names if name in pools]
-        frontends = _option(*found[0], cluster, "rgw_frontends") or "beast port=7480"
+        daemons = tuple(one.daemon.name for one in found)
+        added = (one.name for _, one in gateways.existing_gateways(zone, facts))
         spec = given(
             preservePoolsOnDelete=True,
             metadataPool=metadata and all(one == metadata[0] for one in metadata) and metadata[0],
             dataPool=data in pools and _pool(pools[data], cluster),
-            gateway={"port": adopted_gateways.ports(frontends)[0], "instances": len(found)},
+            gateway=given(
+                port=found[0].ports[0],
+                instances=len({*daemons, *added}),
+                rgwConfig=_common_options(found),
+            ),
         )
-        daemons = tuple(daemon.name for _, daemon in found)
         yield Document(kind="CephObjectStore", name=zone, spec=spec, daemons=daemons)
+
+
+def _common_options(found: list[found_gateways.FoundGateway]) -> dict[str, str]:
+    """The options that all these gateways have, except secrets. Added gateways need them too."""
+    return {
+        name: value
+        for name, value in found[0].own_options.items()
+        if value and option_values.DIGEST not in value
+        if all(one.options.get(name) == value for one in found)
+    }
 
 
 def _option(host: Host, daemon: Daemon, cluster: Cluster, name: str) -> str:

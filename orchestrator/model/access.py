@@ -20,6 +20,7 @@ class Access:
 
     - `user`: the user whose key is read, such as `client.app`
     - `store`: the object store, if `user` is a user of an object store; empty for a user of Ceph
+    - `realm`: the `realm` and `zonegroup` of an adopted object store
     - `values`: other values that the application needs, such as the name of a `pool`
     - `example`: a command that works with these credentials
     - `problem`: why the resource is not usable yet, and how to fix that; if set, all other fields
@@ -28,6 +29,7 @@ class Access:
 
     user: str = ""
     store: str = ""
+    realm: Mapping[str, str] = field(default_factory=dict)
     values: Mapping[str, str] = field(default_factory=dict)
     example: str = ""
     problem: str = ""
@@ -36,7 +38,9 @@ class Access:
     def asked(self) -> dict[str, Any]:
         """The Ansible variable that asks the playbook `credentials.yml` for this user's keys."""
         if self.store:
-            return {"credentials_object_users": [{"name": self.user, "store": self.store}]}
+            return {
+                "credentials_object_users": [{"name": self.user, "store": self.store, **self.realm}]
+            }
         return {"credentials_users": [self.user]}
 
 

@@ -30,6 +30,12 @@ options:
         description: The object store.
         type: str
         required: true
+      realm:
+        description: The realm, if it is not named after the store. Empty for Ceph's default.
+        type: str
+      zonegroup:
+        description: The zone group, if it is not named after the store. Empty for Ceph's default.
+        type: str
   lenient:
     description: Whether to leave out users of object stores that have no key, and not to fail.
     type: bool
@@ -90,7 +96,7 @@ def read_cephx_keys(client: CephClient, users: Sequence[str]) -> dict[str, dict[
 def read_s3_keys(user: Mapping[str, str]) -> dict[str, str]:
     """Return the first S3 access key and secret key of an object store user."""
     try:
-        found = object_stores.query_admin(user["store"], ("user", "info", f"--uid={user['name']}"))[
+        found = object_stores.query_for_user(user, ("user", "info", f"--uid={user['name']}"))[
             "keys"
         ]
     except HostError as error:
@@ -129,6 +135,8 @@ def main() -> None:
                 "options": {
                     "name": {"type": "str", "required": True},
                     "store": {"type": "str", "required": True},
+                    "realm": {"type": "str"},
+                    "zonegroup": {"type": "str"},
                 },
             },
             "lenient": {"type": "bool", "default": False},

@@ -26,6 +26,12 @@ options:
         description: The object store.
         type: str
         required: true
+      realm:
+        description: The realm, if it is not named after the store. Empty for Ceph's default.
+        type: str
+      zonegroup:
+        description: The zone group, if it is not named after the store. Empty for Ceph's default.
+        type: str
       display_name:
         description: The user's name for people. By default it is the id.
         type: str
@@ -74,6 +80,12 @@ options:
         description: The object store.
         type: str
         required: true
+      realm:
+        description: The realm, if it is not named after the store. Empty for Ceph's default.
+        type: str
+      zonegroup:
+        description: The zone group, if it is not named after the store. Empty for Ceph's default.
+        type: str
 attributes:
   diff_mode:
     description: It shows the commands.
@@ -133,6 +145,8 @@ KIND = "CephObjectStoreUser"
 _USER: dict[str, dict[str, Any]] = {
     "name": {"type": "str", "required": True},
     "store": {"type": "str", "required": True},
+    "realm": {"type": "str"},
+    "zonegroup": {"type": "str"},
     "display_name": {"type": "str", "default": ""},
     "caps": {"type": "dict", "default": {}},
     "operations": {"type": "str", "default": object_users.EVERY},
@@ -142,7 +156,7 @@ _USER: dict[str, dict[str, Any]] = {
     "record": {"type": "str", "default": "", "no_log": False},
     "take_over": {"type": "bool", "default": False},
 }
-_REMOVED = {name: _USER[name] for name in ("name", "store")}
+_REMOVED = {name: _USER[name] for name in ("name", "store", "realm", "zonegroup")}
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
@@ -201,7 +215,7 @@ def _ensure_user(
         record.claim(exists=found is not None, differences=differing)
     for words in object_users.commands(user, found):
         if not check:
-            object_stores.run_admin(store, words)
+            object_stores.run_for_user(user, words)
         command_log.append(_format_command(user, words))
     if user["record"]:
         record.write(user["record"])
@@ -223,13 +237,13 @@ def _remove_user(
     name, store = user["name"], user["store"]
     try:
         if f"{store}.rgw.meta" in pools and _read_user(user) is not None:
-            if buckets := _buckets(store, name):
+            if buckets := _buckets(user):
                 left = f"buckets: {pool_removal.abbreviate_names(buckets)}"
                 yield f"user {name} of object store {store}: it {pool_removal.NOT_EMPTY}: {left}"
                 return
             words = ("user", "rm", f"--uid={name}")
             if not check:
-                object_stores.run_admin(store, words)
+                object_stores.run_for_user(user, words)
             command_log.append(_format_command(user, words))
         if not check:
             made_objects.delete_record(client, KIND, f"{store}/{name}")
@@ -237,10 +251,10 @@ def _remove_user(
         yield f"user {name} of object store {store}: {error}"
 
 
-def _buckets(store: str, name: str) -> list[str]:
+def _buckets(user: Mapping[str, Any]) -> list[str]:
     """List the first few buckets of a user. Older Ceph releases ignore the limit and list all."""
-    asked = ("bucket", "list", f"--max-entries={pool_removal.NAMED + 1}", f"--uid={name}")
-    answer = object_stores.query_admin(store, asked)
+    asked = ("bucket", "list", f"--max-entries={pool_removal.NAMED + 1}", f"--uid={user['name']}")
+    answer = object_stores.query_for_user(user, asked)
     listed = answer.get("buckets", answer) if isinstance(answer, dict) else answer
     return [str(one) for one in listed]
 
@@ -252,8 +266,8 @@ def _read_user(user: Mapping[str, Any]) -> Mapping[str, Any] | None:
     `object_users`.
     """
     try:
-        found: Mapping[str, Any] = object_stores.query_admin(
-            user["store"], ("user", "info", f"--uid={user['name']}")
+        found: Mapping[str, Any] = object_stores.query_for_user(
+            user, ("user", "info", f"--uid={user['name']}")
         )
     except HostError as error:
         if object_users.UNKNOWN in str(error):

@@ -1,10 +1,10 @@
 """How applications reach an object store: with the keys of one of its users."""
 
-from orchestrator.kinds.object_stores import gateways, options, planning, users
+from orchestrator.kinds.object_stores import found_gateways, gateways, options, planning, users
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
 from orchestrator.model.access import Access
-from orchestrator.model.facts import Facts
+from orchestrator.model.facts import Facts, Host
 from orchestrator.model.objects import Child, Objects
 
 
@@ -19,7 +19,10 @@ def user_access(child: Child[ObjectStoreUserSpec], wanted: Objects, facts: Facts
         text = f"no gateway of object store {store} runs; `orchestrator run` starts them"
         return Access(problem=text)
     example = f"aws --endpoint-url {endpoint} s3 ls"
-    return Access(user=name, store=store, values={"endpoint": endpoint}, example=example)
+    realm = found_gateways.realm_input(store, facts)
+    return Access(
+        user=name, store=store, realm=realm, values={"endpoint": endpoint}, example=example
+    )
 
 
 def _endpoint(store: str, spec: ObjectStoreSpec, facts: Facts) -> str:
@@ -27,8 +30,17 @@ def _endpoint(store: str, spec: ObjectStoreSpec, facts: Facts) -> str:
     if spec.hosting and spec.hosting.advertise_endpoint:
         told = spec.hosting.advertise_endpoint
         return f"http{'s' if told.use_tls else ''}://{told.dns_name}:{told.port}"
+    for found in found_gateways.find_gateways(facts):
+        if found.zone == store and found.daemon.running:
+            scheme = "https" if found.has_only_tls else "http"
+            return _url(scheme, found.bound_address or _address(found.host), found.ports[0])
     hosts = (host for host, one in gateways.existing_gateways(store, facts) if one.running)
-    addresses = (host.address or host.reached_at or str(host.name) for host in hosts)
-    bare = next(addresses, "")
-    address = f"[{bare}]" if ":" in bare else bare
-    return f"http://{address}:{options.http_port(spec)}" if address else ""
+    return next((_url("http", _address(host), options.http_port(spec)) for host in hosts), "")
+
+
+def _address(host: Host) -> str:
+    return host.address or host.reached_at or str(host.name)
+
+
+def _url(scheme: str, address: str, port: int) -> str:
+    return f"{scheme}://[{address}]:{port}" if ":" in address else f"{scheme}://{address}:{port}"

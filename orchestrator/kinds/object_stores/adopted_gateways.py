@@ -1,16 +1,17 @@
 """Plans the gateways of an object store that somebody else has built.
 
-They keep their names, their zone and their options in ceph.conf. They are started, repaired and
-upgraded like other gateways, but none is added or removed.
+Adopted gateways keep their names and options. They are started, repaired and upgraded, but never
+removed. The manifest can add gateways to their zone, if these would serve it in the same way.
 """
 
-import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
 
-from orchestrator.kinds.object_stores.gateways import RGW, Gateways
+from orchestrator.kinds.object_stores import found_gateways, options
+from orchestrator.kinds.object_stores.found_gateways import REALM_OPTIONS, FoundGateway
+from orchestrator.kinds.object_stores.gateways import RGW, Gateways, existing_gateways
 from orchestrator.model import adoption
 from orchestrator.model.facts import Daemon, Host
 from orchestrator.model.plan import Reason
@@ -20,58 +21,92 @@ from orchestrator.planning.options.records import config_hash
 
 @dataclass(frozen=True, kw_only=True)
 class AdoptedGateways(Gateways):
+    """`ids` names the adopted gateways. The base class plans the added ones."""
+
     ids: tuple[str, ...]
 
     @property
     def count(self) -> int:
-        return len(self.ids)
+        return max(len(self.ids), self.spec.gateway.instances)
 
     @cached_property
     def present(self) -> tuple[tuple[Host, Daemon], ...]:
-        return tuple((host, one) for host, one in self.facts.daemons(RGW) if one.id in self.ids)
-
-    @cached_property
-    def surplus(self) -> tuple[()]:
-        return ()
-
-    @cached_property
-    def _new_gateway_hosts(self) -> tuple[Host, ...]:
-        return ()
-
-    @cached_property
-    def _evicted_ids(self) -> frozenset[str]:
-        return frozenset()
+        adopted = (pair for pair in self.facts.daemons(RGW) if pair[1].id in self.ids)
+        return (*adopted, *self._made_here)
 
     @property
-    def _port(self) -> None:
-        """Unknown: each gateway has its own `rgw_frontends`."""
+    def _made_here(self) -> tuple[tuple[Host, Daemon], ...]:
+        named = existing_gateways(self.store, self.facts)
+        return tuple(pair for pair in named if pair[1].id not in self.ids)
+
+    @cached_property
+    def _adopted(self) -> list[FoundGateway]:
+        found = found_gateways.find_gateways(self.facts)
+        return [one for one in found if one.daemon.id in self.ids]
+
+    @property
+    def _candidates(self) -> tuple[Host, ...]:
+        return () if any(self._obstacles()) else super()._candidates
+
+    @property
+    def _conf_options(self) -> dict[str, str]:
+        """Realm and zone group are not named after the store. Most adopted zones have no realm."""
+        usual = super()._conf_options.items()
+        given = options.given_options(self.spec)
+        return {name: value for name, value in usual if name not in REALM_OPTIONS} | given
 
     def record(self, name: str) -> str:
+        if name not in self.ids:
+            return super().record(name)
         return config_hash(type=str(RGW), id=name, **resources.config_hash_fields(self._limits))
 
     def entry(self, name: str) -> dict[str, Any]:
-        return {**super().entry(name), "settings": {}}
+        entry = super().entry(name)
+        if name in self.ids:
+            entry.pop("port", None)
+            entry["settings"] = {}
+        return entry
 
     def shortfall(self) -> Iterator[Reason]:
-        for text in self._differences():
+        obstacles = list(self._obstacles()) if self.lacking else []
+        for text in (*obstacles[:1], *self._fields_without_effect()):
             yield Reason(code="AdoptedStore", message=f"object store {self.store}: {text}")
+        if not obstacles:
+            yield from super().shortfall()
 
-    def _differences(self) -> Iterator[str]:
+    def _obstacles(self) -> Iterator[str]:
+        """Why no gateway may be added."""
         if missing := sorted({*self.ids} - {one.id for _, one in self.present}):
             yield f"no host that answers has {', '.join(missing)}; check {adoption.DAEMONS}"
+        for one in self._adopted:
+            if one.zone != self.store:
+                yield f"no gateway is added, because {one.daemon.name} has no rgw_zone {self.store}"
+            if names := ", ".join(self._lacking_options(one)):
+                yield (
+                    f"no gateway is added, because it would differ from {one.daemon.name} in "
+                    f"{names}; give the values in gateway.rgwConfig, but move secrets to the "
+                    "section client.rgw of `ceph config`"
+                )
+
+    def _lacking_options(self, adopted: FoundGateway) -> list[str]:
+        """The manifest must name each option of an adopted gateway, and have the same realm."""
+        new, theirs = self._conf_options, adopted.options
+        needed = {*adopted.own_options} - {*new}
+        if adopted.has_only_tls and not options.custom_frontends(self.spec):
+            needed.add(options.FRONTENDS)
+        other = (name for name in REALM_OPTIONS if name in new and new[name] != theirs.get(name))
+        return sorted({*needed, *other})
+
+    def _fields_without_effect(self) -> Iterator[str]:
         gateway = self.spec.gateway
-        if gateway.instances > 0 and gateway.instances != len(self.present) and not missing:
+        if 0 < gateway.instances < len(self.ids):
             yield (
-                "gateway.instances has no effect; add or remove a gateway by hand, and list the "
-                f"ids in the annotation {adoption.DAEMONS}"
+                "gateway.instances removes no adopted gateway; remove it by hand, and from the "
+                f"annotation {adoption.DAEMONS}"
             )
-        told = (host.running_options.get(one.name, {}) for host, one in self.present)
-        frontends = " ".join(one["rgw_frontends"].value for one in told if "rgw_frontends" in one)
-        if frontends and gateway.port not in ports(frontends):
-            yield "gateway.port has no effect; change rgw_frontends in the gateways' ceph.conf"
-
-
-def ports(frontends: str) -> list[int]:
-    """The ports in a value of `rgw_frontends`, such as `beast endpoint=192.0.2.1:8080`."""
-    found = re.findall(r"(?:port=|endpoint=\S*:)(\d+)(?:\s|$)", frontends)
-    return [int(port) for port in found] or [80]
+        if self._adopted and not any(gateway.port in one.ports for one in self._adopted):
+            yield "gateway.port has no effect on adopted gateways; change their rgw_frontends"
+        given = options.given_options(self.spec) if self.count == len(self._adopted) else {}
+        for name, value in given.items():
+            if all(one.options.get(name) != value for one in self._adopted):
+                yield f"{name} has no effect on adopted gateways; change it there by hand"

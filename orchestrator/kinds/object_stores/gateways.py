@@ -56,6 +56,15 @@ class Gateways:
     def present(self) -> tuple[tuple[Host, Daemon], ...]:
         return tuple(existing_gateways(self.store, self.facts))
 
+    @property
+    def _made_here(self) -> tuple[tuple[Host, Daemon], ...]:
+        """The gateways whose host and port follow the manifest."""
+        return self.present
+
+    @property
+    def _conf_options(self) -> dict[str, str]:
+        return options.ceph_conf_options(self.store, self.spec)
+
     @cached_property
     def _unreachable_ids(self) -> frozenset[str]:
         """The ids of gateways that may be on an unreachable host.
@@ -85,7 +94,9 @@ class Gateways:
 
         They are removed after their replacements exist.
         """
-        return frozenset(daemon.id for host, daemon in self.present if self._rules.eviction(host))
+        return frozenset(
+            daemon.id for host, daemon in self._made_here if self._rules.eviction(host)
+        )
 
     @cached_property
     def _new_gateway_hosts(self) -> tuple[Host, ...]:
@@ -132,7 +143,7 @@ class Gateways:
         return found or tuple(running[:1]) or tuple(self._firewall_changes())
 
     def _firewall_changes(self) -> Iterator[Work]:
-        for host, daemon in self.present:
+        for host, daemon in self._made_here:
             change = firewall.open_ports_change(host, daemon.name, self._closed_ports(host))
             if change and not daemon.held:
                 yield Work(change=change, id=daemon.id, host=host.name)
@@ -175,7 +186,7 @@ class Gateways:
         extra = len(self.present) - self.count
         if extra <= 0 or self.work:
             return ()
-        first = sorted(self.present, key=lambda one: one[1].id, reverse=True)
+        first = sorted(self._made_here, key=lambda one: one[1].id, reverse=True)
         first.sort(key=lambda one: one[1].id not in self._evicted_ids)
         reason = f"{self.count} wanted, {len(self.present)} exist"
         return tuple(
@@ -195,7 +206,7 @@ class Gateways:
         return resources.read(given.limits, given.requests)
 
     def record(self, name: str) -> str:
-        settings = options.ceph_conf_options(self.store, self.spec)
+        settings = self._conf_options
         return config_hash(
             type=str(RGW), id=name, settings=settings, **resources.config_hash_fields(self._limits)
         )
@@ -203,7 +214,7 @@ class Gateways:
     def entry(self, name: str) -> dict[str, Any]:
         """One gateway as input for the Ansible role `rgw`."""
         limits = self._limits.limits
-        settings = options.ceph_conf_options(self.store, self.spec)
+        settings = self._conf_options
         own: dict[str, Any] = {"id": name, "record": self.record(name), "settings": settings}
         if self._port:
             own["port"] = self._port
@@ -214,12 +225,12 @@ class Gateways:
 
         `settings` in the result has the gateway's options in ceph.conf.
         """
-        return {"id": name, "settings": options.ceph_conf_options(self.store, self.spec)}
+        return {"id": name, "settings": self._conf_options}
 
     def shortfall(self) -> Iterator[Reason]:
         """Report why gateways are missing or unreachable: too few hosts, or a closed port."""
         yield from self._placement_problems()
-        for host in (*(host for host, _ in self.present), *self._new_gateway_hosts):
+        for host in (*(host for host, _ in self._made_here), *self._new_gateway_hosts):
             if not host.firewall_managed and (ports := self._closed_ports(host)):
                 yield firewall.closed_ports_notice(
                     host, ports, f"object store {self.store} is served"

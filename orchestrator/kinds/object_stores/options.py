@@ -25,8 +25,12 @@ _RECORDED = {
 
 def custom_frontends(spec: ObjectStoreSpec) -> str:
     """The value that the manifest sets for the option `rgw_frontends`, or ""."""
-    given = {**spec.gateway.rgw_config, **spec.gateway.rgw_command_flags}
-    return _normalize_names(given).get(FRONTENDS, "")
+    return given_options(spec).get(FRONTENDS, "")
+
+
+def given_options(spec: ObjectStoreSpec) -> dict[str, str]:
+    """The options in `rgwConfig` and `rgwCommandFlags`."""
+    return _normalize_names({**spec.gateway.rgw_config, **spec.gateway.rgw_command_flags})
 
 
 def http_port(spec: ObjectStoreSpec) -> int:
@@ -37,14 +41,12 @@ def http_port(spec: ObjectStoreSpec) -> int:
 
 def ceph_conf_options(store: str, spec: ObjectStoreSpec) -> dict[str, str]:
     """The ceph.conf options for gateways on hosts. The manifest overrides our defaults."""
-    gateway = spec.gateway
-    given = _normalize_names({**gateway.rgw_config, **gateway.rgw_command_flags})
-    frontends = {FRONTENDS: f"beast port={gateway.port}"}
+    frontends = {FRONTENDS: f"beast port={spec.gateway.port}"}
     return {
         **frontends,
         **dict(_zone_and_api_options(store, spec, _dns_names(spec))),
         **dict(_swift_options(spec)),
-        **given,
+        **given_options(spec),
     }
 
 

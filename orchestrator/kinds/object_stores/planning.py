@@ -6,7 +6,7 @@ from functools import cached_property
 from typing import Any
 
 from orchestrator.kinds import takeover
-from orchestrator.kinds.object_stores import options, unbuilt
+from orchestrator.kinds.object_stores import found_gateways, options, unbuilt
 from orchestrator.kinds.object_stores.adopted_gateways import AdoptedGateways
 from orchestrator.kinds.object_stores.gateways import RGW, Gateways, existing_gateways
 from orchestrator.kinds.object_stores.pod_gateways import PodGateways
@@ -135,6 +135,7 @@ class _Store:
                 spec=self.spec,
                 cluster=wanted.cluster.spec,
                 facts=facts,
+                busy=busy,
                 ids=self.adopted,
             )
 
@@ -145,6 +146,8 @@ class _Store:
     def _blocking_reasons(self) -> Iterator[Reason]:
         yield from unbuilt.blocking_reasons(self.name, self.spec, pods=self._pods)
         yield from self.stored.blocked
+        if not self.adopted and not self.gateways.present:
+            yield from found_gateways.new_realm_obstacles(self.name, self._facts)
         if not self.adopted and (missing := self._missing_pools()):
             text = (
                 f"object store {self.name}: the pools {', '.join(missing)} are not there, and its "

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from orchestrator.kinds import takeover
-from orchestrator.kinds.object_stores import users
+from orchestrator.kinds.object_stores import found_gateways, users
 from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import ObjectKey
@@ -28,7 +28,7 @@ def plan(child: Child[ObjectStoreUserSpec], facts: Facts) -> ObjectPlan:
         subject=f"user {name} of object store {store}",
         reason="applications with its keys lose their access",
     )
-    entry = {"name": name, "store": store}
+    entry = {"name": name, "store": store, **found_gateways.realm_input(store, facts)}
     return ObjectPlan(changes=(change,), roles={"object_users": {"object_users_removed": [entry]}})
 
 

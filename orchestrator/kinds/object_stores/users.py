@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from orchestrator.kinds import takeover
-from orchestrator.kinds.object_stores import planning, secrets
+from orchestrator.kinds.object_stores import found_gateways, planning, secrets
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
 from orchestrator.kinds.user_secrets import Work
@@ -38,7 +38,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     usable = planning.usability_by_store(wanted, facts)
     stores = {one.key.name: one for one in wanted.of(planning.KIND) if one.key.name in usable}
     blocked = {
-        one.key.name: tuple(_blocking_reasons(one, stores.get(one.spec.store), usable))
+        one.key.name: tuple(_blocking_reasons(one, stores.get(one.spec.store), usable, facts))
         for one in children
     }
     free = [one for one in children if not blocked[one.key.name]]
@@ -47,7 +47,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         (one, secrets.plan_secret(one, stores[one.spec.store], facts, renewed=one in due))
         for one in free
     ]
-    variables = _variables(due, work)
+    variables = _variables(due, work, facts)
     return ObjectPlan(
         changes=(
             *(_change(one, known) for one in due),
@@ -61,6 +61,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 def _variables(
     changed_users: list[Child[ObjectStoreUserSpec]],
     secret_changes: list[tuple[Child[ObjectStoreUserSpec], Work]],
+    facts: Facts,
 ) -> dict[str, Any]:
     """The variables for the role `object_users`: the users and the Secrets to create or update."""
     entries = [entry for _, one in secret_changes for entry in one.entries]
@@ -69,16 +70,14 @@ def _variables(
         for user, one in secret_changes
         if one.entries
     ]
+    wanted = [
+        module_input(one)
+        | takeover.module_option(one)
+        | found_gateways.realm_input(one.spec.store, facts)
+        for one in changed_users
+    ]
     return {
-        **(
-            {
-                "object_users_wanted": [
-                    module_input(one) | takeover.module_option(one) for one in changed_users
-                ]
-            }
-            if changed_users
-            else {}
-        ),
+        **({"object_users_wanted": wanted} if wanted else {}),
         **({"object_users_secrets": entries, "object_users_shown": shown} if entries else {}),
     }
 
@@ -120,13 +119,17 @@ def _blocking_reasons(
     child: Child[ObjectStoreUserSpec],
     store: Child[ObjectStoreSpec] | None,
     usable: Mapping[str, bool],
+    facts: Facts,
 ) -> Iterator[Reason]:
     spec, user = child.spec, f"user {child.key.name}"
     if store is None:
         text = f"{user}: no manifest describes its object store {spec.store or '(none is named)'}"
         yield Reason(code="ObjectUserImpossible", message=f"{text}; correct spec.store")
-    elif adoption.daemon_ids(store.annotations):
-        text = f"{user}: object store {spec.store} is adopted; manage its users with radosgw-admin"
+    elif adoption.daemon_ids(store.annotations) and not found_gateways.realm_input(
+        spec.store, facts
+    ):
+        text = f"{user}: no adopted gateway of the zone {spec.store} is found, so its realm is "
+        text += "unknown; bring the gateway's host back, or set its rgw_zone"
         yield Reason(code="ObjectUserImpossible", message=text)
     elif not usable[spec.store]:
         text = f"{user} waits for its object store {spec.store}"

@@ -91,12 +91,25 @@ def query_admin(name: str, words: Sequence[str]) -> Any:  # noqa: ANN401 - JSON
     return parse_json(run_admin(name, words))
 
 
-def run_admin(store: str, arguments: Sequence[str]) -> str:
+def run_for_user(user: Mapping[str, Any], arguments: Sequence[str]) -> str:
+    """Run `radosgw-admin` in the user's `store`, `realm` and `zonegroup`."""
+    return run_admin(user["store"], arguments, user.get("realm"), user.get("zonegroup"))
+
+
+def query_for_user(user: Mapping[str, Any], arguments: Sequence[str]) -> Any:  # noqa: ANN401 - JSON
+    return parse_json(run_for_user(user, arguments))
+
+
+def run_admin(
+    store: str, arguments: Sequence[str], realm: str | None = None, zonegroup: str | None = None
+) -> str:
     """Run `radosgw-admin` for the given object store and return its output.
 
-    The output may contain keys, so users must not see it.
+    The output may contain keys, so users must not see it. Realm and zone group have the store's
+    name unless they are given. An empty name stands for Ceph's default.
     """
-    of_store = [f"--rgw-{part}={store}" for part in ("realm", "zonegroup", "zone")]
+    names = {"realm": realm, "zonegroup": zonegroup, "zone": store}
+    of_store = [f"--rgw-{part}={name or store}" for part, name in names.items() if name != ""]
     try:
         return program.run(["radosgw-admin", *arguments, *of_store], _SECONDS)
     except HostError as error:

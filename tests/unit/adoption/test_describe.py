@@ -137,7 +137,7 @@ def test_no_second_mds_gateway_zone_or_pool_is_made():
     assert "object_stores" not in step.roles
 
 
-def test_more_mds_can_be_added_but_no_gateway():
+def test_mds_and_gateways_can_be_added():
     def more(text):
         return (
             text.replace("activeCount: 1", "activeCount: 3")
@@ -150,9 +150,9 @@ def test_more_mds_can_be_added_but_no_gateway():
 
     plan = first_plan(with_services(), more)
     assert [one.subject for one in plan.steps[-1].changes if one.action == "create"] == [
-        "mds.cephfs-a"
+        "mds.cephfs-a",
+        "rgw.default.a",
     ]
-    assert "AdoptedStore" in {one.code for one in plan.notices}
 
 
 def test_options_are_taken_only_on_request():

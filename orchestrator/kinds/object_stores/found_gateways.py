@@ -1,0 +1,115 @@
+"""Reads zone, realm and options of the gateways that somebody else has set up on hosts."""
+
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+
+from orchestrator.kinds.object_stores.gateways import RGW, belongs_to_store
+from orchestrator.kinds.object_stores.options import FRONTENDS
+from orchestrator.model.facts import Cluster, Daemon, Facts, Host
+from orchestrator.model.plan import Reason
+from orchestrator.planning.adoption import file_options
+
+REALM_OPTIONS = ("rgw_realm", "rgw_zonegroup")
+_SHARED_SECTIONS = ("global", "client", "client.rgw")
+_NOT_INHERITED = frozenset({FRONTENDS, "rgw_zone", "rgw_data"})
+_META = ".rgw.meta"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FoundGateway:
+    """A gateway with its `rgw_*` options. Its `zone` is empty if it is unknown.
+
+    `own_options` are those that a new gateway would not get from the mons.
+    """
+
+    host: Host
+    daemon: Daemon
+    zone: str
+    options: Mapping[str, str]
+    own_options: Mapping[str, str]
+
+    @property
+    def frontends(self) -> str:
+        return self.options.get(FRONTENDS, "beast port=7480")
+
+    @property
+    def ports(self) -> list[int]:
+        """The ports in a value such as `beast endpoint=192.0.2.1:8080`. TLS ports come last."""
+        found = re.findall(r"(ssl_)?(?:port|endpoint)=(?:\S*:)?(\d+)s?(?:\s|$)", self.frontends)
+        return [int(port) for _, port in sorted(found)] or [80]
+
+    @property
+    def bound_address(self) -> str:
+        """The address in `endpoint=`. Empty if the gateway listens on all addresses."""
+        found = re.search(r"endpoint=\[?(\S+?)\]?:\d+(?:\s|$)", self.frontends)
+        return found[1] if found and found[1].strip("0.:") else ""
+
+    @property
+    def has_only_tls(self) -> bool:
+        plain = re.search(r"\b(port=\S*\d(\s|$)|endpoint=)", self.frontends)
+        return "ssl_" in self.frontends and not plain
+
+
+def find_gateways(facts: Facts) -> list[FoundGateway]:
+    if facts.cluster is None or facts.in_kubernetes:
+        return []
+    return [
+        _read_gateway(host, daemon, facts.cluster)
+        for host, daemon in facts.daemons(RGW)
+        if not _is_made_here(daemon)
+    ]
+
+
+def realm_input(store: str, facts: Facts) -> dict[str, str]:
+    """The store's `realm` and `zonegroup` for modules. Empty if the store was made here."""
+    found = next((one for one in find_gateways(facts) if one.zone == store), None)
+    if found is None:
+        return {}
+    return {name.removeprefix("rgw_"): found.options.get(name, "") for name in REALM_OPTIONS}
+
+
+def new_realm_obstacles(store: str, facts: Facts) -> Iterator[Reason]:
+    """Ceph makes the first realm the default. Gateways without a realm would switch to it."""
+    running = (one for one in find_gateways(facts) if one.daemon.running or one.daemon.enabled)
+    if names := [one.daemon.name for one in running if not one.options.get("rgw_realm")]:
+        text = (
+            f"object store {store} needs a new realm, which {', '.join(names)} could serve instead "
+            "of the present buckets after a restart; first put the present zone into a realm, and "
+            "set rgw_realm for its gateways"
+        )
+        yield Reason(code="GatewaysWithoutRealm", message=text)
+
+
+def _is_made_here(daemon: Daemon) -> bool:
+    store = daemon.id.rpartition(".")[0]
+    ours = daemon.record or not daemon.running  # an interrupted creation leaves no record
+    return bool(store and ours and belongs_to_store(store, daemon.id))
+
+
+def _read_gateway(host: Host, daemon: Daemon, cluster: Cluster) -> FoundGateway:
+    sections = file_options.sections_of(daemon)
+    shared = _stored_options(cluster, *_SHARED_SECTIONS)
+    own = _stored_options(cluster, sections[0])
+    for section in reversed(sections):
+        own |= host.conf.sections.get(section, {})
+    running = host.running_options.get(daemon.name, {})
+    own |= {name: one.value for name, one in running.items() if one.source != "override"}
+    options = {name: value for name, value in (shared | own).items() if name.startswith("rgw_")}
+    return FoundGateway(
+        host=host,
+        daemon=daemon,
+        zone=options.get("rgw_zone") or _only_zone(cluster),
+        options=options,
+        own_options={name: own[name] for name in sorted({*options} & {*own} - _NOT_INHERITED)},
+    )
+
+
+def _stored_options(cluster: Cluster, *sections: str) -> dict[str, str]:
+    """Options in the mons. A later section wins."""
+    return {one.name: one.value for who in sections for one in cluster.config if one.who == who}
+
+
+def _only_zone(cluster: Cluster) -> str:
+    pools = [pool.name for pool in cluster.pools or () if pool.name.endswith(_META)]
+    return pools[0].removesuffix(_META) if len(pools) == 1 else ""
