@@ -7,8 +7,8 @@ from typing import Any
 import yaml
 
 from orchestrator.kinds.table import CHILDREN
-from orchestrator.model.adoption import DAEMONS
-from orchestrator.model.manifest import Manifest, parse_manifest
+from orchestrator.model.adoption import DAEMONS, KEEP_NAME
+from orchestrator.model.manifest import Manifest, metadata, parse_manifest
 
 NAMESPACE = "rook-ceph"
 Fields = dict[str, Any]
@@ -39,11 +39,15 @@ def given(**fields: object) -> Fields:
 
 def _resource(document: Document) -> Fields:
     ids = ", ".join(name.partition(".")[2] for name in document.daemons)
+    annotations = {
+        DAEMONS: ids,
+        KEEP_NAME: metadata.is_name_for_ceph_only(document.name) and "true",
+    }
     return {
         "apiVersion": "ceph.rook.io/v1",
         "kind": document.kind,
         "metadata": given(
-            name=document.name, namespace=NAMESPACE, annotations=ids and {DAEMONS: ids}
+            name=document.name, namespace=NAMESPACE, annotations=given(**annotations)
         ),
         "spec": document.spec,
     }

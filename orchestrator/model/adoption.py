@@ -9,6 +9,9 @@ INTENT = "adoption/cluster"
 DAEMONS = "ceph-orchestrator/adopted-daemons"
 """An annotation of filesystems and object stores: the ids of daemons that keep their own names."""
 
+KEEP_NAME = "ceph-orchestrator/keep-name"
+"""An annotation that allows a name which Kubernetes would refuse, such as `my_pool`."""
+
 Sections = Mapping[str, Mapping[str, str]]
 
 

@@ -155,7 +155,7 @@ def _parse_resource(
     errors = texts.merge_findings(
         (
             *frame.check_required_fields(raw, kind.api_version, kind.name),
-            *frame.check_metadata(meta),
+            *_metadata_errors(meta, one.platform),
             *spec.refused,
             *_cross_field_errors(kind, spec, cluster),
         ),
@@ -167,6 +167,16 @@ def _parse_resource(
         *_prefix_with_spec(rule.apply(kind.warnings, spec.model, _invalid_paths(spec))),
     )
     return _child(kind, meta.model, spec.model, one.place.source), tuple(errors), warnings
+
+
+def _metadata_errors(
+    meta: validation.Checked[metadata.Metadata], platform: Platform
+) -> Iterator[Finding]:
+    """On hosts, an adopted resource may keep a name that is no DNS name."""
+    kept = platform is Platform.HOSTS and metadata.keeps_ceph_name(meta.model)
+    for error in frame.check_metadata(meta):
+        if not (kept and error.path == ("metadata", "name")):
+            yield error
 
 
 def _cross_field_errors(

@@ -5,7 +5,7 @@ from typing import Annotated
 
 from pydantic import ConfigDict, Field
 
-from orchestrator.model import consent, upgrade
+from orchestrator.model import adoption, consent, upgrade
 from orchestrator.model.manifest.problems import ABSENT, Finding
 from orchestrator.model.spec.base import Int64, Section, StringMap
 
@@ -14,6 +14,7 @@ DEFAULT_NAMESPACE = "default"
 
 _LABEL = r"[a-z0-9]([-a-z0-9]*[a-z0-9])?"
 _SUBDOMAIN = re.compile(rf"{_LABEL}(\.{_LABEL})*")
+_CEPH_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]*")
 _NAME_LENGTH = 253
 _NAMESPACE_LENGTH = 63
 
@@ -33,6 +34,17 @@ class Metadata(Section):
 def check_names(metadata: Metadata) -> tuple[Finding, ...]:
     """Checks that name and namespace are valid DNS-1123 names. Other names are built from them."""
     return (*_check_name(metadata.name), *_check_namespace(metadata.namespace))
+
+
+def is_name_for_ceph_only(name: str) -> bool:
+    """Whether the name is safe in Ceph and on hosts, although Kubernetes refuses it."""
+    safe = len(name) <= _NAME_LENGTH and _CEPH_NAME.fullmatch(name)
+    return bool(safe) and not _SUBDOMAIN.fullmatch(name)
+
+
+def keeps_ceph_name(metadata: Metadata) -> bool:
+    allowed = metadata.annotations.get(adoption.KEEP_NAME) == "true"
+    return allowed and is_name_for_ceph_only(metadata.name)
 
 
 def check_annotations(metadata: Metadata) -> tuple[Finding, ...]:

@@ -10,7 +10,8 @@ from orchestrator.kinds import planning as kinds
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model import facts as model
 from orchestrator.model.adoption import HostAdoption
-from orchestrator.model.manifest import parse_manifest
+from orchestrator.model.manifest import SpecError, parse_manifest
+from orchestrator.model.manifest.support import Platform
 from orchestrator.model.objects import Objects
 from tests.fakes import facts
 from tests.fakes.foreign import ADMIN, on_hosts, untouched, with_line
@@ -107,11 +108,22 @@ def test_mons_with_only_v2_give_clients_no_new_option():
 
 def test_pools_that_a_manifest_would_change_are_left_out_and_named():
     coded = pool("cold", erasure_coded=True, data_chunks=2)
-    seen = untouched(crush_rules=RULES, pools=(coded, pool("own", rule="odd"), pool("Big_1")))
+    seen = untouched(crush_rules=RULES, pools=(coded, pool("own", rule="odd"), pool("Big 1")))
     assert list(specs(seen)) == ["ceph", "cold"]
     assert specs(seen)["cold"]["erasureCoded"] == {"dataChunks": 2, "codingChunks": 1}
     assert "- CephBlockPool own: " in described(seen).notes
-    assert "- CephBlockPool Big_1: metadata.name must be" in described(seen).notes
+    assert "- CephBlockPool Big 1: metadata.name must be" in described(seen).notes
+
+
+def test_a_name_that_kubernetes_refuses_is_kept_on_hosts_with_an_annotation():
+    seen = untouched(crush_rules=RULES, pools=(pool("My_pool"),))
+    assert [one.subject for one in first_plan(seen).steps[-1].changes] == ["pool My_pool"]
+    with pytest.raises(SpecError, match="must be a DNS name"):
+        first_plan(seen, lambda text: text.replace("keep-name", "other"))
+    with pytest.raises(SpecError, match="must be a DNS name"):
+        parse_manifest(
+            described(seen).manifests, source="", kinds=CHILDREN, platform=Platform.KUBERNETES
+        )
 
 
 def test_only_users_of_applications_become_clients():
