@@ -1,6 +1,7 @@
 """Runs the commands of a page in one shell, as a reader would."""
 
 import os
+import re
 import subprocess
 import sys
 from pathlib import Path
@@ -42,4 +43,5 @@ def path() -> str:
 
 def allowed(command: Command) -> set[int]:
     """A plan with changes has an exit code of its own."""
-    return {0, 10} if command.text.startswith("orchestrator plan") else {0}
+    plans = re.match(r"orchestrator (plan|release .*--check)", command.text)
+    return {0, 10} if plans else {0}

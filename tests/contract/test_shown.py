@@ -35,6 +35,7 @@ def test_blocks_for_the_lab_are_on_the_page_that_the_lab_test_runs() -> None:
     assert {block.page for block in BLOCKS if block.run == "lab"} == {
         "first-cluster.md",
         "first-object.md",
+        "from-ceph-ansible.md",
     }
     nodes = {block.page for block in BLOCKS if block.run == "nodes"}
     assert nodes == {"first-cluster-kubernetes.md", "from-rook.md"}

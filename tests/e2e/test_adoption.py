@@ -4,6 +4,7 @@ The tests run in their order on one lab.
 """
 
 import json
+import shutil
 import uuid
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
@@ -16,7 +17,7 @@ import yaml
 
 from tests.applications import witness
 from tests.applications.use import S3
-from tests.e2e.foreign import ceph_ansible, clusters
+from tests.e2e.foreign import ceph_ansible, clusters, guide
 from tests.e2e.site import Site, checked, thrown_away
 from tests.waiting import eventually
 
@@ -30,15 +31,17 @@ class Found:
     settings: dict[str, Any]
 
 
-@pytest.fixture(scope="module")
-def hosts() -> Iterator[Site]:
-    with thrown_away("adoption", "--hosts", "2") as lab:
+@pytest.fixture(
+    scope="module", params=["20", pytest.param("16", marks=pytest.mark.long)], ids="ceph{}".format
+)
+def hosts(request: pytest.FixtureRequest) -> Iterator[Site]:
+    with thrown_away(f"adoption-{request.param}", "--hosts", "2", ceph=request.param) as lab:
         yield replace(lab, manifest=lab.folder / "adopted" / "cluster.yaml")
 
 
 @pytest.fixture(scope="module")
 def found(hosts: Site) -> Found:
-    clusters.second_host(hosts, clusters.first_host(hosts, "raw_osd"))
+    clusters.second_host(hosts, clusters.first_host(hosts, "conf", "raw_osd"))
     ceph_ansible.write_inventory(hosts)
     return Found(clusters.files(hosts), clusters.processes(hosts), clusters.settings(hosts))
 
@@ -46,7 +49,7 @@ def found(hosts: Site) -> Found:
 @pytest.fixture
 def writing(hosts: Site, found: Found) -> Iterator[None]:
     assert found.processes
-    with witness.writing(partial(hosts.ssh, "ceph-2"), "volumes"):
+    with witness.writing(partial(hosts.ssh, "ceph-2"), clusters.POOL):
         yield
 
 
@@ -84,7 +87,7 @@ def test_adopt_describes_the_cluster_and_writes_nothing_there(hosts: Site, found
     checked(clusters.adopt(hosts, hosts.manifest.parent))
     assert [(one["kind"], one["metadata"]["name"]) for one in documents(hosts.manifest)] == [
         ("CephCluster", "ceph"),
-        ("CephBlockPool", "volumes"),
+        ("CephBlockPool", clusters.POOL),
         ("CephFilesystem", "cephfs"),
         ("CephObjectStore", "default"),
         ("CephClient", "cinder-1"),
@@ -136,8 +139,9 @@ def test_release_leaves_everything_as_it_was_found(hosts: Site, found: Found) ->
 def test_a_second_adoption_holds_after_every_daemon_has_restarted(
     hosts: Site, found: Found
 ) -> None:
-    checked(hosts.orchestrator("run", manifest=with_options(hosts)))
-    main, *others = documents(with_options(hosts))
+    shutil.rmtree(hosts.manifest.parent)
+    guide.adopt(hosts)
+    main, *others = documents(hosts.manifest)
     main["spec"]["cephConfig"]["osd"]["osd_max_scrubs"] = "4"
     hosts.manifest.write_text(yaml.safe_dump_all([main, *others]))
     checked(hosts.orchestrator("run"))
@@ -160,7 +164,7 @@ def wait_for_all(hosts: Site) -> None:
 def test_it_holds_after_a_reboot_of_every_host(hosts: Site, found: Found) -> None:
     with clusters.osds_return(hosts):
         for host, other in (("ceph-1", "ceph-2"), ("ceph-2", "ceph-1")):
-            with witness.writing(partial(hosts.ssh, other), "volumes"):
+            with witness.writing(partial(hosts.ssh, other), clusters.POOL):
                 clusters.reboot(hosts, host)
     wait_for_all(hosts)
     assert clusters.settings(hosts) == found.settings
@@ -184,6 +188,38 @@ def test_the_manifest_adds_a_disk_and_moves_the_mon(hosts: Site, found: Found) -
 
 
 @pytest.mark.long
+def test_the_manifest_adds_a_gateway_and_a_user_to_the_adopted_zone(hosts: Site) -> None:
+    processes, resources = clusters.processes(hosts), documents(hosts.manifest)
+    (store,) = (one for one in resources if one["kind"] == "CephObjectStore")
+    store["spec"]["gateway"]["instances"] = 2
+    user = store | {
+        "kind": "CephObjectStoreUser",
+        "metadata": {"name": "alice", "namespace": "rook-ceph"},
+        "spec": {"store": "default"},
+    }
+    hosts.manifest.write_text(yaml.safe_dump_all([*resources, user]))
+    both = [ceph_ansible.FIRST, ceph_ansible.SECOND]
+    ceph_ansible.write_inventory(hosts, mons=[ceph_ansible.SECOND], rgws=both)
+    checked(hosts.orchestrator("run"))
+    assert {*processes} < {*clusters.processes(hosts)}
+    key = json.loads(
+        checked(hosts.orchestrator("credentials", "CephObjectStoreUser/alice", "-o", "json"))
+    )
+    assert key["endpoint"] == f"http://{clusters.addresses(hosts)['ceph-2']}:8080"
+    write_through_both_gateways(hosts, key)
+
+
+def write_through_both_gateways(hosts: Site, key: dict[str, str]) -> None:
+    keys = {"AWS_ACCESS_KEY_ID": key["access_key"], "AWS_SECRET_ACCESS_KEY": key["secret_key"]}
+    for host, address in clusters.addresses(hosts).items():
+        clusters.wait_for_gateway(hosts, host)
+        with S3(f"http://{address}:8080", keys).writing():
+            assert json.loads(hosts.ssh("ceph-2", "radosgw-admin zone list"))["zones"] == [
+                "default"
+            ]
+
+
+@pytest.mark.long
 def test_a_changed_cluster_survives_its_release_and_a_reboot(hosts: Site) -> None:
     done = hosts.orchestrator("release")
     checked(done)
@@ -192,8 +228,5 @@ def test_a_changed_cluster_survives_its_release_and_a_reboot(hosts: Site) -> Non
         clusters.reboot(hosts, "ceph-1", "ceph-2")
     wait_for_all(hosts)
     assert scrubs(hosts) == "4"
-    user = json.loads(hosts.ssh("ceph-2", "radosgw-admin user create --uid a --display-name a"))
-    (key,) = user["keys"]
-    keys = {"AWS_ACCESS_KEY_ID": key["access_key"], "AWS_SECRET_ACCESS_KEY": key["secret_key"]}
-    with S3(f"http://{clusters.addresses(hosts)['ceph-2']}:8080", keys).writing():
-        assert json.loads(hosts.ssh("ceph-2", "radosgw-admin zone list"))["zones"] == ["default"]
+    (key,) = json.loads(hosts.ssh("ceph-2", "radosgw-admin user info --uid alice"))["keys"]
+    write_through_both_gateways(hosts, key)

@@ -1,4 +1,4 @@
-"""A cluster made by hand, with an OSD on LVM, is adopted and given back. The host reboots twice."""
+"""A cluster made by hand, with an OSD on LVM, is adopted and given back as the guide says."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -8,32 +8,33 @@ import pytest
 import yaml
 
 from tests.applications import witness
-from tests.e2e.foreign import clusters
-from tests.e2e.site import Site, checked, thrown_away
+from tests.e2e.foreign import clusters, guide
+from tests.e2e.site import Site, thrown_away
 
 pytestmark = pytest.mark.long
 
 
 @pytest.fixture(scope="module")
 def host() -> Iterator[Site]:
-    with thrown_away("adoption-lvm", "--own-kernel", "--hosts", "1") as lab:
-        clusters.first_host(lab, "lvm_osd")
+    with thrown_away("adoption-lvm", "--own-kernel", "--hosts", "1", ceph="18") as lab:
+        clusters.first_host(lab, "conf_by_hand", "lvm_osd")
         yield replace(lab, manifest=lab.folder / "adopted" / "cluster.yaml")
 
 
+@pytest.mark.timeout(1800)
 def test_an_osd_on_lvm_starts_after_the_adoption_and_after_the_release(host: Site) -> None:
     files, processes = clusters.files(host), clusters.processes(host)
     crush = host.ceph("osd", "crush", "dump")
-    checked(clusters.adopt(host, host.manifest.parent))
+    with witness.writing(partial(host.ssh, "ceph-1"), clusters.POOL):
+        guide.adopt(host)
     (node,) = next(yaml.safe_load_all(host.manifest.read_text()))["spec"]["storage"]["nodes"]
     assert [one["name"] for one in node["devices"]] == ["/dev/disk/by-id/lab-disk-a"]
-    with witness.writing(partial(host.ssh, "ceph-1"), "volumes"):
-        checked(host.orchestrator("run"))
     assert clusters.processes(host) == processes
 
     with clusters.osds_return(host):
         clusters.reboot(host, "ceph-1")
-    checked(host.orchestrator("release"))
+    with witness.writing(partial(host.ssh, "ceph-1"), clusters.POOL):
+        guide.release(host)
     with clusters.osds_return(host):
         clusters.reboot(host, "ceph-1")
     assert clusters.files(host) == files

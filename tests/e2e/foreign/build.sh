@@ -13,7 +13,8 @@ conf() {
 [global]
 fsid = $1
 mon initial members = ceph-1
-mon host = $2
+osd pool default crush rule = -1
+mon host = [v2:$2:3300,v1:$2:6789]
 public network = ${2%.*}.0/24
 auth allow insecure global id reclaim = false
 mon data avail warn = 1
@@ -29,6 +30,31 @@ osd mclock skip benchmark = true
 osd max scrubs = 2  ; more slow the clients down
 END
   chown ceph:ceph /etc/ceph/ceph.conf
+}
+
+# conf_by_hand FSID MON_ADDRESS. As after Ceph's manual deployment: root owns it, and the mon has no ports.
+conf_by_hand() {
+  cat > /etc/ceph/ceph.conf <<END
+[global]
+	fsid = $1
+	mon_host = $2
+	auth_cluster_required = cephx
+	auth_service_required = cephx
+	auth_client_required = cephx
+	# one machine for now
+	osd_pool_default_size = 1
+	osd_pool_default_pg_num = 1
+	osd_pool_default_pg_autoscale_mode = off
+	mon_allow_pool_size_one = true
+	mon_data_avail_warn = 1
+	osd_mclock_skip_benchmark = true
+
+[mon.$name]
+	host = $name
+
+[osd.0]
+	osd_memory_target = 939524096
+END
 }
 
 # mon FSID ADDRESS
@@ -106,6 +132,7 @@ filesystem() {
   systemctl enable --now "ceph-mds@$name"
 }
 
+# gateway ADDRESS
 gateway() {
   local id="rgw.$name.rgw0"
   keyring "/var/lib/ceph/radosgw/ceph-$id" "client.$id" mon 'allow rw' osd 'allow rwx'
@@ -114,7 +141,8 @@ gateway() {
 [client.$id]
 host = $name
 keyring = /var/lib/ceph/radosgw/ceph-$id/keyring
-rgw frontends = beast port=8080
+log file = /var/log/ceph/ceph-rgw-$name.rgw0.log
+rgw frontends = beast endpoint=$1:8080
 rgw thread pool size = 16
 END
   systemctl add-wants ceph-radosgw.target "ceph-radosgw@$id"
@@ -128,10 +156,10 @@ habits() {
   ceph osd crush move ceph-1 rack=r1
   ceph osd crush reweight osd.0 0.004
   ceph config set osd osd_scrub_begin_hour 22
-  ceph osd pool create volumes
-  ceph osd pool application enable volumes rbd
-  ceph osd pool set-quota volumes max_objects 1000000
-  ceph auth add client.Cinder_1 mon 'profile rbd' osd 'profile rbd pool=volumes'
+  ceph osd pool create cinder_volumes
+  ceph osd pool application enable cinder_volumes rbd
+  ceph osd pool set-quota cinder_volumes max_objects 1000000
+  ceph auth add client.Cinder_1 mon 'profile rbd' osd 'profile rbd pool=cinder_volumes'
 }
 
 # cephadm_mon FSID ADDRESS. Folder and unit are cephadm's; the host's program stands for its container.

@@ -14,6 +14,7 @@ from tests.e2e.site import BIN, Done, Site, call
 from tests.waiting import eventually
 
 SCRIPT = Path(__file__).with_name("build.sh")
+POOL = "cinder_volumes"
 ADMIN_KEYRING = "/etc/ceph/ceph.client.admin.keyring"
 PLACES = (
     "/etc/ceph /etc/systemd/system /usr/local/libexec/* /var/lib/ceph-orchestrator "
@@ -31,10 +32,10 @@ def addresses(site: Site) -> dict[str, str]:
     return {name.partition(".")[0]: host["ansible_host"] for name, host in hosts.items()}
 
 
-def first_host(site: Site, osd: str) -> str:
+def first_host(site: Site, conf: str, osd: str) -> str:
     """Make a mon, a mgr and an OSD on ceph-1. Returns the fsid."""
     fsid, address = str(uuid.uuid4()), addresses(site)["ceph-1"]
-    for words in (("conf", fsid, address), ("mon", fsid, address), ("mgr",), (osd,)):
+    for words in ((conf, fsid, address), ("mon", fsid, address), ("mgr",), (osd,)):
         build(site, "ceph-1", *words)
     eventually(lambda: site.ceph("osd", "stat")["num_up_osds"], 300, pause=2)
     build(site, "ceph-1", "habits")
@@ -46,13 +47,14 @@ def second_host(site: Site, fsid: str) -> None:
     build(site, "ceph-2", "conf", fsid, addresses(site)["ceph-1"])
     keyring = shlex.quote(site.ssh("ceph-1", "cat", ADMIN_KEYRING))
     site.ssh("ceph-2", f"umask 077; printf %s {keyring} > {ADMIN_KEYRING}")
-    for part in ("hook", "raw_osd", "filesystem", "gateway"):
+    for part in ("hook", "raw_osd", "filesystem"):
         build(site, "ceph-2", part)
+    build(site, "ceph-2", "gateway", addresses(site)["ceph-2"])
     wait_for_gateway(site)
 
 
-def wait_for_gateway(site: Site) -> None:
-    ask = "curl --silent localhost:8080 || true"
+def wait_for_gateway(site: Site, host: str = "ceph-2") -> None:
+    ask = f"curl --silent {addresses(site)[host]}:8080 || true"
     eventually(lambda: "ListAllMyBuckets" in site.ssh("ceph-2", ask), 300, pause=2)
 
 

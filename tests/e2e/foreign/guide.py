@@ -1,0 +1,28 @@
+"""Runs the commands of docs/from-ceph-ansible.md in the folder of a lab."""
+
+import yaml
+
+from handbook.shown import blocks
+from tests import shown
+from tests.e2e.site import ROOT, Site
+
+DESCRIBE, TAKE_OVER, GO_BACK = blocks(ROOT / "docs" / "from-ceph-ansible.md")
+
+
+def adopt(site: Site) -> None:
+    _write_ini_inventory(site)
+    shown.run([DESCRIBE, TAKE_OVER], site.folder, XDG_STATE_HOME=str(site.state))
+
+
+def release(site: Site) -> None:
+    shown.run([GO_BACK], site.folder, XDG_STATE_HOME=str(site.state))
+
+
+def _write_ini_inventory(site: Site) -> None:
+    """The guide's inventory is the file `hosts`."""
+    whole = yaml.safe_load(site.inventory.read_text())["all"]
+    lines = [f"{name} ansible_host={one['ansible_host']}" for name, one in whole["hosts"].items()]
+    for name, group in whole.get("children", {}).items():
+        lines += [f"[{name}]", *group["hosts"]]
+    lines += ["[all:vars]", *(f"{name}={value!r}" for name, value in whole["vars"].items())]
+    (site.folder / "hosts").write_text("\n".join(lines) + "\n")
