@@ -31,9 +31,7 @@ class Found:
     settings: dict[str, Any]
 
 
-@pytest.fixture(
-    scope="module", params=["20", pytest.param("16", marks=pytest.mark.long)], ids="ceph{}".format
-)
+@pytest.fixture(scope="module", params=["20", pytest.param("16", marks=pytest.mark.long)])
 def hosts(request: pytest.FixtureRequest) -> Iterator[Site]:
     with thrown_away(f"adoption-{request.param}", "--hosts", "2", ceph=request.param) as lab:
         yield replace(lab, manifest=lab.folder / "adopted" / "cluster.yaml")
