@@ -191,6 +191,12 @@ def test_an_option_that_cannot_move_is_named_with_the_reason(line, why):
     assert f"({why}): {line[2]}" in found.notes
 
 
+def test_variables_of_ceph_ansible_are_named_once_and_others_not_at_all():
+    names = ("monitor_address", "disable_transparent_hugepage", "my_own")
+    notes = described(untouched(), variables=names).notes
+    assert [notes.count(f"`{name}`") for name in names] == [1, 1, 0]
+
+
 def kept_by(keeper):
     other = model.OtherCluster(fsid=facts.OTHER, keeper=keeper, path="/x", daemons=("mon.a",))
     return on_hosts(facts.empty("store-a"), "a", other_clusters=(other,))
