@@ -28,15 +28,17 @@ def describe(
 ) -> Description:
     """`variables` has the names of all variables in the inventory."""
     facts, cluster = cluster_hosts.drop_unrelated_hosts(seen), seen.cluster
-    refused = tuple(refusals.of(facts, take_options=take_options))
+    refused = tuple(refusals.find_refusals(facts, take_options=take_options))
     if refused or cluster is None:
         return Description(refused=refused)
-    spec = cluster_spec.of(facts, cluster, take_options=take_options)
+    spec = cluster_spec.build_spec(facts, cluster, take_options=take_options)
     main = Document(kind="CephCluster", name=name, spec=spec)
     if refused := tuple(trial.cluster_refusals(main, seen)):
         return Description(refused=refused)
-    kept, left_out = trial.sorted_out(main, resources.of(facts, cluster), facts)
+    kept, left_out = trial.keep_exact_resources(
+        main, resources.describe_resources(facts, cluster), facts
+    )
     return Description(
         manifests=as_yaml(main, *kept),
-        notes=notes.text(facts, cluster, (main, *kept), left_out, variables),
+        notes=notes.as_markdown(facts, cluster, (main, *kept), left_out, variables),
     )

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator, Mapping
 
 from orchestrator.adoption import storage
-from orchestrator.adoption.documents import Document, Fields, given, parse
+from orchestrator.adoption.documents import Document, Fields, parse, without_empty
 from orchestrator.model import endpoints
 from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.manifest import SpecError
@@ -16,22 +16,22 @@ from orchestrator.planning.options import option_values
 DAY_SECONDS = 24 * 60 * 60
 
 
-def of(facts: Facts, cluster: Cluster, *, take_options: bool) -> Fields:
+def build_spec(facts: Facts, cluster: Cluster, *, take_options: bool) -> Fields:
     stored = {one.name: one.value for one in cluster.config if one.who == "mgr"}
     options = {**as_found.DEFAULTS, **stored}
     mutes = {one.code: {"policy": "mute"} for one in cluster.mutes if one.sticky}
-    spec = given(
-        cephVersion={"image": f"quay.io/ceph/ceph:v{min(versions(cluster))}"},
+    spec = without_empty(
+        cephVersion={"image": f"quay.io/ceph/ceph:v{min(running_versions(cluster))}"},
         dataDirHostPath="/var/lib/rook",
         mon=_count(facts, DaemonType.MON, len(cluster.mons)),
         mgr=_count(facts, DaemonType.MGR, 1 + len(cluster.mgr.standbys))
-        | given(modules=list(_modules(cluster, options))),
+        | without_empty(modules=list(_modules(cluster, options))),
         network=_network(facts, cluster),
         dashboard=_dashboard(cluster, options),
         monitoring=_monitoring(cluster, options),
         crashCollector=_crash_collector(facts, options),
-        healthCheck=given(muteHealthWarning=mutes),
-        storage=storage.of(facts, cluster),
+        healthCheck=without_empty(muteHealthWarning=mutes),
+        storage=storage.build_storage(facts, cluster),
     )
     sections: dict[str, dict[str, str]] = {}
     for section, name, value in (
@@ -39,16 +39,16 @@ def of(facts: Facts, cluster: Cluster, *, take_options: bool) -> Fields:
         *(_taken(facts) if take_options else ()),
     ):
         sections.setdefault(section, {})[name] = value
-    return spec | given(cephConfig=sections)
+    return spec | without_empty(cephConfig=sections)
 
 
-def versions(cluster: Cluster) -> set[str]:
+def running_versions(cluster: Cluster) -> set[str]:
     """The versions that the daemons run, such as 20.2.4."""
     texts = " ".join(cluster.versions.get("overall") or ())
     return set(re.findall(r"ceph version (\d+\.\d+\.\d+)", texts))
 
 
-def obstacle(option: file_options.FileOption, facts: Facts) -> str:
+def why_option_stays(option: file_options.FileOption, facts: Facts) -> str:
     """Why `--take-options` leaves an option in ceph.conf. Empty if it takes it."""
     used = any(
         option.name in options
@@ -59,8 +59,8 @@ def obstacle(option: file_options.FileOption, facts: Facts) -> str:
 
 
 def _taken(facts: Facts) -> Iterator[tuple[str, str, str]]:
-    for option in file_options.listed(facts):
-        if not obstacle(option, facts):
+    for option in file_options.options_in_files(facts):
+        if not why_option_stays(option, facts):
             yield from ((section, option.name, value) for section, value in option.values.items())
 
 
@@ -86,7 +86,7 @@ def _pinned(spec: Fields, facts: Facts, cluster: Cluster) -> Iterator[tuple[str,
 
 def _count(facts: Facts, kind: DaemonType, count: int) -> Fields:
     hosts = [host.name for host, daemon in facts.daemons(kind) if daemon.running]
-    return given(count=count, allowMultiplePerNode=len(hosts) > len(set(hosts)))
+    return without_empty(count=count, allowMultiplePerNode=len(hosts) > len(set(hosts)))
 
 
 def _modules(cluster: Cluster, options: Mapping[str, str]) -> Iterator[Fields]:
@@ -105,7 +105,7 @@ def _dashboard(cluster: Cluster, options: Mapping[str, str]) -> Fields:
     ssl = _is_true(options["mgr/dashboard/ssl"])
     port = _number(options[f"mgr/dashboard/{'ssl_' if ssl else ''}server_port"])
     prefix = options.get("mgr/dashboard/url_prefix")
-    return {"enabled": True, "ssl": ssl, **given(port=port, urlPrefix=prefix)}
+    return {"enabled": True, "ssl": ssl, **without_empty(port=port, urlPrefix=prefix)}
 
 
 def _monitoring(cluster: Cluster, options: Mapping[str, str]) -> Fields:
@@ -113,14 +113,17 @@ def _monitoring(cluster: Cluster, options: Mapping[str, str]) -> Fields:
         return {"metricsDisabled": True}
     port = _number(options.get("mgr/prometheus/server_port", ""))
     seconds = _number(options.get("mgr/prometheus/scrape_interval", ""))
-    return {"metricsDisabled": False, **given(port=port, interval=seconds and f"{seconds}s")}
+    return {
+        "metricsDisabled": False,
+        **without_empty(port=port, interval=seconds and f"{seconds}s"),
+    }
 
 
 def _crash_collector(facts: Facts, options: Mapping[str, str]) -> Fields:
     services = (one for host in facts.hosts.values() if host.daemons for one in host.services)
     on = any(one.name == "crash" and (one.enabled or one.active == "active") for one in services)
     days, rest = divmod(_number(options.get("mgr/crash/retain_interval", "")), DAY_SECONDS)
-    return {"disable": not on, **given(daysToRetain=0 if rest else days)}
+    return {"disable": not on, **without_empty(daysToRetain=0 if rest else days)}
 
 
 def _network(facts: Facts, cluster: Cluster) -> Fields:
@@ -132,14 +135,14 @@ def _network(facts: Facts, cluster: Cluster) -> Fields:
     }
     ipv4, ipv6 = _is_true(value("ms_bind_ipv4") or "true"), _is_true(value("ms_bind_ipv6"))
     secure = all(value(f"ms_{one}_mode") == "secure" for one in ("client", "cluster", "service"))
-    connections = given(
+    connections = without_empty(
         requireMsgr2=True,
-        encryption=given(enabled=secure),
-        compression=given(enabled=value("ms_osd_compress_mode") == "force"),
+        encryption=without_empty(enabled=secure),
+        compression=without_empty(enabled=value("ms_osd_compress_mode") == "force"),
     )
     has_v1 = any(endpoints.parse_ip_and_ports(mon.addrs)[1].v1 for mon in cluster.mons)
-    return given(
-        addressRanges=given(**ranges),
+    return without_empty(
+        addressRanges=without_empty(**ranges),
         ipFamily=ipv6 and not ipv4 and "IPv6",
         dualStack=ipv4 and ipv6,
         connections=not has_v1 and connections,
@@ -150,7 +153,7 @@ def _common_value(facts: Facts, cluster: Cluster, name: str) -> str:
     """The value that all daemons have for an option. Empty if they differ."""
     stored = {one.who: one.value for one in cluster.config if one.name == name}
     values = {
-        file_options.value_for(daemon, file_options.lines(host, name), stored) or ""
+        file_options.value_for(daemon, file_options.values_by_section(host, name), stored) or ""
         for host in facts.hosts.values()
         for daemon in host.daemons
     }

@@ -32,7 +32,7 @@ def parse(*documents: Document) -> Manifest:
     return parse_manifest(as_yaml(*documents), source="", kinds=CHILDREN)
 
 
-def given(**fields: object) -> Fields:
+def without_empty(**fields: object) -> Fields:
     """The fields that are not empty, zero or false."""
     return {name: value for name, value in fields.items() if value}
 
@@ -46,8 +46,8 @@ def _resource(document: Document) -> Fields:
     return {
         "apiVersion": "ceph.rook.io/v1",
         "kind": document.kind,
-        "metadata": given(
-            name=document.name, namespace=NAMESPACE, annotations=given(**annotations)
+        "metadata": without_empty(
+            name=document.name, namespace=NAMESPACE, annotations=without_empty(**annotations)
         ),
         "spec": document.spec,
     }

@@ -12,7 +12,7 @@ from orchestrator.planning.crush.crush_names import DECIDING
 SHOWN = 8
 
 
-def text(
+def as_markdown(
     facts: Facts,
     cluster: Cluster,
     documents: Sequence[Document],
@@ -53,7 +53,9 @@ def _crush(facts: Facts, cluster: Cluster) -> Iterator[str]:
     for place, buckets in places.items():
         yield f"{join_limited(buckets, SHOWN)}: in {place}; a new host gets there by `ceph_labels`"
     for name in sorted(DECIDING):
-        hosts = [one.name for one in facts.hosts.values() if file_options.lines(one, name)]
+        hosts = [
+            one.name for one in facts.hosts.values() if file_options.values_by_section(one, name)
+        ]
         if where := [*hosts, *(one.who for one in cluster.config if one.name == name)]:
             yield f"`{name}` is set for {join_limited(where, SHOWN)}"
     yield "weights of OSDs, CRUSH rules, erasure code profiles and numbers of placement groups"
@@ -70,9 +72,12 @@ def _disks(facts: Facts) -> Iterator[str]:
 def _options(facts: Facts, cluster: Cluster, main: Document) -> Iterator[str]:
     taken = {name for options in main.spec.get("cephConfig", {}).values() for name in options}
     staying: dict[str, list[str]] = {}
-    for option in file_options.listed(facts):
+    for option in file_options.options_in_files(facts):
         if option.name not in taken:
-            why = cluster_spec.obstacle(option, facts) or "`adopt --take-options` would move it"
+            why = (
+                cluster_spec.why_option_stays(option, facts)
+                or "`adopt --take-options` would move it"
+            )
             staying.setdefault(why, []).append(option.name)
     yield from (f"in ceph.conf ({why}): {', '.join(names)}" for why, names in staying.items())
     if stored := [one for one in cluster.config if one.name not in taken]:

@@ -25,7 +25,7 @@ def reason(text: str, host: HostName | None = None) -> Reason:
     return Reason(code="AdoptionRefused", host=host, message=text)
 
 
-def of(facts: Facts, *, take_options: bool) -> Iterator[Reason]:
+def find_refusals(facts: Facts, *, take_options: bool) -> Iterator[Reason]:
     yield from planning.unreachable_host_reasons(facts)
     if others := [
         one for host in facts.hosts.values() for one in _other_tools(host, facts.cluster)
@@ -59,7 +59,7 @@ def _other_tools(host: Host, cluster: Cluster | None) -> Iterator[Reason]:
 
 
 def _cluster_problems(cluster: Cluster) -> Iterator[str]:
-    running = sorted(cluster_spec.versions(cluster))
+    running = sorted(cluster_spec.running_versions(cluster))
     if (
         cluster.unanswered
         or None in (cluster.pools, cluster.filesystems)
@@ -76,7 +76,10 @@ def _cluster_problems(cluster: Cluster) -> Iterator[str]:
 
 
 def _host_problems(host: Host) -> Iterator[str]:
-    if host.daemons and "none" in file_options.lines(host, "auth_cluster_required").values():
+    if (
+        host.daemons
+        and "none" in file_options.values_by_section(host, "auth_cluster_required").values()
+    ):
         yield "cephx is off in ceph.conf; turn it on first"
     for path in host.adoption.start_commands:
         yield (

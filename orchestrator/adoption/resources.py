@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator
 
-from orchestrator.adoption.documents import Document, Fields, given
+from orchestrator.adoption.documents import Document, Fields, without_empty
 from orchestrator.kinds.clients import rules as client_rules
 from orchestrator.kinds.object_stores import found_gateways, gateways
 from orchestrator.kinds.object_stores import planning as stores
@@ -17,7 +17,7 @@ PARAMETERS = ("compression_mode", "compression_algorithm", "target_size_ratio")
 """Other parameters, such as pg_num, stay as they are: the autoscaler may change them."""
 
 
-def of(facts: Facts, cluster: Cluster) -> list[Document]:
+def describe_resources(facts: Facts, cluster: Cluster) -> list[Document]:
     return [
         *_block_pools(cluster),
         *_filesystems(facts, cluster),
@@ -30,7 +30,7 @@ def _block_pools(cluster: Cluster) -> Iterator[Document]:
     for pool in cluster.pools or ():
         own = {"cephfs", "rgw", "mgr", "mgr_devicehealth"} & {*pool.applications}
         if not own and not pool.name.startswith("."):
-            more = given(
+            more = without_empty(
                 application="rbd" not in pool.applications and next(iter(pool.applications), ""),
                 enableRBDStats=statistics.state_to_set(pool.name, PoolSpec(), cluster) is False,
             )
@@ -40,14 +40,16 @@ def _block_pools(cluster: Cluster) -> Iterator[Document]:
 def _pool(pool: Pool, cluster: Cluster) -> Fields:
     rule = next((one for one in cluster.crush_rules if one.name == pool.rule), CrushRule(name=""))
     chunks = {"dataChunks": pool.data_chunks, "codingChunks": pool.size - pool.data_chunks}
-    return given(
+    return without_empty(
         failureDomain=rule.failure_domain,
         crushRoot=rule.root != "default" and rule.root,
         deviceClass=rule.device_class,
         replicated=not pool.erasure_coded and {"size": pool.size},
         erasureCoded=pool.erasure_coded and chunks,
-        quotas=given(maxSize=pool.max_bytes and str(pool.max_bytes), maxObjects=pool.max_objects),
-        parameters=given(**{name: pool.parameters.get(name) for name in PARAMETERS}),
+        quotas=without_empty(
+            maxSize=pool.max_bytes and str(pool.max_bytes), maxObjects=pool.max_objects
+        ),
+        parameters=without_empty(**{name: pool.parameters.get(name) for name in PARAMETERS}),
     )
 
 
@@ -88,11 +90,11 @@ def _object_stores(facts: Facts, cluster: Cluster) -> Iterator[Document]:
         metadata = [_pool(pools[name], cluster) for name in names if name in pools]
         daemons = tuple(one.daemon.name for one in found)
         added = (one.name for _, one in gateways.existing_gateways(zone, facts))
-        spec = given(
+        spec = without_empty(
             preservePoolsOnDelete=True,
             metadataPool=metadata and all(one == metadata[0] for one in metadata) and metadata[0],
             dataPool=data in pools and _pool(pools[data], cluster),
-            gateway=given(
+            gateway=without_empty(
                 port=found[0].ports[0],
                 instances=len({*daemons, *added}),
                 rgwConfig=_common_options(found),
@@ -115,7 +117,7 @@ def _option(host: Host, daemon: Daemon, cluster: Cluster, name: str) -> str:
     if running := host.running_options.get(daemon.name, {}).get(name):
         return running.value
     stored = {one.who: one.value for one in cluster.config if one.name == name}
-    return file_options.value_for(daemon, file_options.lines(host, name), stored) or ""
+    return file_options.value_for(daemon, file_options.values_by_section(host, name), stored) or ""
 
 
 def _clients(cluster: Cluster) -> Iterator[Document]:
@@ -124,5 +126,5 @@ def _clients(cluster: Cluster) -> Iterator[Document]:
         internal = name.startswith(("bootstrap-", "osd-lockbox.", "crash.", "rbd-mirror."))
         if kind == "client" and not internal and not client_rules.name_error(name):
             label = re.sub(r"[^a-z0-9]+", "-", name.lower()).strip("-")
-            spec = {**given(name=label != name and name), "caps": dict(user.caps)}
+            spec = {**without_empty(name=label != name and name), "caps": dict(user.caps)}
             yield Document(kind="CephClient", name=label, spec=spec)

@@ -3,11 +3,11 @@
 from collections import Counter
 from collections.abc import Iterator
 
-from orchestrator.adoption.documents import Fields, given
+from orchestrator.adoption.documents import Fields, without_empty
 from orchestrator.model.facts import Cluster, Facts, Host, LvmOsd
 
 
-def of(facts: Facts, cluster: Cluster) -> Fields:
+def build_storage(facts: Facts, cluster: Cluster) -> Fields:
     nodes = [
         {"name": str(host.name), "devices": devices}
         for host in facts.hosts.values()
@@ -15,16 +15,21 @@ def of(facts: Facts, cluster: Cluster) -> Fields:
     ]
     roots = {cluster.crush_hosts.get(osd.host, {}).get("root", "default") for osd in cluster.osds}
     root = roots.pop() if len(roots) == 1 and "default" not in roots else ""
-    config = given(crushRoot=root)
-    return {"useAllNodes": False, "useAllDevices": False, **given(config=config, nodes=nodes)}
+    config = without_empty(crushRoot=root)
+    return {
+        "useAllNodes": False,
+        "useAllDevices": False,
+        **without_empty(config=config, nodes=nodes),
+    }
 
 
 def _devices(host: Host, cluster: Cluster) -> list[Fields]:
     found = list(_osds(host, cluster))
     counts = Counter(path for path, _ in found)
     return [
-        given(
-            name=path, config=config | given(osdsPerDevice=counts[path] > 1 and str(counts[path]))
+        without_empty(
+            name=path,
+            config=config | without_empty(osdsPerDevice=counts[path] > 1 and str(counts[path])),
         )
         for path, config in sorted(dict(found).items())
     ]
@@ -38,7 +43,7 @@ def _osds(host: Host, cluster: Cluster) -> Iterator[tuple[str, Fields]]:
         if osd.uuid in classes:
             device = osd.devices[0] if _is_made_from_disk(osd) else osd.path
             database = next(iter(osd.db_devices), "")
-            config = given(
+            config = without_empty(
                 deviceClass=classes.pop(osd.uuid),
                 metadataDevice=lasting.get(database, database),
                 encryptedDevice=osd.encrypted and "true",
@@ -46,7 +51,7 @@ def _osds(host: Host, cluster: Cluster) -> Iterator[tuple[str, Fields]]:
             yield lasting.get(device, device), config
     for disk in host.devices:
         if disk.osd and disk.osd.id >= 0 and disk.osd.uuid in classes and not disk.multipath_member:
-            yield disk.stable_path, given(deviceClass=classes.pop(disk.osd.uuid))
+            yield disk.stable_path, without_empty(deviceClass=classes.pop(disk.osd.uuid))
 
 
 def _is_made_from_disk(osd: LvmOsd) -> bool:

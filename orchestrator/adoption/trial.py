@@ -30,7 +30,7 @@ def cluster_refusals(main: Document, facts: Facts) -> Iterator[Reason]:
                 yield refusals.reason(text, change.host)
 
 
-def sorted_out(
+def keep_exact_resources(
     main: Document, resources: Sequence[Document], facts: Facts
 ) -> tuple[list[Document], list[str]]:
     """Returns the resources that are described exactly, and a note about each of the others."""

@@ -8,7 +8,7 @@ from orchestrator.model.names import HostName
 from orchestrator.model.plan import AdoptionStep
 
 
-def of_step(step: AdoptionStep) -> dict[str, Any]:
+def step_variables(step: AdoptionStep) -> dict[str, Any]:
     return {
         "adoption_state": "released" if step.releases else "adopted",
         "adoption_intents": unsafe.mark_strings({INTENT: step.record} if step.record else {}),
@@ -20,7 +20,7 @@ def of_step(step: AdoptionStep) -> dict[str, Any]:
     }
 
 
-def of_hosts(step: AdoptionStep) -> dict[HostName, dict[str, Any]]:
+def host_variables(step: AdoptionStep) -> dict[HostName, dict[str, Any]]:
     """The values have no `!unsafe` tag, because Ansible reads `!unsafe "off"` as a boolean."""
     return {
         one.host: {"adoption_options": one.options, "adoption_running": one.running}

@@ -38,7 +38,7 @@ def variables_by_host(step: PlainStep, facts: Facts) -> dict[HostName, dict[str,
         case MonStep():
             return _group_by_host("mon_daemons", _mons(step))
         case AdoptionStep():
-            return adoption.of_hosts(step)
+            return adoption.host_variables(step)
         case MgrStep():
             return _mgrs(step)
         case OsdStep():

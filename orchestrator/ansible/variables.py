@@ -227,7 +227,7 @@ def _step_variables(step: PlainStep) -> dict[str, Any]:  # noqa: PLR0911 - one f
                 **({"mon_restarts": list(step.restarts)} if step.restarts else {}),
             }
         case AdoptionStep():
-            return adoption.of_step(step)
+            return adoption.step_variables(step)
         case ConfigStep():
             return settings.config_variables(step)
         case MgrStep():

@@ -88,7 +88,7 @@ def plan(
     found = _plan_create_or_update(spec, in_service.of(usable), known, despite)
     found = retirement_plan.added(spec, found, usable)
     found = upgrade_reasons.add_to_plan(found, usable)
-    found = first_step.prepended(found, usable)
+    found = first_step.prepend_adoption_step(found, usable)
     others = (reason for reason in found.blocked if reason.host not in known)
     return replace(found, blocked=(*excluded, *others), notices=(*noted, *found.notices))
 

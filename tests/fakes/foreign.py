@@ -29,7 +29,7 @@ def untouched(**view: Any) -> Facts:
 
 def adopted(**view: Any) -> Facts:
     """The same cluster after its first run."""
-    record = {INTENT: as_found.record(untouched().cluster)}
+    record = {INTENT: as_found.build_record(untouched().cluster)}
     seen = replace(facts.healthy(), cluster=untouched(intents=record, **view).cluster)
     return on_hosts(seen, "abc", adoption=HostAdoption(recorded=True))
 

@@ -30,18 +30,18 @@ def is_untouched(host: Host) -> bool:
 def is_adopted(facts: Facts) -> bool:
     """Whether the cluster is adopted, or will be in the next run."""
     hosts = facts.hosts.values()
-    if stored(facts.cluster) or any(host.adoption.recorded for host in hosts):
+    if stored_record(facts.cluster) or any(host.adoption.recorded for host in hosts):
         return True
     built = any(one.data for host in hosts if is_untouched(host) for one in host.daemons)
     return built and not any(one.record for host in hosts for one in host.daemons)
 
 
-def stored(cluster: Cluster | None) -> Mapping[str, Any]:
+def stored_record(cluster: Cluster | None) -> Mapping[str, Any]:
     """The record of the adoption. Empty if there is none."""
     return (cluster.intents or {}).get(INTENT, {}) if cluster else {}
 
 
-def record(cluster: Cluster) -> dict[str, Any]:
+def build_record(cluster: Cluster) -> dict[str, Any]:
     """Describe the cluster as it is now. Caps are listed by type, so the record stays small."""
     caps: dict[str, list[dict[str, str]]] = {}
     for user in cluster.auth:
@@ -56,13 +56,13 @@ def record(cluster: Cluster) -> dict[str, Any]:
 
 def had_only_v2(cluster: Cluster | None) -> bool:
     """Whether the mons had no v1 address when the cluster was adopted."""
-    mons = (stored(cluster) or record(cluster)).get("mons", ()) if cluster else ()
+    mons = (stored_record(cluster) or build_record(cluster)).get("mons", ()) if cluster else ()
     return bool(mons) and all(address.startswith("v2:") for address in mons)
 
 
 def keeps_caps(facts: Facts, user: AuthEntity) -> bool:
     """Whether users of this type had such caps when the cluster was adopted."""
-    if found := stored(facts.cluster):
+    if found := stored_record(facts.cluster):
         return user.caps in found.get("caps", {}).get(_kind_of(user), ())
     return is_adopted(facts)
 

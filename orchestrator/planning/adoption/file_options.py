@@ -43,7 +43,7 @@ def sections_of(daemon: Daemon) -> tuple[str, ...]:
     return entity, entity.partition(".")[0], "global"
 
 
-def listed(facts: Facts) -> list[FileOption]:
+def options_in_files(facts: Facts) -> list[FileOption]:
     """The options in ceph.conf on hosts with daemons, except the local ones."""
     hosts = [host for host in facts.hosts.values() if host.daemons]
     found: dict[str, dict[str, str]] = {}
@@ -58,7 +58,7 @@ def listed(facts: Facts) -> list[FileOption]:
     ]
 
 
-def lines(host: Host, name: str) -> dict[str, str]:
+def values_by_section(host: Host, name: str) -> dict[str, str]:
     """The values of one option in the host's ceph.conf, by section."""
     return {section: found[name] for section, found in host.conf.sections.items() if name in found}
 
@@ -75,7 +75,7 @@ def _obstacle(name: str, values: Mapping[str, str], hosts: Sequence[Host], facts
         "OSDs with mClock remove it from the mons": name in mclock.LIMITS,
         "the mons have it with a mask": any("/" in who for who in stored),
         "a daemon would get another value": not all(
-            _keeps_value(daemon, lines(host, name), stored, values)
+            _keeps_value(daemon, values_by_section(host, name), stored, values)
             for host in hosts
             for daemon in host.daemons
         ),

@@ -19,7 +19,7 @@ RECORD = Change(
 )
 
 
-def prepended(plan: Plan, facts: Facts) -> Plan:
+def prepend_adoption_step(plan: Plan, facts: Facts) -> Plan:
     """Hosts without daemons, such as clients, are only recorded once a step works on them."""
     if plan.first is None or not plan.fsid or not as_found.is_adopted(facts):
         return plan
@@ -32,7 +32,7 @@ def prepended(plan: Plan, facts: Facts) -> Plan:
     unknown = cluster and (not cluster.auth or cluster.intents is None)
     if unknown and hosts:
         return Plan(blocked=(*plan.blocked, UNANSWERED), fsid=plan.fsid)
-    due = cluster and not unknown and not as_found.stored(cluster)
+    due = cluster and not unknown and not as_found.stored_record(cluster)
     seen = {mon.id for _, mon in facts.daemons(DaemonType.MON)}
     if due and cluster and not seen.issuperset(cluster.quorum_names):
         # The plan would replace a healthy mon whose host was only forgotten.
@@ -46,7 +46,7 @@ def prepended(plan: Plan, facts: Facts) -> Plan:
         mons=plan.first.mons,
         admin_host=plan.first.admin_host,
         hosts=tuple(AdoptedHost(host=host.name) for host in hosts),
-        record=as_found.record(cluster) if due and cluster else {},
+        record=as_found.build_record(cluster) if due and cluster else {},
     )
     return replace(plan, steps=(step, *plan.steps))
 

@@ -41,7 +41,7 @@ def plan(usual: Plan, seen: Facts) -> Plan:
     if refused := tuple(_obstacles(facts, cluster)):
         return Plan(blocked=refused, fsid=usual.fsid)
     hosts = [host for host in facts.hosts.values() if _has_records(host)]
-    found, now = as_found.stored(cluster), as_found.record(cluster)
+    found, now = as_found.stored_record(cluster), as_found.build_record(cluster)
     notices = tuple(_dependent_osds(facts))
     if not found:
         return Plan(blocked=(NOT_ADOPTED,)) if hosts else Plan(notices=notices, fsid=usual.fsid)

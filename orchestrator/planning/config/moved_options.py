@@ -80,7 +80,7 @@ def remembered(context: Context) -> Iterator[Reason]:
             name
             for options in host.running_options.values()
             for name in options.keys() & moved
-            if options[name].source == "file" and not file_options.lines(host, name)
+            if options[name].source == "file" and not file_options.values_by_section(host, name)
         }
         if names := ", ".join(sorted(running - wanted.keys())):
             text = (
@@ -101,7 +101,7 @@ def _wanted(context: Context) -> dict[str, dict[str, str]]:
 
 def _moving(context: Context) -> Iterator[ConfigSetting]:
     wanted = _wanted(context)
-    for one in file_options.listed(context.facts) if wanted else ():
+    for one in file_options.options_in_files(context.facts) if wanted else ():
         given = wanted.get(one.name, {})
         if not one.obstacle and all(
             section in given and option_values.are_equivalent(value, given[section])
@@ -116,7 +116,7 @@ def _work(context: Context, host: Host, moving: Sequence[ConfigSetting]) -> Adop
     running: dict[str, dict[str, str]] = {}
     if host.reachable and host.daemons and (host.adoption.recorded or as_found.is_untouched(host)):
         for setting in moving:
-            for section, value in file_options.lines(host, setting.name).items():
+            for section, value in file_options.values_by_section(host, setting.name).items():
                 options.setdefault(section, {})[setting.name] = value
         for one in _stale(context, host):
             if one.moved:
@@ -132,7 +132,7 @@ def _stale(context: Context, host: Host) -> Iterator[Stale]:
         running = host.running_options.get(daemon.name, {})
         for name in sorted(running.keys() & wanted.keys()):
             value = _expected(context, daemon, name, wanted[name])
-            line = file_options.value_for(daemon, file_options.lines(host, name))
+            line = file_options.value_for(daemon, file_options.values_by_section(host, name))
             if value is None or option_values.are_equivalent(running[name].value, value):
                 continue
             if line is None or option_values.are_equivalent(line, value):
