@@ -57,6 +57,8 @@ def inventory_error_message(stderr: str, lines_of: Lines = lambda _: []) -> str:
     if not text:
         return "ansible-inventory failed without a message"
     remedy = f"; remedy: {_REMEDY}" if _VAULT.search(text) else ""
+    if not remedy and text.startswith("YAML parsing failed"):  # Ansible does not name the file
+        remedy = "; remedy: correct the file in group_vars or host_vars; yamllint finds it"
     return f"the inventory cannot be read: {text.rstrip('.')}{remedy}"
 
 
@@ -79,6 +81,8 @@ def _parse_failure_message(path: str, stderr: str, lines_of: Lines) -> str:
     reason = _relevant_plugin_error(path, stderr)
     if not reason:
         return f"{path}: holds no inventory; remedy: write one, or give another path with -i"
+    if not path.endswith(_YAML) and "".join(lines_of(path)[:1]).startswith("\N{BYTE ORDER MARK}"):
+        return f"{path}:1: begins with a byte order mark; remedy: save it as UTF-8 without BOM"
     lines = (one["line"] for one in _ORIGIN.finditer(stderr) if one["path"] == path)
     line = next(lines, "")
     if line and (trace := traces.find_syntax_error_cause(lines_of(path), int(line))):

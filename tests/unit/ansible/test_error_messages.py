@@ -108,3 +108,13 @@ def test_text_copied_from_a_web_page_is_named_as_the_cause(line, expected):
 )
 def test_a_remedy_is_added_to_ansibles_errors(said, told):
     assert error_messages.with_remedy(said) == told
+
+
+def test_an_ini_file_with_a_byte_order_mark_is_named_as_such() -> None:
+    text = error_messages.inventory_error_message(INI, lambda _path: ["\ufeff[mons]"])
+    assert text.startswith("/i/hosts:1: begins with a byte order mark")
+
+
+def test_broken_yaml_without_a_path_points_to_the_files_of_variables() -> None:
+    text = error_messages.inventory_error_message("[ERROR]: YAML parsing failed: Tabs are invalid.")
+    assert "group_vars or host_vars" in text
