@@ -19,10 +19,10 @@ def release(site: Site) -> None:
 
 
 def _write_ini_inventory(site: Site) -> None:
-    """The guide's inventory is the file `hosts`."""
+    """The guide's inventory is the file `hosts.ini`."""
     whole = yaml.safe_load(site.inventory.read_text())["all"]
     lines = [f"{name} ansible_host={one['ansible_host']}" for name, one in whole["hosts"].items()]
     for name, group in whole.get("children", {}).items():
         lines += [f"[{name}]", *group["hosts"]]
     lines += ["[all:vars]", *(f"{name}={value!r}" for name, value in whole["vars"].items())]
-    (site.folder / "hosts").write_text("\n".join(lines) + "\n")
+    (site.folder / "hosts.ini").write_text("\n".join(lines) + "\n")
