@@ -1,14 +1,15 @@
-"""Lists all fields of the manifest with their path, type, default and effect."""
+"""Lists all fields of the manifest with their path, type, default, effect and description."""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
+from functools import cache
 from types import NoneType, UnionType
 from typing import Annotated, Any, Union, get_args, get_origin
 
 from pydantic import BaseModel, TypeAdapter
 from pydantic.fields import FieldInfo
 
-from handbook import wording
+from handbook import descriptions, wording
 from orchestrator.model.manifest.support import EFFECTS, GIVEN, Platform
 from orchestrator.model.spec.base import Section
 from orchestrator.model.spec.kube import KubeObject
@@ -35,28 +36,40 @@ class Field:
     type: str
     default: str
     effects: Mapping[Platform, Effect]
+    description: str
+    is_section: bool
 
 
-def fields(model: type[Section], path: str = "") -> Iterator[Field]:
+def fields(model: type[Section]) -> Iterator[Field]:
     """All fields of a section and of its subsections, in the order of the model."""
+    return (one for one in fields_and_sections(model) if not one.is_section)
+
+
+def fields_and_sections(model: type[Section], parent: str = "") -> Iterator[Field]:
+    """Like `fields`, with each subsection before its fields. A type of Kubernetes is one field."""
     for name, info in model.model_fields.items():
-        yield from _field(f"{path}.{info.alias or name}".lstrip("."), info)
+        alias = info.alias or name
+        path = f"{parent}.{alias}".lstrip(".")
+        pattern, inner = _inside(path, info.annotation)
+        is_section = _is_section(inner) and not issubclass(inner, KubeObject)
+        yield Field(
+            path=pattern.removesuffix(".*").removesuffix(".*"),
+            type="section" if is_section else _type(info),
+            default=_default(info),
+            effects={platform: _effect(platform, path, pattern) for platform in Platform},
+            description=descriptions.describe(model, alias),
+            is_section=is_section,
+        )
+        if is_section:
+            yield from fields_and_sections(inner, pattern)
 
 
-def _field(path: str, info: FieldInfo) -> Iterator[Field]:
-    pattern, inner = _inside(path, info.annotation)
-    if isinstance(inner, type) and issubclass(inner, Section) and not issubclass(inner, KubeObject):
-        yield from fields(inner, pattern)
-        return
+@cache
+def _type(info: FieldInfo) -> str:
     annotation: Any = info.annotation
     for one in info.metadata:
         annotation = Annotated[annotation, one]
-    yield Field(
-        path=pattern.removesuffix(".*").removesuffix(".*"),
-        type=wording.words(TypeAdapter(annotation).json_schema()),
-        default=_default(info),
-        effects={platform: _effect(platform, path, pattern) for platform in Platform},
-    )
+    return wording.words(TypeAdapter(annotation).json_schema())
 
 
 def _effect(platform: Platform, path: str, pattern: str) -> Effect:

@@ -25,8 +25,8 @@ means the same as no field. A required field is needed only if the section above
 If you set a field that has no effect, a warning or the plan names it.
 `make reference` makes this page.
 
-| field | type | default | has an effect |
-|---|---|---|---|
+| field | type | default | has an effect | meaning |
+|---|---|---|---|---|
 {rows}"""
 ON_HOSTS = (
     "On hosts the orchestrator makes what such an object describes. In Kubernetes it has no effect "
@@ -57,7 +57,8 @@ def _made(kind: Kind) -> str:
 
 def _row(kind: Kind, one: Field) -> str:
     default = one.default if one.default in {"", "required"} else f"`{one.default}`"
-    return f"| `{one.path}` | {one.type} | {default} | {_effect(kind, one)} |\n"
+    cells = (f"`{one.path}`", one.type, default, _effect(kind, one), one.description)
+    return f"| {' | '.join(cells)} |\n"
 
 
 def _effect(kind: Kind, one: Field) -> str:

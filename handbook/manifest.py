@@ -2,9 +2,11 @@
 
 from itertools import groupby
 
+from handbook.descriptions import describe
 from handbook.fields import Effect, Field, fields
+from orchestrator.model.crd import validations
 from orchestrator.model.manifest import Platform
-from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.spec import KIND, CephClusterSpec
 
 HEAD = """\
 # Every field of the manifest
@@ -25,6 +27,8 @@ is a warning there; in Kubernetes the manifest is refused.
 
 Paths are below `spec`. `[]` stands for any element of a list, `*` for any key of a map. `null`
 means the same as no field. Types in italics are Kubernetes' own. `make reference` makes this page.
+`kubectl explain cephcluster.spec.mon` shows the same descriptions; nested fields need kubectl and
+Kubernetes 1.27 or newer.
 
 """
 
@@ -50,13 +54,26 @@ PAGES = {
     "upgradeOSDRequiresHealthyPGs": "storage.md#restarts",
     "waitTimeoutForHealthyOSDInMinutes": "storage.md#restarts",
 }
-TABLE = "| field | type | default | on hosts | in Kubernetes |\n|---|---|---|---|---|\n"
+TABLE = """\
+| field | type | default | on hosts | in Kubernetes | meaning |
+|---|---|---|---|---|---|
+"""
+RULES = """
+## Rules of the API server
+
+Kubernetes [refuses a CephCluster](operator.md#rules-for-a-cephcluster) with these messages.
+
+| field | message |
+|---|---|
+"""
 
 
 def page() -> str:
     """The whole page. It has a section for each field directly below `spec`."""
     found = groupby(fields(CephClusterSpec), key=lambda one: _top(one.path))
-    return HEAD + "\n".join(_section(top, tuple(group)) for top, group in found)
+    sections = "\n".join(_section(top, tuple(group)) for top, group in found)
+    rules = "".join(f"| `{one.path}` | {one.message} |\n" for one in validations.BY_KIND[KIND])
+    return HEAD + sections + RULES + rules
 
 
 def _top(path: str) -> str:
@@ -64,15 +81,16 @@ def _top(path: str) -> str:
 
 
 def _section(top: str, found: tuple[Field, ...]) -> str:
-    told = f"[What it does]({PAGES[top]}).\n\n" if top in PAGES else ""
-    return f"## {top}\n\n{told}{TABLE}{''.join(_row(one) for one in found)}"
+    about = "" if found[0].path == top else f"{describe(CephClusterSpec, top)}\n\n"
+    link = f"[What it does]({PAGES[top]}).\n\n" if top in PAGES else ""
+    return f"## {top}\n\n{about}{link}{TABLE}{''.join(_row(one) for one in found)}"
 
 
 def _row(one: Field) -> str:
     default = one.default if one.default in {"", "required"} else f"`{one.default}`"
     kind = " ".join(f"*{word}*" if word[0].isupper() else word for word in one.type.split())
     effects = " | ".join(_words(one.effects[platform]) for platform in Platform)
-    return f"| `{one.path}` | {kind} | {default} | {effects} |\n"
+    return f"| `{one.path}` | {kind} | {default} | {effects} | {one.description} |\n"
 
 
 def _words(one: Effect) -> str:

@@ -5,9 +5,12 @@ from collections.abc import Iterable, Iterator
 from itertools import groupby
 from pathlib import Path
 
+from handbook import explain
 from orchestrator.kinds.table import CHILDREN, KINDS, READ
 from orchestrator.model import crd
+from orchestrator.model.crd import validations
 from orchestrator.model.manifest.kind import Kind
+from orchestrator.model.spec import KIND
 
 DEPLOY = Path(__file__).resolve().parents[1] / "deploy"
 LISTED = re.compile(r"(?:  - crds/.*\n)+")
@@ -15,11 +18,12 @@ BEGIN, END = (f"  # Made by `make crds`: {word}.\n" for word in ("begin", "end")
 
 
 def made() -> dict[str, str]:
-    """The text of each file, by its name in deploy/."""
+    """The text of each file, by its path relative to deploy/."""
     return {
-        **{f"crds/{kind.crd}.yaml": crd.text(kind) for kind in READ},
+        **{f"crds/{kind.crd}.yaml": crd.text(kind, explain.texts(kind)) for kind in READ},
         "kustomization.yaml": _kustomization(),
         "rbac/operator.yaml": _rights(),
+        "../examples/kubernetes-1.20/without-rules.yaml": _patch_without_rules(),
     }
 
 
@@ -27,6 +31,16 @@ def _kustomization() -> str:
     """kustomization.yaml with the name of each CRD file. Kustomize allows no patterns there."""
     listed = "".join(f"  - crds/{kind.crd}.yaml\n" for kind in READ)
     return LISTED.sub(listed, (DEPLOY / "kustomization.yaml").read_text(encoding="utf-8"))
+
+
+def _patch_without_rules() -> str:
+    """A JSON patch that removes the CEL rules from the CRD of CephCluster."""
+    spec = "/spec/versions/0/schema/openAPIV3Schema/properties/spec"
+    paths = sorted({one.path.replace(".", "/properties/") for one in validations.BY_KIND[KIND]})
+    return crd.HEAD + "".join(
+        f"- op: remove\n  path: {spec}/properties/{path}/x-kubernetes-validations\n"
+        for path in paths
+    )
 
 
 def _rights() -> str:

@@ -47,7 +47,7 @@ spec:
             metadata:
               type: object
             spec:
-              description: A RADOS namespace in a pool. Its name in Ceph is `name`, or by default `metadata.name`.
+              description: The desired state of the CephBlockPoolRadosNamespace.
               type: object
               required:
                 - blockPoolName
@@ -55,10 +55,13 @@ spec:
                 blockPoolName:
                   type: string
                   minLength: 1
+                  description: The CephBlockPool that holds the namespace. It cannot be changed.
                 clusterID:
                   type: string
                   pattern: ^([a-zA-Z0-9_-]{1,36})$
                   nullable: true
+                  description: The id by which StorageClasses name the namespace. Without it one is generated.
+                    It cannot be changed.
                 mirroring:
                   type: object
                   properties:
@@ -69,9 +72,12 @@ spec:
                         - pool
                         - image
                       nullable: true
+                      description: Whether all images are mirrored, or only chosen ones. This release
+                        does not act on it.
                     remoteNamespace:
                       type: string
                       nullable: true
+                      description: The namespace in the other cluster. This release does not act on it.
                     snapshotSchedules:
                       type: array
                       items:
@@ -80,17 +86,27 @@ spec:
                           interval:
                             type: string
                             nullable: true
+                            description: The time between two snapshots, such as `30m`, `24h` or `7d`.
+                              This release does not act on it.
                           path:
                             type: string
                             nullable: true
+                            description: The directory to take snapshots of, in a filesystem. This release
+                              does not act on it.
                           startTime:
                             type: string
                             nullable: true
+                            description: When the schedule begins, in ISO 8601. This release does not
+                              act on it.
                       nullable: true
+                      description: When mirror snapshots are taken. This release does not act on it.
                   nullable: true
+                  description: Mirroring of the namespace's images to another cluster. This release does
+                    not act on it.
                 name:
                   type: string
                   nullable: true
+                  description: The name in Ceph, if it differs from `metadata.name`. It cannot be changed.
             status:
               type: object
               properties:
@@ -103,28 +119,36 @@ spec:
                         type: string
                         format: date-time
                         nullable: true
+                        description: When the condition was last written.
                       lastTransitionTime:
                         type: string
                         format: date-time
                         nullable: true
+                        description: When the condition last changed.
                       message:
                         type: string
                         nullable: true
+                        description: The reason as a sentence.
                       reason:
                         type: string
                         nullable: true
+                        description: The reason as a code.
                       status:
                         type: string
                         nullable: true
+                        description: Whether the condition holds, as `True`, `False` or `Unknown`.
                       type:
                         type: string
                         nullable: true
+                        description: The name of the condition.
                   nullable: true
+                  description: Aspects of the state, such as `Ready`, each with its reason.
                 info:
                   type: object
                   additionalProperties:
                     type: string
                   nullable: true
+                  description: Details such as the `clusterID` for StorageClasses.
                 mirroringInfo:
                   type: object
                   properties:
@@ -165,6 +189,7 @@ spec:
                       type: string
                       nullable: true
                   nullable: true
+                  description: The mode and peers of mirroring. Only Rook writes this.
                 mirroringStatus:
                   type: object
                   properties:
@@ -269,9 +294,11 @@ spec:
                           nullable: true
                       nullable: true
                   nullable: true
+                  description: The health of mirroring. Only Rook writes this.
                 phase:
                   type: string
                   nullable: true
+                  description: The state in one word. It is `Ready` when the spec has been applied.
                 snapshotScheduleStatus:
                   type: object
                   properties:
@@ -312,4 +339,6 @@ spec:
                             nullable: true
                       nullable: true
                   nullable: true
+                  description: The schedules of snapshots. Only Rook writes this.
               x-kubernetes-preserve-unknown-fields: true
+              description: The state of the CephBlockPoolRadosNamespace that the operator last observed.

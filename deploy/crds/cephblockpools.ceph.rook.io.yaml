@@ -61,13 +61,13 @@ spec:
             metadata:
               type: object
             spec:
-              description: 'A pool. `name` is only for Ceph''s own pools: Kubernetes refuses a name such
-                as `.mgr`.'
+              description: The desired state of the CephBlockPool.
               type: object
               properties:
                 application:
                   type: string
                   nullable: true
+                  description: The application that Ceph records for the pool, such as `rbd`.
                 compressionMode:
                   type: string
                   enum:
@@ -77,18 +77,25 @@ spec:
                     - force
                     - ''
                   nullable: true
+                  description: When OSDs compress the pool's data. `parameters.compression_mode` wins
+                    over it.
                 crushRoot:
                   type: string
                   nullable: true
+                  description: The CRUSH root whose OSDs hold the pool. The default is default.
                 deviceClass:
                   type: string
                   nullable: true
+                  description: Uses only OSDs of this class, such as `ssd`.
                 enableCrushUpdates:
                   type: boolean
                   nullable: true
+                  description: Lets an existing replicated pool get another CRUSH rule if the manifest
+                    asks for one. Data moves then.
                 enableRBDStats:
                   type: boolean
                   nullable: true
+                  description: Collects I/O metrics for each RBD image.
                 erasureCoded:
                   type: object
                   required:
@@ -101,22 +108,28 @@ spec:
                         - isa
                         - jerasure
                       nullable: true
+                      description: Ceph's erasure code plugin.
                     codingChunks:
                       type: integer
                       minimum: 0
+                      description: The number of parity chunks (m). So many chunks can be lost without
+                        losing data.
                     crushNumFailureDomains:
                       type: integer
                       minimum: 1
                       format: int32
                       nullable: true
+                      description: Over how many failure domains the chunks are spread.
                     crushOSDsPerFailureDomain:
                       type: integer
                       minimum: 1
                       format: int32
                       nullable: true
+                      description: How many chunks one failure domain holds at most.
                     dataChunks:
                       type: integer
                       minimum: 0
+                      description: The number of chunks into which data is split (k).
                     stripeUnit:
                       enum:
                         - 4Ki
@@ -126,16 +139,21 @@ spec:
                         - 1Mi
                       x-kubernetes-int-or-string: true
                       nullable: true
+                      description: The amount of data in one chunk of a stripe.
                   nullable: true
+                  description: Stores data as chunks with parity. Use either this or `replicated`.
                 failureDomain:
                   type: string
                   nullable: true
+                  description: The CRUSH type over which copies or chunks are spread, such as `osd`, `host`
+                    or `rack`. The default is host.
                 mirroring:
                   type: object
                   properties:
                     enabled:
                       type: boolean
                       nullable: true
+                      description: Asks to mirror the pool. This release does not act on it.
                     mode:
                       type: string
                       enum:
@@ -143,6 +161,8 @@ spec:
                         - image
                         - init-only
                       nullable: true
+                      description: Whether all images are mirrored, or only chosen ones. This release
+                        does not act on it.
                     peers:
                       type: object
                       properties:
@@ -151,7 +171,10 @@ spec:
                           items:
                             type: string
                           nullable: true
+                          description: The Secrets with the bootstrap tokens of the peers. This release
+                            does not act on it.
                       nullable: true
+                      description: The clusters to mirror with. This release does not act on it.
                     snapshotSchedules:
                       type: array
                       items:
@@ -160,14 +183,23 @@ spec:
                           interval:
                             type: string
                             nullable: true
+                            description: The time between two snapshots, such as `30m`, `24h` or `7d`.
+                              This release does not act on it.
                           path:
                             type: string
                             nullable: true
+                            description: The directory to take snapshots of, in a filesystem. This release
+                              does not act on it.
                           startTime:
                             type: string
                             nullable: true
+                            description: When the schedule begins, in ISO 8601. This release does not
+                              act on it.
                       nullable: true
+                      description: When mirror snapshots are taken. This release does not act on it.
                   nullable: true
+                  description: Mirroring of RBD images to another cluster. This release does not act on
+                    it.
                 name:
                   type: string
                   enum:
@@ -175,12 +207,14 @@ spec:
                     - .nfs
                     - .mgr
                   nullable: true
+                  description: The name of one of Ceph's own pools, which `metadata.name` cannot hold.
                 parameters:
                   type: object
                   additionalProperties:
                     type: string
                   x-kubernetes-preserve-unknown-fields: true
                   nullable: true
+                  description: Pool settings as for `ceph osd pool set`. All values are strings.
                 quotas:
                   type: object
                   properties:
@@ -188,15 +222,20 @@ spec:
                       type: integer
                       format: int64
                       nullable: true
+                      description: The limit in bytes, or 0 for none. `maxSize` wins over it.
                     maxObjects:
                       type: integer
                       format: int64
                       nullable: true
+                      description: The limit for the number of RADOS objects, or 0 for none.
                     maxSize:
                       type: string
                       pattern: ^([0-9]+[\.]?[0-9]*([KMGTPE]i|[kMGTPE])?)$
                       nullable: true
+                      description: The limit as a size, such as `10Gi`, or `"0"` for none.
                   nullable: true
+                  description: Limits for the pool. If a field is missing, the pool keeps its present
+                    limit.
                 replicated:
                   type: object
                   required:
@@ -211,28 +250,39 @@ spec:
                         primaryDeviceClass:
                           type: string
                           minLength: 1
+                          description: The device class for the first copy, which serves reads.
                         secondaryDeviceClass:
                           type: string
                           minLength: 1
+                          description: The device class for the other copies.
                       nullable: true
+                      description: Puts the first copy on one class of disks, and the others on another.
                     replicasPerFailureDomain:
                       type: integer
                       minimum: 1
                       nullable: true
+                      description: How many copies each failure domain holds.
                     requireSafeReplicaSize:
                       type: boolean
                       nullable: true
+                      description: Refuses a `size` of 1.
                     size:
                       type: integer
                       minimum: 0
+                      description: The number of copies. With 1, losing a disk loses data.
                     subFailureDomain:
                       type: string
                       nullable: true
+                      description: The CRUSH type over which the copies within one failure domain are
+                        spread. The default is host.
                     targetSizeRatio:
                       type: number
                       minimum: 0
                       nullable: true
+                      description: The pool's expected size relative to other pools, for the number of
+                        its placement groups.
                   nullable: true
+                  description: Stores whole copies of the data. Use either this or `erasureCoded`.
                 statusCheck:
                   type: object
                   properties:
@@ -242,15 +292,20 @@ spec:
                         disabled:
                           type: boolean
                           nullable: true
+                          description: Turns this check off. This release does not act on it.
                         interval:
                           type: string
                           nullable: true
+                          description: The time between two checks. This release does not act on it.
                         timeout:
                           type: string
                           nullable: true
+                          description: A time limit for this check. This release does not act on it.
                       nullable: true
+                      description: The check of the mirroring status. This release does not act on it.
                   x-kubernetes-preserve-unknown-fields: true
                   nullable: true
+                  description: Periodic checks of the pool. This release does not act on it.
             status:
               type: object
               properties:
@@ -263,15 +318,20 @@ spec:
                         keyCephVersion:
                           type: string
                           nullable: true
+                          description: The version of Ceph at the last rotation.
                         keyGeneration:
                           type: integer
                           format: int32
                           nullable: true
+                          description: The generation that all these keys have reached.
                         keyType:
                           type: string
                           nullable: true
+                          description: The type of the keys.
                       nullable: true
+                      description: The key of mirror peers, which this release does not rotate.
                   nullable: true
+                  description: How far keys have been rotated.
                 conditions:
                   type: array
                   items:
@@ -281,28 +341,36 @@ spec:
                         type: string
                         format: date-time
                         nullable: true
+                        description: When the condition was last written.
                       lastTransitionTime:
                         type: string
                         format: date-time
                         nullable: true
+                        description: When the condition last changed.
                       message:
                         type: string
                         nullable: true
+                        description: The reason as a sentence.
                       reason:
                         type: string
                         nullable: true
+                        description: The reason as a code.
                       status:
                         type: string
                         nullable: true
+                        description: Whether the condition holds, as `True`, `False` or `Unknown`.
                       type:
                         type: string
                         nullable: true
+                        description: The name of the condition.
                   nullable: true
+                  description: Aspects of the state, such as `Ready`, each with its reason.
                 info:
                   type: object
                   additionalProperties:
                     type: string
                   nullable: true
+                  description: Names and other details for those who use this object.
                 mirroringInfo:
                   type: object
                   properties:
@@ -343,6 +411,7 @@ spec:
                       type: string
                       nullable: true
                   nullable: true
+                  description: The mode and peers of mirroring. Only Rook writes this.
                 mirroringStatus:
                   type: object
                   properties:
@@ -447,16 +516,20 @@ spec:
                           nullable: true
                       nullable: true
                   nullable: true
+                  description: The health of mirroring. Only Rook writes this.
                 observedGeneration:
                   type: integer
                   format: int64
                   nullable: true
+                  description: The `metadata.generation` that this status is for.
                 phase:
                   type: string
                   nullable: true
+                  description: The state in one word. It is `Ready` when the spec has been applied.
                 poolID:
                   type: integer
                   nullable: true
+                  description: Ceph's number of the pool.
                 snapshotScheduleStatus:
                   type: object
                   properties:
@@ -497,4 +570,6 @@ spec:
                             nullable: true
                       nullable: true
                   nullable: true
+                  description: The schedules of snapshots. Only Rook writes this.
               x-kubernetes-preserve-unknown-fields: true
+              description: The state of the CephBlockPool that the operator last observed.

@@ -42,12 +42,7 @@ spec:
             metadata:
               type: object
             spec:
-              description: 'The user for an application.
-
-
-                `name` is the user''s name in Ceph, without `client.`.
-
-                If `name` is missing, the name of the object is used.'
+              description: The desired state of the CephClient.
               type: object
               required:
                 - caps
@@ -57,15 +52,20 @@ spec:
                   additionalProperties:
                     type: string
                   x-kubernetes-preserve-unknown-fields: true
+                  description: The user's permissions, by type of daemon, such as `profile rbd` for `mon`.
                 name:
                   type: string
                   nullable: true
+                  description: The user's name without `client.`, if it differs from `metadata.name`.
                 removeSecret:
                   type: boolean
                   nullable: true
+                  description: Keeps no Secret with the user's key.
                 secretName:
                   type: string
                   nullable: true
+                  description: The Secret for the user's key, in place of `rook-ceph-client-NAME`. It
+                    cannot be changed.
                 security:
                   type: object
                   properties:
@@ -78,6 +78,8 @@ spec:
                           maximum: 4294967295
                           format: int64
                           nullable: true
+                          description: Raise this number to rotate the keys. Keys that were never rotated
+                            have generation 1.
                         keyRotationPolicy:
                           type: string
                           enum:
@@ -85,14 +87,20 @@ spec:
                             - Disabled
                             - KeyGeneration
                           nullable: true
+                          description: With `KeyGeneration`, keys are rotated when `keyGeneration` rises.
+                            Otherwise they stay.
                         keyType:
                           type: string
                           enum:
                             - aes
                             - aes256k
                           nullable: true
+                          description: The type of new keys. Kernel clients need Linux 7.0 for `aes256k`.
                       nullable: true
+                      description: Type and rotation of the key. After a rotation the old key ends at
+                        once.
                   nullable: true
+                  description: Settings for the user's key.
             status:
               type: object
               properties:
@@ -102,14 +110,18 @@ spec:
                     keyCephVersion:
                       type: string
                       nullable: true
+                      description: The version of Ceph at the last rotation.
                     keyGeneration:
                       type: integer
                       format: int32
                       nullable: true
+                      description: The generation that all these keys have reached.
                     keyType:
                       type: string
                       nullable: true
+                      description: The type of the keys.
                   nullable: true
+                  description: How far keys have been rotated.
                 conditions:
                   type: array
                   items:
@@ -119,33 +131,44 @@ spec:
                         type: string
                         format: date-time
                         nullable: true
+                        description: When the condition was last written.
                       lastTransitionTime:
                         type: string
                         format: date-time
                         nullable: true
+                        description: When the condition last changed.
                       message:
                         type: string
                         nullable: true
+                        description: The reason as a sentence.
                       reason:
                         type: string
                         nullable: true
+                        description: The reason as a code.
                       status:
                         type: string
                         nullable: true
+                        description: Whether the condition holds, as `True`, `False` or `Unknown`.
                       type:
                         type: string
                         nullable: true
+                        description: The name of the condition.
                   nullable: true
+                  description: Aspects of the state, such as `Ready`, each with its reason.
                 info:
                   type: object
                   additionalProperties:
                     type: string
                   nullable: true
+                  description: Details such as the name of the user's Secret.
                 observedGeneration:
                   type: integer
                   format: int64
                   nullable: true
+                  description: The `metadata.generation` that this status is for.
                 phase:
                   type: string
                   nullable: true
+                  description: The state in one word. It is `Ready` when the spec has been applied.
               x-kubernetes-preserve-unknown-fields: true
+              description: The state of the CephClient that the operator last observed.

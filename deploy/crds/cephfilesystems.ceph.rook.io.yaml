@@ -47,10 +47,7 @@ spec:
             metadata:
               type: object
             spec:
-              description: 'A filesystem.
-
-
-                If `dataPools` is missing, the filesystem must exist already, and only its MDS are managed.'
+              description: The desired state of the CephFilesystem.
               type: object
               required:
                 - metadataPool
@@ -64,6 +61,8 @@ spec:
                       application:
                         type: string
                         nullable: true
+                        description: The application that Ceph records for the pool, such as `rbd`. This
+                          release does not act on it.
                       compressionMode:
                         type: string
                         enum:
@@ -73,18 +72,26 @@ spec:
                           - force
                           - ''
                         nullable: true
+                        description: When OSDs compress the pool's data. `parameters.compression_mode`
+                          wins over it.
                       crushRoot:
                         type: string
                         nullable: true
+                        description: The CRUSH root whose OSDs hold the pool. The default is default.
                       deviceClass:
                         type: string
                         nullable: true
+                        description: Uses only OSDs of this class, such as `ssd`.
                       enableCrushUpdates:
                         type: boolean
                         nullable: true
+                        description: Lets an existing replicated pool get another CRUSH rule if the manifest
+                          asks for one. Data moves then.
                       enableRBDStats:
                         type: boolean
                         nullable: true
+                        description: Collects I/O metrics for each RBD image. This release does not act
+                          on it.
                       erasureCoded:
                         type: object
                         required:
@@ -97,22 +104,28 @@ spec:
                               - isa
                               - jerasure
                             nullable: true
+                            description: Ceph's erasure code plugin.
                           codingChunks:
                             type: integer
                             minimum: 0
+                            description: The number of parity chunks (m). So many chunks can be lost without
+                              losing data.
                           crushNumFailureDomains:
                             type: integer
                             minimum: 1
                             format: int32
                             nullable: true
+                            description: Over how many failure domains the chunks are spread.
                           crushOSDsPerFailureDomain:
                             type: integer
                             minimum: 1
                             format: int32
                             nullable: true
+                            description: How many chunks one failure domain holds at most.
                           dataChunks:
                             type: integer
                             minimum: 0
+                            description: The number of chunks into which data is split (k).
                           stripeUnit:
                             enum:
                               - 4Ki
@@ -122,16 +135,21 @@ spec:
                               - 1Mi
                             x-kubernetes-int-or-string: true
                             nullable: true
+                            description: The amount of data in one chunk of a stripe.
                         nullable: true
+                        description: Stores data as chunks with parity. Use either this or `replicated`.
                       failureDomain:
                         type: string
                         nullable: true
+                        description: The CRUSH type over which copies or chunks are spread, such as `osd`,
+                          `host` or `rack`. The default is host.
                       mirroring:
                         type: object
                         properties:
                           enabled:
                             type: boolean
                             nullable: true
+                            description: Asks to mirror the pool. This release does not act on it.
                           mode:
                             type: string
                             enum:
@@ -139,6 +157,8 @@ spec:
                               - image
                               - init-only
                             nullable: true
+                            description: Whether all images are mirrored, or only chosen ones. This release
+                              does not act on it.
                           peers:
                             type: object
                             properties:
@@ -147,7 +167,10 @@ spec:
                                 items:
                                   type: string
                                 nullable: true
+                                description: The Secrets with the bootstrap tokens of the peers. This
+                                  release does not act on it.
                             nullable: true
+                            description: The clusters to mirror with. This release does not act on it.
                           snapshotSchedules:
                             type: array
                             items:
@@ -156,22 +179,35 @@ spec:
                                 interval:
                                   type: string
                                   nullable: true
+                                  description: The time between two snapshots, such as `30m`, `24h` or
+                                    `7d`. This release does not act on it.
                                 path:
                                   type: string
                                   nullable: true
+                                  description: The directory to take snapshots of, in a filesystem. This
+                                    release does not act on it.
                                 startTime:
                                   type: string
                                   nullable: true
+                                  description: When the schedule begins, in ISO 8601. This release does
+                                    not act on it.
                             nullable: true
+                            description: When mirror snapshots are taken. This release does not act on
+                              it.
                         nullable: true
+                        description: Mirroring of RBD images to another cluster. This release does not
+                          act on it.
                       name:
                         type: string
                         nullable: true
+                        description: The pool's name. In Ceph it follows the filesystem's name and a dash,
+                          unless `preservePoolNames` is set.
                       parameters:
                         type: object
                         additionalProperties:
                           type: string
                         nullable: true
+                        description: Pool settings as for `ceph osd pool set`. All values are strings.
                       quotas:
                         type: object
                         properties:
@@ -179,15 +215,20 @@ spec:
                             type: integer
                             format: int64
                             nullable: true
+                            description: The limit in bytes, or 0 for none. `maxSize` wins over it.
                           maxObjects:
                             type: integer
                             format: int64
                             nullable: true
+                            description: The limit for the number of RADOS objects, or 0 for none.
                           maxSize:
                             type: string
                             pattern: ^([0-9]+[\.]?[0-9]*([KMGTPE]i|[kMGTPE])?)$
                             nullable: true
+                            description: The limit as a size, such as `10Gi`, or `"0"` for none.
                         nullable: true
+                        description: Limits for the pool. If a field is missing, the pool keeps its present
+                          limit.
                       replicated:
                         type: object
                         required:
@@ -202,28 +243,40 @@ spec:
                               primaryDeviceClass:
                                 type: string
                                 minLength: 1
+                                description: The device class for the first copy, which serves reads.
                               secondaryDeviceClass:
                                 type: string
                                 minLength: 1
+                                description: The device class for the other copies.
                             nullable: true
+                            description: Puts the first copy on one class of disks, and the others on
+                              another.
                           replicasPerFailureDomain:
                             type: integer
                             minimum: 1
                             nullable: true
+                            description: How many copies each failure domain holds.
                           requireSafeReplicaSize:
                             type: boolean
                             nullable: true
+                            description: Refuses a `size` of 1.
                           size:
                             type: integer
                             minimum: 0
+                            description: The number of copies. With 1, losing a disk loses data.
                           subFailureDomain:
                             type: string
                             nullable: true
+                            description: The CRUSH type over which the copies within one failure domain
+                              are spread. The default is host.
                           targetSizeRatio:
                             type: number
                             minimum: 0
                             nullable: true
+                            description: The pool's expected size relative to other pools, for the number
+                              of its placement groups.
                         nullable: true
+                        description: Stores whole copies of the data. Use either this or `erasureCoded`.
                       statusCheck:
                         type: object
                         properties:
@@ -233,21 +286,33 @@ spec:
                               disabled:
                                 type: boolean
                                 nullable: true
+                                description: Turns this check off. This release does not act on it.
                               interval:
                                 type: string
                                 nullable: true
+                                description: The time between two checks. This release does not act on
+                                  it.
                               timeout:
                                 type: string
                                 nullable: true
+                                description: A time limit for this check. This release does not act on
+                                  it.
                             nullable: true
+                            description: The check of the mirroring status. This release does not act
+                              on it.
                         nullable: true
+                        description: Periodic checks of the pool. This release does not act on it.
                   nullable: true
+                  description: The pools for the contents of files. Without any, the filesystem must exist
+                    already, and only its MDS are managed.
                 metadataPool:
                   type: object
                   properties:
                     application:
                       type: string
                       nullable: true
+                      description: The application that Ceph records for the pool, such as `rbd`. This
+                        release does not act on it.
                     compressionMode:
                       type: string
                       enum:
@@ -257,18 +322,26 @@ spec:
                         - force
                         - ''
                       nullable: true
+                      description: When OSDs compress the pool's data. `parameters.compression_mode` wins
+                        over it.
                     crushRoot:
                       type: string
                       nullable: true
+                      description: The CRUSH root whose OSDs hold the pool. The default is default.
                     deviceClass:
                       type: string
                       nullable: true
+                      description: Uses only OSDs of this class, such as `ssd`.
                     enableCrushUpdates:
                       type: boolean
                       nullable: true
+                      description: Lets an existing replicated pool get another CRUSH rule if the manifest
+                        asks for one. Data moves then.
                     enableRBDStats:
                       type: boolean
                       nullable: true
+                      description: Collects I/O metrics for each RBD image. This release does not act
+                        on it.
                     erasureCoded:
                       type: object
                       required:
@@ -281,22 +354,28 @@ spec:
                             - isa
                             - jerasure
                           nullable: true
+                          description: Ceph's erasure code plugin.
                         codingChunks:
                           type: integer
                           minimum: 0
+                          description: The number of parity chunks (m). So many chunks can be lost without
+                            losing data.
                         crushNumFailureDomains:
                           type: integer
                           minimum: 1
                           format: int32
                           nullable: true
+                          description: Over how many failure domains the chunks are spread.
                         crushOSDsPerFailureDomain:
                           type: integer
                           minimum: 1
                           format: int32
                           nullable: true
+                          description: How many chunks one failure domain holds at most.
                         dataChunks:
                           type: integer
                           minimum: 0
+                          description: The number of chunks into which data is split (k).
                         stripeUnit:
                           enum:
                             - 4Ki
@@ -306,16 +385,21 @@ spec:
                             - 1Mi
                           x-kubernetes-int-or-string: true
                           nullable: true
+                          description: The amount of data in one chunk of a stripe.
                       nullable: true
+                      description: Stores data as chunks with parity. Use either this or `replicated`.
                     failureDomain:
                       type: string
                       nullable: true
+                      description: The CRUSH type over which copies or chunks are spread, such as `osd`,
+                        `host` or `rack`. The default is host.
                     mirroring:
                       type: object
                       properties:
                         enabled:
                           type: boolean
                           nullable: true
+                          description: Asks to mirror the pool. This release does not act on it.
                         mode:
                           type: string
                           enum:
@@ -323,6 +407,8 @@ spec:
                             - image
                             - init-only
                           nullable: true
+                          description: Whether all images are mirrored, or only chosen ones. This release
+                            does not act on it.
                         peers:
                           type: object
                           properties:
@@ -331,7 +417,10 @@ spec:
                               items:
                                 type: string
                               nullable: true
+                              description: The Secrets with the bootstrap tokens of the peers. This release
+                                does not act on it.
                           nullable: true
+                          description: The clusters to mirror with. This release does not act on it.
                         snapshotSchedules:
                           type: array
                           items:
@@ -340,22 +429,34 @@ spec:
                               interval:
                                 type: string
                                 nullable: true
+                                description: The time between two snapshots, such as `30m`, `24h` or `7d`.
+                                  This release does not act on it.
                               path:
                                 type: string
                                 nullable: true
+                                description: The directory to take snapshots of, in a filesystem. This
+                                  release does not act on it.
                               startTime:
                                 type: string
                                 nullable: true
+                                description: When the schedule begins, in ISO 8601. This release does
+                                  not act on it.
                           nullable: true
+                          description: When mirror snapshots are taken. This release does not act on it.
                       nullable: true
+                      description: Mirroring of RBD images to another cluster. This release does not act
+                        on it.
                     name:
                       type: string
                       nullable: true
+                      description: The pool's name. In Ceph it follows the filesystem's name and a dash,
+                        unless `preservePoolNames` is set.
                     parameters:
                       type: object
                       additionalProperties:
                         type: string
                       nullable: true
+                      description: Pool settings as for `ceph osd pool set`. All values are strings.
                     quotas:
                       type: object
                       properties:
@@ -363,15 +464,20 @@ spec:
                           type: integer
                           format: int64
                           nullable: true
+                          description: The limit in bytes, or 0 for none. `maxSize` wins over it.
                         maxObjects:
                           type: integer
                           format: int64
                           nullable: true
+                          description: The limit for the number of RADOS objects, or 0 for none.
                         maxSize:
                           type: string
                           pattern: ^([0-9]+[\.]?[0-9]*([KMGTPE]i|[kMGTPE])?)$
                           nullable: true
+                          description: The limit as a size, such as `10Gi`, or `"0"` for none.
                       nullable: true
+                      description: Limits for the pool. If a field is missing, the pool keeps its present
+                        limit.
                     replicated:
                       type: object
                       required:
@@ -386,28 +492,39 @@ spec:
                             primaryDeviceClass:
                               type: string
                               minLength: 1
+                              description: The device class for the first copy, which serves reads.
                             secondaryDeviceClass:
                               type: string
                               minLength: 1
+                              description: The device class for the other copies.
                           nullable: true
+                          description: Puts the first copy on one class of disks, and the others on another.
                         replicasPerFailureDomain:
                           type: integer
                           minimum: 1
                           nullable: true
+                          description: How many copies each failure domain holds.
                         requireSafeReplicaSize:
                           type: boolean
                           nullable: true
+                          description: Refuses a `size` of 1.
                         size:
                           type: integer
                           minimum: 0
+                          description: The number of copies. With 1, losing a disk loses data.
                         subFailureDomain:
                           type: string
                           nullable: true
+                          description: The CRUSH type over which the copies within one failure domain
+                            are spread. The default is host.
                         targetSizeRatio:
                           type: number
                           minimum: 0
                           nullable: true
+                          description: The pool's expected size relative to other pools, for the number
+                            of its placement groups.
                       nullable: true
+                      description: Stores whole copies of the data. Use either this or `erasureCoded`.
                     statusCheck:
                       type: object
                       properties:
@@ -417,14 +534,21 @@ spec:
                             disabled:
                               type: boolean
                               nullable: true
+                              description: Turns this check off. This release does not act on it.
                             interval:
                               type: string
                               nullable: true
+                              description: The time between two checks. This release does not act on it.
                             timeout:
                               type: string
                               nullable: true
+                              description: A time limit for this check. This release does not act on it.
                           nullable: true
+                          description: The check of the mirroring status. This release does not act on
+                            it.
                       nullable: true
+                      description: Periodic checks of the pool. This release does not act on it.
+                  description: The replicated pool for directories and other metadata.
                 metadataServer:
                   type: object
                   required:
@@ -434,35 +558,45 @@ spec:
                       type: integer
                       minimum: 1
                       maximum: 50
+                      description: How many MDS serve the filesystem at the same time.
                     activeStandby:
                       type: boolean
                       nullable: true
+                      description: Gives each active MDS a standby that follows its journal, to take over
+                        quickly.
                     annotations:
                       type: object
                       additionalProperties:
                         type: string
                       nullable: true
+                      description: Annotations for the pods.
                     cacheMemoryLimitFactor:
                       type: number
                       minimum: 0
                       maximum: 1
                       nullable: true
+                      description: The share of the memory limit that is for the cache. Without it that
+                        is half.
                     cacheMemoryRequestFactor:
                       type: number
                       minimum: 0
                       maximum: 1
                       nullable: true
+                      description: The share of the memory request that is for the cache, if there is
+                        no limit.
                     labels:
                       type: object
                       additionalProperties:
                         type: string
                       nullable: true
+                      description: Labels for the pods.
                     livenessProbe:
                       type: object
                       properties:
                         disabled:
                           type: boolean
                           nullable: true
+                          description: Leaves this probe out of the pods.
                         probe:
                           type: object
                           properties:
@@ -559,7 +693,9 @@ spec:
                               format: int32
                               nullable: true
                           nullable: true
+                          description: Settings for the probe, with the same fields as in a container.
                       nullable: true
+                      description: The liveness probe of the pods.
                     placement:
                       type: object
                       properties:
@@ -1089,9 +1225,12 @@ spec:
                                 type: string
                           nullable: true
                       nullable: true
+                      description: Where the MDS may run. Affinities, tolerations and spread constraints
+                        have the same fields as in a pod.
                     priorityClassName:
                       type: string
                       nullable: true
+                      description: The PriorityClass of the pods.
                     resources:
                       type: object
                       properties:
@@ -1127,12 +1266,14 @@ spec:
                             x-kubernetes-int-or-string: true
                           nullable: true
                       nullable: true
+                      description: Requests and limits of CPU and memory for each MDS.
                     startupProbe:
                       type: object
                       properties:
                         disabled:
                           type: boolean
                           nullable: true
+                          description: Leaves this probe out of the pods.
                         probe:
                           type: object
                           properties:
@@ -1229,13 +1370,17 @@ spec:
                               format: int32
                               nullable: true
                           nullable: true
+                          description: Settings for the probe, with the same fields as in a container.
                       nullable: true
+                      description: The startup probe of the pods.
+                  description: The metadata servers (MDS) of the filesystem.
                 mirroring:
                   type: object
                   properties:
                     enabled:
                       type: boolean
                       nullable: true
+                      description: Asks to mirror the filesystem. This release does not act on it.
                     peers:
                       type: object
                       properties:
@@ -1244,7 +1389,10 @@ spec:
                           items:
                             type: string
                           nullable: true
+                          description: The Secrets with the bootstrap tokens of the peers. This release
+                            does not act on it.
                       nullable: true
+                      description: The clusters to mirror to. This release does not act on it.
                     snapshotRetention:
                       type: array
                       items:
@@ -1253,10 +1401,16 @@ spec:
                           duration:
                             type: string
                             nullable: true
+                            description: How long the snapshots are kept. This release does not act on
+                              it.
                           path:
                             type: string
                             nullable: true
+                            description: The directory whose snapshots are meant. This release does not
+                              act on it.
                       nullable: true
+                      description: How long scheduled snapshots are kept. This release does not act on
+                        it.
                     snapshotSchedules:
                       type: array
                       items:
@@ -1265,23 +1419,37 @@ spec:
                           interval:
                             type: string
                             nullable: true
+                            description: The time between two snapshots, such as `30m`, `24h` or `7d`.
+                              This release does not act on it.
                           path:
                             type: string
                             nullable: true
+                            description: The directory to take snapshots of, in a filesystem. This release
+                              does not act on it.
                           startTime:
                             type: string
                             nullable: true
+                            description: When the schedule begins, in ISO 8601. This release does not
+                              act on it.
                       nullable: true
+                      description: When snapshots are taken. This release does not act on it.
                   nullable: true
+                  description: Mirroring of snapshots to another cluster. This release does not act on
+                    it.
                 preserveFilesystemOnDelete:
                   type: boolean
                   nullable: true
+                  description: Keeps the filesystem and its files when this object is deleted. Only the
+                    MDS go.
                 preservePoolNames:
                   type: boolean
                   nullable: true
+                  description: Uses the `name` of each pool as it is, without the filesystem's name in
+                    front.
                 preservePoolsOnDelete:
                   type: boolean
                   nullable: true
+                  description: Has the same effect as `preserveFilesystemOnDelete`.
                 statusCheck:
                   type: object
                   properties:
@@ -1291,14 +1459,19 @@ spec:
                         disabled:
                           type: boolean
                           nullable: true
+                          description: Turns this check off. This release does not act on it.
                         interval:
                           type: string
                           nullable: true
+                          description: The time between two checks. This release does not act on it.
                         timeout:
                           type: string
                           nullable: true
+                          description: A time limit for this check. This release does not act on it.
                       nullable: true
+                      description: The check of the mirroring status. This release does not act on it.
                   nullable: true
+                  description: Periodic checks of the filesystem. This release does not act on it.
             status:
               type: object
               properties:
@@ -1311,15 +1484,20 @@ spec:
                         keyCephVersion:
                           type: string
                           nullable: true
+                          description: The version of Ceph at the last rotation.
                         keyGeneration:
                           type: integer
                           format: int32
                           nullable: true
+                          description: The generation that all these keys have reached.
                         keyType:
                           type: string
                           nullable: true
+                          description: The type of the keys.
                       nullable: true
+                      description: The keys of the MDS.
                   nullable: true
+                  description: How far keys have been rotated.
                 conditions:
                   type: array
                   items:
@@ -1329,28 +1507,36 @@ spec:
                         type: string
                         format: date-time
                         nullable: true
+                        description: When the condition was last written.
                       lastTransitionTime:
                         type: string
                         format: date-time
                         nullable: true
+                        description: When the condition last changed.
                       message:
                         type: string
                         nullable: true
+                        description: The reason as a sentence.
                       reason:
                         type: string
                         nullable: true
+                        description: The reason as a code.
                       status:
                         type: string
                         nullable: true
+                        description: Whether the condition holds, as `True`, `False` or `Unknown`.
                       type:
                         type: string
                         nullable: true
+                        description: The name of the condition.
                   nullable: true
+                  description: Aspects of the state, such as `Ready`, each with its reason.
                 info:
                   type: object
                   additionalProperties:
                     type: string
                   nullable: true
+                  description: Names and other details for those who use this object.
                 mirroringStatus:
                   type: object
                   properties:
@@ -1420,13 +1606,16 @@ spec:
                       type: string
                       nullable: true
                   nullable: true
+                  description: The health of mirroring. Only Rook writes this.
                 observedGeneration:
                   type: integer
                   format: int64
                   nullable: true
+                  description: The `metadata.generation` that this status is for.
                 phase:
                   type: string
                   nullable: true
+                  description: The state in one word. It is `Ready` when the spec has been applied.
                 snapshotScheduleStatus:
                   type: object
                   properties:
@@ -1463,4 +1652,6 @@ spec:
                             nullable: true
                       nullable: true
                   nullable: true
+                  description: The schedules of snapshots. Only Rook writes this.
               x-kubernetes-preserve-unknown-fields: true
+              description: The state of the CephFilesystem that the operator last observed.

@@ -53,8 +53,7 @@ spec:
             metadata:
               type: object
             spec:
-              description: An object store. If the manifest does not describe its pools, they must exist
-                already.
+              description: The desired state of the CephObjectStore.
               type: object
               properties:
                 allowUsersInNamespaces:
@@ -62,6 +61,8 @@ spec:
                   items:
                     type: string
                   nullable: true
+                  description: Other namespaces that may have users of this store. This release does not
+                    act on it.
                 auth:
                   type: object
                   properties:
@@ -76,29 +77,45 @@ spec:
                           type: array
                           items:
                             type: string
+                          description: The Keystone roles that may use the store. This release does not
+                            act on it.
                         implicitTenants:
                           type: string
                           nullable: true
+                          description: For which protocols new users get a tenant of their own. This release
+                            does not act on it.
                         revocationInterval:
                           type: integer
                           format: int64
                           nullable: true
+                          description: The seconds between two checks for revoked tokens. This release
+                            does not act on it.
                         serviceUserSecretName:
                           type: string
+                          description: The Secret with which gateways log in to Keystone. This release
+                            does not act on it.
                         tokenCacheSize:
                           type: integer
                           format: int64
                           nullable: true
+                          description: How many tokens a gateway caches. This release does not act on
+                            it.
                         url:
                           type: string
+                          description: The URL of Keystone. This release does not act on it.
                       nullable: true
+                      description: Authentication by OpenStack Keystone. This release does not act on
+                        it.
                   nullable: true
+                  description: Authentication by an external service. This release does not act on it.
                 dataPool:
                   type: object
                   properties:
                     application:
                       type: string
                       nullable: true
+                      description: The application that Ceph records for the pool, such as `rbd`. This
+                        release does not act on it.
                     compressionMode:
                       type: string
                       enum:
@@ -108,18 +125,26 @@ spec:
                         - force
                         - ''
                       nullable: true
+                      description: When OSDs compress the pool's data. `parameters.compression_mode` wins
+                        over it.
                     crushRoot:
                       type: string
                       nullable: true
+                      description: The CRUSH root whose OSDs hold the pool. The default is default.
                     deviceClass:
                       type: string
                       nullable: true
+                      description: Uses only OSDs of this class, such as `ssd`.
                     enableCrushUpdates:
                       type: boolean
                       nullable: true
+                      description: Lets an existing replicated pool get another CRUSH rule if the manifest
+                        asks for one. Data moves then.
                     enableRBDStats:
                       type: boolean
                       nullable: true
+                      description: Collects I/O metrics for each RBD image. This release does not act
+                        on it.
                     erasureCoded:
                       type: object
                       required:
@@ -132,22 +157,28 @@ spec:
                             - isa
                             - jerasure
                           nullable: true
+                          description: Ceph's erasure code plugin.
                         codingChunks:
                           type: integer
                           minimum: 0
+                          description: The number of parity chunks (m). So many chunks can be lost without
+                            losing data.
                         crushNumFailureDomains:
                           type: integer
                           minimum: 1
                           format: int32
                           nullable: true
+                          description: Over how many failure domains the chunks are spread.
                         crushOSDsPerFailureDomain:
                           type: integer
                           minimum: 1
                           format: int32
                           nullable: true
+                          description: How many chunks one failure domain holds at most.
                         dataChunks:
                           type: integer
                           minimum: 0
+                          description: The number of chunks into which data is split (k).
                         stripeUnit:
                           enum:
                             - 4Ki
@@ -157,16 +188,21 @@ spec:
                             - 1Mi
                           x-kubernetes-int-or-string: true
                           nullable: true
+                          description: The amount of data in one chunk of a stripe.
                       nullable: true
+                      description: Stores data as chunks with parity. Use either this or `replicated`.
                     failureDomain:
                       type: string
                       nullable: true
+                      description: The CRUSH type over which copies or chunks are spread, such as `osd`,
+                        `host` or `rack`. The default is host.
                     mirroring:
                       type: object
                       properties:
                         enabled:
                           type: boolean
                           nullable: true
+                          description: Asks to mirror the pool. This release does not act on it.
                         mode:
                           type: string
                           enum:
@@ -174,6 +210,8 @@ spec:
                             - image
                             - init-only
                           nullable: true
+                          description: Whether all images are mirrored, or only chosen ones. This release
+                            does not act on it.
                         peers:
                           type: object
                           properties:
@@ -182,7 +220,10 @@ spec:
                               items:
                                 type: string
                               nullable: true
+                              description: The Secrets with the bootstrap tokens of the peers. This release
+                                does not act on it.
                           nullable: true
+                          description: The clusters to mirror with. This release does not act on it.
                         snapshotSchedules:
                           type: array
                           items:
@@ -191,20 +232,30 @@ spec:
                               interval:
                                 type: string
                                 nullable: true
+                                description: The time between two snapshots, such as `30m`, `24h` or `7d`.
+                                  This release does not act on it.
                               path:
                                 type: string
                                 nullable: true
+                                description: The directory to take snapshots of, in a filesystem. This
+                                  release does not act on it.
                               startTime:
                                 type: string
                                 nullable: true
+                                description: When the schedule begins, in ISO 8601. This release does
+                                  not act on it.
                           nullable: true
+                          description: When mirror snapshots are taken. This release does not act on it.
                       nullable: true
+                      description: Mirroring of RBD images to another cluster. This release does not act
+                        on it.
                     parameters:
                       type: object
                       additionalProperties:
                         type: string
                       x-kubernetes-preserve-unknown-fields: true
                       nullable: true
+                      description: Pool settings as for `ceph osd pool set`. All values are strings.
                     quotas:
                       type: object
                       properties:
@@ -212,15 +263,20 @@ spec:
                           type: integer
                           format: int64
                           nullable: true
+                          description: The limit in bytes, or 0 for none. `maxSize` wins over it.
                         maxObjects:
                           type: integer
                           format: int64
                           nullable: true
+                          description: The limit for the number of RADOS objects, or 0 for none.
                         maxSize:
                           type: string
                           pattern: ^([0-9]+[\.]?[0-9]*([KMGTPE]i|[kMGTPE])?)$
                           nullable: true
+                          description: The limit as a size, such as `10Gi`, or `"0"` for none.
                       nullable: true
+                      description: Limits for the pool. If a field is missing, the pool keeps its present
+                        limit.
                     replicated:
                       type: object
                       required:
@@ -235,28 +291,39 @@ spec:
                             primaryDeviceClass:
                               type: string
                               minLength: 1
+                              description: The device class for the first copy, which serves reads.
                             secondaryDeviceClass:
                               type: string
                               minLength: 1
+                              description: The device class for the other copies.
                           nullable: true
+                          description: Puts the first copy on one class of disks, and the others on another.
                         replicasPerFailureDomain:
                           type: integer
                           minimum: 1
                           nullable: true
+                          description: How many copies each failure domain holds.
                         requireSafeReplicaSize:
                           type: boolean
                           nullable: true
+                          description: Refuses a `size` of 1.
                         size:
                           type: integer
                           minimum: 0
+                          description: The number of copies. With 1, losing a disk loses data.
                         subFailureDomain:
                           type: string
                           nullable: true
+                          description: The CRUSH type over which the copies within one failure domain
+                            are spread. The default is host.
                         targetSizeRatio:
                           type: number
                           minimum: 0
                           nullable: true
+                          description: The pool's expected size relative to other pools, for the number
+                            of its placement groups.
                       nullable: true
+                      description: Stores whole copies of the data. Use either this or `erasureCoded`.
                     statusCheck:
                       type: object
                       properties:
@@ -266,19 +333,28 @@ spec:
                             disabled:
                               type: boolean
                               nullable: true
+                              description: Turns this check off. This release does not act on it.
                             interval:
                               type: string
                               nullable: true
+                              description: The time between two checks. This release does not act on it.
                             timeout:
                               type: string
                               nullable: true
+                              description: A time limit for this check. This release does not act on it.
                           nullable: true
+                          description: The check of the mirroring status. This release does not act on
+                            it.
                       x-kubernetes-preserve-unknown-fields: true
                       nullable: true
+                      description: Periodic checks of the pool. This release does not act on it.
                   nullable: true
+                  description: The pool for the contents of objects. Without this section it must exist
+                    already.
                 defaultRealm:
                   type: boolean
                   nullable: true
+                  description: Makes the store's realm Ceph's default realm.
                 gateway:
                   type: object
                   properties:
@@ -296,22 +372,30 @@ spec:
                             type: object
                             x-kubernetes-preserve-unknown-fields: true
                       nullable: true
+                      description: More volumes for the pods. This release does not act on it.
                     annotations:
                       type: object
                       additionalProperties:
                         type: string
                       x-kubernetes-preserve-unknown-fields: true
                       nullable: true
+                      description: Annotations for the pods.
                     caBundleRef:
                       type: string
                       nullable: true
+                      description: The Secret with more certificate authorities for the gateways to trust.
+                        This release does not act on it.
                     dashboardEnabled:
                       type: boolean
                       x-kubernetes-preserve-unknown-fields: true
                       nullable: true
+                      description: Whether the dashboard gets access to the store. This release does not
+                        act on it.
                     disableMultisiteSyncTraffic:
                       type: boolean
                       nullable: true
+                      description: Asks that these gateways do not replicate to other zones. This release
+                        does not act on it.
                     externalRgwEndpoints:
                       type: array
                       items:
@@ -320,24 +404,31 @@ spec:
                           hostname:
                             type: string
                             nullable: true
+                            description: The DNS name of an external gateway.
                           ip:
                             type: string
                             nullable: true
+                            description: The IP address of an external gateway.
                       nullable: true
+                      description: The gateways of a store in an external cluster.
                     hostNetwork:
                       type: boolean
                       x-kubernetes-preserve-unknown-fields: true
                       nullable: true
+                      description: Whether gateways use the network of their node. Without it the CephCluster
+                        decides.
                     instances:
                       type: integer
                       format: int32
                       nullable: true
+                      description: The number of gateways. The default is 1.
                     labels:
                       type: object
                       additionalProperties:
                         type: string
                       x-kubernetes-preserve-unknown-fields: true
                       nullable: true
+                      description: Labels for the pods.
                     opsLogSidecar:
                       type: object
                       properties:
@@ -376,7 +467,11 @@ spec:
                                 x-kubernetes-int-or-string: true
                               nullable: true
                           nullable: true
+                          description: Requests and limits for the container that prints the log of requests.
+                            This release does not act on it.
                       nullable: true
+                      description: A container that prints the log of requests. This release does not
+                        act on it.
                     placement:
                       type: object
                       properties:
@@ -907,13 +1002,17 @@ spec:
                           nullable: true
                       x-kubernetes-preserve-unknown-fields: true
                       nullable: true
+                      description: Where gateways may run. Affinities, tolerations and spread constraints
+                        have the same fields as in a pod.
                     port:
                       type: integer
                       format: int32
                       nullable: true
+                      description: The port for HTTP.
                     priorityClassName:
                       type: string
                       nullable: true
+                      description: The PriorityClass of the pods.
                     readAffinity:
                       type: object
                       required:
@@ -925,7 +1024,10 @@ spec:
                             - localize
                             - balance
                             - default
+                          description: Whether to read from the nearest copy, from any, or from the primary
+                            OSD. This release does not act on it.
                       nullable: true
+                      description: From which OSDs the gateways read. This release does not act on it.
                     resources:
                       type: object
                       properties:
@@ -962,16 +1064,20 @@ spec:
                           nullable: true
                       x-kubernetes-preserve-unknown-fields: true
                       nullable: true
+                      description: Requests and limits of CPU and memory for each gateway.
                     rgwCommandFlags:
                       type: object
                       additionalProperties:
                         type: string
                       nullable: true
+                      description: Ceph options that gateways get at their start. A change restarts them.
+                        They win over `rgwConfig`.
                     rgwConfig:
                       type: object
                       additionalProperties:
                         type: string
                       nullable: true
+                      description: Ceph options for the gateways. In Kubernetes a change needs no restart.
                     rgwConfigFromSecret:
                       type: object
                       additionalProperties:
@@ -988,11 +1094,14 @@ spec:
                             type: boolean
                             nullable: true
                       nullable: true
+                      description: Ceph options for the gateways, with values from Secrets. This release
+                        does not act on it.
                     securePort:
                       type: integer
                       minimum: 0
                       maximum: 65535
                       nullable: true
+                      description: The port for HTTPS. It needs a certificate.
                     service:
                       type: object
                       properties:
@@ -1001,16 +1110,22 @@ spec:
                           additionalProperties:
                             type: string
                           nullable: true
+                          description: Annotations for the Service.
                         labels:
                           type: object
                           additionalProperties:
                             type: string
                           nullable: true
+                          description: Labels for the Service.
                       nullable: true
+                      description: The Service in front of the gateways.
                     sslCertificateRef:
                       type: string
                       nullable: true
+                      description: The Secret with the certificate for HTTPS. Gateways read it when they
+                        start.
                   nullable: true
+                  description: The gateways (RGW), which serve the store over HTTP.
                 healthCheck:
                   type: object
                   properties:
@@ -1020,6 +1135,7 @@ spec:
                         disabled:
                           type: boolean
                           nullable: true
+                          description: Leaves this probe out of the pods.
                         probe:
                           type: object
                           properties:
@@ -1116,14 +1232,17 @@ spec:
                               format: int32
                               nullable: true
                           nullable: true
+                          description: Settings for the probe, with the same fields as in a container.
                       x-kubernetes-preserve-unknown-fields: true
                       nullable: true
+                      description: The readiness probe of the pods.
                     startupProbe:
                       type: object
                       properties:
                         disabled:
                           type: boolean
                           nullable: true
+                          description: Leaves this probe out of the pods.
                         probe:
                           type: object
                           properties:
@@ -1220,8 +1339,11 @@ spec:
                               format: int32
                               nullable: true
                           nullable: true
+                          description: Settings for the probe, with the same fields as in a container.
                       nullable: true
+                      description: The startup probe of the pods.
                   nullable: true
+                  description: The probes of the gateways' pods.
                 hosting:
                   type: object
                   properties:
@@ -1235,25 +1357,34 @@ spec:
                         dnsName:
                           type: string
                           minLength: 1
+                          description: The host name that applications are given.
                         port:
                           type: integer
                           minimum: 1
                           maximum: 65535
+                          description: The port that applications are given.
                         useTls:
                           type: boolean
+                          description: Whether that address uses HTTPS.
                       nullable: true
+                      description: The address that applications are given, such as that of a load balancer.
                     dnsNames:
                       type: array
                       items:
                         type: string
                       nullable: true
+                      description: The host names that gateways answer to. Buckets can be addressed as
+                        their subdomains.
                   nullable: true
+                  description: The host names by which clients reach the store.
                 metadataPool:
                   type: object
                   properties:
                     application:
                       type: string
                       nullable: true
+                      description: The application that Ceph records for the pool, such as `rbd`. This
+                        release does not act on it.
                     compressionMode:
                       type: string
                       enum:
@@ -1263,18 +1394,26 @@ spec:
                         - force
                         - ''
                       nullable: true
+                      description: When OSDs compress the pool's data. `parameters.compression_mode` wins
+                        over it.
                     crushRoot:
                       type: string
                       nullable: true
+                      description: The CRUSH root whose OSDs hold the pool. The default is default.
                     deviceClass:
                       type: string
                       nullable: true
+                      description: Uses only OSDs of this class, such as `ssd`.
                     enableCrushUpdates:
                       type: boolean
                       nullable: true
+                      description: Lets an existing replicated pool get another CRUSH rule if the manifest
+                        asks for one. Data moves then.
                     enableRBDStats:
                       type: boolean
                       nullable: true
+                      description: Collects I/O metrics for each RBD image. This release does not act
+                        on it.
                     erasureCoded:
                       type: object
                       required:
@@ -1287,22 +1426,28 @@ spec:
                             - isa
                             - jerasure
                           nullable: true
+                          description: Ceph's erasure code plugin.
                         codingChunks:
                           type: integer
                           minimum: 0
+                          description: The number of parity chunks (m). So many chunks can be lost without
+                            losing data.
                         crushNumFailureDomains:
                           type: integer
                           minimum: 1
                           format: int32
                           nullable: true
+                          description: Over how many failure domains the chunks are spread.
                         crushOSDsPerFailureDomain:
                           type: integer
                           minimum: 1
                           format: int32
                           nullable: true
+                          description: How many chunks one failure domain holds at most.
                         dataChunks:
                           type: integer
                           minimum: 0
+                          description: The number of chunks into which data is split (k).
                         stripeUnit:
                           enum:
                             - 4Ki
@@ -1312,16 +1457,21 @@ spec:
                             - 1Mi
                           x-kubernetes-int-or-string: true
                           nullable: true
+                          description: The amount of data in one chunk of a stripe.
                       nullable: true
+                      description: Stores data as chunks with parity. Use either this or `replicated`.
                     failureDomain:
                       type: string
                       nullable: true
+                      description: The CRUSH type over which copies or chunks are spread, such as `osd`,
+                        `host` or `rack`. The default is host.
                     mirroring:
                       type: object
                       properties:
                         enabled:
                           type: boolean
                           nullable: true
+                          description: Asks to mirror the pool. This release does not act on it.
                         mode:
                           type: string
                           enum:
@@ -1329,6 +1479,8 @@ spec:
                             - image
                             - init-only
                           nullable: true
+                          description: Whether all images are mirrored, or only chosen ones. This release
+                            does not act on it.
                         peers:
                           type: object
                           properties:
@@ -1337,7 +1489,10 @@ spec:
                               items:
                                 type: string
                               nullable: true
+                              description: The Secrets with the bootstrap tokens of the peers. This release
+                                does not act on it.
                           nullable: true
+                          description: The clusters to mirror with. This release does not act on it.
                         snapshotSchedules:
                           type: array
                           items:
@@ -1346,20 +1501,30 @@ spec:
                               interval:
                                 type: string
                                 nullable: true
+                                description: The time between two snapshots, such as `30m`, `24h` or `7d`.
+                                  This release does not act on it.
                               path:
                                 type: string
                                 nullable: true
+                                description: The directory to take snapshots of, in a filesystem. This
+                                  release does not act on it.
                               startTime:
                                 type: string
                                 nullable: true
+                                description: When the schedule begins, in ISO 8601. This release does
+                                  not act on it.
                           nullable: true
+                          description: When mirror snapshots are taken. This release does not act on it.
                       nullable: true
+                      description: Mirroring of RBD images to another cluster. This release does not act
+                        on it.
                     parameters:
                       type: object
                       additionalProperties:
                         type: string
                       x-kubernetes-preserve-unknown-fields: true
                       nullable: true
+                      description: Pool settings as for `ceph osd pool set`. All values are strings.
                     quotas:
                       type: object
                       properties:
@@ -1367,15 +1532,20 @@ spec:
                           type: integer
                           format: int64
                           nullable: true
+                          description: The limit in bytes, or 0 for none. `maxSize` wins over it.
                         maxObjects:
                           type: integer
                           format: int64
                           nullable: true
+                          description: The limit for the number of RADOS objects, or 0 for none.
                         maxSize:
                           type: string
                           pattern: ^([0-9]+[\.]?[0-9]*([KMGTPE]i|[kMGTPE])?)$
                           nullable: true
+                          description: The limit as a size, such as `10Gi`, or `"0"` for none.
                       nullable: true
+                      description: Limits for the pool. If a field is missing, the pool keeps its present
+                        limit.
                     replicated:
                       type: object
                       required:
@@ -1390,28 +1560,39 @@ spec:
                             primaryDeviceClass:
                               type: string
                               minLength: 1
+                              description: The device class for the first copy, which serves reads.
                             secondaryDeviceClass:
                               type: string
                               minLength: 1
+                              description: The device class for the other copies.
                           nullable: true
+                          description: Puts the first copy on one class of disks, and the others on another.
                         replicasPerFailureDomain:
                           type: integer
                           minimum: 1
                           nullable: true
+                          description: How many copies each failure domain holds.
                         requireSafeReplicaSize:
                           type: boolean
                           nullable: true
+                          description: Refuses a `size` of 1.
                         size:
                           type: integer
                           minimum: 0
+                          description: The number of copies. With 1, losing a disk loses data.
                         subFailureDomain:
                           type: string
                           nullable: true
+                          description: The CRUSH type over which the copies within one failure domain
+                            are spread. The default is host.
                         targetSizeRatio:
                           type: number
                           minimum: 0
                           nullable: true
+                          description: The pool's expected size relative to other pools, for the number
+                            of its placement groups.
                       nullable: true
+                      description: Stores whole copies of the data. Use either this or `erasureCoded`.
                     statusCheck:
                       type: object
                       properties:
@@ -1421,19 +1602,28 @@ spec:
                             disabled:
                               type: boolean
                               nullable: true
+                              description: Turns this check off. This release does not act on it.
                             interval:
                               type: string
                               nullable: true
+                              description: The time between two checks. This release does not act on it.
                             timeout:
                               type: string
                               nullable: true
+                              description: A time limit for this check. This release does not act on it.
                           nullable: true
+                          description: The check of the mirroring status. This release does not act on
+                            it.
                       x-kubernetes-preserve-unknown-fields: true
                       nullable: true
+                      description: Periodic checks of the pool. This release does not act on it.
                   nullable: true
+                  description: The settings of the pools for bucket indexes, users and logs. Without this
+                    section they must exist already.
                 preservePoolsOnDelete:
                   type: boolean
                   nullable: true
+                  description: Keeps the pools when this object is deleted.
                 protocols:
                   type: object
                   properties:
@@ -1451,30 +1641,41 @@ spec:
                           - iam
                           - notifications
                       nullable: true
+                      description: The APIs to serve. Without this list Ceph's default counts.
                     s3:
                       type: object
                       properties:
                         authUseKeystone:
                           type: boolean
                           nullable: true
+                          description: Asks to check S3 credentials with Keystone. This release does not
+                            act on it.
                         enabled:
                           type: boolean
                           nullable: true
+                          description: The older switch for S3. Use `enableAPIs` instead. This release
+                            does not act on it.
                       nullable: true
+                      description: Settings of the S3 API. This release does not act on it.
                     swift:
                       type: object
                       properties:
                         accountInUrl:
                           type: boolean
                           nullable: true
+                          description: Whether Swift URLs contain the account's name.
                         urlPrefix:
                           type: string
                           nullable: true
+                          description: The path below which Swift is served, in place of `swift`.
                         versioningEnabled:
                           type: boolean
                           nullable: true
+                          description: Allows versioning of objects through Swift.
                       nullable: true
+                      description: Settings of the Swift API.
                   nullable: true
+                  description: Which APIs the gateways serve.
                 security:
                   type: object
                   properties:
@@ -1484,22 +1685,30 @@ spec:
                       items:
                         type: string
                       nullable: true
+                      description: The cipher suites for TLS 1.3. This release does not act on it.
                     ciphers:
                       type: array
                       maxItems: 1000
                       items:
                         type: string
                       nullable: true
+                      description: The ciphers for TLS 1.2 and older. This release does not act on it.
                     keyRotation:
                       type: object
                       properties:
                         enabled:
                           type: boolean
                           nullable: true
+                          description: Asks to rotate encryption keys periodically. This release does
+                            not act on it.
                         schedule:
                           type: string
                           nullable: true
+                          description: When to rotate encryption keys, in cron format. This release does
+                            not act on it.
                       nullable: true
+                      description: Periodic rotation of encryption keys. This release does not act on
+                        it.
                     kms:
                       type: object
                       properties:
@@ -1509,10 +1718,16 @@ spec:
                             type: string
                           x-kubernetes-preserve-unknown-fields: true
                           nullable: true
+                          description: The type, address and options of the key management service. This
+                            release does not act on it.
                         tokenSecretName:
                           type: string
                           nullable: true
+                          description: The Secret with the token for the key management service. This
+                            release does not act on it.
                       nullable: true
+                      description: The key management service for SSE-KMS. This release does not act on
+                        it.
                     s3:
                       type: object
                       properties:
@@ -1522,53 +1737,76 @@ spec:
                             type: string
                           x-kubernetes-preserve-unknown-fields: true
                           nullable: true
+                          description: The type, address and options of the key management service. This
+                            release does not act on it.
                         tokenSecretName:
                           type: string
                           nullable: true
+                          description: The Secret with the token for the key management service. This
+                            release does not act on it.
                       nullable: true
+                      description: The key management service for SSE-S3. This release does not act on
+                        it.
                     sslOptions:
                       type: object
                       properties:
                         defaultWorkarounds:
                           type: boolean
                           nullable: true
+                          description: Whether OpenSSL works around known bugs of clients. This release
+                            does not act on it.
                         noCompression:
                           type: boolean
                           nullable: true
+                          description: Whether TLS compression is off. This release does not act on it.
                         singleDiffieHellmanUse:
                           type: boolean
                           nullable: true
+                          description: Whether each handshake gets a new Diffie-Hellman key. This release
+                            does not act on it.
                         sslv2:
                           type: boolean
                           nullable: true
+                          description: Whether SSL 2 is allowed. This release does not act on it.
                         sslv3:
                           type: boolean
                           nullable: true
+                          description: Whether SSL 3 is allowed. This release does not act on it.
                         tlsv1_0:
                           type: boolean
                           nullable: true
+                          description: Whether TLS 1.0 is allowed. This release does not act on it.
                         tlsv1_1:
                           type: boolean
                           nullable: true
+                          description: Whether TLS 1.1 is allowed. This release does not act on it.
                         tlsv1_2:
                           type: boolean
                           nullable: true
+                          description: Whether TLS 1.2 is allowed. This release does not act on it.
                       nullable: true
+                      description: Versions and options of TLS. This release does not act on it.
                     tlsGroups:
                       type: array
                       items:
                         type: string
                       nullable: true
+                      description: The groups for the key exchange of TLS. This release does not act on
+                        it.
                   nullable: true
+                  description: Server-side encryption and TLS settings. This release does not act on it.
                 sharedPools:
                   type: object
                   properties:
                     dataPoolName:
                       type: string
                       nullable: true
+                      description: The shared pool for the contents of objects. This release does not
+                        act on it.
                     metadataPoolName:
                       type: string
                       nullable: true
+                      description: The shared pool for metadata. This release does not act on it.
                     poolPlacements:
                       type: array
                       items:
@@ -1581,19 +1819,28 @@ spec:
                           dataNonECPoolName:
                             type: string
                             nullable: true
+                            description: A replicated pool for the records of multipart uploads. This
+                              release does not act on it.
                           dataPoolName:
                             type: string
                             minLength: 1
+                            description: The pool for the storage class STANDARD. This release does not
+                              act on it.
                           default:
                             type: boolean
                             nullable: true
+                            description: Marks the target for buckets that name none. This release does
+                              not act on it.
                           metadataPoolName:
                             type: string
                             minLength: 1
+                            description: The pool for bucket indexes. This release does not act on it.
                           name:
                             type: string
                             pattern: ^([a-zA-Z0-9._/-]+)$
                             minLength: 1
+                            description: The name of the placement target. This release does not act on
+                              it.
                           storageClasses:
                             type: array
                             maxItems: 10
@@ -1606,16 +1853,28 @@ spec:
                                 dataPoolName:
                                   type: string
                                   minLength: 1
+                                  description: The pool for objects of this storage class. This release
+                                    does not act on it.
                                 name:
                                   type: string
                                   pattern: ^([a-zA-Z0-9._/-]+)$
                                   minLength: 1
+                                  description: The name of the S3 storage class. This release does not
+                                    act on it.
                             nullable: true
+                            description: More S3 storage classes of this target. This release does not
+                              act on it.
                       nullable: true
+                      description: The placement targets from which a new bucket can choose. This release
+                        does not act on it.
                     preserveRadosNamespaceDataOnDelete:
                       type: boolean
                       nullable: true
+                      description: Asks to keep the store's data in the shared pools after its deletion.
+                        This release does not act on it.
                   nullable: true
+                  description: Existing pools that several stores share. This release does not act on
+                    it.
                 zone:
                   type: object
                   required:
@@ -1623,7 +1882,10 @@ spec:
                   properties:
                     name:
                       type: string
+                      description: The name of a CephObjectZone. This release does not act on it.
                   nullable: true
+                  description: The multisite zone that the store belongs to. This release does not act
+                    on it.
             status:
               type: object
               properties:
@@ -1636,15 +1898,20 @@ spec:
                         keyCephVersion:
                           type: string
                           nullable: true
+                          description: The version of Ceph at the last rotation.
                         keyGeneration:
                           type: integer
                           format: int32
                           nullable: true
+                          description: The generation that all these keys have reached.
                         keyType:
                           type: string
                           nullable: true
+                          description: The type of the keys.
                       nullable: true
+                      description: The keys of the gateways.
                   nullable: true
+                  description: How far keys have been rotated.
                 conditions:
                   type: array
                   items:
@@ -1654,23 +1921,30 @@ spec:
                         type: string
                         format: date-time
                         nullable: true
+                        description: When the condition was last written.
                       lastTransitionTime:
                         type: string
                         format: date-time
                         nullable: true
+                        description: When the condition last changed.
                       message:
                         type: string
                         nullable: true
+                        description: The reason as a sentence.
                       reason:
                         type: string
                         nullable: true
+                        description: The reason as a code.
                       status:
                         type: string
                         nullable: true
+                        description: Whether the condition holds, as `True`, `False` or `Unknown`.
                       type:
                         type: string
                         nullable: true
+                        description: The name of the condition.
                   nullable: true
+                  description: Aspects of the state, such as `Ready`, each with its reason.
                 endpoints:
                   type: object
                   properties:
@@ -1679,32 +1953,42 @@ spec:
                       items:
                         type: string
                       nullable: true
+                      description: The URLs for HTTP.
                     secure:
                       type: array
                       items:
                         type: string
                       nullable: true
+                      description: The URLs for HTTPS.
                   nullable: true
+                  description: The URLs of the store.
                 info:
                   type: object
                   additionalProperties:
                     type: string
                   nullable: true
+                  description: Details such as the `endpoint` for applications.
                 message:
                   type: string
                   nullable: true
+                  description: What is being done, or what prevents it.
                 observedGeneration:
                   type: integer
                   format: int64
                   nullable: true
+                  description: The `metadata.generation` that this status is for.
                 phase:
                   type: string
                   nullable: true
+                  description: The state in one word. It is `Ready` when the spec has been applied.
                 replicas:
                   type: integer
                   format: int32
                   nullable: true
+                  description: The number of gateways, for `kubectl scale`.
                 selector:
                   type: string
                   nullable: true
+                  description: The label selector of the gateways' pods.
               x-kubernetes-preserve-unknown-fields: true
+              description: The state of the CephObjectStore that the operator last observed.

@@ -56,7 +56,10 @@ spec:
                       pattern: ^([a-zA-Z0-9 ._-]+)$
                       minLength: 1
                       maxLength: 2048
+                      description: The name of a CephObjectStoreAccount. This release does not act on
+                        it.
                   nullable: true
+                  description: The account that the user belongs to. This release does not act on it.
                 capabilities:
                   type: object
                   properties:
@@ -68,6 +71,7 @@ spec:
                         - write
                         - read, write
                       nullable: true
+                      description: Admin access to accounts.
                     amz-cache:
                       type: string
                       enum:
@@ -76,6 +80,7 @@ spec:
                         - write
                         - read, write
                       nullable: true
+                      description: Access to the API for caching proxies.
                     bilog:
                       type: string
                       enum:
@@ -84,6 +89,7 @@ spec:
                         - write
                         - read, write
                       nullable: true
+                      description: Admin access to the logs of bucket indexes.
                     bucket:
                       type: string
                       enum:
@@ -92,6 +98,7 @@ spec:
                         - write
                         - read, write
                       nullable: true
+                      description: Another spelling of `buckets`.
                     buckets:
                       type: string
                       enum:
@@ -100,6 +107,7 @@ spec:
                         - write
                         - read, write
                       nullable: true
+                      description: Admin access to all buckets.
                     datalog:
                       type: string
                       enum:
@@ -108,6 +116,7 @@ spec:
                         - write
                         - read, write
                       nullable: true
+                      description: Admin access to the log of data changes.
                     info:
                       type: string
                       enum:
@@ -116,6 +125,7 @@ spec:
                         - write
                         - read, write
                       nullable: true
+                      description: Admin access to information about the cluster.
                     mdlog:
                       type: string
                       enum:
@@ -124,6 +134,7 @@ spec:
                         - write
                         - read, write
                       nullable: true
+                      description: Admin access to the log of metadata changes.
                     metadata:
                       type: string
                       enum:
@@ -132,6 +143,7 @@ spec:
                         - write
                         - read, write
                       nullable: true
+                      description: Admin access to the metadata of users and buckets.
                     oidc-provider:
                       type: string
                       enum:
@@ -140,6 +152,7 @@ spec:
                         - write
                         - read, write
                       nullable: true
+                      description: Admin access to OpenID Connect providers.
                     ratelimit:
                       type: string
                       enum:
@@ -148,6 +161,7 @@ spec:
                         - write
                         - read, write
                       nullable: true
+                      description: Admin access to rate limits.
                     roles:
                       type: string
                       enum:
@@ -156,6 +170,7 @@ spec:
                         - write
                         - read, write
                       nullable: true
+                      description: Admin access to IAM roles.
                     usage:
                       type: string
                       enum:
@@ -164,6 +179,7 @@ spec:
                         - write
                         - read, write
                       nullable: true
+                      description: Admin access to usage statistics.
                     user:
                       type: string
                       enum:
@@ -172,6 +188,8 @@ spec:
                         - write
                         - read, write
                       nullable: true
+                      description: The cap `user`, which is passed to Ceph as it is. For admin access
+                        to users, set `users`.
                     user-policy:
                       type: string
                       enum:
@@ -180,6 +198,7 @@ spec:
                         - write
                         - read, write
                       nullable: true
+                      description: Admin access to the policies of users.
                     userInfoWithoutKeys:
                       type: string
                       enum:
@@ -188,6 +207,7 @@ spec:
                         - write
                         - read, write
                       nullable: true
+                      description: Admin access to users, without their keys.
                     users:
                       type: string
                       enum:
@@ -196,6 +216,7 @@ spec:
                         - write
                         - read, write
                       nullable: true
+                      description: Admin access to users, including their keys.
                     zone:
                       type: string
                       enum:
@@ -204,13 +225,19 @@ spec:
                         - write
                         - read, write
                       nullable: true
+                      description: Admin access to the zone's settings.
                   nullable: true
+                  description: Administrative permissions for the whole store. Users need none for their
+                    own buckets.
                 clusterNamespace:
                   type: string
                   nullable: true
+                  description: The namespace of the store, if it is another one. This release does not
+                    act on it.
                 displayName:
                   type: string
                   nullable: true
+                  description: The user's name for display.
                 keys:
                   type: array
                   items:
@@ -230,6 +257,8 @@ spec:
                             type: boolean
                             nullable: true
                         nullable: true
+                        description: The Secret and its key that hold the access key. This release does
+                          not act on it.
                       secretKeyRef:
                         type: object
                         required:
@@ -244,7 +273,11 @@ spec:
                             type: boolean
                             nullable: true
                         nullable: true
+                        description: The Secret and its key that hold the secret key. This release does
+                          not act on it.
                   nullable: true
+                  description: S3 keys from your own Secrets, in place of generated ones. This release
+                    does not act on it.
                 opMask:
                   type: array
                   maxItems: 3
@@ -256,24 +289,32 @@ spec:
                       - write
                       - delete
                   nullable: true
+                  description: The types of operations that the user may do.
                 quotas:
                   type: object
                   properties:
                     maxBuckets:
                       type: integer
                       nullable: true
+                      description: How many buckets the user may own. Without it that is 1000.
                     maxObjects:
                       type: integer
                       format: int64
                       nullable: true
+                      description: How many objects the user may store. Without it there is no limit.
                     maxSize:
                       pattern: ^([+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+))?)$
                       x-kubernetes-int-or-string: true
                       nullable: true
+                      description: How much data the user may store, such as `10Gi`. Without it there
+                        is no limit.
                   nullable: true
+                  description: Limits for the user.
                 store:
                   type: string
                   nullable: true
+                  description: The name of the user's CephObjectStore.
+              description: The desired state of the CephObjectStoreUser.
             status:
               type: object
               properties:
@@ -282,6 +323,7 @@ spec:
                   additionalProperties:
                     type: string
                   nullable: true
+                  description: Details such as the name of the user's Secret.
                 keys:
                   type: array
                   items:
@@ -290,21 +332,29 @@ spec:
                       name:
                         type: string
                         nullable: true
+                        description: The name of the Secret.
                       namespace:
                         type: string
                         nullable: true
+                        description: The namespace of the Secret.
                       resourceVersion:
                         type: string
                         nullable: true
+                        description: The version of the Secret that was read.
                       uid:
                         type: string
                         nullable: true
+                        description: The uid of the Secret.
                   nullable: true
+                  description: The Secrets that `spec.keys` names. Only Rook writes this.
                 observedGeneration:
                   type: integer
                   format: int64
                   nullable: true
+                  description: The `metadata.generation` that this status is for.
                 phase:
                   type: string
                   nullable: true
+                  description: The state in one word. It is `Ready` when the spec has been applied.
               x-kubernetes-preserve-unknown-fields: true
+              description: The state of the CephObjectStoreUser that the operator last observed.

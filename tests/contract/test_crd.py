@@ -1,6 +1,7 @@
 """The CRDs are up to date, no stricter than Rook's, and work with the oldest Kubernetes."""
 
-from collections.abc import Iterator, Mapping
+import json
+from collections.abc import Mapping
 from datetime import UTC, datetime
 from typing import Any
 
@@ -10,7 +11,7 @@ import yaml
 from handbook import objects
 from orchestrator.kinds.table import READ
 from orchestrator.model import mon_outages
-from orchestrator.model.crd import crd
+from orchestrator.model.crd import crd, structural
 from orchestrator.model.crd.cluster import CEPH_CLUSTER
 from orchestrator.model.crd.status import Status
 from orchestrator.model.facts import Outage
@@ -21,23 +22,12 @@ each_kind = pytest.mark.parametrize("kind", READ, ids=lambda kind: kind.name)
 GOLDEN = sorted((ROOT / "tests" / "golden").glob("*/status.yaml"))
 
 
-def schemas(schema: Mapping[str, Any], path: str = "") -> Iterator[tuple[str, Mapping[str, Any]]]:
-    """Yield every schema with its path."""
-    yield path, schema
-    for name, child in schema.get("properties", {}).items():
-        yield from schemas(child, f"{path}.{name}".lstrip("."))
-    if "items" in schema:
-        yield from schemas(schema["items"], f"{path}[]")
-    if isinstance(schema.get("additionalProperties"), Mapping):
-        yield from schemas(schema["additionalProperties"], f"{path}.*")
-
-
 def whole(raw: Mapping[str, Any]) -> Mapping[str, Any]:
     return raw["spec"]["versions"][0]["schema"]["openAPIV3Schema"]
 
 
 def part(raw: Mapping[str, Any], name: str) -> dict[str, Mapping[str, Any]]:
-    return dict(schemas(whole(raw)["properties"][name]))
+    return dict(structural.walk(whole(raw)["properties"][name]))
 
 
 @pytest.fixture
@@ -115,10 +105,27 @@ def test_nothing_is_required_or_bounded_that_rook_leaves_open(kind, rooks):
         assert "format" not in schema or schema["format"] == other.get("format", "int64"), path
 
 
+@beside_rooks
+@pytest.mark.parametrize("kind", [CEPH_CLUSTER], ids=["CephCluster"])
+def test_cel_rules_stand_at_the_same_fields_as_rooks(kind, rooks):
+    def ruled(raw):
+        found = part(raw, "spec").items()
+        return sorted(path for path, one in found for _ in one.get("x-kubernetes-validations", ()))
+
+    assert ruled(crd(kind)) == ruled(rooks)
+    assert len(ruled(rooks)) == 13
+
+
 @each_kind
-def test_servers_without_rules_in_cel_can_read_it(kind):
+def test_it_fits_into_the_annotation_that_kubectl_apply_writes(kind):
+    text = (objects.DEPLOY / "crds" / f"{kind.crd}.yaml").read_text()
+
+    assert len(json.dumps(yaml.load(text, Loader=yaml.CSafeLoader))) < 256 * 1024
+
+
+@each_kind
+def test_the_schema_is_structural_and_sets_no_defaults(kind):
     for path, schema in (*part(crd(kind), "spec").items(), *part(crd(kind), "status").items()):
-        assert "x-kubernetes-validations" not in schema, path
         assert "default" not in schema, "a default would be a change of the spec by the server"
         assert "$ref" not in schema, path
         assert schema.get("type") or schema.get("x-kubernetes-int-or-string"), path

@@ -4,11 +4,12 @@ The API server therefore accepts exactly what the parser understands. deploy/crd
 each supported kind.
 """
 
+from collections.abc import Mapping
 from typing import Any
 
 import yaml
 
-from orchestrator.model.crd import structural
+from orchestrator.model.crd import structural, validations
 from orchestrator.model.manifest.kind import Column, Kind
 
 HEAD = """\
@@ -35,13 +36,16 @@ class _Plain(yaml.SafeDumper):
         super().increase_indent(flow, indentless=False)
 
 
-def text(kind: Kind) -> str:
+def text(kind: Kind, descriptions: Mapping[str, str] | None = None) -> str:
     """The CustomResourceDefinition of a kind as YAML text, for a file in deploy/crds."""
-    return HEAD + yaml.dump(crd(kind), Dumper=_Plain, sort_keys=False, width=100)
+    return HEAD + yaml.dump(crd(kind, descriptions), Dumper=_Plain, sort_keys=False, width=100)
 
 
-def crd(kind: Kind) -> dict[str, Any]:
-    """The whole CustomResourceDefinition of a kind, as plain values."""
+def crd(kind: Kind, descriptions: Mapping[str, str] | None = None) -> dict[str, Any]:
+    """The whole CustomResourceDefinition of a kind, as plain values.
+
+    `descriptions` has the texts for `kubectl explain`, by paths such as `spec.mon.count`.
+    """
     return {
         "apiVersion": "apiextensions.k8s.io/v1",
         "kind": "CustomResourceDefinition",
@@ -56,19 +60,19 @@ def crd(kind: Kind) -> dict[str, Any]:
                 "singular": kind.name.lower(),
             },
             "scope": "Namespaced",
-            "versions": [_version(kind)],
+            "versions": [_version(kind, descriptions or {})],
         },
     }
 
 
-def _version(kind: Kind) -> dict[str, Any]:
+def _version(kind: Kind, descriptions: Mapping[str, str]) -> dict[str, Any]:
     return {
         "name": kind.version,
         "served": True,
         "storage": True,
         "subresources": {"status": {}, **_scale_subresource(kind)},
         "additionalPrinterColumns": [_column(column) for column in kind.columns],
-        "schema": {"openAPIV3Schema": _schema(kind)},
+        "schema": {"openAPIV3Schema": _annotated_schema(kind, descriptions)},
     }
 
 
@@ -95,6 +99,18 @@ def _column(column: Column) -> dict[str, Any]:
     return {key: value for key, value in found.items() if value}
 
 
+def _annotated_schema(kind: Kind, descriptions: Mapping[str, str]) -> dict[str, Any]:
+    """The schema of a kind, with the descriptions of its fields and its CEL rules."""
+    schema = _schema(kind)
+    fields = dict(structural.walk(schema))
+    for path, description in descriptions.items():
+        fields[path]["description"] = description
+    for one in validations.BY_KIND.get(kind.name, ()):
+        rules = fields[f"spec.{one.path}"].setdefault("x-kubernetes-validations", [])
+        rules.append({"rule": one.rule, "message": one.message})
+    return schema
+
+
 def _schema(kind: Kind) -> dict[str, Any]:
     properties: dict[str, Any] = {
         "apiVersion": {"type": "string"},
@@ -104,7 +120,7 @@ def _schema(kind: Kind) -> dict[str, Any]:
     if kind.spec:
         properties["spec"] = structural.schema(kind.spec, kind.opened)
     properties["status"] = (
-        structural.schema(kind.status, kind.opened_status) if kind.status else ANY_OBJECT
+        structural.schema(kind.status, kind.opened_status) if kind.status else {**ANY_OBJECT}
     )
     return {
         "description": kind.about,

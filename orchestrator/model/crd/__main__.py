@@ -1,4 +1,4 @@
-"""Prints the CustomResourceDefinition of CephCluster: `python -m orchestrator.model.crd`."""
+"""Prints the CRD of CephCluster, without descriptions: `python -m orchestrator.model.crd`."""
 
 import sys
 

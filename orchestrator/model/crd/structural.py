@@ -1,7 +1,6 @@
 """Converts a pydantic model to a structural schema, the only kind that a CRD may have.
 
-The schema has no references, and it only uses what Kubernetes 1.20 knows. Rules in CEL are newer.
-So the operator itself checks the rules that compare fields, and reports mistakes in the status.
+The schema has no references, and it only uses what Kubernetes 1.20 knows.
 """
 
 from collections.abc import Collection, Iterator, Mapping
@@ -38,6 +37,17 @@ def schema(model: type[BaseModel], free_form_paths: Collection[str]) -> dict[str
     """
     raw = model.model_json_schema(by_alias=True)
     return _Writer(raw.get("$defs", {}), free_form_paths).write(raw, "")
+
+
+def walk(root: dict[str, Any], path: str = "") -> Iterator[tuple[str, dict[str, Any]]]:
+    """Yield a structural schema and all schemas in it, each with its path."""
+    yield path, root
+    for name, child in root.get("properties", {}).items():
+        yield from walk(child, f"{path}.{name}".lstrip("."))
+    if "items" in root:
+        yield from walk(root["items"], f"{path}[]")
+    if isinstance(root.get("additionalProperties"), Mapping):
+        yield from walk(root["additionalProperties"], f"{path}.*")
 
 
 class _Writer:

@@ -8,10 +8,11 @@ from pydantic import Field
 from orchestrator.model.spec.base import Duration, Section, matching
 from orchestrator.model.spec.kube import Probe
 
+CODE_PATTERN = "[A-Z]+(_[A-Z]+)+"
 HealthCode = Annotated[
     str,
     matching(
-        r"[A-Z]+(_[A-Z]+)+",
+        CODE_PATTERN,
         "must be one of Ceph's health check codes",
         "write the code as `ceph health detail` prints it, such as OSD_DOWN",
     ),

@@ -1,0 +1,14 @@
+---
+# deploy/ for Kubernetes 1.20 to 1.22, which refuse a CustomResourceDefinition with CEL rules.
+# The kubectl of 1.20 knows only these older fields of kustomize.
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+bases:
+  - ../../deploy
+patchesJson6902:
+  - target:
+      group: apiextensions.k8s.io
+      version: v1
+      kind: CustomResourceDefinition
+      name: cephclusters.ceph.rook.io
+    path: without-rules.yaml

@@ -1,0 +1,196 @@
+# The status of all kinds.
+
+model.crd.status.Status:
+  ceph: Health, capacity and versions, as Ceph reports them.
+  cephx: &cephx How far keys have been rotated.
+  conditions: &conditions Aspects of the state, such as `Ready`, each with its reason.
+  message: &message What is being done, or what prevents it.
+  mgr: The mgrs, and the URLs that they serve.
+  mon: Mons that are out of quorum.
+  observedGeneration: The last `metadata.generation` that was fully applied.
+  phase: &phase The state in one word. It is `Ready` when the spec has been applied.
+  state: An older form of `phase`, such as `Creating`, `Created` or `Error`.
+  storage: The disks and OSDs.
+  version: The version of Ceph.
+
+model.crd.status.Condition:
+  lastHeartbeatTime: When the condition was last written.
+  lastTransitionTime: When the condition last changed.
+  message: The reason as a sentence.
+  reason: The reason as a code.
+  status: Whether the condition holds, as `True`, `False` or `Unknown`.
+  type: The name of the condition.
+
+model.crd.status.Ceph:
+  capacity: The raw capacity of all OSDs, before replication.
+  details: The failing health checks that are not muted, by their code.
+  fsid: Ceph's id of the cluster.
+  health: HEALTH_OK, HEALTH_WARN or HEALTH_ERR. It is HEALTH_ERR too if Ceph does not answer.
+  lastChanged: When the health last changed.
+  lastChecked: When Ceph was last asked.
+  previousHealth: The health before its last change.
+  versions: How many daemons run each version of Ceph.
+
+model.crd.status.HealthMessage:
+  message: Ceph's summary of the problem.
+  severity: How serious the problem is, such as HEALTH_WARN.
+
+model.crd.status.Capacity:
+  bytesAvailable: The free bytes.
+  bytesTotal: The size of all OSDs in bytes.
+  bytesUsed: The used bytes, with all copies.
+  lastUpdated: When these numbers were read.
+
+model.crd.status.Versions:
+  cephfs-mirror: The number of CephFS mirror daemons, by version.
+  mds: The number of MDS, by version.
+  mgr: The number of mgrs, by version.
+  mon: The number of mons, by version.
+  osd: The number of OSDs, by version.
+  overall: The number of all daemons, by version.
+  rbd-mirror: The number of RBD mirror daemons, by version.
+  rgw: The number of gateways, by version.
+
+model.crd.status.Cephx:
+  admin: The key of `client.admin`.
+  cephExporter: The key of the exporters.
+  crashCollector: The key of the crash collectors.
+  csi: The keys of the CSI drivers.
+  mgr: The keys of the mgrs.
+  mon: The key of the mons.
+  osd: The keys of the OSDs.
+  rbdMirrorPeer: &peer The key of mirror peers, which this release does not rotate.
+
+model.crd.status.Key:
+  keyCephVersion: The version of Ceph at the last rotation.
+  keyGeneration: The generation that all these keys have reached.
+  keyType: The type of the keys.
+
+model.crd.status.CsiKey:
+  priorKeyCount: How many older generations still exist.
+
+model.crd.status.Storage:
+  deprecatedOSDs: OSDs with an outdated layout. Only Rook writes this.
+  deviceClasses: The device classes that OSDs have.
+  deviceCounts: The number of disks in each state.
+  devices: Whether each disk is used, and why. It lists at most 32 for a host and 500 in all.
+  devicesOmitted: How many disks `devices` leaves out.
+  osd: A summary of the OSDs.
+  restartsRefusedSince: Since when Ceph has refused to let OSDs stop that need a restart.
+
+model.crd.status.DeviceClass:
+  name: The name of the class, such as `ssd`.
+
+model.crd.status.Device:
+  code: The reason as a code.
+  device: The disk's name.
+  host: The host that has the disk.
+  model: The disk's model.
+  path: The disk's path.
+  reason: Why the disk is used or not.
+  size: The disk's size in bytes.
+  state: Whether the disk holds an OSD, is selected for one, or is skipped.
+
+model.crd.status.Osd:
+  migrationStatus: The progress of recreating OSDs. Only Rook writes this.
+  storeType: The number of OSDs, by storage backend.
+
+model.crd.status.Migration:
+  pending: How many OSDs are still to be recreated.
+
+model.crd.status.Mgr:
+  active: The id of the active mgr.
+  available: Whether a mgr is active. If not, the other fields keep their last values.
+  host: The host of the active mgr.
+  services: The URLs that the active mgr serves, by module.
+  standbys: The ids of the standby mgrs.
+  unreachable: The mgrs whose hosts do not answer.
+
+model.crd.status.Mon:
+  lastChecked: When the quorum was last checked.
+  outOfQuorum: Each mon that is out of quorum, and since when.
+
+model.crd.status.Absence:
+  name: The id of the mon.
+  since: When the mon was first seen out of quorum.
+
+model.crd.status.Version:
+  image: The image that the spec names.
+  version: The version that the mons run.
+
+kinds.pools.status.BlockPoolStatus:
+  cephx: *cephx
+  conditions: *conditions
+  info: &info Names and other details for those who use this object.
+  mirroringInfo: &peers The mode and peers of mirroring. Only Rook writes this.
+  mirroringStatus: &mirroring The health of mirroring. Only Rook writes this.
+  observedGeneration: &generation The `metadata.generation` that this status is for.
+  phase: *phase
+  poolID: Ceph's number of the pool.
+  snapshotScheduleStatus: &schedules The schedules of snapshots. Only Rook writes this.
+
+kinds.pools.status.Cephx:
+  peerToken: *peer
+
+kinds.pools.namespace_spec.NamespaceStatus:
+  conditions: *conditions
+  info: &csi Details such as the `clusterID` for StorageClasses.
+  mirroringInfo: *peers
+  mirroringStatus: *mirroring
+  phase: *phase
+  snapshotScheduleStatus: *schedules
+
+kinds.clients.status.ClientStatus:
+  cephx: *cephx
+  conditions: *conditions
+  info: &secret Details such as the name of the user's Secret.
+  observedGeneration: *generation
+  phase: *phase
+
+kinds.filesystems.status.FilesystemStatus:
+  cephx: *cephx
+  conditions: *conditions
+  info: *info
+  mirroringStatus: *mirroring
+  observedGeneration: *generation
+  phase: *phase
+  snapshotScheduleStatus: *schedules
+
+kinds.filesystems.status.Cephx:
+  daemon: The keys of the MDS.
+
+kinds.filesystems.group_spec.GroupStatus:
+  conditions: *conditions
+  info: *csi
+  observedGeneration: *generation
+  phase: *phase
+
+kinds.object_stores.status.ObjectStoreStatus:
+  cephx: *cephx
+  conditions: *conditions
+  endpoints: The URLs of the store.
+  info: Details such as the `endpoint` for applications.
+  message: *message
+  observedGeneration: *generation
+  phase: *phase
+  replicas: The number of gateways, for `kubectl scale`.
+  selector: The label selector of the gateways' pods.
+
+kinds.object_stores.status.Cephx:
+  daemon: The keys of the gateways.
+
+kinds.object_stores.status.Endpoints:
+  insecure: The URLs for HTTP.
+  secure: The URLs for HTTPS.
+
+kinds.object_stores.status.ObjectStoreUserStatus:
+  info: *secret
+  keys: The Secrets that `spec.keys` names. Only Rook writes this.
+  observedGeneration: *generation
+  phase: *phase
+
+kinds.object_stores.status.SeenKey:
+  name: The name of the Secret.
+  namespace: The namespace of the Secret.
+  resourceVersion: The version of the Secret that was read.
+  uid: The uid of the Secret.

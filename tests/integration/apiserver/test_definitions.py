@@ -1,0 +1,213 @@
+"""What a real API server and kubectl make of the CRDs: their rules and their descriptions."""
+
+import json
+import re
+from collections.abc import Iterator
+from contextlib import suppress
+from typing import Any
+
+import pytest
+import yaml
+
+from lab.kubernetes import binaries, kubectl
+from lab.kubernetes.plane import ControlPlane
+from lab.proc import LabError
+from orchestrator.model.crd import crd, structural
+from orchestrator.model.crd.cluster import CEPH_CLUSTER as DEFINED
+from orchestrator.model.manifest.parsing import parse_object
+from orchestrator.model.manifest.problems import SpecError
+from orchestrator.stores import StoreError
+from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, Kind
+from tests.contract.paths import ROOKS, ROOT, beside_rooks
+from tests.integration.apiserver.site import CRD, NAMESPACE, SPEC, Site, made
+from tests.waiting import eventually
+
+pytestmark = pytest.mark.kubernetes
+
+Spec = dict[str, Any]
+MINOR = int(binaries.version().split(".")[1])
+needs_cel = pytest.mark.skipif(MINOR < 25, reason="this server ignores CEL rules")
+KEYS = ("csi", "daemon", "rbdMirrorPeer")
+MULTUS = {"provider": "multus", "selectors": {"public": "storage"}}
+
+
+def zones(count: int) -> Spec:
+    return {"zones": [{"name": f"z{one}", "arbiter": one == 0} for one in range(count)]}
+
+
+def muted(code: str) -> Spec:
+    return {"healthCheck": {"muteHealthWarning": {code: {"policy": "mute"}}}}
+
+
+def generation(keys: str, number: int | None) -> Spec:
+    return {"security": {"cephx": {keys: {"keyGeneration": number}}}}
+
+
+def manifest(spec: Spec, kind: Kind = CEPH_CLUSTER, **metadata: Any) -> Spec:
+    return {
+        "apiVersion": kind.api_version,
+        "kind": kind.name,
+        "metadata": {"name": "c1", **metadata},
+        "spec": {**SPEC, **spec},
+    }
+
+
+@pytest.fixture(autouse=True)
+def _no_cluster_is_left(site: Site) -> Iterator[None]:
+    """Operators of other tests watch all namespaces."""
+    yield
+    site.delete()
+
+
+@needs_cel
+@pytest.mark.parametrize(
+    ("spec", "message"),
+    [
+        (muted("osd_down"), "must have health check codes"),
+        ({"mon": {"count": 1, **zones(2)}}, "must not have more zones"),
+        ({"mon": zones(4)}, "must not have more zones"),
+        ({"mon": {"stretchCluster": zones(2)}}, "must have exactly 3 zones"),
+        ({"mon": {"stretchCluster": {}}}, "must have exactly 3 zones"),
+        ({"network": {"provider": "multus"}}, "needs a selector"),
+        ({"network": {**MULTUS, "selectors": {}}}, "needs a selector"),
+        ({"network": {"provider": "host", "hostNetwork": True}}, "must not have both"),
+    ],
+)
+def test_server_and_parser_refuse_the_same_mistakes(site: Site, spec: Spec, message: str):
+    with pytest.raises(StoreError, match=message) as refusal:
+        site.apply(**spec)
+    assert "evaluating rule" not in str(refusal.value)
+    with pytest.raises(SpecError):
+        parse_object(manifest(spec), source="c1")
+
+
+@pytest.mark.parametrize(
+    "spec",
+    [
+        muted("OSD_DOWN"),
+        {"mon": zones(3)},
+        {"mon": {"count": 0, **zones(3)}},
+        {"mon": {"count": None, **zones(3)}},
+        {"mon": {"count": 5, **zones(5)}},
+        {"mon": {"stretchCluster": zones(3)}},
+        {"mon": {"zones": None, "stretchCluster": None}},
+        {"network": {**MULTUS, "hostNetwork": False}},
+        {"network": {"provider": "", "hostNetwork": True}},
+        {"network": {"provider": "host", "hostNetwork": None, "selectors": None}},
+        {"mon": None, "network": None, "healthCheck": {"muteHealthWarning": None}},
+    ],
+)
+def test_server_and_parser_accept_the_same_specs(site: Site, spec: Spec):
+    assert parse_object(site.apply(**spec), source="c1").cluster.generation == 1
+
+
+@needs_cel
+@pytest.mark.parametrize(
+    ("before", "edit", "message"),
+    [
+        ({}, {"dataDirHostPath": "/srv/rook"}, "cannot be changed"),
+        ({"network": {"provider": "host"}}, {"network": MULTUS}, "cannot switch"),
+        *((generation(one, 3), generation(one, 2), "cannot be lowered") for one in KEYS),
+        *((generation(one, 3), generation(one, None), "must keep its") for one in KEYS),
+    ],
+)
+def test_an_edit_is_refused(site: Site, before: Spec, edit: Spec, message: str):
+    site.apply(**before)
+    with pytest.raises(StoreError, match=message):
+        site.apply(**edit)
+
+
+@pytest.mark.parametrize(
+    "edits",
+    [
+        [{"dataDirHostPath": path} for path in ("", "/srv/wrong", None, "/var/lib/rook")],
+        [{"dataDirHostPath": path} for path in (None, "/var/lib/rook")],
+        [{"network": one} for one in (MULTUS, {"provider": ""}, {"provider": "host"})],
+        [{"network": {"provider": "host"}}, {"network": {"dualStack": True}}],
+        [*(generation("csi", number) for number in (None, 2, 3)), {"mgr": {"count": 1}}],
+    ],
+)
+def test_edits_are_accepted(site: Site, edits: list[Spec]):
+    for edit in edits:
+        site.apply(**edit)
+    assert site.get()["metadata"]["generation"] == len(edits)
+
+
+@pytest.mark.skipif(
+    MINOR < 33, reason="this server ignores the rules, or applies them to any write"
+)
+def test_a_stored_cluster_that_breaks_the_rules_can_be_edited_and_deleted(site: Site):
+    """The CRD gets another group here, so that other tests keep theirs."""
+    api, kind = site.connection, Kind("stored.example.com/v1", "CephCluster")
+    current = json.dumps(crd(DEFINED)).replace("ceph.rook.io", "stored.example.com")
+    earlier = json.loads(current)
+    for _, schema in structural.walk(earlier["spec"]["versions"][0]["schema"]["openAPIV3Schema"]):
+        schema.pop("x-kubernetes-validations", None)
+    broken = {
+        **muted("osd_down"),
+        "mon": {**zones(4), "stretchCluster": zones(2)},
+        "network": {"provider": "multus", "hostNetwork": True},
+    }
+
+    def rules_apply() -> bool:
+        try:
+            api.create(kind, manifest(broken, kind, name="probe", namespace=site.namespace))
+        except StoreError as error:
+            return "Invalid value" in str(error)
+        api.delete(kind, site.namespace, "probe")
+        return False
+
+    name = api.create(CRD, earlier)["metadata"]["name"]
+    eventually(lambda: kind in api.served(kind.api_version))
+    api.create(
+        kind, manifest(broken, kind, namespace=site.namespace, finalizers=[DEFINED.finalizer])
+    )
+    api.patch(CRD, "", name, json.loads(current))
+    eventually(rules_apply)
+
+    edited = api.patch(kind, site.namespace, "c1", {"spec": {"mgr": {"count": 1}}})
+    api.replace(kind, {**edited, "status": {"phase": "Deleting"}}, subresource="status")
+    api.delete(kind, site.namespace, "c1")
+    api.patch(kind, site.namespace, "c1", {"metadata": {"finalizers": None}})
+
+    assert api.get(kind, site.namespace, "c1") is None
+    api.delete(CRD, "", name)
+
+
+@beside_rooks
+def test_rooks_examples_are_accepted(site: Site, control_plane: ControlPlane):
+    examples = [
+        {**one, "metadata": {"name": one["metadata"]["name"], "namespace": site.namespace}}
+        for path in ROOKS.glob("*.yaml")
+        for one in yaml.load_all(path.read_text(), Loader=yaml.CSafeLoader)
+        if one and one["apiVersion"] == CEPH_CLUSTER.api_version
+    ]
+    create = ("create", "--dry-run=server", "--filename", "-")
+
+    said = kubectl.run(control_plane.kubeconfig, *create, stdin=yaml.safe_dump_all(examples))
+
+    assert said.count("created (server dry run)") == len(examples) > 10
+
+
+def test_kubectl_validates_and_applies_the_definitions(site: Site, control_plane: ControlPlane):
+    folder = ROOT / ("deploy" if MINOR >= 23 else "examples/kubernetes-1.20")
+    made(site.connection, NAMESPACE, yaml.safe_load((ROOT / "deploy/namespace.yaml").read_text()))
+
+    said = kubectl.run(
+        control_plane.kubeconfig, "apply", "--dry-run=server", "--kustomize", str(folder)
+    )
+
+    assert "cephclusters.ceph.rook.io configured" in said
+
+
+def test_kubectl_explains_a_section_and_its_fields(control_plane: ControlPlane):
+    def explain() -> str:
+        words = ("explain", "cephcluster.spec.mon", "--api-version", CEPH_CLUSTER.api_version)
+        with suppress(LabError):  # the server publishes a new schema with a delay
+            return re.sub(r"\s+", " ", kubectl.run(control_plane.kubeconfig, *words))
+        return ""
+
+    said = eventually(explain)
+
+    assert "The monitors (mons), which keep" in said
+    assert ("count <integer> The number of mons." in said) is (MINOR >= 27)
