@@ -17,7 +17,9 @@ MOVE_DATA = """
 ceph config set global osd_pool_default_size 2
 for pool in $(ceph osd pool ls); do ceph osd pool set "$pool" size 2; done
 ceph osd out 0
-until ceph osd safe-to-destroy 0; do sleep 1; done
+until ceph osd safe-to-destroy 0 && ceph pg stat | grep -E 'pgs: [0-9]+ active.clean;'; do
+  sleep 1
+done
 """
 IS_REPLACED = "ceph osd info 0 | grep ' up  *in ' | grep -v -F -f /tmp/old-uuid"
 NOTE_UUID = "ceph osd info 0 | grep -o '[^ ]*$' > /tmp/old-uuid"

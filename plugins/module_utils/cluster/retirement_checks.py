@@ -27,6 +27,8 @@ if TYPE_CHECKING:
 
     Request = Mapping[str, Any]
 
+_INCOMPLETE = ("degraded", "recover", "stale", "unfound")
+
 
 class Checks:
     """Judges requests against one OSD map. Each question is sent to Ceph at most once."""
@@ -49,10 +51,13 @@ class Checks:
     def objection_to_destroying(self, request: Request) -> str:
         if self.osds[request["id"]]["in"]:
             return "it is not out"
-        if request["id"] in self._safe:
+        safe = request["id"] in self._safe
+        if safe and not self._incomplete_states:
             return ""
         if request.get("force"):
-            return self._objection_to_force
+            return self._objection_to_force or self._objection_during_recovery(request)
+        if safe:
+            return f"placement groups are {self._incomplete_states[0]}, and may need its copies"
         left = self._placement_groups.get(request["id"])
         if left:
             return f"{left} placement group{'' if left == 1 else 's'} left"
@@ -66,6 +71,28 @@ class Checks:
     @cached_property
     def _safe(self) -> list[int]:
         return spare_osds.safe_to_destroy(self._client, [one["id"] for one in self._leaving]) or []
+
+    @cached_property
+    def _incomplete_states(self) -> list[str]:
+        """The states of placement groups that may lack a copy.
+
+        safe-to-destroy says yes as soon as no group is mapped to an OSD that is out, even while
+        groups still recover from it. The mgr is asked, because the mons learn the states later.
+        """
+        answer = self._client.command("pg stat", target="mgr")
+        states = (one["name"] for one in answer.get("pg_summary", answer)["num_pg_by_state"])
+        return [
+            state
+            for state in states
+            if "active" not in state.split("+") or any(word in state for word in _INCOMPLETE)
+        ]
+
+    def _objection_during_recovery(self, request: Request) -> str:
+        """An object whose last copy is on a running OSD is unfound only after that OSD stops."""
+        for state in self._incomplete_states if self.osds[request["id"]]["up"] else ():
+            if "recover" in state or "active" not in state.split("+"):
+                return f"placement groups are {state}, and it may have their last copy"
+        return ""
 
     @cached_property
     def _placement_groups(self) -> dict[int, int]:

@@ -53,6 +53,29 @@ def test_force_never_gives_up_the_last_copy(order, ceph, state, may_stop, object
     assert len(order("check", {"force": True})["objections"]) == objections
 
 
+@pytest.mark.parametrize(
+    ("state", "force", "objections"),
+    [
+        ("active+clean", False, 0),
+        ("active+remapped+backfilling", False, 0),
+        ("active+recovery_wait+degraded", False, 1),
+        ("active+recovering", False, 1),
+        ("peering", False, 1),
+        ("active+undersized+degraded", False, 1),
+        ("active+undersized+degraded", True, 0),
+        ("active+recovery_wait+degraded", True, 1),
+    ],
+)
+def test_safe_to_destroy_is_not_enough_while_copies_are_missing(
+    order, ceph, state, force, objections
+):
+    ceph.answers["osd safe-to-destroy"] = {"safe_to_destroy": [2]}
+    ceph.answers["osd ok-to-stop"] = {"ok_to_stop": True, "osds": [2]}
+    ceph.answers["status"] = {"pgmap": {"pgs_by_state": [{"state_name": "active+clean"}]}}
+    ceph.answers["pg stat"] = {"pg_summary": {"num_pg_by_state": [{"name": state, "num": 1}]}}
+    assert len(order("check", {"force": force}, {"up": 1})["objections"]) == objections
+
+
 @pytest.mark.parametrize("ours", [True, False])
 def test_only_our_own_noout_is_unset(order, ceph, ours):
     order("return", {"goal": "maintenance", "bucket": "c", "noout": ours})
