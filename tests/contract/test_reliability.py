@@ -1,5 +1,6 @@
 """The table of the fault matrix hides no case that has failed or did not run."""
 
+import re
 from pathlib import Path
 
 import pytest
@@ -25,3 +26,9 @@ def test_the_page_has_a_row_for_each_case() -> None:
     (shown,) = table.TABLE.findall(table.PAGE.read_text())
 
     assert [title for title in table.CASES.values() if f"| {title} |" not in shown] == []
+
+
+def test_the_page_shows_at_least_fifty_kill_points() -> None:
+    kills = re.findall(r"\| passed, (\d+) kills \|", table.PAGE.read_text())
+
+    assert sum(map(int, kills)) >= 50
