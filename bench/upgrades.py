@@ -8,6 +8,8 @@ import json
 import re
 import shlex
 import tempfile
+from collections.abc import Iterator
+from datetime import datetime
 from pathlib import Path
 
 import yaml
@@ -16,9 +18,11 @@ from bench import commands, floor, orchestrator, report
 from lab import labs, mirror
 from lab.proc import LabError
 from lab.settings import SUITES, Lab, Options
+from orchestrator.report import tasks
 
 HERE = Path(__file__).parent
 OLD, NEW = 18, 20
+SHORTEST_TASK_SHOWN = 0.1
 
 
 def measure(folder: str = ".lab-bench-upgrade") -> dict[str, float]:
@@ -41,10 +45,13 @@ def _measure(hosts: floor.Hosts, state: str) -> dict[str, float]:
     hosts.plain("ceph osd pool create data 8 --autoscale-mode off; rbd pool init data")
     packages = _install_packages(hosts)
     upgrade = orchestrator.seconds("run", _manifest(state, NEW), hosts.lab, state)
+    print("\n".join(_time_by_playbook(Path(state))))
     running = json.loads(_on(hosts, "ceph-1", "ceph", "versions"))["overall"]
     if not all(text.startswith(f"ceph version {NEW}.") for text in running):
         raise LabError(f"the cluster was not upgraded: {running}")
-    restarts = _plain_restarts(hosts)
+    each = dict(_plain_restarts(hosts))
+    print("plain restarts:", ", ".join(f"{name} {time:.1f} s" for name, time in each.items()))
+    restarts = sum(each.values())
     return {
         "upgrade_ratio": upgrade / restarts,
         "upgrade_seconds": upgrade,
@@ -75,16 +82,33 @@ def _install_packages(hosts: floor.Hosts) -> float:
     return commands.timed(words, cwd=HERE.parent, timeout=orchestrator.MOST_SECONDS)
 
 
-def _plain_restarts(hosts: floor.Hosts) -> float:
+def _time_by_playbook(state: Path) -> Iterator[str]:
+    """Yield the seconds of each playbook of the last run, and of each task on its slowest host."""
+    (path,) = state.rglob("last-run.json")
+    record = json.loads(path.read_text())
+    end = datetime.fromisoformat(record["started"]).timestamp()
+    for run in record["runs"]:
+        results = tasks.read(path.with_name("runs"), run["run"], run["playbook"])
+        start, end = end, max((one.start + one.seconds for one in results), default=end)
+        changes = ", ".join(f"{one['action']} {one['subject']}" for one in run["changes"])
+        yield f"{end - start:6.1f} s  {run['playbook']}  {changes}"
+        first = min((one.start for one in results), default=start)
+        seconds = {"(planning, pauses, and the start of Ansible)": first - start}
+        for one in results:
+            seconds[one.task] = max(one.seconds, seconds.get(one.task, 0))
+        shown = (item for item in seconds.items() if item[1] >= SHORTEST_TASK_SHOWN)
+        yield from (f"{time:14.1f} s  {task}" for task, time in shown)
+
+
+def _plain_restarts(hosts: floor.Hosts) -> Iterator[tuple[str, float]]:
+    """Restart one daemon after the other. Yield its name, and the seconds until it is back."""
     script = (HERE / "restart.py").read_text()
-    return sum(
-        float(
-            _on(hosts, host, "python3", "-c", script, kind, name.removeprefix("ceph-")).split()[-1]
-        )
-        for kind in ("mon", "mgr", "osd")
-        for host in hosts.addresses
-        for name in _on(hosts, host, "ls", f"/var/lib/ceph/{kind}").split()
-    )
+    for kind in ("mon", "mgr", "osd"):
+        for host in hosts.addresses:
+            for folder in _on(hosts, host, "ls", f"/var/lib/ceph/{kind}").split():
+                name = folder.removeprefix("ceph-")
+                output = _on(hosts, host, "python3", "-c", script, kind, name)
+                yield f"{kind}.{name}", float(output.split()[-1])
 
 
 def _on(hosts: floor.Hosts, host: str, *words: str) -> str:
