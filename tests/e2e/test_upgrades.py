@@ -8,6 +8,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import replace
 from functools import partial
+from itertools import groupby
 from pathlib import Path
 
 import pytest
@@ -24,7 +25,7 @@ from tests.waiting import eventually
 pytestmark = [pytest.mark.long, pytest.mark.fault, pytest.mark.timeout(3600)]
 
 HOSTS = ("ceph-1", "ceph-2", "ceph-3")
-ORDER = ("mon", "mgr", "osd", "mds", "radosgw")
+ORDER = ("mon", "mgr", "osd", "mds", "rgw")
 BLOCKED, CHANGES = 3, 10
 FILE = """
 import cephfs, os, sys
@@ -77,12 +78,14 @@ def releases(site: Site) -> dict[str, set[int]]:
     return {kind: {int(text.split()[2][:2]) for text in texts} for kind, texts in listed}
 
 
-def starts(site: Site) -> dict[str, int]:
-    """When each daemon was started. The hosts of a lab share one clock."""
-    show = "systemctl show -p Id,ExecMainStartTimestampMonotonic 'ceph-*@*'"
-    blocks = (block for host in HOSTS for block in site.ssh(host, show).split("\n\n"))
-    units = (dict(line.split("=") for line in block.split()) for block in blocks)
-    return {one["Id"]: int(one["ExecMainStartTimestampMonotonic"]) for one in units}
+def starts(site: Site) -> dict[str, float]:
+    """When each daemon made its admin socket. The hosts of a lab share one clock.
+
+    systemd does not notice when a mgr restarts itself, because its process stays.
+    """
+    listed = "\n".join(site.ssh(host, "stat -c '%.3Y %n' /run/ceph/*.asok") for host in HOSTS)
+    sockets = re.findall(r"(\S+) /run/ceph/ceph-(?:client\.)?(\S+?)(?:\.\d+\.\d+)?\.asok", listed)
+    return {name: float(time) for time, name in sorted(sockets) if type_of(name) in ORDER}
 
 
 def warnings(site: Site) -> list[str]:
@@ -93,8 +96,8 @@ def warnings(site: Site) -> list[str]:
     ]
 
 
-def type_of(unit: str) -> str:
-    return unit.removeprefix("ceph-").partition("@")[0]
+def type_of(daemon: str) -> str:
+    return daemon.partition(".")[0]
 
 
 def append_to_file(site: Site, text: str) -> str:
@@ -102,13 +105,12 @@ def append_to_file(site: Site, text: str) -> str:
 
 
 def assert_upgraded(site: Site, release: int, name: str) -> None:
-    wanted = {kind: {release} for kind in ("mon", "mgr", "osd", "mds", "rgw", "overall")}
+    wanted = {kind: {release} for kind in (*ORDER, "overall")}
     eventually(partial(releases, site), good=lambda found: found == wanted, pause=5)
     assert site.ceph("osd", "dump")["require_osd_release"] == name
     started = starts(site)
-    types = [type_of(unit) for unit in sorted(started, key=started.__getitem__)]
-    types = [kind for kind in types if kind != "mgr"]  # new mons make the mgrs restart themselves
-    assert types == sorted(types, key=ORDER.index)
+    types = groupby(sorted(started, key=started.__getitem__), type_of)
+    assert tuple(kind for kind, _ in types) == ORDER, started
     assert site.ceph("fs", "get", "files")["mdsmap"]["flags_state"]["allow_standby_replay"]
     assert "nothing to do" in checked(site.orchestrator("plan"))
 
@@ -152,11 +154,10 @@ def test_16_becomes_18_with_a_pause_before_the_osds(hosts: Site) -> None:
         with witness.writing(partial(hosts.ssh, "ceph-1")) as client:
             upgrade(hosts, "pause", "--before", "osd")
             paused = run(hosts)
-            assert (paused.code, "UpgradePaused" in paused.text) == (BLOCKED, True), paused.text[
-                -3000:
-            ]
-            restarted = {type_of(unit) for unit, _ in starts(hosts).items() - before.items()}
-            assert restarted <= {"mon", "mgr"}
+            assert paused.code == BLOCKED, paused.text[-3000:]
+            assert "UpgradePaused" in paused.text
+            restarted = {type_of(name) for name, _ in starts(hosts).items() - before.items()}
+            assert restarted == {"mon", "mgr"}
             assert (releases(hosts)["mgr"], releases(hosts)["osd"]) == ({18}, {16})
 
             upgrade(hosts, "resume")

@@ -162,7 +162,7 @@ def _repairs(facts: Facts, fsid: Fsid | None, mons: Mons) -> Batches:
     conf: Batch = []
     waiting: list[str] = []
     lost = any(_has_failed_restart(facts, mons, mon) for mon in mons.placed)
-    for mon in mons.placed:
+    for mon in sorted(mons.placed, key=lambda mon: _is_upgraded_last(facts, mon)):
         for host, daemon in _daemon(facts, mon):
             need = needed_repair(
                 host, daemon, record=mon_record(mon, mons.limits), fsid=fsid, mons=mons.wanted
@@ -179,6 +179,18 @@ def _repairs(facts: Facts, fsid: Fsid | None, mons: Mons) -> Batches:
         first=[*([together] if together else []), *alone],
         last=[conf] if conf else [],
         waiting=tuple(waiting),
+    )
+
+
+def _is_upgraded_last(facts: Facts, mon: PlacedMon) -> bool:
+    """On hosts, the leader is the last mon of an upgrade.
+
+    A leader of a new release changes the list of mgr modules, so all mgrs restart themselves. Those
+    that share a host with a mon come back with the new packages, and must not meet an old mon.
+    """
+    return any(
+        daemon.upgrade_to and daemon.mon_state == "leader" and not host.pods
+        for host, daemon in _daemon(facts, mon)
     )
 
 

@@ -83,13 +83,16 @@ def with_mds(found, **filesystem):
 
 
 def test_daemons_are_upgraded_in_cephs_order_from_facts_alone(cluster):
+    cluster = facts.with_daemon(cluster, "store-a", DaemonType.MON, mon_state="leader")
     done, batches = [], []
     while (plan := planned(after(cluster, *done))).upgrade:
         assert "oldest release of OSDs" not in [one.subject for one in plan.changes]
         batch = next(filter(None, (upgraded(step.changes) for step in plan.steps)))
         done += batch
         batches.append(" ".join(batch))
-    assert batches == ["mon.a", "mon.b", "mon.c", "mgr.b", "mgr.a", "osd.0", "osd.1 osd.2"]
+    leader_last = not cluster.hosts["store-a"].pods
+    assert batches[:3] == [f"mon.{name}" for name in ("bca" if leader_last else "abc")]
+    assert batches[3:] == ["mgr.b", "mgr.a", "osd.0", "osd.1 osd.2"]
     assert "oldest release of OSDs" in [one.subject for one in plan.changes]
 
 
