@@ -364,7 +364,7 @@ def _first_step_variables(key: ClusterKey, world: World, plan: Plan, facts: Fact
         found,
         facts,
         world.owner,
-        last=len(plan.steps) == 1,
+        last=len(plan.steps) == 1 and not step.only_restarts,  # an upgrade has further parts
         kept=_is_lock_still_held(world, locking.hosts_to_lock(found, facts), facts),
     )
 

@@ -3,7 +3,7 @@
 from typing import Any
 
 from orchestrator.model.facts import Facts
-from orchestrator.model.plan import Action, Step
+from orchestrator.model.plan import Action, OsdStep, Step
 from orchestrator.model.upgrade import ORDER, TIMES_PREFIX
 
 
@@ -26,4 +26,17 @@ def variables(step: Step, facts: Facts) -> dict[str, Any]:
         "upgrade_version": version,
         "upgrade_times_name": name,
         "upgrade_times": dict(intents.get(name, {})),
+        **(_restart_variables(step) if step.only_restarts else {}),
+    }
+
+
+def _restart_variables(step: Step) -> dict[str, Any]:
+    """Return the variables that only `upgrade.yml` needs."""
+    by_host: dict[str, list[str]] = {}
+    for change in step.changes:
+        by_host.setdefault(str(change.host), []).append(change.subject)
+    asking = step.hosts if isinstance(step, OsdStep) and step.need_consent else ()
+    return {
+        "upgrade_daemons_by_host": by_host,
+        "upgrade_consent_osds": [osd for host in asking for osd in host.restarts],
     }

@@ -154,7 +154,7 @@ PLAYBOOKS: Mapping[type[Step], str] = {
 
 def playbook(step: Step) -> str:
     """Return the file name of the playbook for a step."""
-    return PLAYBOOKS[type(step)]
+    return "upgrade.yml" if step.only_restarts else PLAYBOOKS[type(step)]
 
 
 def _targets(step: PlainStep) -> tuple[HostName, ...]:

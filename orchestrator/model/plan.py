@@ -273,6 +273,7 @@ class Base:
     - `admin_host`: the host on which `ceph` commands run
     - `mons`: all desired mons; every ceph.conf that the step writes lists them
     - `services`: auxiliary services that are set up after the step's own work
+    - `only_restarts`: the step upgrades daemons on hosts, and they need nothing but a restart
     """
 
     changes: tuple[Change, ...]
@@ -280,6 +281,7 @@ class Base:
     mons: tuple[PlacedMon, ...]
     admin_host: HostName
     services: tuple[HostServices, ...] = ()
+    only_restarts: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

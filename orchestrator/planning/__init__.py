@@ -23,7 +23,7 @@ from orchestrator.planning import (
 from orchestrator.planning.adoption import first_step
 from orchestrator.planning.config import config, moved_options, osd_faults
 from orchestrator.planning.context import Context
-from orchestrator.planning.daemons import mon_release, readiness
+from orchestrator.planning.daemons import mon_release, readiness, upgrade_restarts
 from orchestrator.planning.deletion import deletion_order
 from orchestrator.planning.disks.survey import Survey
 from orchestrator.planning.disks.unmatched import unmatched
@@ -87,6 +87,7 @@ def plan(
     usable = turns.mark_daemons_for_upgrade(spec, usable)
     found = _plan_create_or_update(spec, in_service.of(usable), known, despite)
     found = retirement_plan.added(spec, found, usable)
+    found = upgrade_restarts.mark_plain_restarts(found, usable)
     found = upgrade_reasons.add_to_plan(found, usable)
     found = first_step.prepend_adoption_step(found, usable)
     others = (reason for reason in found.blocked if reason.host not in known)

@@ -217,14 +217,14 @@ def _ensure_daemons(
     state = daemon_setup.observe(conf, daemons)
     daemon_setup.check(state, daemons)
     changes = daemon_setup.difference(state, daemons, enabled=module.params["enabled"])
-    outdated = daemon_upgrade.outdated(
-        [one for one in daemons if one.name in module.params["upgraded"]]
-    )
-    changes.restart += sorted({one.unit for one in outdated} - {*changes.start, *changes.restart})
+    upgraded = [one.name for one in daemons if one.name in module.params["upgraded"]]
+    outdated = set(daemon_upgrade.outdated_units(upgraded))
+    changes.restart += sorted(outdated - {*changes.start, *changes.restart})
+    changes.reset += sorted((outdated & {*changes.restart}) - {*changes.reset})
     shown = daemon_setup.diff(state, changes)
     if not module.check_mode:
         daemon_setup.apply(changes, daemons, module.params["wait"])
-        daemon_upgrade.wait(outdated, module.params["wait"])
+        daemon_upgrade.wait_for_installed_version(upgraded, module.params["wait"])
     restarted = set() if module.check_mode else set(changes.restart)
     started = restarted | (set() if module.check_mode else set(changes.start))
     return {

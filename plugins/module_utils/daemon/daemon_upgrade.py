@@ -1,9 +1,10 @@
-"""Finds daemons that do not run the installed version of Ceph, and waits until they do."""
+"""Finds daemons that do not run the installed version of Ceph, and restarts them."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
 )
@@ -17,18 +18,18 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd imp
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
-        daemon_description,
-    )
-
 _STOP_SECONDS = 90.0
 """systemd gives the old process this long to end."""
 
 
-def outdated(daemons: Sequence[daemon_description.Daemon]) -> list[daemon_description.Daemon]:
-    """Return the daemons that do not answer with the installed version."""
+def outdated_units(daemons: Sequence[str]) -> list[str]:
+    """Return the units of the daemons, such as `mon.a`, that do not run the installed version."""
     installed = _numbers(ceph_install.version([])) if daemons else ""
-    return [one for one in daemons if _numbers(running_version.of(one.type, one.id)) != installed]
+    return [
+        daemon_types.by_name(kind).unit(daemon_id)
+        for kind, _, daemon_id in (name.partition(".") for name in daemons)
+        if _numbers(running_version.ask_daemon(kind, daemon_id)) != installed
+    ]
 
 
 def _numbers(version: str) -> str:
@@ -36,10 +37,17 @@ def _numbers(version: str) -> str:
     return version.partition("-")[0]
 
 
-def wait(daemons: Sequence[daemon_description.Daemon], seconds: float) -> None:
+def restart(units: Sequence[str], seconds: float) -> None:
+    """Restart the units together. The time for opening the disks of OSDs does not count."""
+    systemctl.run("reset-failed", units)  # Ceph's units allow only a few starts in 30 min
+    systemctl.run("restart", units, "--no-block")
+    systemctl.wait_running(units, _STOP_SECONDS + seconds)
+
+
+def wait_for_installed_version(daemons: Sequence[str], seconds: float) -> None:
     """Wait for the new processes. Until then, Ceph may still count the old ones as ready."""
     seen, _ = readiness.wait_until_ready(
-        lambda: readiness.Look([one.unit for one in outdated(daemons)], {}), _STOP_SECONDS + seconds
+        lambda: readiness.Look(outdated_units(daemons), {}), _STOP_SECONDS + seconds
     )
     if seen.missing:
         raise HostError(

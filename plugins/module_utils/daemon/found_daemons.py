@@ -215,7 +215,7 @@ def _daemon(kind: str, daemon_id: str, states: Mapping[str, unit_states.Unit] | 
         enabled=unit.enabled,
         record=record.text,
         drifted=record.drifted(),
-        version=running_version.of(kind, daemon_id) if unit.active == "active" else "",
+        version=running_version.ask_daemon(kind, daemon_id) if unit.active == "active" else "",
     )
     if isinstance(daemon, Mon):
         daemon.running_seconds = unit.running_seconds()

@@ -13,7 +13,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common impo
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import monmap
 
 
-def of(kind: str, daemon_id: str) -> str:
+def ask_daemon(kind: str, daemon_id: str) -> str:
     """Return a version such as `20.2.4`, or "" if the daemon does not answer.
 
     The name of a gateway's socket has its process id, and killed processes leave their sockets.

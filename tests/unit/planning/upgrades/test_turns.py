@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 
 from orchestrator import planning
-from orchestrator.ansible import variables
+from orchestrator.ansible import locking, variables
 from orchestrator.console import documents, plans
 from orchestrator.model.facts import DaemonType, StopAnswer
 from orchestrator.model.names import ClusterKey
@@ -215,6 +215,30 @@ def test_a_run_gets_its_daemons_and_the_time_so_far(cluster):
     found = after(cluster, "mon.a", intents={f"upgrade/times/{NEW}/mon": {"seconds": 7}})
     extra = variables.for_step(planned(found).first, found, facts.OURS).extra
     assert (extra["upgrade_daemons"], extra["upgrade_times"]) == (["mon.b"], {"seconds": 7})
+
+
+@pytest.mark.parametrize("kind", CORE)
+def test_only_a_daemon_on_a_host_that_needs_nothing_else_gets_the_short_playbook(cluster, kind):
+    def playbook(**fields):
+        steps = planned(after(cluster, *CORE[: CORE.index(kind)]), **fields).steps
+        return variables.playbook(next(step for step in steps if upgraded(step.changes)))
+
+    assert playbook() == (f"{kind}.yml" if cluster.hosts["store-a"].pods else "upgrade.yml")
+    assert playbook(resources={kind: {"limits": {"memory": "8Gi"}}}) == f"{kind}.yml"
+
+
+@pytest.mark.parametrize("cluster", ["hosts"], indirect=True)
+def test_the_short_playbook_asks_consent_for_the_whole_batch(cluster):
+    found = after(cluster, "mon", "mgr", "osd.0")
+    extra = variables.for_step(planned(found).first, found, facts.OURS).extra
+    assert extra["upgrade_consent_osds"] == [1, 2]
+    assert extra["upgrade_daemons_by_host"] == {"store-b": ["osd.1"], "store-c": ["osd.2"]}
+
+
+def test_the_host_of_an_upgraded_mon_is_locked_too(cluster):
+    found = after(cluster, "mon.a")
+    run = variables.for_step(planned(found).first, found, facts.OURS)
+    assert locking.hosts_to_lock(run, found) == ("store-a", "store-b")
 
 
 def test_the_upgrade_is_not_finished_before_the_mds(cluster):

@@ -1,0 +1,49 @@
+"""Finds the steps of an upgrade that only restart daemons on hosts. They get a short playbook.
+
+A daemon that needs anything else, such as new limits, is set up by its role and restarts once.
+"""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from orchestrator.model.facts import Facts
+from orchestrator.model.plan import Action, Change, MgrStep, MonStep, OsdStep, Part, Plan, Step
+from orchestrator.planning.daemons.daemon_repair import needed_repair
+
+
+def mark_plain_restarts(plan: Plan, facts: Facts) -> Plan:
+    """Return the plan with `only_restarts` set in the steps that need nothing else."""
+    steps = (
+        replace(step, only_restarts=True) if _only_restarts(step, facts) else step
+        for step in plan.steps
+    )
+    return replace(plan, steps=tuple(steps))
+
+
+def _only_restarts(step: Step, facts: Facts) -> bool:
+    return (
+        isinstance(step, MonStep | MgrStep | OsdStep)
+        and {one.action for one in step.changes} == {Action.UPGRADE}
+        and all(_is_otherwise_intact(step, one, facts) for one in step.changes)
+    )
+
+
+def _is_otherwise_intact(step: Part, change: Change, facts: Facts) -> bool:
+    host = facts.hosts[change.host or step.admin_host]
+    daemon = next(one for one in host.daemons if one.name == change.subject)
+    record = dict(_wanted_records(step)).get(daemon.id, "")
+    other_repair = needed_repair(
+        host, replace(daemon, upgrade_to=""), record=record, fsid=step.fsid, mons=step.mons
+    )
+    return not host.pods and other_repair is None
+
+
+def _wanted_records(step: Part) -> Iterator[tuple[str, str]]:
+    """Yield the id of each daemon, and the hash of the configuration that it should have."""
+    if not isinstance(step, OsdStep):
+        yield from ((one.id, one.record) for one in step.targets)
+        return
+    for host in step.hosts:
+        for osd in host.restarts:
+            of_class = host.classes.get(host.device_classes.get(osd, "")) or host.classes.get("")
+            yield str(osd), (of_class or host).record

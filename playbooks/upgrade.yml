@@ -1,0 +1,49 @@
+---
+# For mons, mgrs and OSDs on hosts that need nothing but a restart with the installed version. An upgrade runs this
+# once for each daemon or batch, so it has as few tasks as possible.
+- name: Lock the cluster
+  ansible.builtin.import_playbook: lock.yml
+
+- name: Upgrade daemons
+  hosts: "{{ ceph_targets | default([]) }}"
+  gather_facts: false
+  become: true
+  tasks:
+    - name: Ask Ceph whether these OSDs may be stopped together
+      ceph_orchestrator.ceph.ceph_osd_ok_to_stop_info:
+        fsid: "{{ ceph_fsid }}"
+        osds: "{{ upgrade_consent_osds }}"
+      register: _upgrade_consent
+      delegate_to: "{{ ceph_admin_host }}"
+      run_once: true
+      when: upgrade_consent_osds | length > 0
+
+    - name: Stop unless Ceph allows the restart
+      ansible.builtin.fail:
+        msg: "no OSD is restarted: {{ upgrade_daemons | join(', ') }}: {{ _upgrade_consent.reason }}"
+      when: upgrade_consent_osds | length > 0 and not _upgrade_consent.ok
+
+    - name: Restart the daemons with the installed version
+      ceph_orchestrator.ceph.ceph_systemd_upgrade:
+        daemons: "{{ upgrade_daemons_by_host[inventory_hostname] }}"
+        wait: "{{ daemon_start_timeout | default(omit) }}"
+
+    - name: Wait until Ceph has the daemons back
+      ceph_orchestrator.ceph.ceph_upgrade_info:
+        fsid: "{{ ceph_fsid }}"
+        daemons: "{{ upgrade_daemons_by_host[inventory_hostname] }}"
+        version: "{{ upgrade_version }}"
+        next_osds: "{{ facts_restarting_osds | default([]) }}"
+        wait: "{{ _timeouts[upgrade_daemons[0].split('.')[0]] }}"
+      delegate_to: "{{ ceph_admin_host }}"
+      vars:
+        _timeouts:
+          mon: "{{ mon_quorum_timeout | default(120) }}"
+          mgr: "{{ mgr_active_timeout | default(120, true) }}"
+          osd: "{{ osd_up_timeout | default(180, true) }}"
+
+- name: Unlock the cluster
+  ansible.builtin.import_playbook: unlock.yml
+
+- name: Report the present state
+  ansible.builtin.import_playbook: facts.yml

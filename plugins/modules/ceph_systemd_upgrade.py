@@ -1,0 +1,76 @@
+"""Restarts daemons that do not run the installed version of Ceph."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_systemd_upgrade
+short_description: Restart Ceph daemons with the installed version
+version_added: 0.1.0
+description:
+  - Restarts the daemons together, and waits until their new processes answer. A daemon that runs
+    the installed version already is not restarted.
+  - It writes no file, and does not ask Ceph whether the daemons may stop.
+extends_documentation_fragment: [ceph_orchestrator.ceph.changing]
+options:
+  daemons:
+    description: Names of daemons on this host, such as V(mon.a).
+    type: list
+    elements: str
+    required: true
+  wait:
+    description: Seconds to wait for the new processes after the old ones have ended.
+    type: float
+    default: 60.0
+attributes:
+  diff_mode:
+    description: Shows the units that restart.
+    support: full
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Upgrade two OSDs
+  ceph_orchestrator.ceph.ceph_systemd_upgrade:
+    daemons: [osd.26, osd.28]
+"""
+
+RETURN = r"""
+actions:
+  description: What was done.
+  returned: success
+  type: list
+  elements: str
+  sample: [restart ceph-osd@26.service]
+"""
+
+
+from typing import Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import daemon_upgrade
+
+
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
+    units = daemon_upgrade.outdated_units(module.params["daemons"])
+    if not module.check_mode:
+        daemon_upgrade.restart(units, module.params["wait"])
+        daemon_upgrade.wait_for_installed_version(module.params["daemons"], module.params["wait"])
+    actions = [f"restart {unit}" for unit in units]
+    diff = {"before": "", "after": "".join(f"{one}\n" for one in actions)}
+    return {"changed": bool(units), "actions": actions, "diff": diff}
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            "daemons": {"type": "list", "elements": "str", "required": True},
+            "wait": {"type": "float", "default": 60.0},
+        },
+        supports_check_mode=True,
+    )
+    managed_file.run_and_exit(module, _reconcile)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,134 @@
+"""Waits until Ceph has upgraded daemons back, and until the next ones can follow."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_upgrade_info
+short_description: Wait until Ceph lists daemons with their new version
+version_added: 0.1.0
+description:
+  - Waits until the daemons work and Ceph lists them with O(version). When the time is up, it fails
+    and names the others.
+  - Then it waits up to O(settle) seconds until one of O(next_osds) may stop. It does not fail if
+    none may, so ask Ceph again before you stop one.
+extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.reading]
+options:
+  daemons:
+    description: Names of mons, mgrs or OSDs, such as V(mon.a).
+    type: list
+    elements: str
+    required: true
+  version:
+    description: The version that they must run, such as V(20.2.4).
+    type: str
+    required: true
+  next_osds:
+    description: The OSDs that restart next.
+    type: list
+    elements: int
+    default: []
+  wait:
+    description: Seconds to wait for the daemons.
+    type: float
+    default: 180.0
+  settle:
+    description: Seconds to wait for the placement groups.
+    type: float
+    default: 20.0
+attributes:
+  check_mode:
+    description: The module only reads. In check mode it does not wait.
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Wait for an upgraded OSD
+  ceph_orchestrator.ceph.ceph_upgrade_info:
+    daemons: [osd.26]
+    version: 20.2.4
+    next_osds: [27, 28]
+"""
+
+RETURN = r"""
+waited:
+  description: Seconds until Ceph had the daemons back.
+  returned: success
+  type: float
+  sample: 4.2
+"""
+
+
+import time
+from typing import TYPE_CHECKING, Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephClient,
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    cluster,
+    upgrade_checks,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping
+
+_PAUSE = 0.2
+
+
+def _wait(given: Mapping[str, Any], check: Callable[[CephClient], str], seconds: float) -> str:
+    """Repeat `check` until it finds no problem or the time is up. Return the last problem.
+
+    After an error it connects again, because elections and failovers are expected now.
+    """
+    until = time.monotonic() + seconds
+    while True:
+        try:
+            with cluster.connect(given) as client:
+                while (problem := check(client)) and time.monotonic() < until:
+                    time.sleep(_PAUSE)
+                return problem
+        except CephError as error:
+            if time.monotonic() >= until:
+                return error.message
+        time.sleep(_PAUSE)
+
+
+def _wait_for_daemons(module: AnsibleModule) -> dict[str, Any]:
+    given, start = module.params, time.monotonic()
+    daemons, version, next_osds = given["daemons"], given["version"], given["next_osds"]
+    problem = _wait(
+        given, lambda client: upgrade_checks.why_not_back(client, daemons, version), given["wait"]
+    )
+    waited = time.monotonic() - start
+    if problem:
+        module.fail_json(msg=f"not ready after {waited:.0f} s: {problem}")
+    if next_osds:
+        _wait(
+            given,
+            lambda client: upgrade_checks.why_next_osds_wait(client, daemons, next_osds),
+            given["settle"],
+        )
+    return {"changed": False, "waited": round(waited, 2)}
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            **cluster.ARGUMENTS,
+            "daemons": {"type": "list", "elements": "str", "required": True},
+            "version": {"type": "str", "required": True},
+            "next_osds": {"type": "list", "elements": "int", "default": []},
+            "wait": {"type": "float", "default": 180.0},
+            "settle": {"type": "float", "default": 20.0},
+        },
+        supports_check_mode=True,
+    )
+    if module.check_mode:
+        module.exit_json(changed=False, waited=0.0)
+    cluster.run_and_exit(module, _wait_for_daemons)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,46 @@
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
+    daemon_upgrade,
+    running_version,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import ceph_install
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
+from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_systemd_upgrade
+
+
+@pytest.fixture
+def calls(monkeypatch):
+    """What systemctl did. osd.0 is upgraded already, and osd.2 does not survive its restart."""
+    found = []
+
+    def version(_kind, osd):
+        new = osd == "0" or f"restart ceph-osd@{osd}.service" in found
+        return "20.2.4" if new and osd != "2" else "18.2.7"
+
+    def control(verb, units, *_options):
+        found.extend(f"{verb} {unit}" for unit in units)
+
+    monkeypatch.setattr(running_version, "ask_daemon", version)
+    monkeypatch.setattr(ceph_install, "version", lambda _errors: "20.2.4")
+    monkeypatch.setattr(systemctl, "run", control)
+    monkeypatch.setattr(systemctl, "wait_running", lambda _units, _seconds: {})
+    monkeypatch.setattr(systemctl, "journal_tail", lambda _unit: "bad label")
+    monkeypatch.setattr(daemon_upgrade, "_STOP_SECONDS", 0)
+    return found
+
+
+def test_only_an_old_daemon_restarts_and_only_once(run, calls):
+    assert run(ceph_systemd_upgrade, daemons=["osd.0", "osd.1"])["changed"]
+    assert not run(ceph_systemd_upgrade, daemons=["osd.0", "osd.1"])["changed"]
+    assert calls == ["reset-failed ceph-osd@1.service", "restart ceph-osd@1.service"]
+
+
+def test_check_mode_restarts_nothing(run, calls):
+    assert run(ceph_systemd_upgrade, check=True, daemons=["osd.1"])["changed"]
+    assert calls == []
+
+
+@pytest.mark.usefixtures("calls")
+def test_a_daemon_that_does_not_start_is_named_with_its_journal(run):
+    result = run(ceph_systemd_upgrade, daemons=["osd.2"], wait=0)
+    assert result["msg"] == "ceph-osd@2.service does not run the installed version: bad label"

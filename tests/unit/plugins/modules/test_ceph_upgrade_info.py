@@ -1,0 +1,55 @@
+import errno
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import upgrade_checks
+from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_upgrade_info
+
+
+def answers(version="20.2.4", *, joined=True):
+    metadata = {"name": "a", "ceph_version_short": version}
+    other = {"name": "b", "ceph_version_short": "20.2.4"}
+    return {
+        "mon metadata": [metadata, other],
+        "mgr metadata": [metadata, other],
+        "osd metadata": metadata,
+        "quorum_status": {"election_epoch": 8, "quorum_names": ["a"] * joined},
+        "mgr dump": {"active_name": "a", "active_gid": 4, "standbys": [], "available": joined},
+        "osd dump": {"osds": [{"osd": 0, "up": joined, "up_from": 30}]},
+    }
+
+
+@pytest.mark.parametrize("daemon", ["mon.a", "mgr.a", "osd.0"])
+@pytest.mark.parametrize(
+    ("version", "joined", "back"),
+    [("20.2.4-1.el9", True, True), ("20.2.4", False, False), ("18.2.7", True, False)],
+)
+def test_only_a_working_new_process_counts(run, ceph, daemon, *, version, joined, back):
+    ceph.answers.update(answers(version, joined=joined))
+    result = run(ceph_upgrade_info, daemons=[daemon], version="20.2.4", wait=0)
+    assert ("waited" in result) is back
+    assert back or f"{daemon} has not joined" in result["msg"]
+
+
+def test_no_answer_is_a_failure(run, ceph):
+    ceph.answers["mon metadata"] = CephError(errno.ETIMEDOUT, "no answer")
+    assert "no answer" in run(ceph_upgrade_info, daemons=["mon.a"], version="20", wait=0)["msg"]
+
+
+@pytest.mark.parametrize(
+    ("epoch", "ok", "expected"),
+    [
+        (29, True, "the placement groups of osd.0 have not reported since its restart"),
+        (30, False, "Ceph says that it is not ok to stop"),
+        (30, True, ""),
+    ],
+)
+def test_the_next_osd_waits_for_consent_from_fresh_reports(run, ceph, epoch, ok, expected):
+    ceph.answers.update(answers())
+    ceph.answers["pg ls-by-osd"] = {"pg_stats": [{"reported_epoch": epoch}]}
+    ceph.answers["osd ok-to-stop"] = {"ok_to_stop": ok, "osds": [1]}
+    assert upgrade_checks.why_next_osds_wait(ceph, ["osd.0"], [1]) == expected
+    result = run(ceph_upgrade_info, daemons=["osd.0"], version="20.2.4", next_osds=[1], settle=0)
+    assert "waited" in result
