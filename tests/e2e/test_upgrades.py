@@ -172,6 +172,7 @@ def test_the_plan_shows_the_next_upgrade_with_the_last_times(hosts: Site) -> Non
 
     assert re.search(r"upgrade +ceph-osd +ceph-3 +18\.\S+ -> 20\.", plan.out), plan.text
     assert plan.out.count("last time (to 18.") >= len(ORDER) - 1, plan.out
+    assert "KeysInsecure: Ceph will report HEALTH_ERR" in plan.out
 
 
 def test_18_becomes_20_although_the_orchestrator_is_killed(hosts: Site) -> None:
@@ -203,3 +204,20 @@ def test_packages_that_are_newer_than_their_daemons_are_named(hosts: Site) -> No
     hosts.ssh("ceph-3", "mv /usr/bin/ceph.real /usr/bin/ceph")
 
     assert "VersionsDiffer: ceph-3: Ceph 20.3.1 is installed, but mon.c runs 20.2." in checked(plan)
+
+
+def test_the_advice_about_old_keys_ends_their_errors(hosts: Site) -> None:
+    command = "ceph mon set auth_service_cipher aes256k"
+    assert command in " ".join(checked(hosts.orchestrator("run")).split())
+    cluster, *others = yaml.safe_load_all(hosts.manifest.read_text())
+    daemon = {"keyType": "aes256k", "keyRotationPolicy": "KeyGeneration", "keyGeneration": 2}
+    cluster["spec"]["security"] = {"cephx": {"daemon": daemon}}
+    hosts.manifest.write_text(yaml.safe_dump_all([cluster, *others]))
+
+    checked(run(hosts))
+    hosts.ssh("ceph-1", command)
+
+    health = partial(hosts.ceph, "health", "detail")
+    eventually(health, good=lambda found: found["status"] != "HEALTH_ERR", pause=5)
+    assert "KeysInsecure" not in checked(hosts.orchestrator("plan"))
+    assert append_to_file(hosts, ".") == "161820."

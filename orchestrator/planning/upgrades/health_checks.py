@@ -45,6 +45,11 @@ def checks_blocking_restart(spec: CephClusterSpec, cluster: Cluster, kind: Daemo
     return [text for code, _, text in _unmuted(cluster) if code in codes]
 
 
+def error_codes(cluster: Cluster) -> set[str]:
+    """Return the codes of the unmuted checks with the severity HEALTH_ERR."""
+    return {code for code, severity, _ in _unmuted(cluster) if severity == "HEALTH_ERR"}
+
+
 def _unmuted(cluster: Cluster) -> Iterator[tuple[str, str, str]]:
     """Yield the code, the severity and a description of each check that is not muted."""
     checks = _section(_health(cluster), "checks")

@@ -7,13 +7,14 @@ from orchestrator.model import wording
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Plan, Reason
 from orchestrator.model.upgrade import Upgrade
-from orchestrator.planning.upgrades import parts, releases
+from orchestrator.planning.upgrades import insecure_keys, parts, releases
 
 SHOWN = 8
 
 
 def add_to_plan(plan: Plan, facts: Facts) -> Plan:
-    """Return the plan with the upgrade's progress, and with the reasons that block it."""
+    """Return the plan with the upgrade's progress, what blocks it, and what it leaves to do."""
+    plan = replace(plan, notices=(*plan.notices, *insecure_keys.notices(facts)))
     if facts.upgrade is None:
         return plan
     reasons = (

@@ -241,6 +241,20 @@ def test_the_host_of_an_upgraded_mon_is_locked_too(cluster):
     assert locking.hosts_to_lock(run, found) == ("store-a", "store-b")
 
 
+def test_errors_about_old_keys_are_announced_and_explained_until_they_end(cluster):
+    def note(*done, **view):
+        notices = planned(after(cluster, *done, **view)).notices
+        return "".join(one.message for one in notices if one.code == "KeysInsecure")
+
+    code = "AUTH_INSECURE_SERVICE_TICKETS"
+    assert "after the upgrade, in spec.security.cephx.daemon set keyType: aes256k" in note()
+    assert note(*CORE, status=health(code, severity="HEALTH_ERR")) == (
+        f"Ceph reports HEALTH_ERR for the old type of keys ({code}), but clients keep working; "
+        "run `ceph mon set auth_service_cipher aes256k`"
+    )
+    assert note(*CORE, status=health(code, severity="HEALTH_ERR", muted=True)) == note(*CORE) == ""
+
+
 def test_the_upgrade_is_not_finished_before_the_mds(cluster):
     plan = planned(after(with_mds(cluster), *CORE))
     assert "oldest release of OSDs" not in [one.subject for one in plan.changes]
