@@ -41,7 +41,7 @@ from orchestrator.planning.osds.drains import is_whole
 from orchestrator.planning.placement import host_choice
 from orchestrator.planning.retirement import in_service, retirement_plan
 from orchestrator.planning.services import host_services, read_affinity
-from orchestrator.planning.upgrades import turns, upgrade_reasons, upgrade_refusals
+from orchestrator.planning.upgrades import upgrade_reasons, upgrade_refusals
 from orchestrator.planning.users import bootstrap_users, csi_users, unfinished_creation
 
 __all__ = ["electing", "explain", "first_mons", "is_whole", "locks", "plan", "survey", "unmatched"]
@@ -70,6 +70,8 @@ def plan(
     `Plan.blocked` says what prevents further steps. If `deleting` is true, the steps remove the
     cluster from the hosts. Its data is removed only if the manifest confirms that. Other clusters
     on the hosts do not block a new cluster if their fsids are in the list `despite`.
+
+    An upgrade is planned only for facts from `turns.mark_daemons_for_upgrade`.
     """
     stop = tuple(_refusal_reasons(spec, facts, deleting=deleting))
     if stop:
@@ -84,7 +86,6 @@ def plan(
     spec = host_names.resolve_in_spec(spec, facts)
     usable, excluded = foreign_hosts.exclude(facts)
     known = frozenset(reason.host for reason in excluded)
-    usable = turns.mark_daemons_for_upgrade(spec, usable)
     found = _plan_create_or_update(spec, in_service.of(usable), known, despite)
     found = retirement_plan.added(spec, found, usable)
     found = upgrade_restarts.mark_plain_restarts(found, usable)

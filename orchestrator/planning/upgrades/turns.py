@@ -23,12 +23,12 @@ def mark_daemons_for_upgrade(
 ) -> Facts:
     """Return the facts with `Facts.upgrade`, `Daemon.upgrade_to` and `Daemon.held` filled in.
 
-    Facts that are marked already, or that need no upgrade, are returned unchanged.
+    Facts that need no upgrade are returned unchanged.
     """
     cluster, wanted = facts.cluster, target.desired_version(spec, facts)
     if wanted is None and facts.in_kubernetes:
         return _with_daemons(facts, _hold_for_unknown_image)
-    if facts.upgrade or wanted is None:
+    if wanted is None:
         return facts
     if cluster is None:
         return _with_daemons(facts, lambda host, one: _hold_without_quorum(host, one, wanted))
