@@ -184,9 +184,9 @@ def _plan(cluster: CephCluster, world: World, facts: Facts) -> Plan:
     usable = turns.mark_daemons_for_upgrade(cluster.spec, usable, cluster.annotations)
     despite = consent.tolerated_fsids(cluster.annotations)
     packages = _packages(cluster, world, usable)
-    usable = packages.foreseen(usable)
+    usable = packages.predict_facts(usable)
     found = planning.plan(cluster.spec, usable, deleting=cluster.deleting, despite=despite)
-    found = packages.before(found)
+    found = packages.prepend_to(found)
     plan = skipped_steps.drop_failed_steps(
         _with_children(found, cluster, world, usable), world.given_up
     )
@@ -203,7 +203,9 @@ def _packages(cluster: CephCluster, world: World, facts: Facts) -> package_plan.
     failed = any(kind is PackageStep for kind, _, _ in world.given_up)
     if cluster.deleting or world.errand or facts.in_kubernetes or failed:
         return package_plan.PackagePlan()
-    return package_plan.of(Objects(cluster=cluster, children=world.children(cluster)), facts)
+    return package_plan.plan_packages(
+        Objects(cluster=cluster, children=world.children(cluster)), facts
+    )
 
 
 def foreseen(cluster: CephCluster, world: World, facts: Facts) -> Plan:

@@ -29,16 +29,16 @@ class Demand:
     due: bool = True
 
 
-def of(wanted: Objects, facts: Facts) -> Iterator[Demand]:
+def find_demands(wanted: Objects, facts: Facts) -> Iterator[Demand]:
     hosts = _managed_hosts(facts)
     if not hosts:
         return
     needed = needs.programs(wanted, facts)
-    asked = host_target.tag(wanted.cluster.spec)
+    asked = host_target.image_tag(wanted.cluster.spec)
     usual = _cluster_version(asked, facts)
     for host in hosts:
         joining = Demand(host=host, programs=needed[host.name], tag=usual)
-        if joining.programs and (demand := _of_host(joining, asked, facts)):
+        if joining.programs and (demand := _host_demand(joining, asked, facts)):
             yield demand
 
 
@@ -78,7 +78,7 @@ def _cluster_version(asked: Tag, facts: Facts) -> Tag:
     return min(running, default=None) or max(installed, default=None) or asked
 
 
-def _of_host(joining: Demand, asked: Tag, facts: Facts) -> Demand | None:
+def _host_demand(joining: Demand, asked: Tag, facts: Facts) -> Demand | None:
     """What a host needs. `joining` is what it would need if it were empty."""
     host, usual, upgrade = joining.host, joining.tag, facts.upgrade
     installed = releases.parse_version(host.ceph_version)

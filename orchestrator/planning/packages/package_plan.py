@@ -38,14 +38,14 @@ class PackagePlan:
     notices: tuple[Reason, ...] = ()
     stops_upgrade: bool = False
 
-    def foreseen(self, facts: Facts) -> Facts:
+    def predict_facts(self, facts: Facts) -> Facts:
         """The facts for the rest of the plan, so that it shows the daemons of empty hosts too."""
         hosts = self.afterwards
         if self.stops_upgrade:
             hosts = {name: _held(host) for name, host in {**facts.hosts, **hosts}.items()}
         return facts.merged(hosts, facts.cluster) if hosts else facts
 
-    def before(self, rest: Plan) -> Plan:
+    def prepend_to(self, rest: Plan) -> Plan:
         """Put the step first. If the rest of the plan is refused, nothing is installed."""
         admin_host = rest.first.admin_host if rest.first else rest.admin_host
         if admin_host and self.orders:
@@ -66,15 +66,15 @@ class PackagePlan:
         )
 
 
-def of(wanted: Objects, seen: Facts) -> PackagePlan:
+def plan_packages(wanted: Objects, seen: Facts) -> PackagePlan:
     """Plan the packages. An upgrade begins only if all hosts can get the new version."""
     spec = wanted.cluster.spec
     facts, _ = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(seen))
-    asked, notices = host_target.tag(spec), tuple(version_notices.of(spec, facts))
+    asked, notices = host_target.image_tag(spec), tuple(version_notices.notices(spec, facts))
     if any(upgrade_refusals.blocking_reasons(spec, facts)):
         return PackagePlan(notices=notices)
     begun = facts.upgrade is not None and any(part.upgraded for part in facts.upgrade.parts)
-    found = [one for one in demands.of(wanted, facts) if one.due or not begun]
+    found = [one for one in demands.find_demands(wanted, facts) if one.due or not begun]
     behind = () if begun else tuple(_left_behind(facts, found))
     found = [one for one in found if not (behind and one.upgrades)]
     if unasked := [one for one in found if one.host.packages.offers is None]:

@@ -11,14 +11,14 @@ from orchestrator.planning.upgrades import host_target, releases
 SHOWN = 8
 
 
-def of(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
+def notices(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
     yield from _image_not_followed(spec, facts)
     if facts.upgrade is None:
         yield from _not_restarted(facts)
 
 
 def _image_not_followed(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
-    image, asked = spec.ceph_version.image, host_target.tag(spec)
+    image, asked = spec.ceph_version.image, host_target.image_tag(spec)
     differing = [
         f"{host.name} has {host.ceph_version}"
         for host in facts.hosts.values()

@@ -21,7 +21,7 @@ _STABLE = 2
 """The second number of all stable versions of Ceph."""
 
 
-def tag(spec: CephClusterSpec) -> Tag:
+def image_tag(spec: CephClusterSpec) -> Tag:
     found = _TAG.fullmatch(spec.ceph_version.image)
     return tuple(map(int, found[1].split("."))) if found else ()
 
@@ -48,12 +48,12 @@ def newest_offered(asked: Tag, hosts: Iterable[Host]) -> Version | None:
     return max(set(found), key=lambda one: (found.count(one), one), default=None)
 
 
-def wanted(spec: CephClusterSpec, facts: Facts) -> Version | None:
+def upgrade_version(spec: CephClusterSpec, facts: Facts) -> Version | None:
     """The version to which the daemons are upgraded. None if no upgrade is asked for.
 
     A tag such as `v20` asks for nothing once all daemons run some version 20.
     """
-    asked = tag(spec)
+    asked = image_tag(spec)
     hosts = [host for host in facts.hosts.values() if host.daemons]
     running = versions(daemon.version for host in hosts for daemon in host.daemons)
     running |= {

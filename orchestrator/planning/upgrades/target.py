@@ -8,7 +8,7 @@ from orchestrator.planning.upgrades.releases import Version, parse_version
 
 def desired_version(spec: CephClusterSpec, facts: Facts) -> Version | None:
     """The version that the manifest asks for. None if it asks for none, or if that is unknown."""
-    return image_version(facts) if facts.in_kubernetes else host_target.wanted(spec, facts)
+    return image_version(facts) if facts.in_kubernetes else host_target.upgrade_version(spec, facts)
 
 
 def image_version(facts: Facts) -> Version | None:

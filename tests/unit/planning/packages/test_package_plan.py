@@ -63,8 +63,8 @@ def plan(facts: Facts, tag: str = "", **spec: Any) -> Plan:
         **spec,
     )
     facts = turns.mark_daemons_for_upgrade(wanted.spec, facts)
-    packages = package_plan.of(Objects(cluster=wanted, children=()), facts)
-    return packages.before(planning.plan(wanted.spec, packages.foreseen(facts)))
+    packages = package_plan.plan_packages(Objects(cluster=wanted, children=()), facts)
+    return packages.prepend_to(planning.plan(wanted.spec, packages.predict_facts(facts)))
 
 
 def installs(found: Plan) -> dict[str, str]:
@@ -87,7 +87,7 @@ def told(found: Plan) -> dict[str, str]:
     ],
 )
 def test_the_tag_names_the_version(image: str, tag: tuple[int, ...]) -> None:
-    assert host_target.tag(fake.spec(cephVersion={"image": image})) == tag
+    assert host_target.image_tag(fake.spec(cephVersion={"image": image})) == tag
 
 
 @pytest.mark.parametrize(("tag", "release"), [("", "tentacle"), ("v18", "reef"), ("v18.2.7", OLD)])
