@@ -54,5 +54,6 @@ def why_next_osds_wait(client: CephClient, restarted: Sequence[str], osds: Seque
 def _has_fresh_reports(client: CephClient, osd: str) -> bool:
     """OSDs report every few seconds. Until then `ok-to-stop` does not know of the restart."""
     boots = [int(epoch) for epoch in restart_checks.instances(client, osd)]
-    groups = client.command("pg ls-by-osd", target="mgr", osd=osd).get("pg_stats", ())
+    number = int(osd.partition(".")[2])
+    groups = client.command("pg ls-by-osd", target="mgr", osd=number).get("pg_stats", ())
     return bool(boots) and all(int(one["reported_epoch"]) >= boots[0] for one in groups)
