@@ -235,6 +235,17 @@ def test_the_short_playbook_asks_consent_for_the_whole_batch(cluster):
     assert extra["upgrade_daemons_by_host"] == {"store-b": ["osd.1"], "store-c": ["osd.2"]}
 
 
+@pytest.mark.parametrize("cluster", ["hosts"], indirect=True)
+@pytest.mark.parametrize(
+    ("done", "asked"),
+    [("mon.a", None), ("mon.a mon.b", [0, 1, 2]), ("mon", None), ("mon mgr.b", [0, 1, 2])],
+)
+def test_the_last_mon_and_the_last_mgr_ask_which_osds_may_follow(cluster, done, asked):
+    found = after(cluster, *done.split())
+    extra = variables.for_step(planned(found).first, found, facts.OURS).extra
+    assert extra.get("facts_restarting_osds") == asked
+
+
 def test_the_host_of_an_upgraded_mon_is_locked_too(cluster):
     found = after(cluster, "mon.a")
     run = variables.for_step(planned(found).first, found, facts.OURS)
