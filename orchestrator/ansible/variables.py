@@ -178,13 +178,13 @@ def _targets(step: PlainStep) -> tuple[HostName, ...]:
 
 
 def _ceph_reporting_host(step: PlainStep, facts: Facts) -> dict[HostName, dict[str, Any]]:
-    """Choose the leader mon's host to report Ceph's state after an ObjectStep.
+    """Choose the leader mon's host to report Ceph's state after objects or plain OSD restarts.
 
-    Returns `{host: {"facts_speaks": True}}`. An ObjectStep changes no mon, so facts from the other
+    Returns `{host: {"facts_speaks": True}}`. These steps change no mon, so facts from the other
     mon hosts are not needed. The result is empty for other steps, in Kubernetes, or without a
     reachable leader.
     """
-    if not isinstance(step, ObjectStep):
+    if not (isinstance(step, ObjectStep) or (isinstance(step, OsdStep) and step.only_restarts)):
         return {}
     leading = (host for host, mon in facts.daemons(DaemonType.MON) if mon.mon_state == LEADER)
     return {one.name: {"facts_speaks": True} for one in leading if one.reachable and not one.pods}
