@@ -52,7 +52,7 @@ def small_cluster(image: str) -> dict[str, Any]:
 
 
 def destroy_cluster(site: Site) -> None:
-    site.patch(CONFIRMED)
+    site.patch({"cleanupPolicy": {**CONFIRMED["cleanupPolicy"], "allowUninstallWithVolumes": True}})
     delete(site)
     delete_filesystem_and_store(site)
     until_gone(site)
