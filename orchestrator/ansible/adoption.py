@@ -2,7 +2,6 @@
 
 from typing import Any
 
-from orchestrator.ansible import unsafe
 from orchestrator.model.adoption import INTENT
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import AdoptionStep
@@ -11,7 +10,7 @@ from orchestrator.model.plan import AdoptionStep
 def step_variables(step: AdoptionStep) -> dict[str, Any]:
     return {
         "adoption_state": "released" if step.releases else "adopted",
-        "adoption_intents": unsafe.mark_strings({INTENT: step.record} if step.record else {}),
+        "adoption_intents": {INTENT: step.record} if step.record else {},
         "adoption_settings": [
             {"section": one.section, "name": one.name, "value": one.value} for one in step.settings
         ],
@@ -21,7 +20,6 @@ def step_variables(step: AdoptionStep) -> dict[str, Any]:
 
 
 def host_variables(step: AdoptionStep) -> dict[HostName, dict[str, Any]]:
-    """The values have no `!unsafe` tag, because Ansible reads `!unsafe "off"` as a boolean."""
     return {
         one.host: {"adoption_options": one.options, "adoption_running": one.running}
         for one in step.hosts

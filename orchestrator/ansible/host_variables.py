@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import asdict
 from typing import Any, assert_never
 
-from orchestrator.ansible import adoption, packages, unsafe
+from orchestrator.ansible import adoption, packages
 from orchestrator.model.decisions import Mode, WantedDevice
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.names import HostName
@@ -46,7 +46,7 @@ def variables_by_host(step: PlainStep, facts: Facts) -> dict[HostName, dict[str,
         case ConfigStep() | HostStep():
             return {}
         case ObjectStep():
-            return {host: unsafe.mark_strings(given) for host, given in step.hosts.items()}
+            return {host: dict(given) for host, given in step.hosts.items()}
         case AbsentStep():
             return _removal_variables(step, facts)
         case CleanupStep():

@@ -32,6 +32,7 @@ from orchestrator.ansible import (
     role_defaults,
     secret_pipe,
     ssh_keys,
+    unsafe,
     variable_files,
 )
 from orchestrator.ansible.artifacts import Artifacts
@@ -332,10 +333,12 @@ class Runner:
 
     def _prepare_runner_arguments(self, order: Order, folder: Path, token: str) -> dict[str, Any]:
         """Write the variable files for a playbook run. Returns ansible-runner's arguments."""
+        # These variables hold users' texts. Only the defaults of roles may be templates.
+        overlay, extra = unsafe.mark_strings((order.overlay, order.extra))
         overlay = write_key_files(
-            folder, variable_files.add_host_defaults(self._neutral, order.overlay), self._keys
+            folder, variable_files.add_host_defaults(self._neutral, overlay), self._keys
         )
-        written = variable_files.write_variables(folder, overlay, order.extra)
+        written = variable_files.write_variables(folder, overlay, extra)
         limit = folder / "env" / "limit"
         words = shlex.join(
             [

@@ -17,13 +17,12 @@ class Unsafe(str):
 def mark_strings(value: Any) -> Any:  # noqa: ANN401 - any JSON
     """Mark each string in a nested value as `!unsafe` if Ansible could take it for a template.
 
-    Other strings get no tag, because Ansible 2.19 reads `!unsafe "off"` as a boolean. Keys of
-    mappings stay as they are.
+    Other strings get no tag, because Ansible 2.19 reads `!unsafe "off"` as a boolean.
     """
     if isinstance(value, str):
         return Unsafe(value) if "{" in value or value.startswith("#jinja2") else str(value)
     if isinstance(value, Mapping):
-        return {key: mark_strings(item) for key, item in value.items()}
+        return {mark_strings(key): mark_strings(item) for key, item in value.items()}
     if isinstance(value, list | tuple):
         return [mark_strings(item) for item in value]
     return value

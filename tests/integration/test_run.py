@@ -306,6 +306,31 @@ def test_hosts_work_with_the_python_that_ceph_is_packaged_for(
     assert [path.name for path in told.iterdir()] == [chosen]
 
 
+ECHOING = """\
+- hosts: all
+  gather_facts: false
+  tasks:
+    - ansible.builtin.fail:
+        msg: "got {{ [extra, own, common] | map('dict2items') | list | to_json }}"
+"""
+
+
+def test_no_variable_of_a_run_is_a_template(
+    inventory: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    playbook = tmp_path / "echo.yml"
+    playbook.write_text(ECHOING)
+    monkeypatch.setattr(content, "playbook", lambda _name: playbook)
+    texts = ["{{ 1 }}", "{% if true %}a{% endif %}", "pass{#word", '{"a": 1}', "off"]
+    given = {"{{ 2 }}": texts}
+    overlay = {"all": {"hosts": {"127.0.0.1": {"own": given}}, "vars": {"common": given}}}
+    order = Order(
+        playbook="echo.yml", extra={"extra": given}, overlay=overlay, limit=["127.0.0.1"], forks=1
+    )
+    (failure,) = runner(inventory, tmp_path, [], threading.Event()).run(order).failures
+    assert failure.message == f"got {json.dumps([[{'key': '{{ 2 }}', 'value': texts}]] * 3)}"
+
+
 def gone_within(seconds: float, word: str) -> bool:
     """Whether no process has `word` in its command line any more, after so many seconds at most."""
     deadline = time.monotonic() + seconds

@@ -9,7 +9,6 @@ import sys
 from collections.abc import Mapping
 from typing import Any
 
-from orchestrator.ansible import unsafe
 from orchestrator.ansible.inventory import TARGETS
 from orchestrator.ansible.variables import Variables
 from orchestrator.model.names import HostName
@@ -40,9 +39,9 @@ def step_inventory(
             "hosts": {**named, str(OPERATOR): local_connection_variables()},
             "vars": {
                 "daemon_supervisor": "kubernetes",
-                "daemon_cluster": unsafe.mark_strings(cluster),
+                "daemon_cluster": cluster,
                 "ceph_allow_loop_devices": allow_loop_devices,
-                "ceph_secrets": unsafe.mark_strings(secrets or {}),
+                "ceph_secrets": secrets or {},
             },
             "children": {TARGETS: {"hosts": targets}},
         }

@@ -9,7 +9,6 @@ from orchestrator.model.facts import DaemonType
 from orchestrator.model.plan import (
     AbsentStep,
     MgrStep,
-    ObjectStep,
     OsdClass,
     OsdHost,
     OsdStep,
@@ -120,11 +119,3 @@ def test_a_type_whose_role_takes_nothing_away_goes_with_its_whole_description(mo
             ]
         }
     }
-
-
-def test_users_texts_of_objects_are_no_templates():
-    hosts = {"store-a": {"mds_daemons": [{"object": {"labels": {"a": "{{ 1 }}"}}}]}}
-    found = host_variables.variables_by_host(
-        ObjectStep(hosts=hosts, roles={}, **BASE), facts.healthy()
-    )
-    assert 'a: !unsafe "{{ 1 }}"' in yaml.safe_dump(found["store-a"])
