@@ -49,7 +49,7 @@ def taints(variables: Mapping[str, Any]) -> tuple[Taint, ...]:
     Each taint is a text such as `key=value:effect`, as for kubectl, or a mapping.
     """
     given = variables.get("ceph_taints") or ()
-    if isinstance(given, str | Mapping):
+    if not isinstance(given, list | tuple):
         raise LabelError(
             f"ceph_taints is {given!r}; write a list, such as [dedicated=db:NoSchedule]"
         )

@@ -65,6 +65,7 @@ def test_a_slip_in_labels_is_named(given, expected):
     ("given", "expected"),
     [
         ("a:NoSchedule", "ceph_taints is 'a:NoSchedule'; write a list"),
+        (True, "ceph_taints is True; write a list"),
         (["a=b"], "ceph_taints has 'a=b'; write key=value:effect"),
         (["a=b:Never"], "where effect is one of NoSchedule, PreferNoSchedule, NoExecute"),
         ([{"key": "a", "effect": "NoSchedule", "valeu": "b"}], "write key=value:effect"),
