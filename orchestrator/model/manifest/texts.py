@@ -28,7 +28,11 @@ _FREE = (
 
 They have texts for other programs, shell commands, or values that no message may show.
 """
-_OPTIONS = ("spec", "cephConfig")
+_OPTIONS = (
+    ("spec", "cephConfig"),
+    ("spec", "gateway", "rgwConfig"),
+    ("spec", "gateway", "rgwCommandFlags"),
+)
 """Ceph's options may have variables, free text and passwords, so fewer checks apply."""
 
 
@@ -65,7 +69,7 @@ def _check_nested_strings(value: object, path: Path) -> Iterator[Finding]:
 
 
 def _check_string(text: str, path: Path) -> Iterator[Finding]:
-    if path[: len(_OPTIONS)] == _OPTIONS:
+    if any(path[: len(options)] == options for options in _OPTIONS):
         if wrong := unfilled.find_option_placeholder(text):
             yield Finding(path, *wrong)
     elif wrong := _problem_and_remedy(text):

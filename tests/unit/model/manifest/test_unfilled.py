@@ -2,6 +2,7 @@
 
 import pytest
 
+from orchestrator.model.manifest import texts
 from tests.fakes.manifests import HEAD, NODES, SPEC, parse, refusals
 
 REMEDY = "remedy: run it through `flux envsubst` first"
@@ -93,3 +94,9 @@ def test_a_placeholder_that_breaks_the_braces_around_it_is_named():
     text = f"{SPEC}  storage:\n    nodes:\n    - {{name: ${{HOST}}, devices: []}}\n"
 
     assert refusals(text) == [f"f.yaml:7: contains ${{HOST}}, which no tool has replaced; {REMEDY}"]
+
+
+@pytest.mark.parametrize("field", ["rgwConfig", "rgwCommandFlags"])
+def test_a_gateways_password_may_have_a_dollar_sign(field):
+    gateway = {field: {"rgw_keystone_admin_password": "pa$SW0RD"}}
+    assert texts.check_strings({"spec": {"gateway": gateway}}) == ()
