@@ -69,6 +69,8 @@ def delete(  # noqa: PLR0913, PLR0917 - one for each option
         click.echo(plans.plan_text(cluster.key, wanted), err=output == "json")
         click.echo(lost, err=output == "json")
         _confirm_deletion(what, yes=yes)
+    elif not yes:
+        patience = 0  # after a wait, the plan could have steps that nobody has confirmed
     with view.showing():
         result = station.run(patience_seconds=patience, lock_seconds=lock_seconds)
     if output == "json":

@@ -4,7 +4,9 @@ import json
 
 import pytest
 
+from orchestrator import planning
 from orchestrator.cli import delete
+from orchestrator.model.plan import Plan, Reason
 from orchestrator.stores import files
 from tests.fakes.commands import KEY, MANIFEST, home
 
@@ -44,6 +46,25 @@ def test_any_other_answer_than_yes_changes_nothing(built, fake, somebody, answer
 
     assert (result.exit_code, result.stderr) == (1, "nothing was changed\n")
     assert all(unit.active == "active" for unit in daemons(fake))
+
+
+def test_an_obstacle_that_ends_by_itself_does_not_skip_the_question(
+    built, fake, tmp_path, monkeypatch
+):
+    (tmp_path / "cluster.yaml").write_text(MANIFEST + WORDS)
+    looks = len(fake.machines.runs)
+    unknown = Plan(blocked=(Reason(code="VolumesUnknown", message="no quorum", transient=True),))
+    plan = planning.plan
+
+    def blocked_at_the_first_look(*arguments, **options):
+        return unknown if len(fake.machines.runs) <= looks + 1 else plan(*arguments, **options)
+
+    monkeypatch.setattr(planning, "plan", blocked_at_the_first_look)
+
+    result = built("delete", "-f", "F", "-i", "I")
+
+    assert result.exit_code == 3
+    assert fake.machines.runs[looks:] == ["facts.yml"]
 
 
 def test_yes_takes_the_cluster_away_and_forgets_it(built, fake, somebody, tmp_path):
