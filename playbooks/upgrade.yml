@@ -28,6 +28,15 @@
         daemons: "{{ upgrade_daemons_by_host[inventory_hostname] }}"
         wait: "{{ daemon_start_timeout | default(omit) }}"
 
+    # A leader of a new release makes the mgrs run their old program again, which fails with the new libraries.
+    - name: Start mgrs that the new leader has ended, without systemd's delay
+      ceph_orchestrator.ceph.ceph_systemd_upgrade:
+        daemons: ["{{ item.name }}"]
+        only_ended: true
+        wait: 6
+      delegate_to: "{{ item.host }}"
+      loop: "{{ upgrade_respawning_mgrs | default([]) }}"
+
     - name: Wait until Ceph has the daemons back
       ceph_orchestrator.ceph.ceph_upgrade_info:
         fsid: "{{ ceph_fsid }}"

@@ -2,8 +2,8 @@
 
 from typing import Any
 
-from orchestrator.model.facts import DaemonType, Facts
-from orchestrator.model.plan import Action, OsdStep, Step
+from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
+from orchestrator.model.plan import Action, MonStep, OsdStep, Step
 from orchestrator.model.upgrade import ORDER, TIMES_PREFIX
 
 
@@ -39,23 +39,30 @@ def _restart_variables(step: Step, facts: Facts) -> dict[str, Any]:
     return {
         "upgrade_daemons_by_host": by_host,
         "upgrade_consent_osds": [osd for host in asking for osd in host.restarts],
-        **({"facts_restarting_osds": osds} if (osds := _following_osds(step, facts)) else {}),
+        **({} if isinstance(step, OsdStep) else _variables_for_next_part(step, facts)),
     }
 
 
-def _following_osds(step: Step, facts: Facts) -> list[int]:
-    """The OSDs that Ceph is asked about after the last mon or mgr. That saves a look at the hosts.
+def _variables_for_next_part(step: Step, facts: Facts) -> dict[str, Any]:
+    """Let the run of the last mon or mgr ask which OSDs may stop. That saves a look at the hosts.
 
-    The last mon counts too, because mgrs on the hosts of mons then upgrade themselves.
+    The last mon counts too, because mgrs on hosts with a new release then upgrade themselves.
     """
-    if isinstance(step, OsdStep):
-        return []
-    first = step.changes[0]
-    version = facts.hosts[first.host or step.admin_host].ceph_version
+    kind = DaemonType.MON if isinstance(step, MonStep) else DaemonType.MGR
+    version = facts.hosts[step.changes[0].host or step.admin_host].ceph_version
+    if len(_outdated(kind, version, facts)) > 1:
+        return {}
+    mgrs = _outdated(DaemonType.MGR, version, facts) if kind is DaemonType.MON else ()
+    osds = _outdated(DaemonType.OSD, version, facts)
+    return {
+        "facts_restarting_osds": sorted(int(osd.id) for _, osd in osds),
+        "upgrade_respawning_mgrs": [
+            {"name": mgr.name, "host": str(host.name)}
+            for host, mgr in mgrs
+            if host.reachable and host.ceph_version.split(".")[0] != mgr.version.split(".")[0]
+        ],
+    }
 
-    def outdated(kind: str) -> list[str]:
-        daemons = facts.daemons(DaemonType(kind))
-        return [one.id for _, one in daemons if one.version not in {"", version}]
 
-    is_last = len(outdated(first.subject.partition(".")[0])) == 1
-    return sorted(map(int, outdated("osd"))) if is_last else []
+def _outdated(kind: DaemonType, version: str, facts: Facts) -> list[tuple[Host, Daemon]]:
+    return [(host, one) for host, one in facts.daemons(kind) if one.version not in {"", version}]

@@ -17,6 +17,12 @@ options:
     type: list
     elements: str
     required: true
+  only_ended:
+    description:
+      - Stop no process. Wait up to O(wait) seconds for the old processes to end by themselves, and
+        start the units at once that systemd would start after a delay.
+    type: bool
+    default: false
   wait:
     description: Seconds to wait for the new processes after the old ones have ended.
     type: float
@@ -52,10 +58,14 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon impo
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    units = daemon_upgrade.outdated_units(module.params["daemons"])
+    daemons, seconds = module.params["daemons"], module.params["wait"]
+    units = daemon_upgrade.outdated_units(daemons)
+    if module.params["only_ended"]:
+        units = daemon_upgrade.wait_until_ended(units, 0 if module.check_mode else seconds)
     if not module.check_mode:
-        daemon_upgrade.restart(units, module.params["wait"])
-        daemon_upgrade.wait_for_installed_version(module.params["daemons"], module.params["wait"])
+        daemon_upgrade.restart(units, seconds)
+    if not (module.check_mode or module.params["only_ended"]):
+        daemon_upgrade.wait_for_installed_version(daemons, seconds)
     actions = [f"restart {unit}" for unit in units]
     diff = {"before": "", "after": "".join(f"{one}\n" for one in actions)}
     return {"changed": bool(units), "actions": actions, "diff": diff}
@@ -65,6 +75,7 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "daemons": {"type": "list", "elements": "str", "required": True},
+            "only_ended": {"type": "bool", "default": False},
             "wait": {"type": "float", "default": 60.0},
         },
         supports_check_mode=True,

@@ -44,6 +44,17 @@ def restart(units: Sequence[str], seconds: float) -> None:
     systemctl.wait_running(units, _STOP_SECONDS + seconds)
 
 
+def wait_until_ended(units: Sequence[str], seconds: float) -> list[str]:
+    """Wait for the processes to end. Return the units that systemd is going to start again."""
+
+    def look() -> readiness.Look:
+        states = systemctl.show(units)
+        return readiness.Look([one for one in units if states[one].sub != "auto-restart"], {})
+
+    seen, _ = readiness.wait_until_ready(look, seconds)
+    return [one for one in units if one not in seen.missing]
+
+
 def wait_for_installed_version(daemons: Sequence[str], seconds: float) -> None:
     """Wait for the new processes. Until then, Ceph may still count the old ones as ready."""
     seen, _ = readiness.wait_until_ready(

@@ -244,6 +244,7 @@ def test_the_last_mon_and_the_last_mgr_ask_which_osds_may_follow(cluster, done, 
     found = after(cluster, *done.split())
     extra = variables.for_step(planned(found).first, found, facts.OURS).extra
     assert extra.get("facts_restarting_osds") == asked
+    assert bool(extra.get("upgrade_respawning_mgrs")) is (done == "mon.a mon.b")
 
 
 def test_the_host_of_an_upgraded_mon_is_locked_too(cluster):

@@ -35,6 +35,14 @@ def test_only_an_old_daemon_restarts_and_only_once(run, calls):
     assert calls == ["reset-failed ceph-osd@1.service", "restart ceph-osd@1.service"]
 
 
+@pytest.mark.parametrize("state", ["auto-restart", "running", "dead"])
+def test_only_ended_starts_nothing_that_systemd_would_not_start(run, calls, monkeypatch, state):
+    unit = systemctl.Unit("ceph-mgr@a.service", sub=state)
+    monkeypatch.setattr(systemctl, "show", lambda _units: {unit.name: unit})
+    result = run(ceph_systemd_upgrade, daemons=["mgr.a"], only_ended=True, wait=0)
+    assert result["changed"] is bool(calls) is (state == "auto-restart")
+
+
 def test_check_mode_restarts_nothing(run, calls):
     assert run(ceph_systemd_upgrade, check=True, daemons=["osd.1"])["changed"]
     assert calls == []
