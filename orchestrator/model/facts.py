@@ -432,7 +432,7 @@ class MonMember:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Osd:
-    """An OSD as listed in the OSD map."""
+    """An OSD as listed in the OSD map. `down_since` is Unix time, or None if up or unknown."""
 
     id: OsdId
     uuid: str
@@ -440,6 +440,7 @@ class Osd:
     in_: Annotated[bool, Field(alias="in")] = False
     host: str = ""
     device_class: str = ""
+    down_since: float | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -14,6 +14,7 @@ from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import Reason
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons.daemon_repair import did_not_come_back
+from orchestrator.planning.upgrades import parts
 
 
 def startup_options_hash(record: str) -> str:
@@ -82,6 +83,8 @@ def evaluate_canaries(context: Context, expected: Callable[[Host, Daemon], str])
     for host, daemon in context.facts.daemons(DaemonType.OSD):
         osd = known.get(OsdId(int(daemon.id))) if daemon.id.isdecimal() else None
         if osd is None or osd.uuid != daemon.osd_uuid or daemon.left_alone:
+            continue
+        if parts.died_before_upgrade(osd, context.facts):
             continue
         record = expected(host, daemon)
         wanted[osd.id] = startup_options_hash(record)

@@ -6,7 +6,7 @@ No progress is stored. It follows from the versions that the daemons and Ceph re
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 
-from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
+from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host, Osd
 from orchestrator.model.upgrade import TIMES_PREFIX, Duration, Part
 from orchestrator.planning.upgrades import releases
 from orchestrator.planning.upgrades.releases import Version
@@ -24,6 +24,20 @@ def without_version(kind: DaemonType, facts: Facts) -> list[str]:
     """The names of our daemons on hosts that run, but did not tell their version."""
     ours = (one for host, one in facts.daemons(kind) if one.record and not host.pods)
     return [one.name for one in ours if one.running and not one.version]
+
+
+def died_before_upgrade(osd: Osd, facts: Facts) -> bool:
+    """Whether the OSD is out, and has been down since before the first mon was upgraded.
+
+    `out` alone is not enough: Ceph also marks an OSD out that crashes with the new version.
+    """
+    if osd.in_ or osd.down_since is None or not (facts.upgrade and facts.cluster):
+        return False
+    target = releases.parse_version(facts.upgrade.target)
+    return any(
+        releases.parse_version(one.version) == target and osd.down_since < ended - one.elapsed
+        for ended, one in _durations(facts.cluster, DaemonType.MON)
+    )
 
 
 def upgrade_progress(

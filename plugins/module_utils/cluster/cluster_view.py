@@ -10,6 +10,7 @@ from __future__ import annotations
 import errno
 import time
 from dataclasses import dataclass
+from datetime import datetime
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
@@ -224,7 +225,16 @@ def _pool_object_counts(pools: Any) -> dict[str, int] | None:  # noqa: ANN401 - 
 
 def osds(dump: Mapping[str, Any], tree: Mapping[str, Any]) -> list[dict[str, Any]]:
     placed = osd_hosts_and_classes(tree)
-    return [_osd(one, *placed.get(int(one["osd"]), ("", ""))) for one in dump["osds"]]
+    found = [_osd(one, *placed.get(int(one["osd"]), ("", ""))) for one in dump["osds"]]
+    stamps = {one["osd"]: one["down_stamp"] for one in dump.get("osd_xinfo", ())}
+    return [one if one["up"] else {**one, **_down_since(stamps.get(one["id"]))} for one in found]
+
+
+def _down_since(stamp: object) -> dict[str, float]:
+    try:
+        return {"down_since": datetime.strptime(str(stamp), "%Y-%m-%dT%H:%M:%S.%f%z").timestamp()}
+    except ValueError:
+        return {}  # Ceph writes 0.000000 if it has no time
 
 
 def _osd(osd: Mapping[str, Any], host: str, device_class: str) -> dict[str, Any]:

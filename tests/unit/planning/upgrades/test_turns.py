@@ -155,6 +155,20 @@ def test_the_upgrade_waits_for_a_dead_osd_only_while_it_is_in(cluster, is_in):
     assert bool(plan.upgrade) is is_in
 
 
+@pytest.mark.parametrize("cluster", ["hosts"], indirect=True)
+@pytest.mark.parametrize(
+    ("since", "is_in", "waits"),
+    [(99, False, False), (99, True, True), (101, False, True), (None, False, True)],
+)
+def test_osds_go_on_without_one_that_was_dead_before_the_upgrade(cluster, since, is_in, waits):
+    first, *others = cluster.cluster.osds
+    osds = (replace(first, up=False, in_=is_in, down_since=since), *others)
+    times = {f"upgrade/times/{NEW}/mon": {"began": 100, "ended": 130, "seconds": 9, "daemons": 3}}
+    found = after(cluster, "mon", "mgr", osds=osds, intents=times)
+    plan = planned(facts.with_daemon(found, "store-a", DaemonType.OSD, version="", active="failed"))
+    assert upgraded(plan.changes) == ([] if waits else ["osd.1"])
+
+
 def test_no_working_mon_gets_the_new_version_while_ceph_does_not_answer(cluster):
     found = facts.with_daemon(after(cluster), "store-a", DaemonType.MON, record="stale")
     assert planned(facts.changed(found, cluster=None)).changes == ()

@@ -488,3 +488,13 @@ def test_types_of_keys_and_accepted_types_are_shown() -> None:
 def test_objects_that_we_made_are_known_by_their_records() -> None:
     found, errors = shaped()
     assert (found["made"], errors) == ({"CephObjectStoreUser/objects/alice": "5e"}, [])
+
+
+def test_a_down_osd_has_the_time_since_when_if_ceph_knows_it() -> None:
+    stamps = ("1970-01-02T01:00:00.500000+0100", "0.000000")
+    dump = {
+        "osds": [{"osd": osd, "uuid": "u", "up": 0, "in": 0} for osd in (0, 1)],
+        "osd_xinfo": [{"osd": osd, "down_stamp": stamp} for osd, stamp in enumerate(stamps)],
+    }
+    found = cluster_view.osds(dump, {"nodes": []})
+    assert [one.get("down_since") for one in found] == [86400.5, None]
