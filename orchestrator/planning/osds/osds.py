@@ -312,8 +312,8 @@ def _needs(context: Context, host: Host, present: Mapping[OsdId, str]) -> Iterat
             location=location,
         )
         restarts = _needs_restart(daemon, expected)
-        if restarts and context.survey.selector(host) is None:
-            continue  # as in Rook, do not change or remove an OSD that the manifest omits
+        if restarts and not daemon.upgrade_to and context.survey.selector(host) is None:
+            continue  # only an upgrade restarts an OSD that the manifest omits
         if osd in rekeyed:
             stops = restarts or osd_keys.needs_ok_to_stop(context, host, osd)
             yield Need(osd=osd, change=osd_keys.change(host, daemon), restarts=stops)

@@ -169,6 +169,11 @@ def test_osds_go_on_without_one_that_was_dead_before_the_upgrade(cluster, since,
     assert upgraded(plan.changes) == ([] if waits else ["osd.1"])
 
 
+def test_osds_are_upgraded_on_a_host_that_gets_no_new_ones(cluster):
+    storage = {"useAllNodes": False, "nodes": [{"name": "store-b"}]}
+    assert upgraded(planned(after(cluster, "mon", "mgr"), storage=storage).changes) == ["osd.0"]
+
+
 def test_no_working_mon_gets_the_new_version_while_ceph_does_not_answer(cluster):
     found = facts.with_daemon(after(cluster), "store-a", DaemonType.MON, record="stale")
     assert planned(facts.changed(found, cluster=None)).changes == ()
