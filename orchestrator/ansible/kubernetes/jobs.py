@@ -53,6 +53,9 @@ APPS = ",".join(one.labels["app"] for one in (PREPARE, CLEANUP))
 DEADLINE_SECONDS = 1800
 """Kubernetes ends the pod after this time, in case the operator was killed."""
 
+OVERWRITE_SECONDS = 30 * 24 * 3600
+"""The deadline of a pod that overwrites whole disks. One pass over a large disk takes days."""
+
 WAITING = (
     "install -d -o ceph -g ceph -m 0770 /run/ceph; "
     "chown ceph:ceph /var/log/ceph /var/lib/ceph/crash; "
@@ -91,7 +94,7 @@ def job(cluster: Mapping[str, Any], node: str, purpose: Purpose = PREPARE) -> Ob
         },
         "spec": {
             "backoffLimit": 0,
-            "activeDeadlineSeconds": DEADLINE_SECONDS,
+            "activeDeadlineSeconds": _deadline_seconds(spec, purpose),
             "ttlSecondsAfterFinished": 60,
             "template": {
                 "metadata": {"labels": labels, **({"annotations": notes} if notes else {})},
@@ -102,6 +105,12 @@ def job(cluster: Mapping[str, Any], node: str, purpose: Purpose = PREPARE) -> Ob
             },
         },
     }
+
+
+def _deadline_seconds(spec: Mapping[str, Any], purpose: Purpose) -> int:
+    sanitize = (spec.get("cleanupPolicy") or {}).get("sanitizeDisks") or {}
+    overwrites = purpose is CLEANUP and sanitize.get("method") == "complete"
+    return OVERWRITE_SECONDS if overwrites else DEADLINE_SECONDS
 
 
 def _metadata_from_spec(spec: Mapping[str, Any], section: str, purpose: Purpose) -> dict[str, str]:
@@ -145,7 +154,7 @@ def _pod(metadata: Mapping[str, Any], spec: Mapping[str, Any], purpose: Purpose)
                 "name": CONTAINER,
                 **_image(spec),
                 **({"envFrom": [OSD_ENVIRONMENT]} if purpose is not CLEANUP else {}),
-                "command": ["sh", "-c", WAITING.format(DEADLINE_SECONDS)],
+                "command": ["sh", "-c", WAITING.format(_deadline_seconds(spec, purpose))],
                 "securityContext": {"privileged": True, "runAsUser": 0},
                 "resources": _resources(spec, purpose),
                 "volumeMounts": [

@@ -1,0 +1,23 @@
+"""How long the pod that gives access to a node's disks may live."""
+
+import pytest
+
+from orchestrator.ansible.kubernetes import jobs
+
+
+@pytest.mark.parametrize(
+    ("purpose", "method", "seconds"),
+    [
+        (jobs.CLEANUP, "complete", 2_592_000),
+        (jobs.CLEANUP, "quick", 1800),
+        (jobs.PREPARE, "complete", 1800),
+    ],
+)
+def test_only_a_pod_that_overwrites_whole_disks_lives_for_days(purpose, method, seconds):
+    cluster = {
+        "metadata": {"name": "c", "namespace": "rook-ceph", "uid": "u-1"},
+        "spec": {"cleanupPolicy": {"sanitizeDisks": {"method": method}}},
+    }
+    job = jobs.job(cluster, "node-1", purpose)["spec"]
+    assert job["activeDeadlineSeconds"] == seconds
+    assert f"sleep {seconds} " in job["template"]["spec"]["containers"][0]["command"][-1]
