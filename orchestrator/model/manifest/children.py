@@ -6,7 +6,7 @@ unchanged.
 """
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from orchestrator.model import names
@@ -38,6 +38,7 @@ class Object:
     raw: Mapping[str, object]
     place: Place
     platform: Platform = Platform.KUBERNETES
+    cephx_status: Mapping[str, Any] = field(default_factory=dict)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -76,7 +77,9 @@ def from_api_object(raw: Mapping[str, object], kind: Kind) -> Object:
     meta = cleaned.get("metadata")
     named = meta if isinstance(meta, Mapping) else {}
     source = f"{kind.name} {named.get('namespace')}/{named.get('name')}"
-    return Object(kind=kind, raw=cleaned, place=Place(source=source))
+    status = cleaned.get("status")
+    cephx = status.get("cephx", {}) if isinstance(status, Mapping) else {}
+    return Object(kind=kind, raw=cleaned, place=Place(source=source), cephx_status=cephx)
 
 
 def read(objects: Iterable[Object], cluster: CephCluster) -> Reading:
@@ -166,7 +169,7 @@ def _parse_resource(
         *(replace(one, message=f"{one.message}: ignored") for one in strange),
         *_prefix_with_spec(rule.apply(kind.warnings, spec.model, _invalid_paths(spec))),
     )
-    return _child(kind, meta.model, spec.model, one.place.source), tuple(errors), warnings
+    return _child(one, meta.model, spec.model), tuple(errors), warnings
 
 
 def _metadata_errors(
@@ -212,15 +215,16 @@ def _mark_if_only_warning(errors: Iterable[Finding], kind: Kind) -> Iterator[Fin
         yield replace(error, message=f"{error.message}{note}")
 
 
-def _child(kind: Kind, meta: metadata.Metadata, spec: Section, source: str) -> Child[Section]:
+def _child(resource: Object, meta: metadata.Metadata, spec: Section) -> Child[Section]:
     namespace = meta.namespace or metadata.DEFAULT_NAMESPACE
     return Child(
-        key=names.ObjectKey(kind.name, namespace, meta.name),
+        key=names.ObjectKey(resource.kind.name, namespace, meta.name),
         spec=spec,
-        source=source,
+        source=resource.place.source,
         generation=meta.generation,
         deleting=bool(meta.deletion_timestamp),
         annotations=meta.annotations,
         labels=meta.labels,
         uid=meta.uid,
+        cephx_status=resource.cephx_status,
     )

@@ -88,7 +88,7 @@ class Objects:
         """Return all child resources of a CephCluster, even invalid ones. Raises StoreError."""
         made = [kind for kind in CHILDREN if kind.is_kept_in_kubernetes]
         return tuple(
-            _with_key_status(_parse_resource(kind, raw, cluster))
+            _parse_resource(kind, raw, cluster)
             for kind in made
             for raw in self._list_objects(kind, cluster.key.namespace)
         )
@@ -271,11 +271,6 @@ def _referenced_names(value: Any) -> Iterator[str]:  # noqa: ANN401 - JSON
 def _cluster_id(raw: Object) -> str:
     """The clusterID for CSI drivers in the object's status. Empty if there is none."""
     return str(((raw.get("status") or {}).get("info") or {}).get("clusterID") or "")
-
-
-def _with_key_status(found: Found) -> Found:
-    cephx = (found.raw.get("status") or {}).get("cephx") or {}
-    return replace(found, child=replace(found.child, cephx_status=cephx))
 
 
 def _parse_resource(kind: TableKind, raw: Object, cluster: CephCluster) -> Found:

@@ -68,3 +68,9 @@ def test_an_object_that_is_being_deleted_is_wanted_no_more():
 def test_a_server_that_is_silent_is_never_taken_for_one_without_objects():
     with pytest.raises(SilentError):
         names(Server([], SilentError("no answer")))
+
+
+def test_the_key_generation_in_the_status_reaches_the_plan():
+    rotated = {**pool("a", replicated={"size": 3}), "status": {"cephx": {"keyGeneration": 2}}}
+    (child,) = children.list_valid_resources(Server([rotated]), cluster())
+    assert child.cephx_status == {"keyGeneration": 2}
