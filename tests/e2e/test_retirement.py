@@ -206,6 +206,9 @@ def test_a_host_returns_and_takes_the_daemons_of_a_drained_one(site: Site) -> No
     site, shell = with_services_on(site, "ceph-2", "ceph-3"), partial(site.ssh, "ceph-1")
     site.lab("start", "ceph-2")
     site.lab("add-disk", "ceph-3")
+    inventory = yaml.safe_load(site.inventory.read_text())
+    inventory["all"]["children"]["mgrs"]["hosts"]["ceph-3"] = None
+    site.inventory.write_text(yaml.safe_dump(inventory))
     checked(site.orchestrator("run"))
     assert daemon_types(site, "ceph-3") == ["mds", "mds", "mgr", "mon", "osd", "radosgw"]
     checked(ask(site, "host return ceph-2 --yes --wait"))
