@@ -36,15 +36,16 @@ def drain(facts: Facts, name: HostName, *, zap: bool = False, force: bool = Fals
         if isinstance(one, retirement.OsdRequest)
     )
     return Proposal(
-        lines=(*_drain_lines(host, request), *osds.lines, *wipes),
+        lines=(*_drain_lines(host, request, cluster), *osds.lines, *wipes),
         stored=(*requests, *(replace(one, zap=True, wiped=False) for one in unwiped), request),
     )
 
 
-def _drain_lines(host: Host, request: HostRequest) -> Iterator[str]:
+def _drain_lines(host: Host, request: HostRequest, cluster: Cluster) -> Iterator[str]:
     yield f"drain {host.name}{'' if host.reachable else ', which does not answer'}:"
     yield "  place no new daemon on it"
-    yield from (f"  replace mon.{name} by a mon on another host" for name in request.mons)
+    mons = (one.name for one in cluster.mons if one.name in request.mons)
+    yield from (f"  replace mon.{name} by a mon on another host" for name in mons)
     others = [one.name for one in host.daemons if one.type not in {DaemonType.MON, DaemonType.OSD}]
     if not host.reachable:
         yield "  stop waiting for it, and start its other daemons on other hosts"

@@ -66,6 +66,13 @@ def test_a_drain_moves_the_mon_and_empties_the_osds(found):
     assert "HostUnreachable" not in reasons(found)
 
 
+def test_a_repeated_drain_does_not_announce_a_mon_that_has_left():
+    found = after(host_requests.drain, four_hosts())
+    assert "mon.c" in str(host_requests.drain(found, "store-c").lines)
+    found = in_ceph(found, mons=found.cluster.mons[:2])
+    assert "mon.c" not in str(host_requests.drain(found, "store-c").lines)
+
+
 def test_a_lost_host_does_not_take_its_group_away():
     found = with_host(switched_off(four_hosts()), groups=("osds",))
     found = facts.changed(found, facts.host("store-d", devices=(facts.disk("sdx"),)))
