@@ -35,8 +35,8 @@ class HostError(Exception):
 class ManagedFile:
     """A file as it should be on the host.
 
-    If `keep` is true, an existing file keeps its mode and owner. `note` is a second file that
-    records the previous content. It is written first.
+    If `keep` is true, an existing file keeps its mode and owner, and a symbolic link stays.
+    `note` is a second file that records the previous content. It is written first.
     """
 
     path: str
@@ -68,7 +68,7 @@ def write(file: ManagedFile) -> None:
     """Replace `file` atomically: after a power cut it has either the old or the new content."""
     if file.note:
         write(file.note)
-    target = Path(file.path)
+    target = _link_target(Path(file.path)) if file.keep else Path(file.path)
     target.parent.mkdir(parents=True, exist_ok=True)
     descriptor, name = tempfile.mkstemp(dir=target.parent, prefix=f".{target.name}.")
     try:
@@ -84,6 +84,13 @@ def write(file: ManagedFile) -> None:
         with contextlib.suppress(FileNotFoundError):
             Path(name).unlink()
         raise
+
+
+def _link_target(path: Path) -> Path:
+    """Follow an admin's symbolic link. A link of the user `ceph` could point root at any file."""
+    while path.is_symlink() and path.exists() and path.lstat().st_uid == os.geteuid():
+        path = path.parent / path.readlink()
+    return path
 
 
 def make_folder(path: str, owner: str, mode: int) -> None:

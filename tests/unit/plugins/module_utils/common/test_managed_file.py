@@ -101,3 +101,15 @@ def test_the_diff_hides_keys(tmp_path: Path) -> None:
     path.write_text("key = AQAASYNTHETICMARKERAAAAAAAAAAAAAAAAAAAA==\n")
     shown = managed_file.diff([ManagedFile(str(path), path.read_text().replace("AQ", "Ag"))])
     assert "SYNTHETIC" not in str(shown)
+
+
+@pytest.mark.parametrize(("own", "text"), [(True, "new"), (False, "old")])
+def test_a_kept_file_is_written_through_a_link_unless_another_user_made_it(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, *, own: bool, text: str
+) -> None:
+    real, link = tmp_path / "site.conf", tmp_path / "ceph.conf"
+    real.write_text("old")
+    link.symlink_to(real.name)
+    monkeypatch.setattr("os.geteuid", lambda: real.stat().st_uid + (not own))
+    managed_file.write(ManagedFile(str(link), "new", keep=True))
+    assert (link.is_symlink(), link.read_text(), real.read_text()) == (own, "new", text)
