@@ -104,11 +104,14 @@ def _object_stores(facts: Facts, cluster: Cluster) -> Iterator[Document]:
 
 
 def _common_options(found: list[found_gateways.FoundGateway]) -> dict[str, str]:
-    """The options that all these gateways have, except secrets. Added gateways need them too."""
+    """The options that all these gateways have. Added gateways need them too.
+
+    Secrets are left out, and so are values that ceph.conf would not read back as they are.
+    """
     return {
         name: value
         for name, value in found[0].own_options.items()
-        if value and option_values.DIGEST not in value
+        if value and option_values.DIGEST not in value and not re.search(r"[;#\\\"']", value)
         if all(one.options.get(name) == value for one in found)
     }
 

@@ -71,7 +71,7 @@ def _obstacle(name: str, values: Mapping[str, str], hosts: Sequence[Host], facts
         "it is a secret": option_values.DIGEST in texts,
         "it is set for a client or a gateway": not all(map(_SECTION.fullmatch, values)),
         "it would reach clients on other hosts": name.startswith(_OF_CLIENTS),
-        "its value has a variable or an escape": bool(re.search(r"[${\\]", texts)),
+        "its value has a variable, a quote or an escape": bool(re.search(r"[${\\\"']", texts)),
         "OSDs with mClock remove it from the mons": name in mclock.LIMITS,
         "the mons have it with a mask": any("/" in who for who in stored),
         "a daemon would get another value": not all(

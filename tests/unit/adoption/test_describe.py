@@ -180,6 +180,10 @@ def test_options_are_taken_only_on_request():
     [
         (("ab", "osd", "osd_max_scrubs", "2"), "a daemon would get another value"),
         (("abc", "global", "rgw_keystone_admin_password", "sha256:12"), "it is a secret"),
+        (
+            ("abc", "osd", "osd_class_load_list", '"a'),
+            "its value has a variable, a quote or an escape",
+        ),
         (("abc", "global", "rbd_cache", "true"), "it would reach clients on other hosts"),
         (("abc", "client", "rbd_cache", "true"), "it is set for a client or a gateway"),
         (("abc", "osd", "osd_max_backfills", "2"), "OSDs with mClock remove it from the mons"),
