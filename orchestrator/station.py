@@ -229,11 +229,14 @@ def _merged_children_lister(
 ) -> Callable[[CephCluster], Children]:
     """Return a function that lists the child resources from both Kubernetes and the manifest.
 
-    If a resource is in both, the manifest's version is used, as with `kubectl apply`.
+    If a resource is in both, it gets the manifest's spec and keeps its status, as with
+    `kubectl apply`.
     """
 
     def children(cluster: CephCluster) -> Children:
-        found = {child.key: child for child in (*list_stored(cluster), *manifest_children)}
+        found = {child.key: child for child in list_stored(cluster)}
+        for child in manifest_children:
+            found[child.key] = replace(child, cephx_status=found.get(child.key, child).cephx_status)
         return tuple(found.values())
 
     return children
