@@ -208,7 +208,7 @@ def test_packages_that_are_newer_than_their_daemons_are_named(hosts: Site) -> No
 
 def test_the_advice_about_old_keys_ends_their_errors(hosts: Site) -> None:
     command = "ceph mon set auth_service_cipher aes256k"
-    assert command in " ".join(checked(hosts.orchestrator("run")).split())
+    assert command in " ".join(hosts.orchestrator("run").err.split())
     cluster, *others = yaml.safe_load_all(hosts.manifest.read_text())
     daemon = {"keyType": "aes256k", "keyRotationPolicy": "KeyGeneration", "keyGeneration": 2}
     cluster["spec"]["security"] = {"cephx": {"daemon": daemon}}
