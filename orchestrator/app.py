@@ -87,7 +87,10 @@ class Workstation:
             return self.recorder.end(converge(self.cluster.key, self.world, patience))
 
     def _tolerate_write_errors(self) -> None:
-        """Once hosts are changed, a full disk on the workstation must not stop the run."""
+        """Let the run continue if its status or the mons' first quorum cannot be saved.
+
+        A full disk on the workstation must not leave the hosts half changed.
+        """
         world, tell = self.world, self.recorder.trouble
         if not isinstance(world.statuses, optional_writes.Statuses):  # --wait runs many times
             world.statuses = optional_writes.Statuses(world.statuses, tell)
@@ -107,10 +110,10 @@ class Workstation:
         return replace(wanted, notices=notices), seen
 
     def request(self, step: Step, *, check: bool = False) -> Outcome:
-        """Run the step that stores a user's request, after `plan` has gathered the facts.
+        """Run the step that stores a request, such as an OSD drain. Call `plan` first.
 
-        It takes no lock, so that a request can be made or taken back while another run works.
-        The facts are dropped, because the user may have taken a long time to confirm.
+        This takes no cluster lock, so a request can be stored or cancelled during another run.
+        The cached facts are discarded, because the user may have taken a long time to confirm.
         """
         facts = self.world.facts.pop(self.cluster.key)
         found = variables.for_step(step, facts, step.fsid or Fsid(""))

@@ -55,14 +55,14 @@ class Ansible(Protocol):
 
 @dataclass(frozen=True, slots=True)
 class ObjectDeletion:
-    """The errand of `orchestrator delete KIND/NAME`: delete these pools or other resources."""
+    """Makes a pass delete only these resources, for `orchestrator delete KIND/NAME`."""
 
     objects: Children
 
 
 @dataclass(frozen=True, slots=True)
 class Release:
-    """The errand of `orchestrator release`: give the adopted cluster back."""
+    """Makes a pass undo the adoption of a cluster, for `orchestrator release`."""
 
 
 @dataclass(slots=True, kw_only=True)
@@ -76,7 +76,7 @@ class World:
     - `failed_hosts`: hosts that are skipped in this run because a task failed there
     - `given_up`: changes that are not tried again in this run, and why
     - `refused`: since when Ceph has refused all OSD restarts
-    - `errand`: what is planned instead of the manifest; the status is then not written
+    - `errand`: a special task that replaces the normal plan; the status is then not written
     - `locks`: the variables of the last playbook run, if its lock must still be released
     """
 
@@ -199,7 +199,7 @@ def _plan(cluster: CephCluster, world: World, facts: Facts) -> Plan:
 
 
 def _packages(cluster: CephCluster, world: World, facts: Facts) -> package_plan.PackagePlan:
-    """Plan the hosts' packages. They depend on the CephCluster and on the other objects."""
+    """Plan the Ceph packages that hosts need for the CephCluster and its child resources."""
     failed = any(kind is PackageStep for kind, _, _ in world.given_up)
     if cluster.deleting or world.errand or facts.in_kubernetes or failed:
         return package_plan.PackagePlan()
@@ -208,8 +208,8 @@ def _packages(cluster: CephCluster, world: World, facts: Facts) -> package_plan.
     )
 
 
-def foreseen(cluster: CephCluster, world: World, facts: Facts) -> Plan:
-    """The plan for facts that are only predicted. Nothing of it is remembered."""
+def plan_for_predicted_facts(cluster: CephCluster, world: World, facts: Facts) -> Plan:
+    """Compute a plan from predicted facts, without changing the state in `world`."""
     return _plan(cluster, replace(world, restarts={}, refused={}), facts)
 
 
@@ -223,7 +223,7 @@ def _with_children(plan: Plan, cluster: CephCluster, world: World, facts: Facts)
     if isinstance(world.errand, Release):
         return giving_back.plan(plan, facts)
     wanted = Objects(cluster=cluster, children=world.children(cluster))
-    facts = in_service.of(facts)
+    facts = in_service.hide_out_of_service(facts)
     if isinstance(world.errand, ObjectDeletion):
         return leaving.plan_deletion(world.errand.objects, wanted, facts, plan)
     return leaving.add_not_in_manifest_notices(beside.plan(wanted, facts, plan), wanted, facts)

@@ -156,7 +156,11 @@ class Station(Workstation):
             return Workstation.plan(self)
 
     def _apply_unlocked(self, found: Variables, *, check: bool) -> Outcome:
-        """Run without the Lease. A changed annotation then makes the operator start a pass."""
+        """Run a playbook without taking the Lease.
+
+        After a successful real run, update an annotation of the CephCluster, so that the operator
+        starts a reconcile pass.
+        """
         outcome = self.managed.beside.inner.apply(found, check=check)
         if outcome.ok and not check:
             key, noted = self.cluster.key, {REQUESTED: self.world.now().isoformat()}

@@ -1,7 +1,8 @@
 """Describes a running cluster in manifests, for `orchestrator adopt` (pure).
 
-The manifests are then planned against the same facts. If the plan would change something that
-runs, the cluster is refused, or the pool or other resource is left out.
+As a test, a plan is computed from these manifests and the same facts. If this plan would
+change the running cluster, the adoption is refused. If it would change only a child
+resource, such as a pool, that resource is left out of the manifests.
 """
 
 from collections.abc import Collection
@@ -26,7 +27,10 @@ class Description:
 def describe(
     seen: Facts, *, name: str, take_options: bool = False, variables: Collection[str] = ()
 ) -> Description:
-    """`variables` has the names of all variables in the inventory."""
+    """Return manifests and notes for a running cluster, or why it cannot be adopted.
+
+    `variables` has the names of all variables in the Ansible inventory.
+    """
     facts, cluster = cluster_hosts.drop_unrelated_hosts(seen), seen.cluster
     refused = tuple(refusals.find_refusals(facts, take_options=take_options))
     if refused or cluster is None:

@@ -1,4 +1,7 @@
-"""Says what becomes of ceph-ansible's variables. Only names are shown: values may be secret."""
+"""Explains which ceph-ansible variables still have an effect after an adoption.
+
+Only their names are shown, because their values may be secret.
+"""
 
 import re
 from collections.abc import Collection, Iterator

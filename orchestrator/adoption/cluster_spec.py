@@ -1,4 +1,7 @@
-"""Fills in the spec of a CephCluster from the facts. No default may switch anything off or on."""
+"""Builds the spec of a CephCluster from the facts of a running cluster.
+
+A field is set explicitly if its default could turn a feature on or off.
+"""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -35,8 +38,8 @@ def build_spec(facts: Facts, cluster: Cluster, *, take_options: bool) -> Fields:
     )
     sections: dict[str, dict[str, str]] = {}
     for section, name, value in (
-        *_pinned(spec, facts, cluster),
-        *(_taken(facts) if take_options else ()),
+        *_options_to_preserve(spec, facts, cluster),
+        *(_options_from_ceph_conf(facts) if take_options else ()),
     ):
         sections.setdefault(section, {})[name] = value
     return spec | without_empty(cephConfig=sections)
@@ -49,7 +52,7 @@ def running_versions(cluster: Cluster) -> set[str]:
 
 
 def why_option_stays(option: file_options.FileOption, facts: Facts) -> str:
-    """Why `--take-options` leaves an option in ceph.conf. Empty if it takes it."""
+    """Say why `--take-options` leaves an option in ceph.conf. Empty if it is moved."""
     used = any(
         option.name in options
         for host in facts.hosts.values()
@@ -58,14 +61,20 @@ def why_option_stays(option: file_options.FileOption, facts: Facts) -> str:
     return option.obstacle or ("" if used else "no running daemon uses it; it may be obsolete")
 
 
-def _taken(facts: Facts) -> Iterator[tuple[str, str, str]]:
+def _options_from_ceph_conf(facts: Facts) -> Iterator[tuple[str, str, str]]:
     for option in file_options.options_in_files(facts):
         if not why_option_stays(option, facts):
             yield from ((section, option.name, value) for section, value in option.values.items())
 
 
-def _pinned(spec: Fields, facts: Facts, cluster: Cluster) -> Iterator[tuple[str, str, str]]:
-    """Options that a field would set to another value, or that an earlier manifest has set."""
+def _options_to_preserve(
+    spec: Fields, facts: Facts, cluster: Cluster
+) -> Iterator[tuple[str, str, str]]:
+    """Yield (section, name, value) for Ceph options that `cephConfig` must preserve.
+
+    Otherwise a field of `spec` would change the option. Or the option would be removed,
+    because an earlier manifest set it.
+    """
     try:
         wanted = config.settings_from_spec(
             parse(Document(kind="CephCluster", name="ceph", spec=spec)).cluster.spec

@@ -1,4 +1,4 @@
-"""Turns the description of a resource into YAML, and reads it as a run would."""
+"""Converts adopted resources to YAML, and parses that YAML like a user's manifest."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass

@@ -1,4 +1,4 @@
-"""Lists what the manifests of an adopted cluster cannot say."""
+"""Builds NOTES.md: the parts of an adopted cluster that its manifests do not cover."""
 
 from collections.abc import Collection, Iterator, Sequence
 

@@ -47,7 +47,10 @@ def find_refusals(facts: Facts, *, take_options: bool) -> Iterator[Reason]:
 
 
 def _other_tools(host: Host, cluster: Cluster | None) -> Iterator[Reason]:
-    """Remains of another cluster do not count if the packaged mons have a quorum."""
+    """Yield a refusal if another tool, such as cephadm, has Ceph daemons on the host.
+
+    Stopped daemons of a different cluster are ignored if the cluster to adopt has a quorum.
+    """
     for one in host.other_clusters:
         if cluster is None or one.running or one.fsid == cluster.fsid:
             what = f"{one.fsid} ({one.path}: {', '.join(one.daemons)})".strip()

@@ -72,14 +72,18 @@ def _filesystems(facts: Facts, cluster: Cluster) -> Iterator[Document]:
 
 
 def _filesystem_of(host: Host, mds: Daemon, cluster: Cluster) -> str:
-    """A standby without `mds_join_fs` serves any filesystem. It is listed with the first one."""
+    """Return the name of the filesystem to which an MDS belongs.
+
+    A standby without `mds_join_fs` can serve any filesystem. It is assigned to the first
+    filesystem.
+    """
     every = cluster.filesystems or ()
     served = next((one.name for one in every if mds.id in one.active), "")
     return served or _option(host, mds, cluster, "mds_join_fs") or every[0].name
 
 
 def _object_stores(facts: Facts, cluster: Cluster) -> Iterator[Document]:
-    """One store for each zone that has gateways. It has the name of the zone."""
+    """Yield a CephObjectStore for each RGW zone with running gateways, named as the zone."""
     pools = {one.name: one for one in cluster.pools or ()}
     zones: dict[str, list[found_gateways.FoundGateway]] = {}
     for gateway in found_gateways.find_gateways(facts):

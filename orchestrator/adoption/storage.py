@@ -1,4 +1,7 @@
-"""Fills in `spec.storage`. It names exactly the devices with OSDs, so no blank disk is taken."""
+"""Builds `spec.storage` for an adopted cluster.
+
+Only devices that already have OSDs are listed, so that no blank disk becomes an OSD.
+"""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -55,7 +58,10 @@ def _osds(host: Host, cluster: Cluster) -> Iterator[tuple[str, Fields]]:
 
 
 def _is_made_from_disk(osd: LvmOsd) -> bool:
-    """Whether ceph-volume has made the volume. An admin's volume may share its disk with others."""
+    """Whether ceph-volume itself created the OSD's logical volume on a single disk.
+
+    A logical volume that an admin created may share its disk with other volumes.
+    """
     return len(osd.devices) == 1 and osd.path.rpartition("/")[2].startswith(
         ("osd-block-", "osd-data-")
     )

@@ -1,4 +1,4 @@
-"""Plans the new manifests against the facts, to prove that they change nothing that runs."""
+"""Computes a trial plan to check that adoption manifests change no running cluster."""
 
 from collections.abc import Iterator, Sequence
 
@@ -26,14 +26,14 @@ def cluster_refusals(main: Document, facts: Facts) -> Iterator[Reason]:
             # cluster_spec.py gives an option only the value that the daemons have already.
             copied = change.action is Action.SET and change.subject.startswith("config ")
             if not copied and not _is_harmless(change):
-                text = f"{_would(change)}; settle that by hand first"
+                text = f"{_first_run_message(change)}; settle that by hand first"
                 yield refusals.reason(text, change.host)
 
 
 def keep_exact_resources(
     main: Document, resources: Sequence[Document], facts: Facts
 ) -> tuple[list[Document], list[str]]:
-    """Returns the resources that are described exactly, and a note about each of the others."""
+    """Return the resources that match Ceph exactly, and why each other one is left out."""
     kept: dict[tuple[str, str], Document] = {}
     notes = []
     # The list of disks may be long, and no resource depends on it.
@@ -57,11 +57,17 @@ def _objections(main: Document, resource: Document, facts: Facts) -> Iterator[st
         Objects(cluster=manifest.cluster, children=manifest.children), facts
     ):
         yield from (reason.message for reason in plan.blocked)
-        yield from (_would(change) for change in plan.changes if not _is_harmless(change))
+        yield from (
+            _first_run_message(change) for change in plan.changes if not _is_harmless(change)
+        )
 
 
 def _is_harmless(change: Change) -> bool:
-    """Whether the change only writes files and records, or sets up the crash collector."""
+    """Whether a planned change is allowed in the first run after `orchestrator adopt`.
+
+    It may write configuration files, mark something as managed by us, or set up the crash
+    collector.
+    """
     return (
         change.reason == NOT_SET_UP
         or change.subject in {CONF, "crash"}
@@ -69,7 +75,7 @@ def _is_harmless(change: Change) -> bool:
     )
 
 
-def _would(change: Change) -> str:
+def _first_run_message(change: Change) -> str:
     return f"the first run would {change.action} {change.subject} ({change.reason})"
 
 

@@ -1,4 +1,4 @@
-"""Makes Ansible's variables for a step that adopts or releases hosts (pure)."""
+"""Builds the Ansible variables for an adoption or for `orchestrator release` (pure)."""
 
 from typing import Any
 

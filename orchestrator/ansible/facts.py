@@ -66,7 +66,7 @@ def build_facts(members: Iterable[Member], outcome: Outcome) -> Facts:
 def update_facts(facts: Facts, outcome: Outcome) -> Facts:
     """Return `facts`, updated with what the hosts reported at the end of a run."""
     seen = {
-        name: _updated(facts.hosts[name], outcome, facts.hosts[name].packages.offers)
+        name: _updated_host(facts.hosts[name], outcome, facts.hosts[name].packages.offers)
         for name in (*outcome.reports, *(failure.host for failure in outcome.unreachable))
         if name in facts.hosts
     }
@@ -74,15 +74,19 @@ def update_facts(facts: Facts, outcome: Outcome) -> Facts:
 
 
 def with_offers(facts: Facts, asked: Iterable[HostName], outcome: Outcome) -> Facts:
-    """Return `facts`, updated with the hosts whose repositories were asked."""
+    """Return `facts` with the answers of the package repositories of the `asked` hosts."""
     silence = Offers(error="no answer")
     return facts.merged(
-        {name: _updated(facts.hosts[name], outcome, silence) for name in asked}, facts.cluster
+        {name: _updated_host(facts.hosts[name], outcome, silence) for name in asked}, facts.cluster
     )
 
 
-def _updated(old: Host, outcome: Outcome, offers: Offers | None) -> Host:
-    """The host's new facts. `offers` counts if this run has not asked its repositories."""
+def _updated_host(old: Host, outcome: Outcome, offers: Offers | None) -> Host:
+    """Return the host's new facts from the outcome of a playbook run.
+
+    If the run returned no answer of the host's package repositories, `offers` is used
+    instead.
+    """
     host = _host_from_outcome(_member(old), outcome)
     return replace(host, packages=replace(host.packages, offers=host.packages.offers or offers))
 

@@ -59,9 +59,9 @@ def add_lock_variables(
 
 
 def merge_locked_hosts(current: Variables, previous: Variables | None) -> Variables:
-    """Merge the locked hosts of the previous playbook run into the current run's variables.
+    """Merge the locked hosts of the previous playbook run into the current variables.
 
-    One release then unlocks the hosts of both runs.
+    A single run of `unlock.yml` then unlocks the hosts of both runs.
     """
     if previous is None:
         return current

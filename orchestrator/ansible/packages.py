@@ -1,4 +1,4 @@
-"""Checks the inventory's variables for packages, and makes those of the roles (pure)."""
+"""Validates the inventory's package settings, and builds role variables (pure)."""
 
 import re
 from collections.abc import Mapping
@@ -20,7 +20,10 @@ class VariableError(Exception):
 
 
 def policy(variables: Mapping[str, Any]) -> Policy:
-    """Read `ceph_packages` of one host, and check its repository. Raises VariableError."""
+    """Return the value of a host's inventory variable `ceph_packages`.
+
+    Raises VariableError if that variable or `ceph_package_repository` is invalid.
+    """
     _check_repository(variables.get(REPOSITORY))
     if "ceph_packages" not in variables:
         return Policy.UNSET
@@ -45,7 +48,10 @@ def _check_repository(given: object) -> None:
 
 
 def _remedy(name: str, value: object) -> str:
-    """How to correct a field. Templates pass here; the host checks their results."""
+    """Say how to correct a field of `ceph_package_repository`. Empty if it is valid.
+
+    Jinja templates are accepted here. Their rendered values are checked later, on the host.
+    """
     if name == "trusted":
         return "" if isinstance(value, bool) else "write true or false"
     if name not in _FIELDS:

@@ -1,4 +1,4 @@
-"""The variables of a run that upgrades daemons (pure)."""
+"""Builds the Ansible variables for a step that upgrades daemons (pure)."""
 
 from typing import Any
 
@@ -10,8 +10,8 @@ from orchestrator.model.upgrade import ORDER, TIMES_PREFIX
 def variables(step: Step, facts: Facts) -> dict[str, Any]:
     """Return the Ansible variables for a step that upgrades daemons, or {} for others.
 
-    They list the daemons to upgrade. They also name the record in the cluster where the
-    playbook stores how long the upgrade took.
+    They list the daemons to upgrade. They also name the key in the mon store under which the
+    playbook saves the duration of the upgrade.
     """
     prefixes = tuple(f"{kind}." for kind in ORDER)
     upgraded = (one for one in step.changes if one.action is Action.UPGRADE)

@@ -87,7 +87,7 @@ def for_step(step: Step, facts: Facts, fsid: Fsid) -> Variables:
 
 
 def for_package_queries(orders: Mapping[HostName, Order]) -> Variables:
-    """Return the variables for a look at these hosts that also asks their repositories."""
+    """Return the Ansible variables to gather facts and query package repositories."""
     hosts = {name: packages.query(order) for name, order in orders.items()}
     return Variables(playbook="facts.yml", targets=tuple(hosts), hosts=hosts, extra={})
 
@@ -178,11 +178,11 @@ def _targets(step: PlainStep) -> tuple[HostName, ...]:
 
 
 def _ceph_reporting_host(step: PlainStep, facts: Facts) -> dict[HostName, dict[str, Any]]:
-    """Choose the leader mon's host to report Ceph's state after objects or plain OSD restarts.
+    """Choose the leader mon's host to report Ceph's state after the step.
 
-    Returns `{host: {"facts_speaks": True}}`. These steps change no mon, so facts from the other
-    mon hosts are not needed. The result is empty for other steps, in Kubernetes, or without a
-    reachable leader.
+    Returns `{host: {"facts_speaks": True}}` for an ObjectStep, or for a step that only
+    restarts OSDs. These steps change no mon, so facts from the other mon hosts are not
+    needed. The result is empty for other steps, in Kubernetes, or without a reachable leader.
     """
     if not (isinstance(step, ObjectStep) or (isinstance(step, OsdStep) and step.only_restarts)):
         return {}

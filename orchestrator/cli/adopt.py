@@ -53,7 +53,7 @@ def adopt(
     without a restart, and `release` gives it back. The exit code is 3 if the cluster is refused.
     """
     _check_arguments(name, folder, inventories)
-    facts, variables = _look(inventories, asked)
+    facts, variables = _gather_facts(inventories, asked)
     found = adoption.describe(facts, name=name, take_options=take_options, variables=variables)
     if found.refused:
         lines = (f"blocked: {plans.reason_text(reason)}" for reason in found.refused)
@@ -77,8 +77,13 @@ def _check_arguments(name: str, folder: Path, inventories: tuple[Path, ...]) -> 
             raise click.UsageError(f"{path} exists; remove it, or choose another folder with -o")
 
 
-def _look(inventories: tuple[Path, ...], asked: passwords.Asked) -> tuple[Facts, frozenset[str]]:
-    """Returns the facts and the names of the inventory's variables. No state is kept."""
+def _gather_facts(
+    inventories: tuple[Path, ...], asked: passwords.Asked
+) -> tuple[Facts, frozenset[str]]:
+    """Gather facts, and return them with the names of all inventory variables.
+
+    Nothing is saved in the state directory.
+    """
     interruption, given = app.Interruption(), passwords.prompt_for_passwords(asked)
     with tempfile.TemporaryDirectory() as scratch, interruption.noticed():
         runner = Runner(

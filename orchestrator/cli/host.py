@@ -1,4 +1,4 @@
-"""`orchestrator host`: takes a host out of service, for a while or for good."""
+"""`orchestrator host`: takes a host out of service, temporarily or permanently."""
 
 from functools import partial
 

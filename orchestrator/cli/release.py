@@ -1,4 +1,4 @@
-"""`orchestrator release`: gives an adopted cluster back, while its daemons keep running."""
+"""`orchestrator release`: stops managing an adopted cluster. Its daemons keep running."""
 
 import sys
 from dataclasses import replace

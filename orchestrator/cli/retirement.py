@@ -1,4 +1,8 @@
-"""What `orchestrator osd` and `orchestrator host` share: show, ask, store the request, and work."""
+"""Shared code of the commands `orchestrator osd` and `orchestrator host`.
+
+A command shows a request, such as an OSD drain, and asks for confirmation. Then it stores
+the request in the mons and reconciles the cluster.
+"""
 
 import sys
 import time
@@ -58,7 +62,7 @@ _OPTIONS = (
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Invocation:
-    """The options that all these commands have."""
+    """The options of every `orchestrator osd` and `orchestrator host` subcommand."""
 
     target: options.Target
     yes: bool
@@ -73,7 +77,7 @@ class Invocation:
 
 
 def shared_options(command: Callable[..., None]) -> Callable[..., None]:
-    """Add the options of an Invocation. The command gets it as its first argument."""
+    """Add the shared options. The command gets them first, as one `Invocation` argument."""
 
     @wraps(command)
     def called(**given: Any) -> None:  # noqa: ANN401 - whatever the other options are
@@ -87,7 +91,7 @@ def shared_options(command: Callable[..., None]) -> Callable[..., None]:
 
 
 def carry_out(call: Invocation, propose: Propose) -> NoReturn:
-    """Show the request, ask, store it, and do what can be done now."""
+    """Show an OSD or host request, ask for confirmation, store it, reconcile, and exit."""
     session = _Session(call, propose)
     others = tuple(one for one in session.plan.steps if not isinstance(one, RetirementStep))
     if others or session.plan.blocked:
@@ -102,7 +106,10 @@ def carry_out(call: Invocation, propose: Propose) -> NoReturn:
 
 
 def store_only(call: Invocation, propose: Propose, last_words: str) -> NoReturn:
-    """Store a request that destroys nothing and needs no further work."""
+    """Store a harmless request, such as host maintenance, print `last_words`, and exit.
+
+    This neither asks for confirmation nor reconciles the cluster.
+    """
     session = _Session(call, propose)
     session.store()
     if call.check:
@@ -112,7 +119,10 @@ def store_only(call: Invocation, propose: Propose, last_words: str) -> NoReturn:
 
 
 class _Session:
-    """One command. Its creation looks at the cluster and shows the request."""
+    """One call of `orchestrator osd` or `orchestrator host`.
+
+    The constructor gathers facts and prints what the request will do.
+    """
 
     def __init__(self, call: Invocation, propose: Propose) -> None:
         self._call = call
@@ -122,7 +132,7 @@ class _Session:
             _refuse("the cluster is being deleted")
         facts = self._look()[1]
         self._proposal = _proposal(propose, facts)
-        self.plan = reconcile.foreseen(
+        self.plan = reconcile.plan_for_predicted_facts(
             self.station.cluster, self.station.world, self._proposal.predict_facts(facts)
         )
         if self.plan.admin_host is None:
@@ -147,7 +157,11 @@ class _Session:
             self.finish(Result(plan=Plan(), step=self.step, outcome=outcome))
 
     def work(self) -> Result:
-        """Run once, or with --wait until the end. No lock is held while the data moves."""
+        """Reconcile the cluster once, and return the result.
+
+        With `--wait`, repeat until the request is done, cannot continue, or times out. The
+        cluster lock is not held between runs, while Ceph moves data.
+        """
         began = hopeful = time.monotonic()
         while True:
             result, now = self._run_or_look(), time.monotonic()
@@ -165,7 +179,10 @@ class _Session:
             self.station.world.facts.clear()
 
     def _run_or_look(self) -> Result:
-        """Only look if the operator or another run is at work. They continue the request."""
+        """Reconcile the cluster. If the operator or another run is active, only plan.
+
+        That other process then works on the stored request.
+        """
         try:
             with self._view.showing():
                 return self.station.run(patience_seconds=0, lock_seconds=self._call.lock_seconds)

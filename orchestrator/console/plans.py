@@ -35,7 +35,7 @@ def _headline(key: ClusterKey, plan: Plan) -> str:
 
 
 def _step_lines(plan: Plan) -> Iterator[str]:
-    shown = [(step, _folded(step.changes, plan)) for step in plan.steps]
+    shown = [(step, _summarize_takeovers(step.changes, plan)) for step in plan.steps]
     widths = _column_widths(tuple(change for _, changes in shown for change in changes))
     for number, (step, changes) in enumerate(shown, start=1):
         yield ""
@@ -44,8 +44,11 @@ def _step_lines(plan: Plan) -> Iterator[str]:
             yield _change_line(change, widths)
 
 
-def _folded(changes: tuple[Change, ...], plan: Plan) -> tuple[Change, ...]:
-    """One line stands for all daemons that are taken over, because each host has a note."""
+def _summarize_takeovers(changes: tuple[Change, ...], plan: Plan) -> tuple[Change, ...]:
+    """Replace the changes that only take over existing daemons with one summary change.
+
+    The plan already has a `TakenOver` notice for each of their hosts.
+    """
     hosts = {one.host for one in plan.notices if one.code == "TakenOver"}
     rest = tuple(one for one in changes if one.reason != NOT_SET_UP or one.host not in hosts)
     if rest == changes:

@@ -121,7 +121,7 @@ class Source:
         if watching:
             # Bookmarks update the version while nothing changes. The server refuses old versions.
             return asked(allow_watch_bookmarks=True)
-        found = pages.whole(lambda **piece: json.loads(asked(**piece).data))
+        found = pages.read_all(lambda **piece: json.loads(asked(**piece).data))
         self.failures = 0
         return _listing(found)
 

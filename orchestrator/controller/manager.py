@@ -144,7 +144,11 @@ class Manager:
         return f"not listed yet: {', '.join(names)}" if names else ""
 
     def _make_pass(self, managed: ManagedCluster, token: Token) -> Verdict:
-        """Run a pass. If it is the turn of MDS or gateways in an upgrade, wake their lane."""
+        """Run a reconcile pass for one CephCluster.
+
+        If MDS daemons or gateways must be upgraded next, also wake the thread for child
+        resources.
+        """
         found = self.inputs.make_pass(managed, token)
         upgrade = found.result.plan.upgrade if found.result else None
         if upgrade and not upgrade.obstacles and not upgrade.current.about.kept:

@@ -17,13 +17,13 @@ Sections = Mapping[str, Mapping[str, str]]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HostAdoption:
-    """What an adoption or a release must know about a host.
+    """The facts about a host that an adoption and `orchestrator release` need.
 
     - `recorded`: the host has a copy of ceph.conf from before the adoption
     - `moved`: options that have moved from ceph.conf to the mons, by section and name
-    - `dependent_osds`: OSDs that cannot start without our drop-in
+    - `dependent_osds`: OSDs that cannot start without our systemd drop-in
     - `other_units`: enabled units of services that we do not manage, such as NFS
-    - `start_commands`: drop-ins of OSDs whose ExecStartPre our drop-in resets
+    - `start_commands`: paths of other OSD drop-ins whose ExecStartPre our drop-in resets
     """
 
     recorded: bool = False
@@ -35,7 +35,10 @@ class HostAdoption:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RunningOption:
-    """A value that a running daemon has from its `file`, `cmdline`, `env` or an `override`."""
+    """A running daemon's value for a Ceph option, and where this value comes from.
+
+    `source` is `file`, `cmdline`, `env` or `override`, as in `ceph config show`.
+    """
 
     value: str
     source: str

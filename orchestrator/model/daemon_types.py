@@ -43,7 +43,7 @@ class Description:
     - `placement` and `resources` are this type's keys in `spec.placement` and `spec.resources`.
     - Memory is in MiB. A limit below `least_memory` is refused, and the message suggests
       `enough_memory`. A limit below `usual_memory` causes a warning.
-    - `kept` means that this release sets up and upgrades these daemons as part of the CephCluster.
+    - `kept` means that we set up and upgrade these daemons as part of the CephCluster.
       For other types, the CephCluster's plan only detects and lists the daemons, and removes them
       with the cluster.
     """

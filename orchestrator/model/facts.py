@@ -138,8 +138,8 @@ class Daemon:
     - `unreached`: for a mon without a quorum, the members of the monmap that its host cannot reach
     - `left_alone`: the daemon has Rook's label that forbids changes
     - `version`: the version of Ceph that its process or its Deployment has; empty if unknown
-    - `upgrade_to`: the version that it gets now; set by planning.upgrades.turns
-    - `held`: it must not restart, because that would upgrade it before its turn; set there too
+    - `upgrade_to`: the Ceph version to upgrade it to now; set by planning.upgrades.turns
+    - `held`: it must not restart, because that would upgrade it too early; set with `upgrade_to`
     - `made_seconds`: the age of its Deployment; -1 if unknown
     - `key_digest`: the digest of an OSD's key, to compare it with the one in Ceph
     - `replace_request`, `replace_stage`: what Rook's annotations say about an OSD's replacement
@@ -336,7 +336,7 @@ class Host:
     - `moving_addresses`: the addresses of the host that may move to another host
     - `reached_at`: the IP at which Ansible has reached it
     - `mon_services`: a new mon gets its own address, which is only known after its creation
-    - `running_options`: by daemon, the values that override those of the mons
+    - `running_options`: each running daemon's options that override the mon config database
     - `mgr_modules`: the installed modules
     - `secrets`: digests of secrets in the inventory, by name and key
     - `crash_dumps`: the number of dumps that crashed daemons have written
@@ -532,9 +532,9 @@ class StopAnswer:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RequestState:
-    """What Ceph says about an OSD that leaves, or about a host in maintenance.
+    """Ceph's state of an OSD that is being retired, or of a host in maintenance.
 
-    - `objection`: why the OSD must not be destroyed yet; empty if it may
+    - `objection`: why the OSD must not be destroyed yet; empty if that is safe
     - `restarted`: whether the host's OSDs have restarted since the maintenance began
     """
 
@@ -652,7 +652,7 @@ class Cluster:
     - `failure_domains`: the types of buckets over which pools spread their copies, such as `host`
     - `safe_to_destroy`: OSDs that are down and out, and whose data is also elsewhere; None if
       unknown
-    - `request_states`: the state of each open request for an OSD or a host, by the intent's name
+    - `request_states`: the state of each unfinished OSD or host request, by its key in `intents`
     - `grown_osds`: OSDs that are larger than their weight
     - `full_ratios`: when OSDs count as `nearfull`, `backfillfull` and `full`
     - `required_osd_release`: the oldest release that OSDs may have

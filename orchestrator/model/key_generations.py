@@ -1,7 +1,8 @@
-"""Reads which generation the cephx keys have, and makes `status.cephx` from it.
+"""Reads the generations of the cephx keys, and builds `status.cephx` from them.
 
-The mons' store has the records; `plugins/module_utils/cluster/key_rotation.py` writes them. Keys
-that were never rotated have generation 1, as in Rook.
+A "key group" is all keys of one type, such as `osd` or `admin`. The rotation state of
+each key group is in the mon store; `plugins/module_utils/cluster/key_rotation.py` writes
+it. Keys that were never rotated have generation 1, as in Rook.
 """
 
 import re
@@ -32,7 +33,10 @@ def wanted_generation(policy: KeyPolicy) -> int:
 
 
 def record(facts: Facts, name: str) -> Mapping[str, Any]:
-    """The record of a group, such as `osd`, or of one member, such as `osd/osd.3`."""
+    """Return the key rotation state that the mons store under `name`, or {}.
+
+    `name` means all keys of one type, such as `osd`, or a single key, such as `osd/osd.3`.
+    """
     intents = facts.cluster.intents if facts.cluster else None
     return (intents or {}).get(f"keys/{name}", {})
 
@@ -43,20 +47,22 @@ def generation(entry: Mapping[str, Any]) -> int:
 
 
 def is_unfinished(facts: Facts, name: str) -> bool:
-    """Whether the rotation of this member has begun and not ended."""
+    """Whether the rotation of one key, such as `osd/osd.3`, has begun and not ended."""
     return "oldKey" in record(facts, name)
 
 
 def is_rotating(facts: Facts, *groups: str) -> bool:
-    """Whether one of these groups is between two generations."""
+    """Whether a key rotation is in progress for any of `groups`, such as `mds` or `rgw`."""
     intents = facts.cluster.intents if facts.cluster else None
     return any(name.startswith(f"keys/{group}/") for name in intents or () for group in groups)
 
 
 def group_status(facts: Facts, group: str) -> Mapping[str, Any]:
-    """The status of a group of keys. If Rook rotated them last, only its status tells so.
+    """Return the `status.cephx` entry for all keys of one daemon type, or for `admin`.
 
-    Rook rotates the keys of MDS and gateways for the same generations as those of mgrs.
+    If we never rotated these keys, the previous status is used, because Rook records its
+    rotations only there. MDS daemons and gateways then use the mgrs' entry: Rook gives them
+    the same generation.
     """
     listed = group if group in STATUS_FIELDS else "mgr"
     inherited = None if record(facts, listed) else facts.cephx_status.get(STATUS_FIELDS[listed])
@@ -64,7 +70,10 @@ def group_status(facts: Facts, group: str) -> Mapping[str, Any]:
 
 
 def csi_users(entities: Iterable[str], base: str) -> dict[int, str]:
-    """The generations of a CSI user by their suffix, oldest first. No suffix counts as 0."""
+    """Map each key generation to its Ceph user `<base>.<generation>`, oldest first.
+
+    The user `<base>` without a suffix counts as generation 0.
+    """
     matches = (re.fullmatch(rf"{re.escape(base)}(?:\.([1-9]\d*))?", one) for one in entities)
     return dict(sorted((int(match[1] or 0), match[0]) for match in matches if match))
 
@@ -95,6 +104,9 @@ def _csi_status(facts: Facts, key_types: Mapping[str, str]) -> dict[str, Any]:
 
 
 def daemon_status(facts: Facts, group: str) -> dict[str, Any]:
-    """The field `cephx` of a filesystem or an object store. Empty before the first rotation."""
+    """Return `status.cephx` for a CephFilesystem (`mds`) or a CephObjectStore (`rgw`).
+
+    Empty before the first key rotation.
+    """
     found = record(facts, group)
     return {"cephx": {"daemon": dict(found)}} if found else {}

@@ -30,7 +30,10 @@ def report(facts: Facts, previous: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _on_unreachable_hosts(facts: Facts, cluster: Cluster) -> list[str]:
-    """The mgrs that Ceph lists, but whose hosts do not answer. Ceph misses them only after 30 s."""
+    """The mgrs that Ceph lists, but whose hosts do not answer.
+
+    Ceph needs 30 seconds to notice that a mgr is gone.
+    """
     if all(host.reachable for host in facts.hosts.values()):
         return []
     found = {mgr.id for _, mgr in facts.daemons(DaemonType.MGR)}

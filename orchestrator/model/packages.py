@@ -1,4 +1,4 @@
-"""What is known about Ceph's packages on a host, and who looks after them."""
+"""The state of Ceph's packages on a host, and whether the orchestrator manages them."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -15,7 +15,7 @@ class Policy(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Offers:
-    """The answer of a host's repositories.
+    """The Ceph versions that a host's package repositories offer.
 
     - `versions`: for each version of Ceph, such as `18.2.7`, its packages with their full versions
     - `installed`: the full versions of Ceph's packages on the host
@@ -45,9 +45,10 @@ class Packages:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Order:
-    """The packages that a host needs. `version` is empty until the repositories have answered.
+    """The Ceph packages to install on a host.
 
-    `release` selects the repository if there is one for each release. It is a version or a name.
+    `version` is empty until the package repositories were queried. `release` is a Ceph
+    version or release name. It selects the repository if each Ceph release has its own.
     """
 
     names: tuple[str, ...]

@@ -395,8 +395,9 @@ class HostStep(Base):
 class AdoptedHost:
     """The work of an AdoptionStep on one host.
 
-    - `options`: lines that leave ceph.conf, or return to it at a release, by section and name
-    - `running`: values for running daemons, by daemon and name
+    - `options`: Ceph options to remove from ceph.conf, by section and name;
+      `orchestrator release` writes them back instead
+    - `running`: option values to set in running daemons, by daemon and option name
     """
 
     host: HostName
@@ -406,10 +407,11 @@ class AdoptedHost:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AdoptionStep(Base):
-    """Records hosts as they were found, or restores that state if `releases` is true.
+    """Saves the original state of hosts during an adoption, or restores that state.
 
-    - `record`: how the cluster was found; empty if the mons have it already
-    - `settings`: options that the mons must have before they leave ceph.conf
+    - `releases`: restore the state, for `orchestrator release`
+    - `record`: the cluster's state before the adoption; empty if the mons already store it
+    - `settings`: options to set in the mon config database before their removal from ceph.conf
     """
 
     hosts: tuple[AdoptedHost, ...]
@@ -521,7 +523,7 @@ class Plan:
 
     - `devices`: the decision about each device of the reachable hosts; empty if not decided yet
     - `restarts`: OSDs that must restart; None while OSDs are not planned
-    - `upgrade`: the whole path of an unfinished upgrade; `steps` has only its present part
+    - `upgrade`: all stages of an unfinished upgrade; `steps` covers only the current stage
     - `asks`: whether Ceph must be asked which OSDs may be stopped
     - `package_queries`: hosts whose repositories must be asked before their packages are planned
     - `again`: plan again after this many seconds, even if nothing changes; None if unknown

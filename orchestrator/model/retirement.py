@@ -1,6 +1,7 @@
-"""Requests to take OSDs and hosts out of service. They are stored as intents in the mons.
+"""Requests to take OSDs and hosts out of service. The mons store them.
 
-A request says what is wanted. How far the work has come is read from Ceph and from the hosts.
+They appear in the facts as `Cluster.intents`. A request has the goal, such as "remove
+osd.3". The progress is read from Ceph and from the hosts.
 """
 
 from collections.abc import Iterable, Mapping
@@ -18,7 +19,7 @@ DESTROYED = "00000000-0000-0000-0000-000000000000"
 
 
 class OsdGoal(StrEnum):
-    """What must become of an OSD. `KEEP` takes an earlier request back."""
+    """The requested action for an OSD. `KEEP` cancels an earlier request."""
 
     DRAIN = "drain"
     REMOVE = "remove"
@@ -27,7 +28,7 @@ class OsdGoal(StrEnum):
 
 
 class HostGoal(StrEnum):
-    """What must become of a host. `RETURN` takes an earlier request back."""
+    """The requested action for a host. `RETURN` ends a drain or a maintenance."""
 
     DRAIN = "drain"
     MAINTENANCE = "maintenance"
@@ -45,7 +46,9 @@ class Source(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OsdRequest:
-    """A request for one OSD. It stays when it is `done`, so that the old disk is recognised.
+    """A request to drain, remove, replace or keep one OSD.
+
+    The request stays stored after it is `done`, so that we recognise the OSD's old disk.
 
     - `uuid`: identifies the OSD, because Ceph gives the id of a removed OSD to the next new one
     - `bucket`, `weight`, `was_in`, `was_up`: its CRUSH host, weight and state before the request
@@ -88,19 +91,23 @@ class OsdRequest:
 
     @property
     def needs_wipe(self) -> bool:
-        """Whether a wipe is still to come. A new OSD needs the room of the old database."""
+        """Whether devices of the OSD must still be wiped.
+
+        A replacement wipes a separate database volume even without `zap`, because the new OSD
+        needs that space.
+        """
         return not self.wiped and (self.zap or (self.database and self.goal is OsdGoal.REPLACE))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HostRequest:
-    """A request for one host.
+    """A request to drain a host, to begin its maintenance, or to return it to service.
 
-    The other fields describe the host at the start of a maintenance:
+    These fields describe the host at the start of a maintenance:
 
     - `osds`, `mons`, `mds`: the daemons that were running
-    - `boot_id`, `epoch`: the boot of the host, and the epoch of the OSD map
-    - `noout`: whether the flag on `bucket` is ours, so that we must unset it
+    - `boot_id`, `epoch`: the host's boot ID, and the epoch of the OSD map
+    - `noout`: whether we set `noout` on the CRUSH `bucket`, and so must unset it later
     """
 
     host: HostName
@@ -141,18 +148,22 @@ def host_request(facts: Facts, host: HostName) -> HostRequest | None:
     return _parse(_HOST, facts, key) if key in _intents(facts) else None
 
 
-def unreadable(facts: Facts) -> list[str]:
-    """The keys of stored requests that are not understood."""
+def unreadable_request_keys(facts: Facts) -> list[str]:
+    """Return the keys in `Cluster.intents` of OSD and host requests that are invalid."""
     read: tuple[Request, ...] = (*osd_requests(facts), *host_requests(facts))
     stored = {key for key in _intents(facts) if key.startswith(("osd/", "host/"))}
     return sorted(stored - {one.key for one in read})
 
 
 def are_requests_unknown(facts: Facts) -> bool:
-    """Whether any host may be drained or in maintenance, and any disk may have been removed."""
+    """Whether some stored OSD or host requests could not be read.
+
+    If so, we do not know which hosts are drained or in maintenance, or which disks were
+    removed.
+    """
     if facts.cluster and facts.cluster.intents is None:
         return bool(facts.cluster.errors)
-    return bool(unreadable(facts))
+    return bool(unreadable_request_keys(facts))
 
 
 def maintenances(facts: Facts) -> tuple[HostRequest, ...]:
@@ -165,7 +176,7 @@ def is_drained(facts: Facts, host: HostName) -> bool:
 
 
 def host_refusal(facts: Facts, host: HostName) -> str:
-    """The reason why a request keeps new daemons away from the host. Empty if none does."""
+    """Say why a drain or maintenance forbids new daemons on the host, or return ""."""
     request = host_request(facts, host)
     if request is None or request.goal is HostGoal.RETURN:
         return ""
@@ -183,7 +194,10 @@ def documents(requests: Iterable[Request]) -> dict[str, dict[str, Any]]:
 
 
 def with_requests(facts: Facts, stored: Iterable[Request], removed: Iterable[str] = ()) -> Facts:
-    """Predict the facts after these requests were stored, and those with other keys removed."""
+    """Predict the facts after saving the requests `stored` and deleting others.
+
+    `removed` has the keys of the requests to delete.
+    """
     gone = set(removed)
     kept = {key: intent for key, intent in _intents(facts).items() if key not in gone}
     cluster = facts.cluster and replace(facts.cluster, intents=kept | documents(stored))

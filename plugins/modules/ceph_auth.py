@@ -187,7 +187,10 @@ def observe(client: CephClient, entities: Sequence[str]) -> dict[str, User]:
 
 
 def _newest_key(entity: str, found: Mapping[str, Any]) -> str:
-    """Prefer a daemon's pending key, so that a repair does not undo a rotation in progress."""
+    """Return the user's key. For a mgr, MDS or RGW, return its pending key if it has one.
+
+    Otherwise, rewriting the daemon's keyring would undo a key rotation that is in progress.
+    """
     pending = found.get("pending_key") if entity.startswith(_ROTATED_DAEMONS) else ""
     return str(pending or found["key"])
 

@@ -1,4 +1,4 @@
-"""Removes the orchestrator's records from a cluster that it no longer manages."""
+"""Removes our config-key entries, pool tags and Ceph users for `orchestrator release`."""
 
 from __future__ import annotations
 
@@ -66,7 +66,11 @@ def tag_removals(dump: Mapping[str, Any]) -> Iterator[commands.Command]:
 
 
 def record_removals(keys: Iterable[str]) -> Iterator[commands.Command]:
-    """The record of the adoption goes last, so an interrupted release can continue."""
+    """Yield the commands that delete our config-key entries.
+
+    The lock and the dashboard login stay. The entries about the adoption are deleted last, so
+    that an interrupted `orchestrator release` can continue.
+    """
     for key in sorted(keys, key=lambda key: key.startswith(_ADOPTION)):
         if key.startswith(_PREFIX) and not key.startswith((locks.PREFIX, owned.DASHBOARD)):
             yield commands.Command("config-key rm", {"key": key})

@@ -148,7 +148,11 @@ def _section(entry: Mapping[str, Any]) -> str:
 
 
 def _option_name(name: str) -> str:
-    """Write the option with underscores. In `mgr/dashboard/node-1/ssl`, the mgr keeps its dash."""
+    """Return the option name with underscores in place of spaces and dashes.
+
+    Only the part after the last slash changes, so the mgr name in `mgr/dashboard/node-1/ssl`
+    keeps its dash.
+    """
     scope, slash, option = name.rpartition("/")
     return scope + slash + option.replace(" ", "_").replace("-", "_")
 

@@ -1,4 +1,4 @@
-"""Records a host before its cluster is adopted, and restores it when the cluster is released."""
+"""Saves a host's state before adoption, and restores it for `orchestrator release`."""
 
 from __future__ import annotations
 

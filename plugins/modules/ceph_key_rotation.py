@@ -1,4 +1,7 @@
-"""Begins and finishes the rotation of keys in Ceph. Other modules store the keys in between."""
+"""Begins and finishes the rotation of cephx keys.
+
+Between these two steps, other modules write the new keys to keyring files or Secrets.
+"""
 
 from __future__ import annotations
 
@@ -145,7 +148,10 @@ def begin(given: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def tell(given: Mapping[str, Any]) -> dict[str, Any]:
-    """Try each daemon, then fail if one did not take its key."""
+    """Send each running daemon in `given["live"]` its active key.
+
+    If some daemons fail, still try all the others, and then raise CephError.
+    """
     errors = []
     with cluster.connect(given) as client:
         for user in given["live"]:
@@ -163,16 +169,20 @@ def finish(given: Mapping[str, Any]) -> dict[str, Any]:
         with cluster.connect(given) as client:
             _commit(client, given)
     if given["restarted"]:
-        _wait(given, "is not back after its restart", lambda client: _absence(client, given))
+        _wait(
+            given, "is not back after its restart", lambda client: _why_not_restarted(client, given)
+        )
     with cluster.connect(given) as client:
         _record(client, given)
     return {}
 
 
 def _must_keep_mon_key(given: Mapping[str, Any]) -> bool:
-    """A mon that misses the commit cannot join again, so the commit waits for all hosts.
+    """Return whether the old `mon.` key must stay active because some hosts are unreachable.
 
-    Meanwhile the keyrings have the active key, because new mons are made with it.
+    A mon that misses the commit of the new key cannot rejoin, so the commit waits for all
+    hosts. Before the commit, the keyring files keep the old key, because new mons are created
+    from them.
     """
     return given["users"] == [_MONS] and bool(given["only_hosts"])
 
@@ -182,7 +192,7 @@ def _commit(client: CephClient, given: Mapping[str, Any]) -> None:
         key_rotation.commit(client, user, live=user in given["live"])
 
 
-def _absence(client: CephClient, given: Mapping[str, Any]) -> str:
+def _why_not_restarted(client: CephClient, given: Mapping[str, Any]) -> str:
     new = restart_checks.instances(client, given["restarted"]) - set(given["instances"])
     return "" if new else "Ceph lists no new process of it; read its log"
 
@@ -197,7 +207,10 @@ def _record(client: CephClient, given: Mapping[str, Any]) -> None:
 
 
 def _wait(given: Mapping[str, Any], failure: str, obstacle: Callable[[CephClient], str]) -> None:
-    """Wait until there is no obstacle. Each try connects again, because mons may be electing."""
+    """Call `obstacle` repeatedly until it returns "". Raise CephError on timeout.
+
+    Each attempt uses a new connection, because a mon election may be in progress.
+    """
     end = time.monotonic() + given["wait"]
     while True:
         try:

@@ -1,4 +1,4 @@
-"""Replaces rotated keys in Secrets, and replaces the pods that need it."""
+"""Writes rotated cephx keys into Secrets, and restarts the pods of the given daemons."""
 
 from __future__ import annotations
 
@@ -77,7 +77,8 @@ _IDENTITY_FIELDS = {"mon.": ("mon-secret",), identity.ADMIN: ("ceph-secret", "ad
 def secret_names(user: str) -> list[str]:
     """List the Secrets with the user's key. An OSD has none: its pod asks Ceph for the key.
 
-    The operator's own Secret comes first, because the first use of a new key ends the old one.
+    The Secret that the operator reads comes first, because the first use of a new key makes
+    the old key invalid.
     """
     own = identity.keyring_name(user)
     if user in _IDENTITY_FIELDS:

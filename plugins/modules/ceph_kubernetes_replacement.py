@@ -1,4 +1,7 @@
-"""Shows the progress of a replacement on the Deployment of an OSD, and stops the OSD."""
+"""Annotates an OSD's Deployment with the stage of the OSD's replacement.
+
+Depending on the stage, the Deployment is also scaled to 0 or back to 1.
+"""
 
 from __future__ import annotations
 

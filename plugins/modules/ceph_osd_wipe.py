@@ -95,7 +95,11 @@ def volumes_to_wipe(volumes: Mapping[str, Sequence[str]], given: Mapping[str, An
 
 
 def devices_to_wipe(found: Sequence[devices.Device], given: Mapping[str, Any]) -> list[str]:
-    """Return the paths of the devices to wipe. The label of a database has no OSD id."""
+    """Return the paths of the devices whose BlueStore label has the OSD's uuid.
+
+    Unless `given["data"]` is true, return only DB and WAL devices: their labels have no OSD
+    id.
+    """
     return [
         one.path
         for one in found

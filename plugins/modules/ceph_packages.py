@@ -76,7 +76,9 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     if not names or not all(re.fullmatch(r"\w[\w.+-]*", name) for name in names):
         raise managed_file.HostError(f"names: {names} is no list of packages, such as [ceph-mon]")
     release = given["release"] or version
-    with installation.opened(given["repository"], release, given["timeout"]) as manager:
+    with installation.locked_package_manager(
+        given["repository"], release, given["timeout"]
+    ) as manager:
         return installation.ensure(manager, names, version, check=module.check_mode)
 
 

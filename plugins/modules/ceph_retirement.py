@@ -1,4 +1,7 @@
-"""Takes OSDs and hosts out of Ceph's maps, as the requests in the mons' store ask."""
+"""Runs the steps in Ceph for OSD removal, OSD replacement, host drain and maintenance.
+
+The requests for this work are in the mons' config-key store.
+"""
 
 from __future__ import annotations
 

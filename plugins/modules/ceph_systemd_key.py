@@ -1,4 +1,4 @@
-"""Replaces rotated keys in the keyrings of a host, and restarts daemons that need it."""
+"""Writes rotated cephx keys into a host's keyrings, and restarts the given daemons."""
 
 from __future__ import annotations
 
@@ -70,13 +70,15 @@ ETC, DATA = Path("/etc/ceph"), Path("/var/lib/ceph")
 _RESTART_SECONDS = 300.0
 
 
-def wanted(user: str, key: str) -> list[ManagedFile]:
+def files_to_write(user: str, key: str) -> list[ManagedFile]:
     """Return the files that must hold the user's new key, in the order of writing."""
     if user in ("mon.", "client.admin"):
         shared = [ETC / "ceph.client.admin.keyring", ETC / "ceph.mon.keyring"]
-        return _edited([*shared, *sorted(DATA.glob("mon/ceph-*/keyring"))], user, key)
+        return _keyrings_with_new_key(
+            [*shared, *sorted(DATA.glob("mon/ceph-*/keyring"))], user, key
+        )
     if user == "client.crash":
-        files = _edited([ETC / f"ceph.{user}.keyring"], user, key)
+        files = _keyrings_with_new_key([ETC / f"ceph.{user}.keyring"], user, key)
         # The record must show that a file is still ours, so that it goes with the service.
         ours = [
             one for one in files if keyring_record.content_after_removal("crash", one.path) is None
@@ -88,7 +90,7 @@ def wanted(user: str, key: str) -> list[ManagedFile]:
 def _daemon_files(user: str, key: str) -> list[ManagedFile]:
     kind, daemon_id = daemon_types.of_entity(user)
     folder = DATA / kind.folder / kind.data(daemon_id)
-    files = _edited([folder / "keyring"], user, key)
+    files = _keyrings_with_new_key([folder / "keyring"], user, key)
     if not files:
         raise HostError(f"{folder}/keyring has no key of {user}, so it cannot get a new one")
     if kind.name != "osd":
@@ -98,7 +100,7 @@ def _daemon_files(user: str, key: str) -> list[ManagedFile]:
     return [ManagedFile(str(copy), files[0].content, 0o600, "ceph"), *files]
 
 
-def _edited(paths: Iterable[Path], user: str, key: str) -> list[ManagedFile]:
+def _keyrings_with_new_key(paths: Iterable[Path], user: str, key: str) -> list[ManagedFile]:
     texts = {str(path.resolve()): managed_file.read(str(path)) for path in paths}
     return [
         ManagedFile(path, ceph_conf.edit(text, {user: {"key": key}}), 0o600, keep=True)
@@ -118,7 +120,7 @@ def _restart(daemon: str) -> None:
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     written, restarts = [], module.params["restarts"]
     for user, key in module.params["new_keys"].items():
-        for file in managed_file.outdated_files(wanted(user, key)):
+        for file in managed_file.outdated_files(files_to_write(user, key)):
             written.append(file.path)
             if not module.check_mode:
                 managed_file.write(file)

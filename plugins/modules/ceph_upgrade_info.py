@@ -1,4 +1,4 @@
-"""Waits until Ceph has upgraded daemons back, and until the next ones can follow."""
+"""Waits until upgraded daemons have rejoined the cluster and the next OSDs may stop."""
 
 from __future__ import annotations
 
@@ -78,9 +78,10 @@ _PAUSE = 0.2
 
 
 def _wait(given: Mapping[str, Any], check: Callable[[CephClient], str], seconds: float) -> str:
-    """Repeat `check` until it finds no problem or the time is up. Return the last problem.
+    """Repeat `check` until it returns "" or the timeout expires. Return the last problem.
 
-    After an error it connects again, because elections and failovers are expected now.
+    Reconnect after an error, because mon elections and mgr failovers are normal during an
+    upgrade.
     """
     until = time.monotonic() + seconds
     while True:

@@ -132,7 +132,10 @@ def _plan_client(
 def _with_key_copies(
     user: _Client, client: Child[ClientSpec], found: AuthEntity | None, facts: Facts
 ) -> _Client:
-    """Add the work on the Secret or the keyrings. `found` is None if the key will be new."""
+    """Add the changes to the user's Secret or keyring files to the plan for this user.
+
+    `found` is the existing Ceph user, or None if this run creates or rotates the key.
+    """
     if facts.in_kubernetes:
         work, notices = (
             secrets.plan_secret(client, found, facts),

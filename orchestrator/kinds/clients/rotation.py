@@ -15,7 +15,10 @@ from orchestrator.planning.keys import releases
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Rotation:
-    """`options` are for the user's entry in the module `ceph_auth`."""
+    """The planned key rotation of one CephClient, or the reasons why it is blocked.
+
+    `options` is added to the user's input for the Ansible module `ceph_auth`.
+    """
 
     options: Mapping[str, Any] = field(default_factory=dict)
     changes: tuple[Change, ...] = ()
@@ -23,7 +26,11 @@ class Rotation:
 
 
 def plan(client: Child[ClientSpec], facts: Facts, *, managed: bool) -> Rotation:
-    """A user that is created or taken over now begins with the generation of its manifest."""
+    """Plan a key rotation if the manifest's `keyGeneration` is above the current one.
+
+    `managed` is false if this run creates the Ceph user or takes it over. Its key is then not
+    rotated, and counts as the generation in the manifest.
+    """
     entity, wanted = (
         access.ceph_user_name(client),
         key_generations.wanted_generation(client.spec.security.cephx),

@@ -155,8 +155,8 @@ class Daemons:
     def work(self) -> Iterator[Work]:
         """The MDS daemons to create or repair in the next step.
 
-        New and stopped daemons come first, all at once. After that, each step restarts one running
-        daemon. If a restarted daemon is still down, the remaining restarts wait.
+        All new and stopped daemons come first, in one step. After that, each step restarts one
+        running daemon. If a restarted daemon is still down, the remaining restarts wait.
         """
         if not self.restarts_one:
             yield from self._work_without_restart

@@ -1,7 +1,8 @@
 """Plans the gateways of an object store that somebody else has built.
 
-Adopted gateways keep their names and options. They are started, repaired and upgraded, but never
-removed. The manifest can add gateways to their zone, if these would serve it in the same way.
+Adopted gateways keep their names and options. They are started, repaired and upgraded,
+but never removed. The manifest can add gateways to the same zone, if it sets the same
+realm and names every option that is specific to the adopted gateways.
 """
 
 from collections.abc import Iterator
@@ -21,7 +22,11 @@ from orchestrator.planning.options.records import config_hash
 
 @dataclass(frozen=True, kw_only=True)
 class AdoptedGateways(Gateways):
-    """`ids` names the adopted gateways. The base class plans the added ones."""
+    """Plans the gateways of an adopted object store.
+
+    `ids` has the ids of the adopted gateways. The base class plans any gateways that the
+    manifest adds.
+    """
 
     ids: tuple[str, ...]
 
@@ -50,7 +55,11 @@ class AdoptedGateways(Gateways):
 
     @property
     def _conf_options(self) -> dict[str, str]:
-        """Realm and zone group are not named after the store. Most adopted zones have no realm."""
+        """The ceph.conf options for added gateways, without our default realm and zone group.
+
+        These defaults are the store's name. An adopted zone uses other names, or usually has no
+        realm.
+        """
         usual = super()._conf_options.items()
         given = options.given_options(self.spec)
         return {name: value for name, value in usual if name not in REALM_OPTIONS} | given
@@ -89,7 +98,11 @@ class AdoptedGateways(Gateways):
                 )
 
     def _lacking_options(self, adopted: FoundGateway) -> list[str]:
-        """The manifest must name each option of an adopted gateway, and have the same realm."""
+        """Return the names of the options that prevent adding a gateway beside `adopted`.
+
+        The manifest must set each of the adopted gateway's `own_options`. It must not name a
+        different realm or zone group.
+        """
         new, theirs = self._conf_options, adopted.options
         needed = {*adopted.own_options} - {*new}
         if adopted.has_only_tls and not options.custom_frontends(self.spec):

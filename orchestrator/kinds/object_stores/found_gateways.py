@@ -18,9 +18,10 @@ _META = ".rgw.meta"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FoundGateway:
-    """A gateway with its `rgw_*` options. Its `zone` is empty if it is unknown.
+    """A gateway that somebody else has set up, with its `rgw_*` options.
 
-    `own_options` are those that a new gateway would not get from the mons.
+    `zone` is empty if the zone is unknown. `own_options` are the options that a new gateway
+    would not inherit from the mon config database.
     """
 
     host: Host
@@ -35,7 +36,7 @@ class FoundGateway:
 
     @property
     def ports(self) -> list[int]:
-        """The ports in a value such as `beast endpoint=192.0.2.1:8080`. TLS ports come last."""
+        """The ports in the gateway's `rgw_frontends` option. TLS ports come last."""
         found = re.findall(r"(ssl_)?(?:port|endpoint)=(?:\S*:)?(\d+)s?(?:\s|$)", self.frontends)
         return [int(port) for _, port in sorted(found)] or [80]
 
@@ -62,7 +63,10 @@ def find_gateways(facts: Facts) -> list[FoundGateway]:
 
 
 def realm_input(store: str, facts: Facts) -> dict[str, str]:
-    """The store's `realm` and `zonegroup` for modules. Empty if the store was made here."""
+    """Return an adopted store's `realm` and `zonegroup`, as input for Ansible modules.
+
+    Empty if the store has no adopted gateway, for example because we created it.
+    """
     found = next((one for one in find_gateways(facts) if one.zone == store), None)
     if found is None:
         return {}
@@ -70,7 +74,11 @@ def realm_input(store: str, facts: Facts) -> dict[str, str]:
 
 
 def new_realm_obstacles(store: str, facts: Facts) -> Iterator[Reason]:
-    """Ceph makes the first realm the default. Gateways without a realm would switch to it."""
+    """Yield a reason not to create a store while existing gateways have no `rgw_realm`.
+
+    A new store needs a realm, and Ceph makes the first realm the default. Those gateways
+    would switch to that realm at their next restart.
+    """
     running = (one for one in find_gateways(facts) if one.daemon.running or one.daemon.enabled)
     if names := [one.daemon.name for one in running if not one.options.get("rgw_realm")]:
         text = (
@@ -106,7 +114,10 @@ def _read_gateway(host: Host, daemon: Daemon, cluster: Cluster) -> FoundGateway:
 
 
 def _stored_options(cluster: Cluster, *sections: str) -> dict[str, str]:
-    """Options in the mons. A later section wins."""
+    """Return the options in these sections of the mon config database.
+
+    A later section overrides an earlier one.
+    """
     return {one.name: one.value for who in sections for one in cluster.config if one.who == who}
 
 

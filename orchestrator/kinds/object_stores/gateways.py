@@ -58,7 +58,7 @@ class Gateways:
 
     @property
     def _made_here(self) -> tuple[tuple[Host, Daemon], ...]:
-        """The gateways whose host and port follow the manifest."""
+        """The gateways that are not adopted. The manifest decides their hosts and port."""
         return self.present
 
     @property

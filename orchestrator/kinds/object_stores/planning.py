@@ -114,7 +114,7 @@ class _Store:
         own = _pools(self.name, self.spec, root=root)
         self.wanted_pools = [
             replace(pool, take_over=takeover.is_allowed(child))
-            for pool in (_as_found(own, self.spec, facts) if self.adopted else own)
+            for pool in (_adopted_pools(own, self.spec, facts) if self.adopted else own)
         ]
         self.stored = pools.plan_pools(self.wanted_pools, facts.cluster)
         self._pods = facts.in_kubernetes
@@ -215,10 +215,13 @@ def _pools(store: str, spec: ObjectStoreSpec, *, root: bool) -> Iterator[WantedP
         yield WantedPool(name=pool_names(store)[-1], application=APPLICATION, spec=data, owner=note)
 
 
-def _as_found(
+def _adopted_pools(
     own: Iterator[WantedPool], spec: ObjectStoreSpec, facts: Facts
 ) -> Iterator[WantedPool]:
-    """An adopted store gets no new pools, and no settings beyond those in its manifest."""
+    """Yield only those pools of an adopted store that already exist.
+
+    They get only the settings in the manifest, without our default for `pg_num_min`.
+    """
     there = {pool.name for pool in facts.cluster.pools or ()} if facts.cluster else set()
     for pool in own:
         if pool.name in there:

@@ -175,7 +175,11 @@ def _parse_resource(
 def _metadata_errors(
     meta: validation.Checked[metadata.Metadata], platform: Platform
 ) -> Iterator[Finding]:
-    """On hosts, an adopted resource may keep a name that is no DNS name."""
+    """Yield the errors in a resource's metadata.
+
+    On hosts, the annotation `keep-name` allows a name that is not a DNS name, such as
+    `my_pool`.
+    """
     kept = platform is Platform.HOSTS and metadata.keeps_ceph_name(meta.model)
     for error in frame.check_metadata(meta):
         if not (kept and error.path == ("metadata", "name")):

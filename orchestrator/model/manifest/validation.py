@@ -1,7 +1,7 @@
 """Converts plain values to pydantic models, and reports all mistakes together.
 
-Invalid values are removed until the rest is valid. The rules that compare fields (`rules`) need a
-valid model. This way they can also run for a manifest with mistakes.
+The rules that compare fields (`rules`) need a valid model. So invalid values are removed
+until the rest is valid. These rules can then also check a manifest that has mistakes.
 """
 
 from collections.abc import Iterable, Mapping

@@ -1,1 +1,1 @@
-"""Clusters that somebody else has built: what stays as it was found, and the way back."""
+"""Plans the adoption of a cluster built by others, and `orchestrator release`."""

@@ -37,12 +37,15 @@ def is_adopted(facts: Facts) -> bool:
 
 
 def stored_record(cluster: Cluster | None) -> Mapping[str, Any]:
-    """The record of the adoption. Empty if there is none."""
+    """The result of `build_record` that the adoption stored in Ceph. Empty if none."""
     return (cluster.intents or {}).get(INTENT, {}) if cluster else {}
 
 
 def build_record(cluster: Cluster) -> dict[str, Any]:
-    """Describe the cluster as it is now. Caps are listed by type, so the record stays small."""
+    """Describes the present mon addresses and caps, and whether `client.crash` exists.
+
+    Caps are listed by type of user, such as `osd.`, so that the result stays small.
+    """
     caps: dict[str, list[dict[str, str]]] = {}
     for user in cluster.auth:
         if (kind := _kind_of(user)) and user.caps not in caps.setdefault(kind, []):
@@ -61,7 +64,10 @@ def had_only_v2(cluster: Cluster | None) -> bool:
 
 
 def keeps_caps(facts: Facts, user: AuthEntity) -> bool:
-    """Whether users of this type had such caps when the cluster was adopted."""
+    """Whether the caps of `user` must stay, because they are older than the adoption.
+
+    True if any user of the same type had these caps when the cluster was adopted.
+    """
     if found := stored_record(facts.cluster):
         return user.caps in found.get("caps", {}).get(_kind_of(user), ())
     return is_adopted(facts)

@@ -1,7 +1,7 @@
-"""Decides which options can move from the hosts' ceph.conf to the mons' config database.
+"""Decides which options can move from ceph.conf to the mons' config database.
 
-An option moves only if every daemon has the same value afterwards as before. All lines with its
-name move together, because one line that stays would override the others.
+An option moves only if every daemon has the same value afterwards as before. All lines that set the
+option move together, because a line that stays would override the database.
 """
 
 import re
@@ -33,7 +33,11 @@ class FileOption:
 
 
 def is_local(name: str) -> bool:
-    """Whether a daemon needs the option before it can ask the mons, or it describes one host."""
+    """Whether the option must stay in ceph.conf.
+
+    True if a daemon needs the option before it can ask the mons, or if the option describes one
+    host.
+    """
     return bool(_LOCAL.fullmatch(name))
 
 
@@ -44,7 +48,7 @@ def sections_of(daemon: Daemon) -> tuple[str, ...]:
 
 
 def options_in_files(facts: Facts) -> list[FileOption]:
-    """The options in ceph.conf on hosts with daemons, except the local ones."""
+    """The options in ceph.conf on hosts with daemons, except those that match `is_local`."""
     hosts = [host for host in facts.hosts.values() if host.daemons]
     found: dict[str, dict[str, str]] = {}
     for host in hosts:
@@ -95,6 +99,9 @@ def _keeps_value(
 
 
 def value_for(daemon: Daemon, *sources: Mapping[str, str]) -> str | None:
-    """The value that a daemon takes from the first source that has one of its sections."""
+    """The value of one option for `daemon`. None if no source sets the option for it.
+
+    Each source maps section names to the option's value. Earlier sources have priority.
+    """
     found = (one[name] for one in sources for name in sections_of(daemon) if name in one)
     return next(found, None)

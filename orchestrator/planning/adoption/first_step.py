@@ -1,4 +1,4 @@
-"""Records an adopted cluster and its hosts before any other step changes them."""
+"""Saves the original state of an adopted cluster before any other step changes it."""
 
 from dataclasses import replace
 
@@ -20,7 +20,12 @@ RECORD = Change(
 
 
 def prepend_adoption_step(plan: Plan, facts: Facts) -> Plan:
-    """Hosts without daemons, such as clients, are only recorded once a step works on them."""
+    """Returns the plan with a first step that saves an adopted cluster's original state.
+
+    The step stores the mon addresses and caps, and copies each host's ceph.conf, unless that is
+    done already. A host without daemons, such as a client, is included only if the plan changes
+    that host. If the original state is not fully known, the plan is blocked instead.
+    """
     if plan.first is None or not plan.fsid or not as_found.is_adopted(facts):
         return plan
     changed, cluster = {change.host for change in plan.changes}, facts.cluster

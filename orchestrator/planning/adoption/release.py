@@ -1,4 +1,4 @@
-"""Plans `orchestrator release`, which gives an adopted cluster back. No daemon stops."""
+"""Plans `orchestrator release`, which undoes an adoption. No daemon stops."""
 
 from collections.abc import Iterator
 
@@ -31,7 +31,10 @@ CRASH_USER = Change(
 
 
 def plan(usual: Plan, seen: Facts) -> Plan:
-    """The plan of a release. `usual` is the plan of a run, which identifies the cluster."""
+    """The plan for the command `orchestrator release`.
+
+    `usual` is the plan for `orchestrator run`. It provides the fsid, the mons and the admin host.
+    """
     facts, cluster = (
         foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(seen))[0],
         seen.cluster,
@@ -96,7 +99,10 @@ def _has_records(host: Host) -> bool:
 
 
 def _returning(host: Host, cluster: Cluster) -> Sections:
-    """The moved options that go back into ceph.conf. Those that were changed since stay out."""
+    """The options that we moved to the config database and now write back to ceph.conf.
+
+    An option is left out if its value in the database has changed since the move.
+    """
     stored = {(one.who, one.name): one.value for one in cluster.config}
     changed = {
         name

@@ -10,7 +10,10 @@ SHOWN = 8
 
 
 def missing_daemons(facts: Facts, cluster: Cluster) -> Iterator[Reason]:
-    """An adoption would replace such a mon, and a release would leave its host behind."""
+    """Reports daemons that Ceph lists, but that were not found on any host.
+
+    An adoption would replace such a mon, and `orchestrator release` would not restore its host.
+    """
     seen = {one.name for host in facts.hosts.values() for one in host.daemons}
     known = (
         *(f"mon.{mon.name}" for mon in cluster.mons),

@@ -216,7 +216,11 @@ def _differing_settings(
 
 
 def _would_change_clients(context: Context, setting: ConfigSetting, current: Current) -> bool:
-    """Whether `spec.network` implies a map option that an adopted cluster has done without."""
+    """Whether `setting` would add `rbd_default_map_options` to an adopted v2-only cluster.
+
+    `spec.network` implies this option, but the cluster's clients have worked without it. False if
+    `cephConfig` or the config database has the option.
+    """
     named = {option_key("global", name) for name in context.spec.ceph_config.get("global", {})}
     return (
         _key(setting) == ("global", network_options.MAP_OPTIONS)

@@ -1,7 +1,8 @@
-"""Moves options of `cephConfig` out of the ceph.conf of adopted hosts.
+"""Moves options from the ceph.conf of adopted hosts to the mons' config database.
 
-A line moves if `cephConfig` has the same section, name and value. A running daemon remembers the
-line until it restarts, and ignores the mons' value. So it is told of later changes directly.
+A line moves if `cephConfig` has the same section, name and value. A running daemon keeps the value
+from ceph.conf until it restarts, and ignores the database. So later changes of the option are also
+set directly in the running daemon.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -55,7 +56,10 @@ def steps(context: Context) -> Iterator[AdoptionStep]:
 
 
 def unapplied(context: Context, *sources: str) -> Iterator[Reason]:
-    """Reports daemons that ignore an option of the manifest, because one of the sources wins."""
+    """Reports running daemons in which another value overrides an option of the manifest.
+
+    Only values from `sources` count. These are keys of `ORIGINS`, such as `file` or `env`.
+    """
     found: dict[tuple[str, RunningOption, str], list[str]] = {}
     for host in context.facts.hosts.values():
         for one in _stale(context, host):
@@ -72,7 +76,10 @@ def unapplied(context: Context, *sources: str) -> Iterator[Reason]:
 
 
 def remembered(context: Context) -> Iterator[Reason]:
-    """Reports moved options that have left the manifest, and that daemons still run with."""
+    """Reports options that running daemons still use from an earlier ceph.conf.
+
+    These options were moved to the config database, and later removed from the manifest.
+    """
     wanted = _wanted(context)
     for host in context.facts.hosts.values():
         moved = {name for options in host.adoption.moved.values() for name in options}
@@ -125,7 +132,10 @@ def _work(context: Context, host: Host, moving: Sequence[ConfigSetting]) -> Adop
 
 
 def _stale(context: Context, host: Host) -> Iterator[Stale]:
-    """Options that ceph.conf still overrides are left to overruled.py."""
+    """Yields the options of `cephConfig` for which a daemon on `host` uses another value.
+
+    Options that ceph.conf still overrides are skipped, because overruled.py reports them.
+    """
     wanted = _wanted(context) if host.running_options else {}
     moved = {name for options in host.adoption.moved.values() for name in options}
     for daemon in host.daemons if wanted else ():
@@ -146,7 +156,12 @@ def _stale(context: Context, host: Host) -> Iterator[Stale]:
 
 
 def _expected(context: Context, daemon: Daemon, name: str, given: Mapping[str, str]) -> str | None:
-    """The manifest's value for a daemon. None if a mask, a variable or another entry decides."""
+    """The value that `cephConfig` gives the daemon for the option `name`.
+
+    `given` has the manifest's values by section. None if no section applies to the daemon, if the
+    option is set with a mask, if the value has a metavariable such as `$host`, or if another entry
+    of the config database overrides the value.
+    """
     config = context.facts.cluster.config if context.facts.cluster else ()
     values = {**{one.who: one.value for one in config if one.name == name}, **given}
     value = file_options.value_for(daemon, given)

@@ -1,6 +1,7 @@
-"""Finds the steps of an upgrade that only restart daemons on hosts. They get a short playbook.
+"""Finds upgrade steps that only restart daemons, so that a shorter playbook is enough.
 
-A daemon that needs anything else, such as new limits, is set up by its role and restarts once.
+This applies only to bare hosts. A daemon that also needs another change, such as new resource
+limits, is set up by its Ansible role and restarts only once.
 """
 
 from collections.abc import Iterator

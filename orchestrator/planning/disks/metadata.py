@@ -24,9 +24,9 @@ PARTS = frozenset({"part", "lvm"})
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Metadata:
-    """The metadata devices of one host, by the names that the manifest uses.
+    """The metadata devices of one host.
 
-    The value is None if the host does not have the device.
+    `disks` maps each device name in the manifest to its disk, or to None if the host lacks it.
     """
 
     disks: Mapping[str, Disk | None]

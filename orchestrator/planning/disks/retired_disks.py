@@ -18,7 +18,10 @@ def apply_requests(
     host: Host,
     decisions: tuple[Decision, ...],
 ) -> tuple[Decision, ...]:
-    """Correct the decisions about one host's disks, which so far follow only from the manifest."""
+    """Returns a host's disk decisions, adjusted for requests to remove or replace OSDs.
+
+    Disks of removed OSDs are skipped, and new disks get the ids of replaced OSDs.
+    """
     if cluster is None or not requests:
         return decisions
     if "osds" in cluster.unanswered:
@@ -35,12 +38,18 @@ def apply_requests(
 
 
 def hold_blank_disks(decisions: Sequence[Decision]) -> tuple[Decision, ...]:
-    """Use no blank disk, because any of them may have been removed."""
+    """Returns the decisions, with every disk that would get a new OSD marked as skipped.
+
+    Used while the removed OSDs are unknown: any blank disk may have belonged to one of them.
+    """
     return tuple(mark_skipped(one, UNKNOWN) if one.wanted else one for one in decisions)
 
 
 def data_devices(host: Host, uuid: str) -> list[Device]:
-    """The devices with an OSD's data. The label of its database has the uuid too, but no id."""
+    """The devices that hold the data of the OSD with this uuid.
+
+    The OSD's database device is left out: its label has the same uuid, but no OSD id.
+    """
     tree = Tree(host=host)
     return [
         disk
@@ -50,7 +59,11 @@ def data_devices(host: Host, uuid: str) -> list[Device]:
 
 
 def identities(devices: Sequence[Device]) -> dict[str, str]:
-    """The value of `OsdRequest.disks`. Volumes that go away with their OSD are left out."""
+    """Maps each device's stable path to its WWN or serial number, for `OsdRequest.disks`.
+
+    dm-crypt devices and ceph-volume's block volumes are left out, because they are deleted with
+    their OSD.
+    """
     lasting = (one for one in devices if one.type != "crypt" and "osd--block--" not in one.path)
     return {one.stable_path: serial(one) for one in lasting}
 
@@ -85,15 +98,20 @@ def _hold_if_removed(decision: Decision, requests: Sequence[OsdRequest]) -> Deci
 
 
 def _is_disk_of(request: OsdRequest, decision: Decision) -> bool:
-    """Compare path and serial number. Partitions share their disk's number, so both must fit."""
+    """Whether the device in `decision` held the OSD that `request` is about.
+
+    The host and the path must match, and the serial number too if it is known. The serial number
+    alone is not enough, because all partitions of a disk share it.
+    """
     known = request.disks.get(decision.disk.stable_path)
     return request.host == decision.host and known in {"", serial(decision.disk)}
 
 
 def _awaits_disk(request: OsdRequest, cluster: Cluster, host: Host) -> bool:
-    """Whether the OSD is to be replaced on this host, and has no successor yet.
+    """Whether `request` replaces an OSD on this host, and no new OSD has its id yet.
 
-    An interrupted preparation may have taken the id already. It is rolled back and repeated.
+    Also true if an interrupted preparation has taken the id, because that preparation is rolled
+    back and repeated.
     """
     if request.goal is not OsdGoal.REPLACE or request.done or request.host != host.name:
         return False
@@ -104,7 +122,11 @@ def _awaits_disk(request: OsdRequest, cluster: Cluster, host: Host) -> bool:
 
 
 def _assign(request: OsdRequest, decisions: list[Decision], *, ready: bool) -> list[Decision]:
-    """Give the OSD's id to the new disk that is most like the old one, or reserve that disk."""
+    """Returns the decisions, with the replaced OSD's id given to the most similar new disk.
+
+    `ready` is false until the old OSD is destroyed and, if needed, wiped. Until then the new disk
+    is only reserved.
+    """
     free = [
         (one, one.wanted)
         for one in decisions
@@ -125,9 +147,10 @@ def _assign(request: OsdRequest, decisions: list[Decision], *, ready: bool) -> l
 def _with_old_database_size(
     decision: Decision, decisions: Sequence[Decision], waiting: Sequence[OsdRequest]
 ) -> Decision:
-    """Give a new database the size of the old one, unless the manifest has a size.
+    """Returns `decision` with the replaced OSD's database size, if the manifest sets none.
 
-    An even share of the metadata device would take the room of OSDs that still wait for a disk.
+    Otherwise the new OSDs would share all free space of the metadata device, and leave none for
+    OSDs that still wait for a disk.
     """
     wanted = decision.wanted
     if wanted is None or wanted.database_size_mb or not wanted.metadata_device:

@@ -1,4 +1,4 @@
-"""Lists whose keys `spec.security.cephx.daemon` covers, and how each gets its new key."""
+"""Lists the users that `spec.security.cephx.daemon` covers, and how each gets a key."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -15,12 +15,13 @@ SERVICE_USERS = {"crash": "client.crash", "exporter": "client.ceph-exporter"}
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Member:
-    """A user of Ceph whose key is rotated, or a mon that must restart after that.
+    """A Ceph user whose key is rotated, or a mon that must restart to read a new key.
 
+    - `group`: the kind of user, one of `GROUPS`; it is not an inventory group
     - `hosts`: the hosts with a copy of the key
     - `shared`: the key belongs to no single daemon, so any host may have a copy
     - `live`: the running daemon accepts a new key
-    - `obstacle`: why its rotation cannot begin
+    - `obstacle`: why the rotation of this member cannot begin
     """
 
     group: str
@@ -91,7 +92,10 @@ def _daemon(host: Host, daemon: Daemon, obstacle: str) -> Member:
 
 
 def _without_host(cluster: Cluster, found: list[Member]) -> Iterator[Member]:
-    """Daemons that Ceph lists, and whose keyrings are out of reach."""
+    """Yields a blocked member for each mon, mgr or OSD that Ceph lists but `found` lacks.
+
+    Such a daemon is not set up on any reachable host, so its keyring cannot be updated.
+    """
     names = {one.name for one in found}
     listed = (
         *(("mon", one.name) for one in cluster.mons),

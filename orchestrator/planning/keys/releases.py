@@ -26,5 +26,9 @@ def why_too_old(cluster: Cluster) -> str:
 
 
 def can_rotate_mon_key(cluster: Cluster) -> bool:
-    """Mons share their key through their store since the releases that brought key types."""
+    """Whether the mons' Ceph version allows the rotation of the key `mon.`.
+
+    The mons must share the key through their store. That feature came together with cephx key types
+    (19.2.6 and 20.2.4), so this checks whether the mons report key types.
+    """
     return bool(cluster.ciphers)

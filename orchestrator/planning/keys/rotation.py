@@ -1,8 +1,8 @@
 """Plans the rotation of the keys of daemons and of the admin.
 
-A key gets a successor only while all hosts answer and all mons are in quorum, and after all other
-work. A rotation that was cut off is finished before all other work, whatever the manifest says by
-then: some keyrings may have the new key already.
+The rotation of a key begins only while all hosts answer and all mons are in quorum, and after all
+other steps. An interrupted rotation is finished before all other steps, even if the manifest has
+changed: some keyrings may have the new key already.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -58,7 +58,10 @@ class Rotation:
         yield from self._restarts_of_excluded_mons()
 
     def _restarts_of_excluded_mons(self) -> Iterator[KeyStep]:
-        """A mon that missed the commit of the mons' key must read it from its keyring."""
+        """Yields restart steps for mons that are out of quorum after the key `mon.` changed.
+
+        Such a mon has missed the change, and must read the new key from its keyring.
+        """
         facts = self.context.facts
         key = key_generations.record(facts, "mon/mon.")
         if not key or key_generations.is_unfinished(facts, "mon/mon."):
@@ -118,9 +121,11 @@ class Rotation:
         return self.context.spec.security.cephx.daemon.key_type or ""
 
     def _holds_up_its_group(self, member: Member) -> bool:
-        """While one daemon is missing, the restart of another could interrupt the service.
+        """Whether `member` blocks the key rotation of all other daemons of its type.
 
-        An OSD counts only if it has its new key already, which may then be why it is down.
+        While one daemon is unavailable, the restart of another could interrupt the service. An OSD
+        blocks the others only if it has its new key already, because that key may be why it is
+        down.
         """
         return bool(member.obstacle) and (member.group != "osd" or member not in self._due)
 
@@ -159,13 +164,16 @@ class Rotation:
 
     @cached_property
     def _silent_hosts(self) -> list[str]:
-        """Hosts that may have keyrings and do not answer. Nodes get their keys from Secrets."""
+        """The names of unreachable hosts that may have keyrings.
+
+        Empty in Kubernetes, where pods get their keys from Secrets.
+        """
         hosts = () if self.context.facts.in_kubernetes else self.context.facts.hosts.values()
         return [one.name for one in hosts if not one.reachable and one.refusal in SILENT]
 
     @cached_property
     def _obstacle(self) -> Reason | None:
-        """Why no rotation may begin."""
+        """The reason why no rotation may begin. None if a rotation may begin."""
         if why := releases.why_too_old(self.cluster) or self._key_type_refusal():
             return Reason(code="KeyRotationRefused", message=f"{FIELD}: no key is rotated: {why}")
         if self._silent_hosts:
@@ -210,7 +218,10 @@ class Rotation:
         }
 
     def _step(self, batch: Sequence[Member], generation: int) -> KeyStep:
-        """The step for members of one group. Without members it only records the generation."""
+        """The step that rotates the keys of `batch`, whose members are all of one kind.
+
+        If `batch` is empty, the step only records that all keys have reached `generation`.
+        """
         pods = self.context.facts.in_kubernetes
         hosts = [] if pods else list(dict.fromkeys(host for one in batch for host in one.hosts))
         partial = self._silent_hosts and any(one.shared for one in batch)
@@ -234,7 +245,11 @@ class Rotation:
         )
 
     def _delivery_variables(self, batch: Sequence[Member]) -> dict[str, object]:
-        """A daemon that is down cannot be told its key. It restarts, and nobody waits for it."""
+        """The Ansible variables that tell the role `keys` how each member gets its new key.
+
+        A daemon that is down cannot receive a key at runtime. It is restarted instead, and the role
+        does not wait for it to come up.
+        """
         working = [one for one in batch if not one.obstacle and not one.shared]
         consent = stop_consent.restart_policy(self.context.spec, len(self.cluster.osds))
         return {
@@ -249,7 +264,11 @@ class Rotation:
 
 
 def _batch_key(member: Member) -> object:
-    """Daemons of one host share a step, unless they restart."""
+    """The value for `groupby` that decides which members share a step.
+
+    Daemons of the same type and host share a step if they need no restart. Every other member gets
+    its own step.
+    """
     return (member.group, member.hosts) if member.live and not member.restarts else member.name
 
 

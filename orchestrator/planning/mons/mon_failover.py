@@ -1,7 +1,7 @@
-"""Announces the replacement of a mon that is out of quorum, and says when to look at mons again.
+"""Announces the failover of mons that are out of quorum, and times the next run.
 
-The announcement comes from the rules that will plan the replacement. They get the present facts,
-but with outages that have lasted until the timeout.
+To predict a failover, the usual rules for mons are applied to a copy of the facts in which the
+outages have already exceeded the timeout.
 """
 
 import math
@@ -29,7 +29,10 @@ LONGEST_LOOK = 15.0
 
 
 def notices(spec: CephClusterSpec, facts: Facts, now: Mons) -> Iterator[Reason]:
-    """Say what will happen to missing mons after their timeout. `now` is today's plan for mons."""
+    """Reports what will happen to mons that stay out of quorum until their timeout.
+
+    `now` is the plan for mons that follows from the present facts.
+    """
     staying = {mon.name for mon in now.placed}
     left = {name: rest for name, rest in _seconds_left(spec, facts).items() if name in staying}
     if not left:
@@ -49,10 +52,11 @@ def notices(spec: CephClusterSpec, facts: Facts, now: Mons) -> Iterator[Reason]:
 def pause_before_next_run(
     spec: CephClusterSpec, facts: Facts | None, *, usual: float, run_seconds: float
 ) -> float:
-    """Adjust the `usual` pause after a run, so that a lost mon is replaced in time.
+    """Seconds until the next run: `usual`, adjusted to replace a failed mon in time.
 
-    A mon may fail right now. A run after half of its timeout announces the replacement early. One
-    or two mons need no such run: a failure leaves no quorum that could replace a mon.
+    A mon may fail at any moment. So the pause is limited to half of the failover timeout, and the
+    replacement is announced early. With one or two mons there is no such limit: a failure leaves no
+    quorum that could replace a mon.
     """
     if left := _seconds_left(spec, facts) if facts else {}:
         return _pause_in_outage(usual, min(left.values()), min(run_seconds, LONGEST_LOOK))
@@ -61,10 +65,11 @@ def pause_before_next_run(
 
 
 def _pause_in_outage(usual: float, seconds_left: float, look_seconds: float) -> float:
-    """Start a run when the timeout ends, and none that would still be at work then.
+    """Seconds until the next run while a mon is out of quorum.
 
-    Ceph answers at the start of a look, which then waits for the dead host. So that much of
-    `seconds_left` has passed already.
+    A run should start when the failover timeout ends, and no earlier run should still be busy.
+    `look_seconds` is the time needed to gather facts. It is subtracted from `seconds_left`, because
+    Ceph answers first, and the run then waits for the unreachable host.
     """
     until_timeout = max(0.0, seconds_left - look_seconds)
     pause = min(usual, OUTAGE_PAUSE)
@@ -72,7 +77,10 @@ def _pause_in_outage(usual: float, seconds_left: float, look_seconds: float) -> 
 
 
 def _seconds_left(spec: CephClusterSpec, facts: Facts) -> dict[str, int]:
-    """For each missing mon whose timeout is still running, the seconds until it has passed."""
+    """The seconds until the failover timeout of each mon that is out of quorum, by name.
+
+    Mons whose timeout has passed already are left out.
+    """
     limit = mon_faults.timeout(spec)
     return {
         name: math.floor(limit - outage.seconds) + 1

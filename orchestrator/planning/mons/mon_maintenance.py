@@ -1,4 +1,4 @@
-"""Holds the restart of a mon if a host in maintenance could then take the quorum away."""
+"""Delays the restart of a mon if a host in maintenance puts the quorum at risk."""
 
 from collections.abc import Iterable, Iterator
 
@@ -8,7 +8,12 @@ from orchestrator.model.plan import Reason
 
 
 def holds_restart(facts: Facts, name: str) -> bool:
-    """A mon in maintenance may stop at any moment, so it does not count for the majority."""
+    """Whether the restart of the mon `name` must wait because of a host in maintenance.
+
+    True if the mon is on such a host, or if the remaining majority depends on a mon there, which
+    may stop at any moment. Also true if it is unknown which hosts are in maintenance. A mon that is
+    out of quorum never waits.
+    """
     cluster = facts.cluster
     if cluster is None or name not in cluster.quorum_names:
         return False

@@ -48,7 +48,10 @@ class Seats:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Add:
-    """A monmap change that adds a mon. The field `seats` has the members and quorum before it."""
+    """A monmap change that adds a mon.
+
+    `seats` has the monmap's members and the quorum before the mon is added.
+    """
 
     mon: PlacedMon
     seats: Seats

@@ -183,10 +183,11 @@ def _repairs(facts: Facts, fsid: Fsid | None, mons: Mons) -> Batches:
 
 
 def _is_upgraded_last(facts: Facts, mon: PlacedMon) -> bool:
-    """On hosts, the leader is the last mon of an upgrade.
+    """Whether the mon is upgraded after all other mons: it is the leader, on a bare host.
 
-    A leader of a new release changes the list of mgr modules, so all mgrs restart themselves. Those
-    that share a host with a mon come back with the new packages, and must not meet an old mon.
+    A leader with a new Ceph release changes the list of mgr modules, so all mgrs restart
+    themselves. Mgrs that share a host with a mon then run the new version, and must not connect to
+    an old mon.
     """
     return any(
         daemon.upgrade_to and daemon.mon_state == "leader" and not host.pods

@@ -76,7 +76,10 @@ def needed_osds(context: Context, host: Host, present: Mapping[OsdId, str]) -> d
 
 
 def _leaving_and_down(context: Context) -> set[str]:
-    """The uuids of OSDs that get no new unit, because a user has asked them to leave."""
+    """The uuids of OSDs that are down and are being drained, removed or replaced.
+
+    These OSDs get no new systemd unit or Deployment.
+    """
     known = context.known_osds or {}
     return {
         one.uuid

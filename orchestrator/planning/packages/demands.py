@@ -1,4 +1,4 @@
-"""Decides which hosts need packages, at which version, and whether it is their turn."""
+"""Decides which hosts need packages, at which version, and whether to install now."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
@@ -17,9 +17,10 @@ MON_PROGRAM = DaemonType.MON.about.program
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Demand:
-    """A host that needs these programs at a version that matches `tag`.
+    """A host that needs `programs` at a Ceph version that matches `tag`.
 
-    A demand that `upgrades` is part of the cluster's upgrade. It is `due` once it has its turn.
+    `upgrades` is true if the installation is part of the cluster's upgrade. `due` is false while
+    the installation must wait for that upgrade to reach this host.
     """
 
     host: Host
@@ -43,10 +44,11 @@ def find_demands(wanted: Objects, facts: Facts) -> Iterator[Demand]:
 
 
 def _managed_hosts(facts: Facts) -> list[Host]:
-    """The hosts on which we install.
+    """The reachable hosts on which we may install packages, except those in maintenance.
 
-    Hosts without Ceph are among them, unless people install this cluster's packages.
-    There, a host without Ceph may be meant to stay out of the cluster.
+    A host with neither Ceph nor `ceph_packages` is included only if the cluster is new, or if we
+    have installed packages on some host. If admins install the packages themselves, they may have
+    left that host out on purpose.
     """
     hosts = facts.hosts.values()
     requests = retirement.host_requests(facts)
@@ -70,7 +72,11 @@ def _is_new(facts: Facts) -> bool:
 
 
 def _cluster_version(asked: Tag, facts: Facts) -> Tag:
-    """The version for a host that joins. No daemon may be newer than the mons."""
+    """The Ceph version to install on a host that joins the cluster.
+
+    It is the oldest version of any mon, because no daemon may be newer than the mons. Without mons,
+    it is the newest installed version that matches `asked`, or else `asked` itself.
+    """
     mons = facts.daemons(DaemonType.MON)
     running = versions(mon.version or host.ceph_version for host, mon in mons)
     servers = (host for host in facts.hosts.values() if "ceph-mon" in host.binaries)
@@ -79,7 +85,10 @@ def _cluster_version(asked: Tag, facts: Facts) -> Tag:
 
 
 def _host_demand(joining: Demand, asked: Tag, facts: Facts) -> Demand | None:
-    """What a host needs. `joining` is what it would need if it were empty."""
+    """The programs and the version to install on one host. None if nothing is needed.
+
+    `joining` is what the host would need if it had no Ceph packages.
+    """
     host, usual, upgrade = joining.host, joining.tag, facts.upgrade
     installed = releases.parse_version(host.ceph_version)
     if unfinished := releases.parse_version(host.packages.unfinished):
@@ -97,15 +106,20 @@ def _host_demand(joining: Demand, asked: Tag, facts: Facts) -> Demand | None:
 
 
 def _has_turn(host: Host, upgrade: Upgrade) -> bool:
-    """Packages come no earlier, because a daemon that crashes would be newer than the mons."""
+    """Whether the upgrade is not blocked, and has reached a daemon type that `host` runs.
+
+    Packages are not installed earlier, because a daemon that crashes would restart with a newer
+    version than the mons. A host without daemons gets its packages after the mons.
+    """
     first = min((ORDER.index(one.type) for one in host.daemons), default=1)
     return not upgrade.obstacles and first <= ORDER.index(upgrade.current)
 
 
 def _cannot_wait(demand: Demand, upgrade: Upgrade, facts: Facts) -> bool:
-    """Whether the new packages are needed to end the bad health that holds the upgrade.
+    """Whether the host needs the new packages now, to fix a fault that blocks the upgrade.
 
-    Once all mons are upgraded, a lost one can only be replaced by one of the new release.
+    Once all mons are upgraded, a lost mon can only be replaced by a mon of the new Ceph release.
+    Also, another patch version may fix a daemon that is down.
     """
     cluster = facts.cluster
     lost = cluster is not None and len(cluster.quorum_names) < len(cluster.mons)

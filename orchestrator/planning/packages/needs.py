@@ -20,9 +20,10 @@ _VOLUME_APART = 17
 
 
 def programs(wanted: Objects, facts: Facts) -> dict[HostName, tuple[str, ...]]:
-    """For each host, the programs of all daemons that it has or may get.
+    """For each host, the programs of all daemons that the host has or may get.
 
-    So a daemon can move to another host at once, even while no repository answers.
+    They are installed in advance, so that a daemon can move to another host without delay, even
+    while no package repository answers.
     """
     spec = host_names.resolve_in_spec(wanted.cluster.spec, facts)
     survey = Survey(spec=spec, facts=facts, fsid=None)

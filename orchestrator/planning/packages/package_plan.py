@@ -1,4 +1,4 @@
-"""Plans the step that installs packages, from the hosts' demands and the repositories' offers."""
+"""Plans the step that installs the needed packages, if the repositories have them."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -23,10 +23,10 @@ UNASKED = Reason(
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PackagePlan:
-    """The packages' part of a plan.
+    """The part of a plan that installs packages.
 
-    - `afterwards`: hosts with the programs that new daemons may use after the step
-    - `queries`: the hosts whose repositories must be asked first
+    - `afterwards`: predicted facts of hosts, with the programs that new daemons may use
+    - `queries`: the hosts whose repositories must first be asked for their versions
     - `stops_upgrade`: the upgrade cannot begin, because a host cannot get its packages
     """
 
@@ -39,14 +39,21 @@ class PackagePlan:
     stops_upgrade: bool = False
 
     def predict_facts(self, facts: Facts) -> Facts:
-        """The facts for the rest of the plan, so that it shows the daemons of empty hosts too."""
+        """The facts as they will be after the packages are installed.
+
+        The rest of the plan uses these facts, so it can place daemons on hosts that lack Ceph now.
+        If `stops_upgrade` is true, all daemons are marked to keep their version.
+        """
         hosts = self.afterwards
         if self.stops_upgrade:
             hosts = {name: _held(host) for name, host in {**facts.hosts, **hosts}.items()}
         return facts.merged(hosts, facts.cluster) if hosts else facts
 
     def prepend_to(self, rest: Plan) -> Plan:
-        """Put the step first. If the rest of the plan is refused, nothing is installed."""
+        """Returns the plan `rest`, with the installation of packages as its first step.
+
+        If `rest` is refused as a whole, and so has no admin host, nothing is installed.
+        """
         admin_host = rest.first.admin_host if rest.first else rest.admin_host
         if admin_host and self.orders:
             step = PackageStep(
@@ -101,7 +108,10 @@ def _old_hosts(facts: Facts) -> list[Host]:
 
 
 def _left_behind(facts: Facts, found: Sequence[Demand]) -> Iterator[Reason]:
-    """Report mon hosts that would keep their packages. The other mons could not go back."""
+    """Reports mon hosts that would not get the new packages, and so block the upgrade.
+
+    The upgrade could not finish, and the upgraded mons could not be downgraded.
+    """
     served = {one.host.name for one in found}
     for host in _old_hosts(facts):
         if host.daemons_of(DaemonType.MON) and host.name not in served:
@@ -113,7 +123,11 @@ def _left_behind(facts: Facts, found: Sequence[Demand]) -> Iterator[Reason]:
 
 
 def _too_old_for_a_mon(facts: Facts) -> dict[HostName, Host]:
-    """Hide the old `ceph-mon` of other hosts. Upgraded mons would not let it join."""
+    """The facts of hosts that must not get a new mon, with `ceph-mon` shown as missing.
+
+    These hosts have old packages and no mon. Upgraded mons would not let an old mon join. Empty
+    until all mons are upgraded.
+    """
     hosts = _old_hosts(facts) if demands.mons_are_upgraded(facts) else ()
     return {
         host.name: replace(
@@ -170,7 +184,10 @@ def _order(demand: Demand, asked: Tag, version: Version | None) -> Order:
 
 
 def _release(tag: Tag) -> str:
-    """Ceph has a repository for each version, and one with the newest version of each release."""
+    """The name of Ceph's package repository for `tag`, such as `20.2.4` or `tentacle`.
+
+    Ceph has a repository for each exact version, and one with the newest version of each release.
+    """
     if releases.parse_version(_dotted(tag)):
         return _dotted(tag)
     return releases.NAMES.get(tag[0] if tag else max(releases.NAMES), "")

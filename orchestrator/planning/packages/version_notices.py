@@ -1,4 +1,4 @@
-"""Tells where the image, the installed packages and the running daemons differ."""
+"""Reports differing Ceph versions of the manifest's image, packages and daemons."""
 
 from collections.abc import Iterator
 

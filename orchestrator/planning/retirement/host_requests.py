@@ -18,7 +18,10 @@ from orchestrator.planning.retirement.proposal import (
 
 
 def drain(facts: Facts, name: HostName, *, zap: bool = False, force: bool = False) -> Proposal:
-    """Take all daemons away from a host. The host need not answer, nor be in the inventory."""
+    """Proposes `orchestrator host drain`, which moves or removes all daemons of a host.
+
+    The host need not be reachable, and need not be in the inventory.
+    """
     cluster, (host, bucket) = require_cluster(facts), _find(facts, name)
     stored = retirement.host_request(facts, name)
     request = HostRequest(host=name, goal=HostGoal.DRAIN, bucket=bucket, mons=_mons(facts, host))
@@ -57,7 +60,10 @@ def _drain_lines(host: Host, request: HostRequest, cluster: Cluster) -> Iterator
 
 
 def maintenance(facts: Facts, name: HostName, *, force: bool = False) -> Proposal:
-    """Prepare a host for a reboot or a repair. Ceph is asked when the request is stored."""
+    """Proposes the maintenance of a host, for example before a reboot or a repair.
+
+    Whether the host's daemons may stop is checked with Ceph later, when the request is stored.
+    """
     cluster, (host, bucket) = require_cluster(facts), _find(facts, name)
     stored = retirement.host_request(facts, name)
     if stored and stored.goal is HostGoal.DRAIN:
@@ -88,7 +94,10 @@ def maintenance(facts: Facts, name: HostName, *, force: bool = False) -> Proposa
 
 
 def _has_last_mgr(facts: Facts, cluster: Cluster, host: Host) -> bool:
-    """Kubernetes starts a mgr on another node by itself."""
+    """Whether `host` has a mgr, and no mgr runs on any other host that is in service.
+
+    Always false in Kubernetes, which starts the mgr on another node by itself.
+    """
     away = {
         mgr.id
         for one, mgr in facts.daemons(DaemonType.MGR)
@@ -120,7 +129,11 @@ def return_to_service(facts: Facts, name: HostName) -> Proposal:
 
 
 def _find(facts: Facts, name: HostName) -> tuple[Host, str]:
-    """The host and its bucket. A host that has left the inventory has the name of its bucket."""
+    """The host with this name, and the name of its CRUSH bucket.
+
+    A host that is no longer in the inventory is found by its stored request or by the name of its
+    bucket. Raises NotFoundError if there is no such host.
+    """
     buckets = Buckets(facts=facts).known
     if name in facts.hosts:
         return facts.hosts[name], buckets.get(name, "")
@@ -138,7 +151,11 @@ def _osds(cluster: Cluster, host: Host, bucket: str) -> list[Osd]:
 
 
 def _mons(facts: Facts, host: Host) -> tuple[str, ...]:
-    """The host's mons. If it is the only host that is silent, it has all that were not found."""
+    """The names of the mons in the monmap that belong to `host`.
+
+    For an unreachable host, mons are matched by address. If no other host is unreachable, all mons
+    that were not found on any host count.
+    """
     members = require_cluster(facts).mons
     if host.reachable:
         own = {one.id for one in host.daemons_of(DaemonType.MON)}

@@ -44,7 +44,10 @@ def _state(request: HostRequest, facts: Facts) -> RequestState:
 
 
 def _missing_daemons(request: HostRequest, facts: Facts, cluster: Cluster) -> list[str]:
-    """The daemons that ran before the maintenance, and that the cluster still misses."""
+    """The host's mons and OSDs that ran before the maintenance and are not back yet.
+
+    OSDs that are out, have failed or have lost their disk do not count.
+    """
     down = (one for one in cluster.osds if one.id in request.osds and one.in_ and not one.up)
     osds = [
         f"osd.{one.id}" for one in down if not _is_dead(one.uuid, facts.hosts.get(request.host))
@@ -54,7 +57,10 @@ def _missing_daemons(request: HostRequest, facts: Facts, cluster: Cluster) -> li
 
 
 def _is_dead(uuid: str, host: Host | None) -> bool:
-    """Whether an OSD has failed or lost its disk. `noout` would keep Ceph from recovering."""
+    """Whether the OSD's unit has failed or its disk is gone.
+
+    A maintenance does not wait for such an OSD, because `noout` would prevent Ceph's recovery.
+    """
     if host is None or not host.reachable:
         return False
     failed = any(one.osd_uuid == uuid and one.active == "failed" for one in host.daemons)
@@ -62,7 +68,11 @@ def _is_dead(uuid: str, host: Host | None) -> bool:
 
 
 def without_osd_restarts(plan: Plan, facts: Facts, cluster: Cluster) -> Plan:
-    """Ceph's consent to a restart counts on all OSDs that are up, even if they may stop at once."""
+    """Returns the plan without OSD restarts, if a host in maintenance has OSDs that are up.
+
+    These OSDs may stop at any moment, but `ceph osd ok-to-stop` assumes that they stay up. Restarts
+    are also dropped if it is unknown which hosts are in maintenance.
+    """
     up = {one.id for one in cluster.osds if one.up}
     requests = retirement.maintenances(facts)
     host = next((one.host for one in requests if up.intersection(one.osds)), None)
@@ -108,7 +118,10 @@ def drain_steps(plan: Plan, facts: Facts, cluster: Cluster) -> Iterator[Step]:
 
 
 def _mds_removal(plan: Plan, host: Host, facts: Facts, cluster: Cluster) -> Iterator[AbsentStep]:
-    """Remove one MDS that no client needs. Its filesystem then creates it on another host."""
+    """Yields a step that removes one MDS from a drained host, if clients do not need it.
+
+    The planner of the CephFilesystem then creates the MDS on another host.
+    """
     active = {name for one in cluster.filesystems or () for name in one.active}
     spare = (one for one in host.daemons_of(DaemonType.MDS) if _is_spare(one, facts, cluster))
     mds = min(spare, key=lambda one: one.id in active, default=None)
@@ -129,7 +142,11 @@ def _mds_removal(plan: Plan, host: Host, facts: Facts, cluster: Cluster) -> Iter
 
 
 def _is_spare(mds: Daemon, facts: Facts, cluster: Cluster) -> bool:
-    """Whether all ranks are active, and this MDS has none or a standby can take it over."""
+    """Whether the MDS can be removed without leaving a filesystem rank unserved.
+
+    All ranks must be active, and the MDS must hold no rank or have a standby. While ranks or other
+    MDS are missing, only a stopped MDS can be removed.
+    """
     if cluster.filesystems is None or any(len(f.active) < f.ranks for f in cluster.filesystems):
         return not mds.running
     others = sum(one.running for _, one in facts.daemons(DaemonType.MDS) if one is not mds)
@@ -147,7 +164,10 @@ def _is_spare(mds: Daemon, facts: Facts, cluster: Cluster) -> bool:
 
 
 def _remaining_daemons(request: HostRequest, facts: Facts, cluster: Cluster) -> list[str]:
-    """What must still leave a drained host. Kubernetes itself moves daemons without a disk."""
+    """The names of the daemons that must still leave a drained host.
+
+    In Kubernetes only mons and OSDs count, because Kubernetes itself moves the other daemons.
+    """
     host = facts.hosts.get(request.host)
     names = {f"osd.{one.id}" for one in cluster.osds if one.host and one.host == request.bucket}
     if host and host.reachable:

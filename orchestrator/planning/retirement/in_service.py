@@ -1,4 +1,4 @@
-"""Hides what is out of service from the other rules, so that they do not try to repair it."""
+"""Hides out-of-service OSDs and hosts from the planner, so that they are not repaired."""
 
 from dataclasses import replace
 from types import MappingProxyType
@@ -9,8 +9,12 @@ from orchestrator.model.retirement import HostGoal, OsdGoal
 from orchestrator.planning.retirement import host_steps, retiring_osd
 
 
-def of(facts: Facts) -> Facts:
-    """The facts as the other rules must see them."""
+def hide_out_of_service(facts: Facts) -> Facts:
+    """The facts for all other planning rules, with out-of-service OSDs and hosts hidden.
+
+    Stopped OSDs that are being retired, and unreachable drained hosts, are left out. Daemons of a
+    host in maintenance are marked so that they are not touched.
+    """
     if facts.cluster and retirement.are_requests_unknown(facts):
         # Any mon may be in maintenance, and any OSD may have a low weight because it leaves.
         facts = replace(facts, outages={}, cluster=replace(facts.cluster, grown_osds=()))
@@ -18,7 +22,11 @@ def of(facts: Facts) -> Facts:
 
 
 def _without_stopped_osds(facts: Facts) -> Facts:
-    """Hide the units of OSDs that leave and stay down, and keep the weights of all that leave."""
+    """The facts without the units of OSDs that are being retired and must stay stopped.
+
+    All OSDs that are being retired are also left out of `grown_osds`, so that their CRUSH weights
+    are not raised.
+    """
     osds = [one for one in retiring_osd.find_all(facts) if one.request.goal is not OsdGoal.KEEP]
     if not osds or facts.cluster is None:
         return facts
@@ -37,7 +45,11 @@ def _without_stopped_osds(facts: Facts) -> Facts:
 
 
 def _with_maintenance(facts: Facts) -> Facts:
-    """Daemons of a host in maintenance are not started or restarted, and its mons not replaced."""
+    """The facts, changed so that daemons of hosts in maintenance are not touched.
+
+    These daemons are not started or restarted until their host is back. Outages of these mons are
+    hidden, so that the mons are not replaced.
+    """
     for request in retirement.maintenances(facts):
         host = facts.hosts.get(request.host)
         if host is None:
@@ -51,7 +63,7 @@ def _with_maintenance(facts: Facts) -> Facts:
 
 
 def _without_lost_hosts(facts: Facts) -> Facts:
-    """Nobody waits for a drained host that does not answer: it counts as gone."""
+    """The facts without unreachable drained hosts, so that no step waits for them."""
     for request in retirement.host_requests(facts):
         host = facts.hosts.get(request.host)
         if host and request.goal is HostGoal.DRAIN and _is_lost(host, facts):
@@ -61,7 +73,11 @@ def _without_lost_hosts(facts: Facts) -> Facts:
 
 
 def _is_lost(host: Host, facts: Facts) -> bool:
-    """The last host of a group such as `osds` stays. Without the group, all hosts would qualify."""
+    """Whether the host is unreachable and may be left out of the facts.
+
+    False for the last host of an inventory group such as `osds`. Without that group, every host
+    could get daemons of this type.
+    """
     others = inventory_groups.group_names(one for one in facts.hosts.values() if one is not host)
     own = frozenset(host.groups) - others
     last = any(inventory_groups.allowed_groups(kind, own) for kind in DaemonType)

@@ -1,4 +1,4 @@
-"""Makes requests from what users do in Kubernetes: Rook's annotation, and a deleted Node."""
+"""Creates requests to replace or remove OSDs, for Rook's annotation or a deleted Node."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -19,7 +19,10 @@ ANNOTATION = osd_requests.ANNOTATION
 def work(
     spec: CephClusterSpec, facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]
 ) -> Iterator[Work]:
-    """Store the requests that are new, and take back those whose cause is gone."""
+    """Yields the work that stores new OSD requests, and cancels obsolete ones.
+
+    A request is obsolete if its annotation was removed, or if its Node exists again.
+    """
     if facts.in_kubernetes and cluster.intents is not None:
         yield from _annotations(facts, cluster, osds)
         if spec.remove_osds_if_out_and_safe_to_remove:
@@ -60,7 +63,10 @@ def _gone_nodes(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) -> 
 
 
 def _without_node(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) -> list[Osd]:
-    """The OSDs that are down, and whose Node does not exist. A NotReady node may be theirs."""
+    """The OSDs that are down, whose Node was deleted, and that have no request yet.
+
+    Empty while any node is NotReady, because the disks of these OSDs may be in that node.
+    """
     hosts = facts.hosts.values()
     stranded = {one.osd_uuid for host in hosts for one in host.stranded if not one.left_alone}
     stranded -= {one.request.uuid for one in osds}

@@ -1,4 +1,4 @@
-"""Whether the data of OSDs that leave has a place to go, and how long its movement takes."""
+"""Checks that other OSDs can take the data of retiring OSDs, and estimates the time."""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
@@ -18,7 +18,7 @@ MINUTE, HOUR = 60, 3600
 
 
 def obstacle(cluster: Cluster, leaving: Collection[OsdId]) -> str:
-    """Why the other OSDs cannot take over all copies. Empty if nothing is known against it."""
+    """Why the other OSDs cannot take all data of `leaving`. Empty if no reason is known."""
     staying = [
         osd
         for osd in cluster.osds
@@ -52,7 +52,11 @@ def _domains(cluster: Cluster, rule: CrushRule, osds: Sequence[Osd]) -> set[str]
 
 
 def _lacking_space(cluster: Cluster, staying: Sequence[Osd]) -> str:
-    """Estimate from the CRUSH weights. Ceph's totals count the OSDs that are in."""
+    """A message if the OSDs in `staying` would become too full for backfill, else empty.
+
+    Their capacity is estimated from the CRUSH weights. The totals of `ceph df` cover only OSDs that
+    are `in`.
+    """
     before = sum(cluster.crush_weights.get(osd.id, 0.0) for osd in cluster.osds if osd.in_)
     after = sum(cluster.crush_weights.get(osd.id, 0.0) for osd in staying)
     room = _number(cluster.df, "total_bytes") * after / before if before else 0.0
@@ -69,7 +73,10 @@ def is_data_unavailable(cluster: Cluster) -> bool:
 
 
 def estimate(cluster: Cluster) -> str:
-    """What the whole cluster still has to move, and how long that takes at the present speed."""
+    """A text with the number of objects that the cluster must move, and the time left.
+
+    Empty if no object must move.
+    """
     pgmap = stop_consent.pgmap(cluster)
     left = int(_number(pgmap, "misplaced_objects") + _number(pgmap, "degraded_objects"))
     speed = _number(pgmap, "recovering_objects_per_sec")

@@ -81,7 +81,10 @@ def _require_possible(osd: RetiringOsd, goal: OsdGoal) -> RetiringOsd:
 
 
 def _changed(request: OsdRequest, goal: OsdGoal, *, zap: bool, force: bool) -> OsdRequest:
-    """The last command decides about --zap and --force."""
+    """Returns `request` with the goal and the flags of a new command.
+
+    `--zap` and `--force` of an earlier command are not kept.
+    """
     source = request.source if request.goal is goal else Source.COMMAND
     wiped = request.wiped and (request.zap or not zap)
     return replace(request, goal=goal, source=source, zap=zap, force=force, wiped=wiped)
@@ -95,7 +98,7 @@ def _require_room(cluster: Cluster, leaving: Sequence[OsdId], goal: OsdGoal) -> 
 
 
 def new_request(facts: Facts, cluster: Cluster, osd: Osd) -> OsdRequest:
-    """A request that notes where the OSD is now. The caller sets its goal."""
+    """A new request with the OSD's present host, disks and weight. Callers set the goal."""
     host = host_of(facts, osd) or Host(name=HostName(osd.host))
     tree = Tree(host=host)
     holding = retired_disks.data_devices(host, osd.uuid)
@@ -175,7 +178,7 @@ def _ending(request: OsdRequest) -> Iterator[str]:
 
 
 def cancel(facts: Facts, ids: Sequence[OsdId]) -> Proposal:
-    """Take requests back. That is possible until the OSD is destroyed."""
+    """Proposes to cancel the open requests for these OSDs. Refused for a destroyed OSD."""
     cluster = require_cluster(facts)
     open_ = {one.request.id: one for one in retiring_osd.find_all(facts) if not one.request.done}
     for osd in set(ids) - set(open_) - {one.id for one in cluster.osds}:
@@ -197,7 +200,7 @@ def keep(requests: Sequence[OsdRequest]) -> Proposal:
 
 
 def forget(facts: Facts, ids: Sequence[OsdId]) -> Proposal:
-    """Forget that OSDs were removed, so that their disks are like any others."""
+    """Proposes to delete these OSDs' finished requests, so that their disks can be reused."""
     require_cluster(facts)
     done = [one for one in retirement.osd_requests(facts) if one.done]
     for osd in set(ids) - {one.id for one in done}:

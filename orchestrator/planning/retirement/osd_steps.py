@@ -36,7 +36,7 @@ def steps(plan: Plan, facts: Facts, osds: Sequence[RetiringOsd]) -> Iterator[Ret
 
 
 def out_or_in_work(osd: RetiringOsd) -> Iterator[Work]:
-    """Mark the OSD out, or undo that."""
+    """Yields the work that marks the OSD out, or restores it if its request was canceled."""
     request = osd.request
     if request.goal is OsdGoal.KEEP:
         text = "the request was taken back"
@@ -69,7 +69,11 @@ def _destruction(osd: RetiringOsd) -> Work:
 
 
 def _keeps_deployment(osd: RetiringOsd) -> bool:
-    """As in Rook, the Deployment stays until the new disk is there. It shows the progress."""
+    """Whether the OSD's Deployment stays after the OSD is destroyed.
+
+    True for a replacement in Kubernetes. As in Rook, the Deployment shows the progress until the
+    new disk is there.
+    """
     return osd.facts.in_kubernetes and osd.request.goal is OsdGoal.REPLACE
 
 
@@ -82,7 +86,11 @@ def _unit_removal(osd: object, data: str = "delete") -> dict[str, Any]:
 
 
 def _unit_work(osd: RetiringOsd, *, reused: bool) -> Iterator[Work]:
-    """Remove a unit that has outlived its OSD, or show the progress on a Deployment."""
+    """Yields the work that removes the unit or Deployment of a destroyed OSD.
+
+    During a replacement in Kubernetes, the work updates the progress on the Deployment instead.
+    `reused` is true if this plan gives the OSD's id to a new disk.
+    """
     if osd.unit is None or osd.may_be_destroyed or osd.unit[1].left_alone:
         return
     (host, daemon), name = osd.unit, osd.request.name
@@ -96,7 +104,7 @@ def _unit_work(osd: RetiringOsd, *, reused: bool) -> Iterator[Work]:
 
 
 def _units_of_purged_osds(facts: Facts, osds: Sequence[RetiringOsd]) -> Iterator[Work]:
-    """Remove units that can never start again: their disk is gone, and they were purged by hand."""
+    """Yields the work that removes units of manually purged OSDs whose disks are gone."""
     cluster = facts.cluster
     if cluster is None or "osds" in cluster.unanswered:
         return
@@ -112,7 +120,11 @@ def _units_of_purged_osds(facts: Facts, osds: Sequence[RetiringOsd]) -> Iterator
 
 
 def _newly_found_disks(osd: RetiringOsd) -> Iterator[Work]:
-    """Note a disk that was away or had another name. After a wipe, nothing else identifies it."""
+    """Yields the work that updates the list of disks in the request of a removed OSD.
+
+    A disk may have been absent, or had another path, when the request was made. After a wipe, only
+    this list identifies the disk.
+    """
     request = osd.request
     if request.goal is OsdGoal.REMOVE and osd.old is None and osd.host:
         disks = retired_disks.identities(retired_disks.data_devices(osd.host, request.uuid))
@@ -152,7 +164,11 @@ def _completion(osd: RetiringOsd) -> Iterator[Work]:
 
 
 def _weight_of_new_disk(osd: RetiringOsd, uuid: str) -> float | None:
-    """Ceph keeps the old weight. A smaller disk would fill up with it."""
+    """The CRUSH weight for a replaced OSD, scaled to the size of its new disk.
+
+    None if the size is unknown or nearly unchanged. Ceph itself keeps the old weight, so a smaller
+    disk would become too full.
+    """
     request, disks = osd.request, osd.host.devices if osd.host else ()
     new = next((disk.size for disk in disks if disk.osd and disk.osd.uuid == uuid), 0)
     old = request.size or request.weight * TIB
@@ -194,7 +210,7 @@ def _hint(osd: RetiringOsd) -> str:
 
 
 def notices(plan: Plan, osds: Sequence[RetiringOsd]) -> Iterator[Reason]:
-    """Name the OSDs that wait for a person."""
+    """Reports OSDs that need an admin's action: they are drained, or need a new disk."""
     reused = {osd for one in plan.devices if one.wanted for osd in one.wanted.osd_ids}
     for osd in osds:
         request = osd.request

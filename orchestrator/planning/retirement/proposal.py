@@ -1,4 +1,4 @@
-"""What a command such as `osd remove` wants to store, and when that is carried out."""
+"""The requests that a command such as `osd remove` stores, and whether they are done."""
 
 from dataclasses import dataclass
 
@@ -21,7 +21,7 @@ class RefusedError(Exception):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Proposal:
-    """Requests to store and to forget. `lines` tell the user what follows from that."""
+    """The requests that a command will store or delete. `lines` explain this to the user."""
 
     lines: tuple[str, ...]
     stored: tuple[Request, ...] = ()
@@ -57,7 +57,7 @@ class Proposal:
         )
 
     def is_overruled(self, facts: Facts) -> bool:
-        """Whether somebody has taken one of the requests back, or changed its goal."""
+        """Whether somebody has canceled one of the requests, or changed its goal."""
         intents = facts.cluster.intents if facts.cluster else None
         lasting = (one for one in self.stored if one.goal not in {OsdGoal.KEEP, HostGoal.RETURN})
         return intents is not None and any(
@@ -82,7 +82,7 @@ def _work(action: Action, verb: str, request: Request) -> Work:
 
 
 def require_cluster(facts: Facts) -> Cluster:
-    """The cluster. Raises RefusedError if Ceph did not say all that a request depends on."""
+    """Returns `facts.cluster`. Raises RefusedError if its OSDs or requests are unknown."""
     cluster = facts.cluster
     if cluster is None:
         raise RefusedError("the mons do not answer; `orchestrator plan` says why")

@@ -1,4 +1,4 @@
-"""Adds the work on OSDs and hosts that leave to the plan of the cluster."""
+"""Adds the steps that take OSDs and hosts out of service to the cluster's plan."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -21,8 +21,12 @@ AWAITED = frozenset({"HostDraining", "HostInMaintenance", "OsdAwaitsDisk"})
 """Notices about something that changes without an event, so that a timed look must find it."""
 
 
-def added(spec: CephClusterSpec, plan: Plan, facts: Facts) -> Plan:
-    """Work on the mons stays first. An old OSD must be gone before a new one gets its id."""
+def add_to_plan(spec: CephClusterSpec, plan: Plan, facts: Facts) -> Plan:
+    """Returns the plan with the steps that take OSDs and hosts out of service.
+
+    Steps for mons stay first. The steps for retiring OSDs come before the rest, because an old OSD
+    must be destroyed before a new OSD gets its id.
+    """
     cluster = facts.cluster
     if cluster is None or plan.admin_host is None or "osds" in cluster.unanswered:
         return plan
@@ -61,7 +65,7 @@ def _unknown_request_reasons(facts: Facts, cluster: Cluster) -> Iterator[Reason]
     if cluster.intents is None and cluster.errors:
         text = f"Ceph did not list the stored requests ({'; '.join(cluster.errors)}), so {held}"
         yield Reason(code="RequestUnreadable", message=text, transient=True)
-    for key in retirement.unreadable(facts):
+    for key in retirement.unreadable_request_keys(facts):
         text = (
             f"the stored request {key} is not understood, so {held}; remove it with "
             f"`ceph config-key rm ceph-orchestrator/intents/{key}`"

@@ -1,4 +1,4 @@
-"""Finds out how far the request for an OSD has come, from Ceph's maps and from its host."""
+"""Finds the progress of an OSD's drain, removal or replacement, from Ceph and the host."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -63,10 +63,11 @@ class RetiringOsd:
 
     @property
     def wanted_weight(self) -> float | None:
-        """The CRUSH weight to set, or None if it stays.
+        """The CRUSH weight to set. None if the present weight stays.
 
-        An OSD that is only out still counts for the weight of its host, so its purge would move
-        data a second time. With the weight 0, the data goes to its final place at once.
+        An OSD that is being removed gets the weight 0, so that its data moves only once. An OSD
+        that is only `out` still adds to the weight of its host, so the purge would move data again.
+        For any other goal, a weight of 0 is reset to the original weight.
         """
         now = self.cluster.crush_weights.get(self.request.id)
         if self.request.goal is OsdGoal.REMOVE:
@@ -89,8 +90,8 @@ class RetiringOsd:
     def should_run(self) -> bool:
         """Whether the OSD is up, or must be started because Ceph still needs its data.
 
-        An OSD that was stopped before the request may have a failing disk. It is started only if
-        data is unavailable. A unit that has failed is not started, nor is a Deployment.
+        An OSD that was stopped before the request may have a failing disk, so it is started only if
+        data is unavailable. Failed systemd units and Kubernetes Deployments are never started.
         """
         if self.old and self.old.up:
             return True
@@ -132,7 +133,7 @@ def find_all(facts: Facts) -> list[RetiringOsd]:
 
 
 def osd_units(facts: Facts) -> Iterator[tuple[Host, Daemon]]:
-    """The units and Deployments of all OSDs that can be changed now."""
+    """Yields each OSD unit or Deployment that a reachable host reports, with that host."""
     for host in facts.hosts.values():
         if host.reachable:
             yield from ((host, one) for one in (*host.daemons_of(DaemonType.OSD), *host.stranded))

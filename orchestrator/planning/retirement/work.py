@@ -11,9 +11,10 @@ from orchestrator.model.plan import Action, Change, Plan, RetirementStep
 
 @dataclass(frozen=True, slots=True)
 class Work:
-    """One line of the plan, and the items that it adds to the role's lists.
+    """One line of the plan, and its items for the list variables of the role `retirement`.
 
-    The keys of `in_ceph` and `on_host` are the names of these lists, without `retirement_`.
+    The keys of `in_ceph` and `on_host` are the names of these Ansible variables, without the prefix
+    `retirement_`.
     """
 
     action: Action
@@ -37,7 +38,10 @@ def store_order(request: retirement.Request) -> dict[str, Any]:
 def steps(
     plan: Plan, works: Iterable[Work], kind: type[RetirementStep] = RetirementStep
 ) -> Iterator[RetirementStep]:
-    """One step with all the work, or none. `plan` says which cluster it is."""
+    """Yields one step that does all of `works`. There is no step if `works` is empty.
+
+    `plan` provides the fsid, the mons and the admin host.
+    """
     listed = list(works)
     hosts = dict.fromkeys(one.host for one in listed if one.host and one.on_host)
     if listed and plan.admin_host:

@@ -1,1 +1,1 @@
-"""Plans upgrades of Ceph: whether one may begin, and whose turn it is."""
+"""Plans upgrades of Ceph: whether one may begin, and which daemons are upgraded next."""

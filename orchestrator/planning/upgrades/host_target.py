@@ -1,7 +1,8 @@
-"""Decides whether the manifest's image asks for an upgrade on hosts, and to which version.
+"""Decides whether the manifest's image asks for an upgrade of bare hosts, and to what.
 
-Only the image's tag is read. It counts where we have installed the packages, or where the inventory
-sets `ceph_packages`. Elsewhere the image may be a leftover from an example, and changes nothing.
+Only the image's tag is read. The tag has an effect only if we have installed the packages, or if
+the inventory sets `ceph_packages`. Otherwise it is ignored, because the image may have been copied
+from an example.
 """
 
 import re
@@ -42,7 +43,10 @@ def is_managed(host: Host) -> bool:
 
 
 def newest_offered(asked: Tag, hosts: Iterable[Host]) -> Version | None:
-    """The newest matching version among those that most of these hosts can get."""
+    """The version matching `asked` that the repositories of the most hosts offer, or None.
+
+    If several versions are offered to equally many hosts, the newest is returned.
+    """
     answers = (host.packages.offers for host in hosts if host.packages.offers)
     found = [one for offers in answers for one in matching(asked, versions(offers.versions))]
     return max(set(found), key=lambda one: (found.count(one), one), default=None)
@@ -51,7 +55,7 @@ def newest_offered(asked: Tag, hosts: Iterable[Host]) -> Version | None:
 def upgrade_version(spec: CephClusterSpec, facts: Facts) -> Version | None:
     """The version to which the daemons are upgraded. None if no upgrade is asked for.
 
-    A tag such as `v20` asks for nothing once all daemons run some version 20.
+    A tag such as `v20` causes no upgrade if all daemons already run a version 20.x.y.
     """
     asked = image_tag(spec)
     hosts = [host for host in facts.hosts.values() if host.daemons]

@@ -1,7 +1,8 @@
-"""Tells what to do about keys that Ceph calls insecure after an upgrade.
+"""Tells what to do about cephx keys that Ceph reports as insecure after an upgrade.
 
-Ceph 19.2.6 and 20.2.4 bring a new type of keys, and report HEALTH_ERR for the old one.
-We do not change the type unasked, because the user's copies of the admin's key would stop working.
+Ceph 19.2.6 and 20.2.4 add a new key type, and report HEALTH_ERR for the old type. We change the
+type only if the manifest asks for it, because the user's copies of the admin key would stop
+working.
 """
 
 from collections.abc import Iterator
@@ -20,7 +21,10 @@ REMEDIES = {
 
 
 def notices(facts: Facts) -> Iterator[Reason]:
-    """Announce the errors before the upgrade, and name the remedy as long as they last."""
+    """Reports Ceph's health errors about the old key type, and how to fix them.
+
+    The notice already appears during an upgrade that will cause these errors.
+    """
     cluster, upgrade = facts.cluster, facts.upgrade
     if cluster is None:
         return

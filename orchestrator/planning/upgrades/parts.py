@@ -21,7 +21,7 @@ def is_outdated(daemon: Daemon, target_version: Version) -> bool:
 
 
 def without_version(kind: DaemonType, facts: Facts) -> list[str]:
-    """The names of our daemons on hosts that run, but did not tell their version."""
+    """The names of our running daemons on bare hosts that did not report their version."""
     ours = (one for host, one in facts.daemons(kind) if one.record and not host.pods)
     return [one.name for one in ours if one.running and not one.version]
 
@@ -43,7 +43,7 @@ def died_before_upgrade(osd: Osd, facts: Facts) -> bool:
 def upgrade_progress(
     kind: DaemonType, facts: Facts, cluster: Cluster, target_version: Version
 ) -> Part:
-    """The part for one type of daemon. It does not wait for OSDs that are down and out."""
+    """The upgrade progress of one daemon type. OSDs that are down and out are ignored."""
     dead = {f"osd.{osd.id}" for osd in cluster.osds if not osd.up and not osd.in_}
     ours = (daemon for host, daemon in facts.daemons(kind) if is_managed(host, daemon))
     daemons = [one for one in ours if one.name not in dead]

@@ -12,7 +12,7 @@ def desired_version(spec: CephClusterSpec, facts: Facts) -> Version | None:
 
 
 def image_version(facts: Facts) -> Version | None:
-    """The version in the container image. None if it is unknown, and on hosts."""
+    """The Ceph version in the container image. None if it is unknown, and on bare hosts."""
     found = {parse_version(host.ceph_version) for host in facts.hosts.values() if host.pods}
     known = {one for one in found if one}
     return known.pop() if len(known) == 1 else None

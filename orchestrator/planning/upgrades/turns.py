@@ -95,7 +95,11 @@ def _hold_for_unknown_image(_host: Host, daemon: Daemon) -> Daemon:
 
 
 def _hold_without_quorum(host: Host, daemon: Daemon, wanted: Version) -> Daemon:
-    """Without Ceph's answer it is nobody's turn. Only a broken daemon may get the new version."""
+    """Returns the daemon, marked as `held` if a restart would upgrade it.
+
+    Used while Ceph does not answer, so that it is unknown which daemons may be upgraded. A broken
+    daemon is not held: its repair may start it with the new version.
+    """
     works = daemon.running_seconds >= 0 and daemon.keyring and not daemon.drifted
     changes = (
         parts.is_outdated(daemon, wanted) and releases.parse_version(host.ceph_version) == wanted

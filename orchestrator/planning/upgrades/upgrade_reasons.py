@@ -13,7 +13,7 @@ SHOWN = 8
 
 
 def add_to_plan(plan: Plan, facts: Facts) -> Plan:
-    """Return the plan with the upgrade's progress, what blocks it, and what it leaves to do."""
+    """Return the plan with the upgrade's progress, obstacles, and insecure-key notices."""
     plan = replace(plan, notices=(*plan.notices, *insecure_keys.notices(facts)))
     if facts.upgrade is None:
         return plan

@@ -41,7 +41,10 @@ def latest_generation(entities: Iterable[str], base: str) -> str:
 
 
 def rotation(spec: CephClusterSpec) -> dict[str, object]:
-    """The role's setting for a rotation. Empty if the manifest asks for none."""
+    """The key generation for CSI users, as a setting for the Ansible role.
+
+    Empty if the manifest asks for no key rotation.
+    """
     wanted = key_generations.wanted_generation(spec.security.cephx.csi)
     return {"generation": wanted} if wanted > key_generations.FIRST else {}
 
@@ -57,9 +60,10 @@ def _is_behind(spec: CephClusterSpec, cluster: Cluster) -> bool:
 
 
 def _retired(spec: CephClusterSpec, cluster: Cluster | None) -> list[str]:
-    """Older users beyond `keepPriorKeyCountMax`.
+    """The names of old CSI users to remove, because they exceed `keepPriorKeyCountMax`.
 
-    Mounted volumes may still use them, so all of them stay if the manifest leaves out that field.
+    Empty if the manifest does not set that field, because mounted volumes may still need these
+    users.
     """
     policy = spec.security.cephx.csi
     if not (cluster and rotation(spec) and "keep_prior_key_count_max" in policy.model_fields_set):

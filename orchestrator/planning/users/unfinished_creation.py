@@ -1,7 +1,8 @@
-"""Recognises a creation that was cut off after the first quorum, and removes its unused users.
+"""Removes unused Ceph users after an interrupted creation of a cluster.
 
-Ceph makes the users `client.bootstrap-*` with the first quorum. Their keys can create daemons, so
-a creation removes them. In any other cluster they stay, because another tool may use them.
+Ceph creates the users `client.bootstrap-*` with the first quorum. Their keys can create daemons, so
+we remove these users when we create a cluster. In any other cluster they stay, because another tool
+may use them.
 """
 
 from collections.abc import Iterator
@@ -16,9 +17,10 @@ BOOTSTRAP_USERS = tuple(
 
 
 def has_only_run_mons(facts: Facts) -> bool:
-    """Whether we have made this cluster, and neither a mgr nor an OSD has joined it so far.
+    """Whether we created this cluster, and no mgr or OSD has joined it so far.
 
-    The mons learn the available modules from the first mgr, and keep them when it is gone.
+    An empty list of available mgr modules shows that no mgr has ever run: the mons get this list
+    from the first mgr, and keep it even if that mgr is removed.
     """
     cluster = facts.cluster
     if cluster is None or cluster.unanswered or cluster.osds or cluster.mgr_modules.available:

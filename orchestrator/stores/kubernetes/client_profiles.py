@@ -86,7 +86,7 @@ class ClientProfiles:
         if live and is_being_deleted(live):
             return live
         whole = self.connection.get(CLIENT_PROFILE, home, namespace)
-        spec = built(namespace, wanted, (whole or {}).get("spec") or {})
+        spec = build_spec(namespace, wanted, (whole or {}).get("spec") or {})
         return self._create_or_merge(CLIENT_PROFILE, home, wanted.cluster_id, spec)
 
     def _create_or_merge(self, kind: Kind, home: str, name: str, spec: Mapping[str, Any]) -> Object:
@@ -149,11 +149,11 @@ def is_up_to_date(existing: Mapping[str, Object], namespace: str, wanted: Client
     if live is None or live is whole or is_being_deleted(live):
         return False
     spec = live.get("spec") or {}
-    ours = built(namespace, wanted, whole.get("spec") or {})
+    ours = build_spec(namespace, wanted, whole.get("spec") or {})
     return _has_same_target(spec, namespace, wanted) and _deep_merge(spec, ours) == spec
 
 
-def built(namespace: str, wanted: ClientProfile, whole: Mapping[str, Any]) -> dict[str, Any]:
+def build_spec(namespace: str, wanted: ClientProfile, whole: Mapping[str, Any]) -> dict[str, Any]:
     """Make the spec of a ClientProfile, as Rook does.
 
     `whole` is the spec of the cluster-wide ClientProfile. The mount options are copied from it.

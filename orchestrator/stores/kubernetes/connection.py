@@ -142,7 +142,7 @@ class Connection:
         """Return all objects of a kind, in one namespace or in all namespaces."""
         wanted: Object = {"namespace": namespace or None, "label_selector": labels or None}
         with translate_errors(f"cannot list {_object_label(kind, namespace, '')}"):
-            found = pages.whole(partial(self._send_request, kind, "get", **wanted))
+            found = pages.read_all(partial(self._send_request, kind, "get", **wanted))
             return list(found.get("items") or ())
 
     def create(self, kind: Kind, body: Mapping[str, Any]) -> Object:

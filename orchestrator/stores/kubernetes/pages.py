@@ -12,7 +12,7 @@ EXPIRED = 410
 Answer = dict[str, Any]
 
 
-def whole(ask: Callable[..., Answer]) -> Answer:
+def read_all(ask: Callable[..., Answer]) -> Answer:
     """Read all pages of a list from the API server, and return one list with all items.
 
     `ask` sends one request. It takes the page size `limit` and the token `_continue`. Without these

@@ -122,6 +122,6 @@ def read(client: CephClient) -> Owned:
 
 
 def write(client: CephClient, before: Owned, after: Owned) -> None:
-    """Write the record if it has changed."""
+    """Store `after` in the config-key store if it differs from `before`."""
     if before.document() != after.document():
         config_keys.put(client, KEY, after.document())

@@ -48,7 +48,10 @@ def connect(parameters: Mapping[str, Any]) -> Iterator[CephClient]:
 
 
 def _connect(stack: ExitStack, timeout: float) -> CephClient:
-    """Use a local mon's key if the admin's is refused, as on a host that missed a rotation."""
+    """Return a connected client. If Ceph refuses the admin key, use a local mon's key.
+
+    The admin key is outdated on a host that missed a key rotation.
+    """
     try:
         return stack.enter_context(
             CephClient(timeout=timeout, **own_mon.fallback_client_arguments())

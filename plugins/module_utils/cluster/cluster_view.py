@@ -145,7 +145,7 @@ def run_queries(
     questions[SPARE] = lambda: spare_osds.query(
         client, answers.get("osd dump"), answers.get("mgr dump")
     )
-    questions[REQUESTS] = lambda: retirement_checks.states(
+    questions[REQUESTS] = lambda: retirement_checks.request_states(
         client, answers.get(INTENTS), answers.get("osd dump"), answers.get("mgr dump")
     )
     if grown:

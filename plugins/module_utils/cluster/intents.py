@@ -1,7 +1,8 @@
-"""Stores work that takes longer than one run, such as the removal of an OSD.
+"""Stores intents: descriptions of work that takes several runs, such as an OSD removal.
 
-Each intent is a JSON object in the mons' config-key store, with a name of the form "topic/name".
-Every workstation and the operator read the same store, so any of them can continue the work.
+Each intent is a JSON object in the mons' config-key store, with a name of the form
+"topic/name". Every workstation and the operator read the same store, so any of them can
+continue the work.
 """
 
 from __future__ import annotations

@@ -1,11 +1,14 @@
-"""Gives users of Ceph new keys, and records their generations in the mons' store.
+"""Rotates the keys of Ceph users, and records the progress in the config-key store.
 
-A new key is first a pending key: Ceph accepts it beside the old one. The old key ends when the new
-one is committed, or a few seconds after the new one is first used.
+A new key is first a pending key: Ceph accepts both the old and the new key. The old key
+becomes invalid when the new key is committed, or a few seconds after the new key is first
+used.
 
-During a rotation each user has a record, such as `keys/osd/osd.3`. Until the user is done, the
-record has `oldKey`, a digest that shows whether the key has changed already. When all users of a
-group are done, one record such as `keys/osd` replaces theirs.
+A generation is the number of a rotation. A group is a set of users, such as all OSDs.
+During a rotation, each user has a record, such as `keys/osd/osd.3`. Until the user's
+rotation is complete, the record has `oldKey`, a digest that shows whether the key has
+already changed. When a whole group is complete, one record such as `keys/osd` replaces
+the records of its users.
 """
 
 from __future__ import annotations
@@ -30,7 +33,10 @@ _FIRST_RELEASE = 18
 
 
 def begin(client: CephClient, group: str, users: Sequence[str], generation: int) -> dict[str, str]:
-    """Return the new key of each user. Repeated calls return the same keys."""
+    """Start the rotation: create a pending key for each user. Return the new keys by user.
+
+    Repeated calls with the same `generation` return the same keys.
+    """
     records, keys = intents.read_all(client), {}
     for user in users:
         name, key = f"keys/{group}/{user}", active_key(client, user)
@@ -44,7 +50,10 @@ def begin(client: CephClient, group: str, users: Sequence[str], generation: int)
 
 
 def commit(client: CephClient, user: str, *, live: bool) -> None:
-    """End the user's old key. With `live`, its running daemon gets the new key before that."""
+    """Make the user's pending key the active key. The old key becomes invalid.
+
+    If `live` is true, first send the new key to the user's running daemon.
+    """
     if live:
         found = client.command("auth get", entity=user)[0]
         _hand_over(user, str(found.get("pending_key") or found["key"]))
@@ -52,7 +61,10 @@ def commit(client: CephClient, user: str, *, live: bool) -> None:
 
 
 def tell_active_key(client: CephClient, daemon: str) -> None:
-    """Give a running daemon the key that Ceph has. Older releases need a restart for that."""
+    """Send a running daemon its active key from Ceph's auth database.
+
+    Do nothing before Ceph 18, where a daemon must restart to use a new key.
+    """
     if int(_monmap(client)["min_mon_release"]) >= _FIRST_RELEASE:
         _hand_over(daemon, active_key(client, daemon))
 
@@ -62,13 +74,20 @@ def record_done(client: CephClient, group: str, name: str, generation: int) -> N
 
 
 def record_hosts(client: CephClient, group: str, user: str, hosts: Sequence[str]) -> None:
-    """Record which hosts have the new key, while others do not answer."""
+    """Record which hosts have the user's new key, when other hosts are unreachable.
+
+    The user's rotation stays unfinished.
+    """
     name = f"keys/{group}/{user}"
     intents.put(client, name, {**intents.read_all(client)[name], "hosts": list(hosts)})
 
 
 def close_groups(client: CephClient, groups: Mapping[str, Sequence[str]], generation: int) -> None:
-    """Record the generation of each group whose members are all done."""
+    """Record `generation` for each group of users whose key rotation is complete.
+
+    `groups` maps a name, such as `osd`, to its members. One config-key entry for the group
+    replaces the entries of its members.
+    """
     records = intents.read_all(client)
     for group, names in groups.items():
         prefix = f"keys/{group}/"
@@ -91,7 +110,10 @@ def is_client_behind(client: CephClient, user: str, generation: int) -> bool:
 
 
 def rotate_client(client: CephClient, user: str, key_type: str) -> None:
-    """Replace the key of an application at once. By default the key keeps its type."""
+    """Replace the key of an application's Ceph user. The old key stops working immediately.
+
+    If `key_type` is "", the new key has the same type as the old key.
+    """
     if cephx_keys.accepted_types(_monmap(client)):
         wanted = key_type or cephx_keys.type_of(active_key(client, user))
         client.command("auth rotate", entity=user, key_type=wanted)
@@ -110,7 +132,7 @@ def _is_done(record: Mapping[str, Any], generation: int) -> bool:
 
 
 def _status(client: CephClient, generation: int, key: str) -> dict[str, Any]:
-    """Describe a new key with the fields of Rook's status."""
+    """Return a key's generation, Ceph version and type, with Rook's status field names."""
     version = re.search(r"(\d+\.\d+\.\d+)(?:-(\d+))?", str(client.command("version")["version"]))
     fields = {
         "keyGeneration": generation,
@@ -143,7 +165,10 @@ def _hand_over(daemon: str, key: str) -> None:
 
 
 def _tell(daemon: str, command: str, key: str) -> None:
-    """Send a key to a running daemon. By default this connection would not be encrypted."""
+    """Send a key to a running daemon with `ceph tell`. Raise CephError if that fails.
+
+    The command requests an encrypted connection, which is not Ceph's default.
+    """
     argv = ["ceph", "--ms-client-mode=secure", "tell", daemon, command, "-i", "-"]
     try:
         done = subprocess.run(

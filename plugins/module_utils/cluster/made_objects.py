@@ -49,8 +49,8 @@ class Record:
     def claim(self, *, exists: bool, differences: Sequence[str] = ()) -> None:
         """Check that we may manage the resource. Call this before changing anything.
 
-        A resource that does not exist yet is recorded at once. It then counts as ours even if its
-        creation is interrupted.
+        A resource that does not exist yet is recorded immediately. It then counts as ours even if
+        its creation is interrupted.
 
         An existing resource without a record was created by somebody else. Raise ForeignError if
         such a resource differs from the manifest. Otherwise we adopt it. `self.taken` is true for

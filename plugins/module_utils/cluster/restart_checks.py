@@ -1,4 +1,4 @@
-"""Asks Ceph whether one daemon may restart, and whether it has come back as a new process."""
+"""Asks Ceph whether a daemon may restart, and whether its new process is running."""
 
 from __future__ import annotations
 
@@ -25,7 +25,10 @@ def objection(client: CephClient, daemon: str) -> str:
 
 
 def instances(client: CephClient, daemon: str) -> set[str]:
-    """Return a mark for each working process of the daemon. A restart gives a new mark."""
+    """Return an id for each running process of the daemon, as Ceph reports it.
+
+    The id is a gid or an epoch. It changes when the daemon restarts.
+    """
     kind, _, name = daemon.removeprefix("client.").partition(".")
     finder = {"mon": _mon, "mgr": _mgr, "osd": _osd, "rgw": _gateways}[kind]
     return {str(one) for one in finder(client, name)}

@@ -1,6 +1,8 @@
 """Asks Ceph whether an OSD may be destroyed, and whether the daemons of a host may stop.
 
-Each check returns Ceph's objection. Only a clear yes gives an empty text.
+A request is a config-key entry that asks, for example, to remove an OSD or to put a host
+into maintenance. Each check returns an objection: the reason why the action is not safe.
+The objection is empty only if Ceph clearly confirms that the action is safe.
 """
 
 from __future__ import annotations
@@ -31,7 +33,10 @@ _INCOMPLETE = ("degraded", "recover", "stale", "unfound")
 
 
 class Checks:
-    """Judges requests against one OSD map. Each question is sent to Ceph at most once."""
+    """Checks whether requests to destroy OSDs or to stop hosts are safe, using one OSD map.
+
+    Ceph's answers about destroying OSDs are cached.
+    """
 
     def __init__(
         self, client: CephClient, requests: Mapping[str, Request], dump: Mapping[str, Any]
@@ -74,10 +79,11 @@ class Checks:
 
     @cached_property
     def _incomplete_states(self) -> list[str]:
-        """The states of placement groups that may lack a copy.
+        """The current states of the placement groups (PGs) that may lack a copy of their data.
 
-        safe-to-destroy says yes as soon as no group is mapped to an OSD that is out, even while
-        groups still recover from it. The mgr is asked, because the mons learn the states later.
+        `osd safe-to-destroy` is not enough: it accepts an `out` OSD as soon as no PG is mapped to
+        that OSD, even while PGs still recover from it. The states come from the mgr, because the
+        mons learn them later.
         """
         answer = self._client.command("pg stat", target="mgr")
         states = (one["name"] for one in answer.get("pg_summary", answer)["num_pg_by_state"])
@@ -88,7 +94,11 @@ class Checks:
         ]
 
     def _objection_during_recovery(self, request: Request) -> str:
-        """An object whose last copy is on a running OSD is unfound only after that OSD stops."""
+        """Return why a running OSD must stay while PGs recover or are inactive, or else "".
+
+        The OSD may have the last copy of an object. Ceph would report that object as unfound only
+        after the OSD stops.
+        """
         for state in self._incomplete_states if self.osds[request["id"]]["up"] else ():
             if "recover" in state or "active" not in state.split("+"):
                 return f"placement groups are {state}, and it may have their last copy"
@@ -101,7 +111,11 @@ class Checks:
 
     @cached_property
     def _objection_to_force(self) -> str:
-        """Fewer copies are accepted. But a stopped OSD may have the last copy of missing data."""
+        """The reason why OSDs must not be destroyed even with `force`, or "" if they may be.
+
+        `force` accepts reduced redundancy. It does not accept inactive, stale or unfound data,
+        because a stopped OSD may have the last copy. The OSDs must also pass `ok-to-stop`.
+        """
         pgmap = self._client.command("status")["pgmap"]
         for one in pgmap.get("pgs_by_state") or ():
             state = one["state_name"]
@@ -118,7 +132,11 @@ class Checks:
         return [one for one in self.requests.values() if one.get("goal") == "maintenance"]
 
     def objections_to_stopping(self, request: Request) -> Iterator[str]:
-        """Ask for all hosts in maintenance together, because each may stop at any moment."""
+        """Yield the reasons why the OSDs, mons or MDS daemons of a host must not stop.
+
+        The check includes the daemons of all hosts in maintenance, because those hosts may stop
+        at any moment.
+        """
         others = self._maintenances
         for kind, field in (("osd", "osds"), ("mon", "mons"), ("mds", "mds")):
             ids = sorted({name for one in (request, *others) for name in one.get(field, ())})
@@ -138,7 +156,11 @@ class Checks:
         return ""
 
     def maintenance_state(self, request: Request) -> dict[str, bool]:
-        """An OSD that stays down does not hide that the others have restarted."""
+        """Return whether a host in maintenance lacks `noout`, and whether its OSDs restarted.
+
+        `restarted` considers only the OSDs that are up, so an OSD that stays down does not hide
+        the restart of the others.
+        """
         bucket = request.get("bucket", "")
         osds = [self.osds[one] for one in request.get("osds", ()) if one in self.osds]
         restarted = [one["up_from"] > request.get("epoch", 0) for one in osds if one["up"]]
@@ -148,8 +170,12 @@ class Checks:
         }
 
 
-def states(client: CephClient, stored: Any, dump: Any, mgrs: Any) -> dict[str, Any]:  # noqa: ANN401 - JSON
-    """Return the state of each open request, for the facts. Without one, Ceph is asked nothing."""
+def request_states(client: CephClient, stored: Any, dump: Any, mgrs: Any) -> dict[str, Any]:  # noqa: ANN401 - JSON
+    """Return the state of each pending request for an OSD or for host maintenance, by name.
+
+    `stored` is the config-key dump of the requests. If there is no request, Ceph is not
+    queried. Return {} if the data cannot be parsed.
+    """
     try:
         checks = Checks(client, intents.parse(stored), dump)
         return dict(_states(checks, has_mgr=bool(mgrs and mgrs.get("available"))))

@@ -1,7 +1,8 @@
-"""Changes Ceph's maps for OSDs and hosts that leave.
+"""Runs the Ceph commands that remove or replace OSDs, and drain or maintain hosts.
 
-Each order reads its request and the OSD map anew. So an order has no effect on another OSD that
-has got the id meanwhile, and nothing is destroyed after its request was taken back.
+A request is a config-key entry that describes such work. An order is one step of that
+work. Each order reads its request and the OSD map again. So it never affects a new OSD
+that has reused the id, and it destroys nothing after the request was cancelled.
 """
 
 from __future__ import annotations
@@ -29,7 +30,10 @@ _DESTROYING = ("remove", "replace")
 
 
 class Order:
-    """One action for one stored request. `done` lists the commands that were sent."""
+    """One step of a stored request for an OSD or a host, such as marking the OSD out.
+
+    `done` lists the Ceph commands that were sent.
+    """
 
     def __init__(self, client: CephClient, order: Mapping[str, Any], *, check: bool) -> None:
         self._client, self._order, self._check = client, order, check
@@ -84,9 +88,10 @@ class Order:
         self.forget()
 
     def destroy(self) -> None:
-        """Destroy or purge the OSD, which was checked and then stopped.
+        """Destroy or purge the OSD. The caller must first check that this is safe, and stop it.
 
-        Ceph is not asked again: it cannot judge a stopped OSD while any data moves.
+        The safety check is not repeated: Ceph cannot check a stopped OSD while any data is
+        moving.
         """
         request = self._request
         if request.get("goal") not in _DESTROYING or request["done"]:
@@ -118,7 +123,11 @@ class Order:
             self._note("done")
 
     def set_noout(self) -> None:
-        """The note comes first. A flag without it would count as somebody else's, and stay."""
+        """Set `noout` on the CRUSH bucket of a host in maintenance, unless it is already set.
+
+        First record in the request that we set the flag. Otherwise, after an interruption, the
+        flag would look like somebody else's and would never be removed.
+        """
         bucket = self._request.get("bucket")
         if bucket and self._request["goal"] == "maintenance" and not self._checks.has_noout(bucket):
             self._note("noout")

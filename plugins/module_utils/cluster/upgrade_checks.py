@@ -1,4 +1,4 @@
-"""Asks Ceph whether upgraded daemons are back, and whether the next OSDs can follow."""
+"""Asks Ceph whether upgraded daemons have rejoined, and whether the next OSDs may stop."""
 
 from __future__ import annotations
 
@@ -20,9 +20,10 @@ _ASKING_SECONDS = 1.0
 
 
 def why_not_back(client: CephClient, daemons: Sequence[str], version: str) -> str:
-    """Name the first daemon that does not work with this version. Return "" if all do.
+    """Return a message about the first daemon that has not rejoined with `version`, or "".
 
-    Ceph's maps may still have the old process. Only the version tells it from the new one.
+    Ceph's maps may still list the old process. Only the version distinguishes the old process
+    from the new one.
     """
     for daemon in daemons:
         if not (_has_version(client, daemon, version) and restart_checks.instances(client, daemon)):
@@ -52,7 +53,11 @@ def why_next_osds_wait(client: CephClient, restarted: Sequence[str], osds: Seque
 
 
 def _has_fresh_reports(client: CephClient, osd: str) -> bool:
-    """OSDs report every few seconds. Until then `ok-to-stop` does not know of the restart."""
+    """Return whether the OSD is up and all its placement groups reported since its start.
+
+    OSDs report every few seconds. Before these reports arrive, `ok-to-stop` uses data from
+    before the restart.
+    """
     boots = [int(epoch) for epoch in restart_checks.instances(client, osd)]
     number = int(osd.partition(".")[2])
     groups = client.command("pg ls-by-osd", target="mgr", osd=number).get("pg_stats", ())

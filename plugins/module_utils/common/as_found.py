@@ -1,4 +1,7 @@
-"""The record of how a host was before its cluster was adopted. A release restores that state."""
+"""Defines and reads the file that describes a host before its cluster was adopted.
+
+`orchestrator release` uses this file to restore the host.
+"""
 
 from __future__ import annotations
 
@@ -40,7 +43,10 @@ def conf_path() -> Path:
 
 
 def read() -> Record | None:
-    """Return None if the host was not adopted. Raise HostError if the record is damaged."""
+    """Read the state that this host had before its adoption.
+
+    Return None if the host was not adopted. Raise HostError if the file is damaged.
+    """
     try:
         return Record(**json.loads(record_path().read_bytes()))
     except FileNotFoundError:
@@ -51,7 +57,10 @@ def read() -> Record | None:
 
 
 def had_keyring(path: str) -> bool:
-    """Return whether this keyring is older than the adoption. In doubt, it is."""
+    """Return whether the host was adopted and already had this keyring file before that.
+
+    Also return True if the adoption record cannot be read.
+    """
     try:
         record = read()
     except managed_file.HostError:

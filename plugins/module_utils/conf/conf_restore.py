@@ -1,4 +1,7 @@
-"""Computes the ceph.conf of a host that is released. It reads and writes no file."""
+"""Computes the ceph.conf that `orchestrator release` leaves on a host.
+
+No file is read or written here.
+"""
 
 from __future__ import annotations
 
@@ -15,9 +18,9 @@ if TYPE_CHECKING:
 def restored(copy: str, present: str, *added: Sections) -> str:
     """Return a ceph.conf with the options of `present` and `added`, in the layout of `copy`.
 
-    `copy` is the file at the adoption, and `present` is today's file without our lines. If the
-    options are those of the copy, the result is the copy, byte for byte. If somebody has added
-    comments since, today's layout is used, so that they are not lost.
+    `copy` is the text that was saved at the adoption. `present` is the current text without
+    our lines. If the options equal those of `copy`, return `copy` unchanged. If somebody has
+    added comments since the adoption, use the layout of `present` to keep the comments.
     """
     wanted = ceph_conf.parse(present)
     for sections in added:

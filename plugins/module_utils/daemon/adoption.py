@@ -1,4 +1,7 @@
-"""Records a host before its first change, and takes options out of its ceph.conf."""
+"""Adopts a host: saves its original state, and removes moved options from its ceph.conf.
+
+Moved options are those that are now in the mons' config database.
+"""
 
 from __future__ import annotations
 
@@ -43,7 +46,10 @@ def facts(errors: list[str]) -> dict[str, Any]:
 
 
 def record_files() -> list[managed_file.ManagedFile]:
-    """Return the copy of ceph.conf and the record, unless the host has them already."""
+    """Return the files that save the host's state before adoption, or [] if already saved.
+
+    One file is a copy of ceph.conf. The other lists the daemons, keyrings and enabled units.
+    """
     if as_found.read():
         return []
     keyrings = (
@@ -61,9 +67,11 @@ def record_files() -> list[managed_file.ManagedFile]:
 
 
 def files_without(moved: Mapping[str, Mapping[str, str]]) -> list[managed_file.ManagedFile]:
-    """Return the record with these options, and ceph.conf without them.
+    """Return the files to write after the options in `moved` were stored in the mons.
 
-    A line stays if somebody has changed its value meanwhile.
+    These are the adoption record, which now lists the options, and ceph.conf without the
+    options. A line stays in ceph.conf if its value differs from `moved`. Return [] if no line
+    must be removed.
     """
     text, record = managed_file.read(cluster.CONF), as_found.read() or as_found.Record()
     there = ceph_conf.parse(text)
@@ -97,10 +105,10 @@ def links() -> list[str]:
 
 
 def dependent_osds(record: as_found.Record) -> list[str]:
-    """List the OSDs that cannot start without our drop-in.
+    """List the OSDs that cannot start without our systemd drop-in.
 
-    They are newer than the adoption, so nothing else finds their disks at boot. Or they have got a
-    new key, which only our drop-in puts in place.
+    If an OSD was created after the adoption, only the drop-in finds its disk at boot. If an
+    OSD's key was rotated, only the drop-in installs the new key.
     """
     return sorted(
         name

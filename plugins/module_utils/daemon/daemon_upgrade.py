@@ -38,7 +38,10 @@ def _numbers(version: str) -> str:
 
 
 def restart(units: Sequence[str], seconds: float) -> None:
-    """Restart the units together. The time for opening the disks of OSDs does not count."""
+    """Restart the systemd units in parallel, and wait until they run, fail or time out.
+
+    The time that OSDs need to open their disks does not count towards the timeout.
+    """
     systemctl.run("reset-failed", units)  # Ceph's units allow only a few starts in 30 min
     systemctl.run("restart", units, "--no-block")
     systemctl.wait_running(units, _STOP_SECONDS + seconds)
@@ -56,7 +59,11 @@ def wait_until_ended(units: Sequence[str], seconds: float) -> list[str]:
 
 
 def wait_for_installed_version(daemons: Sequence[str], seconds: float) -> None:
-    """Wait for the new processes. Until then, Ceph may still count the old ones as ready."""
+    """Wait until the daemons run the installed Ceph version. Raise HostError on timeout.
+
+    Without this wait, a readiness check could pass because Ceph still lists the old
+    processes.
+    """
     seen, _ = readiness.wait_until_ready(
         lambda: readiness.Look(outdated_units(daemons), {}), _STOP_SECONDS + seconds
     )

@@ -1,4 +1,7 @@
-"""Puts the files and units of a host back as they were before the adoption. No daemon stops."""
+"""Restores a host's files and systemd units for `orchestrator release`.
+
+They return to their state before the adoption. No Ceph daemon is stopped.
+"""
 
 from __future__ import annotations
 
@@ -36,7 +39,11 @@ CRASH_KEYRING = "/etc/ceph/ceph.client.crash.keyring"
 
 @dataclass(frozen=True)
 class Changes:
-    """The changes in their order. The records go last, so an interrupted release can continue."""
+    """The changes to apply on the host, in the order of the fields.
+
+    `forget` lists our record files. They are deleted last, so that an interrupted
+    `orchestrator release` can continue.
+    """
 
     files: list[managed_file.ManagedFile]
     stop: list[str]
@@ -52,9 +59,11 @@ class Changes:
 
 
 def changes(returning: Sections, *, mons_changed: bool) -> Changes:
-    """Decide what to undo. `returning` has the options that go back into ceph.conf.
+    """Return the changes that undo the adoption of this host.
 
-    A host that joined after the adoption has no record. It keeps its ceph.conf and its keyrings.
+    `returning` has the options that move from the mons back into ceph.conf. A host that
+    joined the cluster after the adoption has no saved state, so it keeps its ceph.conf and
+    its keyrings.
     """
     record = as_found.read()
     osds = adoption.dependent_osds(record or as_found.Record())
@@ -95,7 +104,11 @@ def _remove(path: Path) -> None:
 def _conf(
     new: Collection[str], returning: Sections, *, mons_changed: bool
 ) -> managed_file.ManagedFile:
-    """Of our lines, only those stay that moved mons and new daemons need."""
+    """Return the restored ceph.conf, with the options in `returning` added.
+
+    The lines that we wrote are removed, with two exceptions: the sections of the daemons in
+    `new` (created after the adoption), and the mon addresses if `mons_changed` is true.
+    """
     text = managed_file.read(cluster.CONF)
     present = conf_record.revert_our_lines(text) if Path(conf_record.PATH).exists() else text
     sections = {_section(name) for name in new}
@@ -138,7 +151,11 @@ def _services_started_by_us() -> Iterator[str]:
 
 
 def _added_keyrings(record: as_found.Record, new: Collection[str]) -> Iterator[Path]:
-    """The host of a new mon keeps the admin's keyring, because it may be the only one."""
+    """Yield the paths of the keyrings to delete: those that the host lacked at its adoption.
+
+    The admin keyring is included only if the host had a mon at the adoption and has no new
+    mon. The host of a new mon may have the only copy of that keyring.
+    """
     kinds = {name.partition(".")[0] for name in record.daemons}
     had_mon = "mon" in kinds and not any(name.startswith("mon.") for name in new)
     for path in (cluster.MON_KEYRING, CRASH_KEYRING, *([cluster.ADMIN_KEYRING] if had_mon else [])):
@@ -147,7 +164,11 @@ def _added_keyrings(record: as_found.Record, new: Collection[str]) -> Iterator[P
 
 
 def _added_links(record: as_found.Record, new: Collection[str]) -> Iterator[Path]:
-    """New daemons must start at boot, so their units and all targets stay enabled."""
+    """Yield the symlinks to delete: those that enabled systemd units after the adoption.
+
+    The daemons in `new` were created after the adoption and must start at boot. If there are
+    any, their units and all Ceph targets stay enabled.
+    """
     targets = () if new else ("ceph.target", *(one.target for one in daemon_types.TYPES.values()))
     for link in map(Path, sorted({*adoption.links()} - {*record.links})):
         name = _daemon_of(link.name)

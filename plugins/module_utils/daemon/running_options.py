@@ -28,7 +28,10 @@ _SECONDS = 2.0
 
 
 def collect(daemons: Iterable[str]) -> dict[str, dict[str, dict[str, str]]]:
-    """Map the name of each daemon to such options. A daemon that does not answer is left out."""
+    """Map each daemon to its options that come neither from the mons nor from the defaults.
+
+    A daemon that does not answer in time is left out.
+    """
     until, found = time.monotonic() + _SECONDS, {}
     for name in daemons:
         if time.monotonic() > until:
@@ -43,14 +46,14 @@ def collect(daemons: Iterable[str]) -> dict[str, dict[str, dict[str, str]]]:
 def parse(diff: Mapping[str, Mapping[str, Any]]) -> dict[str, dict[str, str]]:
     """Read the answer to `config diff`. A secret value is replaced by its digest."""
     return {
-        name: {"value": _shown(name, values["final"]), "source": sources[0]}
+        name: {"value": _value_or_digest(name, values["final"]), "source": sources[0]}
         for name, values in diff.items()
         if (sources := [source for source in SOURCES if source in values])
     }
 
 
 def change(daemon: str, name: str, value: str) -> None:
-    """Give a running daemon another value until it restarts."""
+    """Set a Ceph option in a running daemon. The value lasts until the daemon restarts."""
     try:
         _ask(daemon, {"prefix": "config set", "var": name, "val": [value]})
     except managed_file.HostError as error:
@@ -58,13 +61,17 @@ def change(daemon: str, name: str, value: str) -> None:
         raise managed_file.HostError(problem) from error
 
 
-def _shown(name: str, value: object) -> str:
+def _value_or_digest(name: str, value: object) -> str:
     text = str(value).lower() if isinstance(value, bool) else str(value)
     return owned.digest(text) if redact.is_secret(name) or redact.redact(text) != text else text
 
 
 def _ask(daemon: str, command: Mapping[str, Any]) -> Any:  # noqa: ANN401 - JSON
-    """The name of a gateway's socket has a process id, and sockets of dead processes may remain."""
+    """Send a command to the daemon's admin socket. Return the answer or raise HostError.
+
+    Each matching socket is tried, because the name of an RGW socket contains a process id,
+    and sockets of dead processes may remain.
+    """
     kind, _, daemon_id = daemon.partition(".")
     stem, problem = f"ceph-{daemon_types.by_name(kind).entity(daemon_id)}", "no admin socket"
     for path in (*SOCKETS.glob(f"{stem}.asok"), *SOCKETS.glob(f"{stem}.[0-9]*.[0-9]*.asok")):

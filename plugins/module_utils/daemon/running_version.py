@@ -1,4 +1,7 @@
-"""Asks a daemon which version of Ceph it runs. After an upgrade of packages that is the old one."""
+"""Asks a running daemon for its Ceph version.
+
+After a package upgrade, a daemon runs the old version until it restarts.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +19,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import 
 def ask_daemon(kind: str, daemon_id: str) -> str:
     """Return a version such as `20.2.4`, or "" if the daemon does not answer.
 
-    The name of a gateway's socket has its process id, and killed processes leave their sockets.
+    Each matching admin socket is tried, because the name of an RGW socket contains a process
+    id, and sockets of dead processes may remain.
     """
     entity = daemon_types.by_name(kind).entity(daemon_id)
     own = re.compile(rf"ceph-{re.escape(entity)}(\.\d+\.\d+)?\.asok")

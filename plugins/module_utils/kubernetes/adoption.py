@@ -77,9 +77,9 @@ def build_adopted_deployment(live: Mapping[str, Any], wanted: Object, kind: str)
 
 
 def with_rooks_template(live: Mapping[str, Any] | None, wanted: Object) -> Object:
-    """Return the desired Deployment, with Rook's pod template if that is still good.
+    """Return the desired Deployment, with Rook's pod template if no new pod is needed.
 
-    It is good while we want the same pod as at the adoption.
+    Rook's template is kept as long as the desired pod is the same as at the adoption.
     """
     notes = (live["metadata"].get("annotations") or {}) if live else {}
     if live and notes.get(kubernetes_cluster.ADOPTED_AS) == kubernetes_renewal.pod_hash(wanted):
@@ -88,9 +88,10 @@ def with_rooks_template(live: Mapping[str, Any] | None, wanted: Object) -> Objec
 
 
 def adopt_node_service(live: Mapping[str, Any] | None, wanted: Object, container: str) -> Object:
-    """Return the desired Deployment of a crash collector or exporter, with Rook's pod if it fits.
+    """Return the desired Deployment of a crash collector or metrics exporter.
 
-    Tolerations do not count: Rook gives these pods only those of the daemons on their node.
+    Keep Rook's pod template if its settings match the desired ones. Tolerations are not
+    compared, because Rook copies them only from the daemons on the same node.
     """
     if live and is_unmanaged(live) and set(differences(live, wanted, container)) <= {"tolerations"}:
         return _with_adopted_template(live, wanted)

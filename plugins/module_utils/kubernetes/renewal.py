@@ -86,7 +86,7 @@ def with_previous_template(live: Mapping[str, Any], wanted: Object) -> Object:
 
 
 def pod_hash(wanted: Mapping[str, Any]) -> str:
-    """Return a hash of everything in the desired Deployment that can justify a new pod."""
+    """Return a hash of the parts of a Deployment whose change requires a new pod."""
     parts = _restart_relevant_parts(wanted["spec"]["template"])
     hashed = [_settings_hash(wanted), kubernetes_quantities.normalize_resources(parts)]
     return hashlib.sha256(json.dumps(hashed, sort_keys=True).encode()).hexdigest()[:16]

@@ -24,7 +24,10 @@ STAGES: Mapping[str, tuple[tuple[str, ...], Mapping[str, int]]] = {
 
 
 def report(deployment: Mapping[str, Any]) -> dict[str, str]:
-    """Return the fields of the facts that tell about a replacement. Usually there are none."""
+    """Return the facts `replace_request` and `replace_stage` of an OSD's Deployment.
+
+    They come from its annotations. Empty values are left out, so the result is usually {}.
+    """
     notes = deployment["metadata"].get("annotations") or {}
     shown = (one for one in ("ready-for-swap", "in-progress") if f"{REQUEST}-{one}" in notes)
     found = {"replace_request": notes.get(REQUEST, ""), "replace_stage": next(shown, "")}

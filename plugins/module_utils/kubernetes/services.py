@@ -214,7 +214,10 @@ def services(cluster: Cluster, name: str) -> list[Object]:
 
 
 def deployments_by_node(name: str, deployments: Iterable[Mapping[str, Any]]) -> dict[str, str]:
-    """Map each node to the name of its Deployment of this service, unless that is left alone."""
+    """Map each node to the name of its Deployment of the service `name`, such as `crash`.
+
+    Deployments marked `do-not-reconcile` are skipped.
+    """
     return {
         node: one["metadata"]["name"]
         for one in deployments

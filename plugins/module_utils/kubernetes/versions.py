@@ -24,7 +24,11 @@ _CEPH = re.compile(r"ceph version (\d+\.\d+\.\d+)(?:-(\d+))?")
 
 
 def knows_only_aes(image: str, detected: Mapping[str, Any] | None) -> bool:
-    """Whether the image cannot read the newer keys that the operator's own Ceph generates."""
+    """Whether the Ceph version in the image supports only cephx keys of the type `aes`.
+
+    The Ceph tools in the operator's pod generate a newer type by default. Return False if the
+    image's version is unknown.
+    """
     label = labels(image, detected).get("ceph-version", "")
     version = tuple(int(part) for part in re.findall(r"\d+", label)[:3])
     return bool(version) and (version < (19, 2, 6) or (20,) <= version < (20, 2, 4))

@@ -375,9 +375,10 @@ def service_facts(snapshot: kubernetes_daemons.Known, node: str, *, first: bool)
 
 
 def _with_orphans(report: Object, snapshot: kubernetes_daemons.Known, node: str) -> Object:
-    """Add the Deployments on deleted nodes to the drift of a crash collector or exporter.
+    """Return the service's report, plus a drift message per Deployment on a deleted node.
 
-    Only one ready node that runs the same service reports them. Its repair deletes them.
+    The service is the crash collector or the metrics exporter. Only one ready node that runs
+    it gets the messages. Updating the service on that node then deletes those Deployments.
     """
     if not snapshot.deleted_nodes:
         return report

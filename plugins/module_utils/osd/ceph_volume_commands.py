@@ -86,8 +86,9 @@ def raw(order: Order) -> list[str]:
 def volume(order: Order) -> list[str]:
     """Return the `ceph-volume lvm prepare` arguments that create one OSD.
 
-    This is for data on a logical volume, or metadata on a partition or beside other databases. The
-    command names every device, so ceph-volume's plan is not checked first.
+    Use this if the data device is a logical volume, or if the metadata device is a partition
+    or already has DB volumes of other OSDs. The command names every device, so no dry run is
+    needed.
     """
     command = ["lvm", "prepare", "--bluestore", "--data", order.volume or order.device]
     command += _device_class_arguments(order) + (["--dmcrypt"] if order.encrypted else [])

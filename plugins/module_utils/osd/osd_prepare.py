@@ -100,7 +100,7 @@ class Osds:
         }
 
     def reusable(self, ids: Sequence[int]) -> tuple[list[int], int]:
-        """Return those ids that no OSD has now, and the epoch of the OSD map."""
+        """Return the `ids` that are unused or belong to destroyed OSDs, and the OSD map epoch."""
         dump = self._command("osd dump")
         taken = {osd["osd"] for osd in dump["osds"] if "destroyed" not in osd["state"]}
         return [one for one in ids if one not in taken], int(dump["epoch"])

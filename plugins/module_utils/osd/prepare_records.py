@@ -81,7 +81,7 @@ class Record:
 def write(  # noqa: PLR0913 - the fields of a record
     by_id: str, device: str, size: int, fsid: str, mode: str, *, epoch: int = 0
 ) -> Record:
-    """Write a new record. When this function returns, the record is safely on the disk."""
+    """Record an attempt to prepare a device, sync the record to disk, and return it."""
     record = Record(str(uuid.uuid4()), by_id, device, size, fsid, mode, epoch)
     managed_file.write(
         managed_file.ManagedFile(str(record.path), json.dumps(asdict(record)), 0o600)
@@ -102,7 +102,7 @@ def delete(record: Record) -> None:
 
 
 def all_records() -> list[Record]:
-    """Read all records. Files that are not records are skipped."""
+    """Read the records of all unfinished OSD preparations. Skip invalid files."""
     return [record for path in sorted(FOLDER.glob("*.json")) for record in _read(path)]
 
 

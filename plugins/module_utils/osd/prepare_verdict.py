@@ -32,10 +32,11 @@ class Found:
 
 @dataclass(frozen=True)
 class Known:
-    """An OSD that Ceph knows. `new` is true until the OSD has been up for the first time.
+    """An OSD in the OSD map. `new` is true if the OSD has certainly never been up.
 
-    An OSD that takes over an id inherits the epoch of the old OSD's last start. So if Ceph calls a
-    stopped OSD new although the id has been up, `up_from` has that epoch.
+    An OSD that reuses an id inherits `up_from`, the epoch of the last start, from the old
+    OSD. The field is set here only if the OSD is down and has Ceph's state `new`. `since`
+    then decides whether that start belongs to the old OSD.
     """
 
     id: int
@@ -43,7 +44,11 @@ class Known:
     up_from: int = 0
 
     def since(self, epoch: int) -> Known:
-        """Return the OSD as new if its id has not started after this epoch."""
+        """Return this OSD, marked as new if the last start of its id was not after `epoch`.
+
+        `epoch` is the OSD map epoch before the preparation, so such a start belongs to the old
+        OSD with the same id.
+        """
         return Known(self.id, new=True) if 0 < self.up_from <= epoch else self
 
 

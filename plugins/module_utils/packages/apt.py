@@ -1,7 +1,8 @@
 """Finds and installs Ceph's packages with apt.
 
-apt gets its own lists, sources and pins in a cache folder. So the host's configuration stays as it
-is, and an `apt upgrade` by somebody else does not see the repository of the next release.
+We run apt with separate package lists, sources and pins in a cache folder. So the host's
+apt configuration does not change, and somebody else's `apt upgrade` does not see the
+repository of the next Ceph release.
 """
 
 from __future__ import annotations
@@ -61,7 +62,10 @@ class Apt:
         return {row[2]: row[3] for row in rows if row[0] == "ceph" and row[1] not in gone}
 
     def refresh(self) -> str:
-        """Read the repositories. Return what went wrong; the others can still be used."""
+        """Run `apt-get update`. Return the error text, or "" on success.
+
+        If one repository fails, the other repositories can still be used.
+        """
         (self._cache / "lists" / "partial").mkdir(parents=True, exist_ok=True)
         self._write("sources.list", self._source())
         self._write("preferences", "")
@@ -77,7 +81,11 @@ class Apt:
         return [(row[0].strip(), row[1].strip()) for row in rows if row[-1].endswith("Packages")]
 
     def download(self, wanted: Mapping[str, str]) -> None:
-        """Fetch all that `install` needs. Refuse if apt would remove a program of somebody else."""
+        """Download the wanted packages and their dependencies, without installing them.
+
+        Raise HostError if the installation would remove a manually installed package that is not
+        a library.
+        """
         self._pin(wanted)
         self._refuse_removals(self._install(wanted, "--simulate"))
         self._install(wanted, "--download-only")
@@ -98,7 +106,7 @@ class Apt:
             self._install({}, "--fix-broken", f"--option=DPkg::Path={path}")
 
     def _pin(self, wanted: Mapping[str, str]) -> None:
-        """Make apt take Ceph's libraries at the wanted version too, and not at the newest."""
+        """Pin all Ceph packages to the wanted version, so apt does not choose newer libraries."""
         pin = f"Package: src:ceph\nPin: version {next(iter(wanted.values()))}\nPin-Priority: 1001\n"
         self._write("preferences", pin)
 
@@ -155,7 +163,10 @@ class Apt:
         return path.replace(path.with_suffix(".asc" if armored else ".gpg"))
 
     def _write(self, name: str, ours: str) -> None:
-        """Write a copy of the host's file with our lines. The host's `NAME.d` still counts."""
+        """Write the text `ours`, followed by the host's `/etc/apt/<name>`, to the cache folder.
+
+        apt still reads the host's folder `/etc/apt/<name>.d`.
+        """
         text = f"{ours}\n{managed_file.read(str(ETC / name))}"
         file = managed_file.ManagedFile(str(self._cache / name), text, mode=0o600)
         for changed in managed_file.outdated_files([file]):
@@ -181,9 +192,10 @@ class Apt:
 
 
 def _path_without_restarts(folder: str) -> str:
-    """Return a PATH whose `systemctl` neither starts nor stops Ceph's units.
+    """Write a `systemctl` wrapper into `folder`, and return a PATH that finds it first.
 
-    The scripts of Ceph's packages would restart all daemons of the host at once. Other services,
+    The wrapper does not start, stop or restart Ceph's units. Without it, the scripts of
+    Ceph's packages would restart all daemons of the host at the same time. Other services,
     such as sshd, restart as usual.
     """
     wrapper = Path(folder) / "systemctl"

@@ -32,7 +32,11 @@ class Dnf:
         return dict(re.findall(r"^ceph-\d\S* (\S+) (\S+)$", listed, re.MULTILINE))
 
     def refresh(self) -> str:
-        """Read the repositories. dnf works with all of them or not at all, so errors are raised."""
+        """Refresh the repository metadata and return "".
+
+        Raise HostError if a repository fails, because dnf then cannot use the other repositories
+        either.
+        """
         self._dnf("makecache", "--refresh")
         return ""
 
@@ -49,7 +53,10 @@ class Dnf:
         self._dnf("install", *_specs(wanted))
 
     def repair(self, wanted: Mapping[str, str]) -> None:
-        """Refuse to go on while an interrupted transaction has left two versions of a package."""
+        """Raise HostError if an interrupted transaction left two versions of a Ceph package.
+
+        Nothing is repaired here. The message says which command to run.
+        """
         listed = self._dnf("repoquery", "--duplicates", "--queryformat", "%{name}\n")
         doubled = sorted(set(listed.split()) & {*wanted, *self.installed()})
         if doubled:

@@ -1,4 +1,4 @@
-"""Tells which versions of Ceph a host can get, and installs one without restarting a daemon."""
+"""Lists the Ceph versions available to a host, and installs one without daemon restarts."""
 
 from __future__ import annotations
 
@@ -38,7 +38,10 @@ _CRASH = "ceph-crash.service"
 
 
 def facts() -> dict[str, Any]:
-    """Describe the host's packages. Repositories are slow, so they are not read."""
+    """Return the package manager's name and the state of our package installation.
+
+    `offers`, the available versions, is None here, because reading the repositories is slow.
+    """
     return {
         "manager": manager_name(),
         "ours": RECORD.exists(),
@@ -53,9 +56,12 @@ def manager_name() -> str:
 
 
 def offers(query: Mapping[str, Any], source: object) -> dict[str, Any]:
-    """Read the repositories, and tell which versions of the queried packages they have."""
+    """Return the available and installed versions of Ceph's packages, and any error text.
+
+    This refreshes the repository metadata.
+    """
     try:
-        with opened(source, query["release"], _QUERY_SECONDS) as manager:
+        with locked_package_manager(source, query["release"], _QUERY_SECONDS) as manager:
             error, installed = manager.refresh(), manager.installed()
             versions = _versions(manager, query["names"], installed)
     except (HostError, OSError) as failure:
@@ -64,8 +70,14 @@ def offers(query: Mapping[str, Any], source: object) -> dict[str, Any]:
 
 
 @contextlib.contextmanager
-def opened(source: object, release: str, seconds: float) -> Iterator[apt.Apt | dnf.Dnf]:
-    """Yield the host's package manager, after an installation by a killed run has ended."""
+def locked_package_manager(
+    source: object, release: str, seconds: float
+) -> Iterator[apt.Apt | dnf.Dnf]:
+    """Take the installation lock, and yield the host's package manager.
+
+    This waits for the lock, because an installation from a killed run may still be in
+    progress.
+    """
     name = manager_name()
     if not name:
         raise HostError("this host has neither apt nor dnf; install Ceph's packages yourself")
@@ -81,7 +93,8 @@ def _versions(
 ) -> dict[str, dict[str, str]]:
     """Map each version of Ceph, such as `18.2.7`, to its packages and their full versions.
 
-    The build that the host has is preferred, so that one more package does not replace all others.
+    If a version has several builds, prefer the installed build. Adding one package then does
+    not replace all the other packages.
     """
     offered = manager.offered(sorted({*names, *installed}))
     found: dict[str, dict[str, str]] = {}
@@ -100,20 +113,23 @@ def _ceph_version(full: str) -> str:
 def ensure(
     manager: apt.Apt | dnf.Dnf, names: Sequence[str], version: str, *, check: bool
 ) -> dict[str, Any]:
-    """Install the packages, and bring Ceph's other packages to this version. Return the result."""
+    """Install the packages `names`, and change all installed Ceph packages to `version`.
+
+    Return the result for the Ansible module.
+    """
     before, interrupted = manager.installed(), bool(_unfinished())
     if not interrupted and all(_ceph_version(before.get(name, "")) == version for name in names):
         return {"changed": False, "packages": before}
     _refuse_older_release(before, version)
-    wanted = _wanted(manager, names, version, before)
+    wanted = _packages_to_install(manager, names, version, before)
     if not check:
         if interrupted:
             manager.repair(wanted)
         manager.download(wanted)
-        _note(version)
+        _record_unfinished_version(version)
         manager.install(wanted)
         _reload_units()
-        _note("")
+        _record_unfinished_version("")
     after = {**before, **wanted} if check else manager.installed()
     return {"changed": True, "packages": after, "diff": {"before": before, "after": after}}
 
@@ -127,7 +143,7 @@ def _refuse_older_release(installed: Mapping[str, str], version: str) -> None:
         )
 
 
-def _wanted(
+def _packages_to_install(
     manager: apt.Apt | dnf.Dnf, names: Sequence[str], version: str, installed: Mapping[str, str]
 ) -> dict[str, str]:
     error = manager.refresh()
@@ -146,14 +162,17 @@ def _wanted(
 
 
 def _reload_units() -> None:
-    """Read the new unit files, and restart the crash collector. No client depends on that one."""
+    """Run `systemctl daemon-reload`, and restart the crash collector if it is running.
+
+    This restart is safe, because no client depends on the crash collector.
+    """
     if systemctl.is_systemd_running():
         systemctl.run("daemon-reload")
         units = systemctl.show([_CRASH])
         systemctl.run("restart", [name for name, unit in units.items() if unit.running])
 
 
-def _note(unfinished: str) -> None:
+def _record_unfinished_version(unfinished: str) -> None:
     text = json.dumps({"unfinished": unfinished})
     managed_file.write(managed_file.ManagedFile(str(RECORD), f"{text}\n"))
 

@@ -1,4 +1,4 @@
-"""Reads the repository of Ceph's packages that the inventory names."""
+"""Parses the inventory setting that names the repository of Ceph's packages."""
 
 from __future__ import annotations
 
@@ -20,7 +20,10 @@ _PLACE = re.compile(r"(https?://[^\s/@]+|file://)(/\S*)?")
 
 @dataclass(frozen=True)
 class Repository:
-    """`key` is the URL of the signing key. A `trusted` repository needs no signature."""
+    """An apt or dnf repository with Ceph's packages.
+
+    `key` is the URL of the signing key. A `trusted` repository needs no signature.
+    """
 
     url: str
     key: str = ""
@@ -34,7 +37,11 @@ class Repository:
 
 
 def parse(given: object, manager: str, release: str) -> Repository | None:
-    """Return the repository for a release, such as `18.2.7` or `reef`. None if none is given."""
+    """Parse a repository setting: a URL, a path, `upstream` or a dict. Return None if empty.
+
+    `release`, such as `18.2.7` or `reef`, replaces `{release}` in the URL. Raise HostError if
+    the setting is invalid.
+    """
     if not given:
         return None
     values: dict[str, Any] = dict(given) if isinstance(given, dict) else {"url": given}

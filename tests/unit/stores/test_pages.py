@@ -26,21 +26,21 @@ class Server:
 
 def test_all_pieces_make_one_list():
     server = Server()
-    found = pages.whole(server.list)
+    found = pages.read_all(server.list)
     assert found == {"items": NAMES, "metadata": {"resourceVersion": "7"}}
     assert server.asked == [(500, ""), (500, "2"), (500, "4")]
 
 
 def test_where_the_server_forgot_the_place_everything_is_asked_for_at_once():
     server = Server(error=410)
-    assert pages.whole(server.list)["items"] == NAMES
+    assert pages.read_all(server.list)["items"] == NAMES
     assert server.asked == [(500, ""), (500, "2"), (None, "")]
 
 
 def test_other_errors_are_raised():
     with pytest.raises(ApiException, match="500"):
-        pages.whole(Server(error=500).list)
+        pages.read_all(Server(error=500).list)
 
 
 def test_a_list_that_is_null_is_an_empty_one():
-    assert pages.whole(lambda **_: {"items": None})["items"] == []
+    assert pages.read_all(lambda **_: {"items": None})["items"] == []
