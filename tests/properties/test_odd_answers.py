@@ -64,8 +64,10 @@ PLACES = [(command, path) for command in ANSWERS for path in places(ANSWERS[comm
 def test_one_odd_value_only_costs_its_own_section(where: Any, odd: Any) -> None:
     command, path = where
     errors: list[str] = []
-    whole = cluster_view.shape(ANSWERS, errors)
-    sections = cluster_view.shape({**ANSWERS, command: put(ANSWERS[command], path, odd)}, errors)
+    whole = cluster_view.build_sections(ANSWERS, errors)
+    sections = cluster_view.build_sections(
+        {**ANSWERS, command: put(ANSWERS[command], path, odd)}, errors
+    )
     touched = {name for name, (asked, _make) in cluster_view._SECTIONS.items() if command in asked}
     assert {name: sections.get(name) for name in whole if name not in touched} == {
         name: whole[name] for name in whole if name not in touched
