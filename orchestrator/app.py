@@ -87,9 +87,10 @@ class Workstation:
             return self.recorder.end(converge(self.cluster.key, self.world, patience))
 
     def _tolerate_write_errors(self) -> None:
-        """Let the run continue if its status or the mons' first quorum cannot be saved.
+        """Let the run continue if the state files on this machine cannot be written.
 
-        A full disk on the workstation must not leave the hosts half changed.
+        This covers the cluster's status, and the record that the mons have reached a quorum. A
+        full disk on the workstation must not leave the hosts half changed.
         """
         world, tell = self.world, self.recorder.trouble
         if not isinstance(world.statuses, optional_writes.Statuses):  # --wait runs many times
@@ -110,10 +111,12 @@ class Workstation:
         return replace(wanted, notices=notices), seen
 
     def request(self, step: Step, *, check: bool = False) -> Outcome:
-        """Run the step that stores a request, such as an OSD drain. Call `plan` first.
+        """Run a step that stores a user's request, for example to drain an OSD.
 
-        This takes no cluster lock, so a request can be stored or cancelled during another run.
-        The cached facts are discarded, because the user may have taken a long time to confirm.
+        Call `plan` first, because this method uses the facts that `plan` caches. It then drops
+        that cache: the facts may be old if the user took a long time to confirm.
+
+        No cluster lock is taken, so a request can be stored or cancelled during another run.
         """
         facts = self.world.facts.pop(self.cluster.key)
         found = variables.for_step(step, facts, step.fsid or Fsid(""))

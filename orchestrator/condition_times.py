@@ -1,8 +1,10 @@
-"""The conditions in the status of a cluster, in the form that Kubernetes uses.
+"""Builds `status.conditions` of a CephCluster, in the form that Kubernetes uses.
 
-There is one condition of each type, with the time of its last change. Rook's own conditions
-(Progressing, Ready, Deleting) describe the work. Two more describe the result: Healthy says whether
-Ceph itself reports no problem, and UpToDate whether the hosts are as the manifest says.
+There is at most one condition of each type, with the time of its last change.
+
+- Progressing, Ready, Deleting: the state of the orchestrator's work, as in Rook
+- Healthy: whether Ceph itself reports no problem
+- UpToDate: whether the hosts match the manifest
 """
 
 from collections.abc import Mapping, Sequence

@@ -17,8 +17,8 @@ PAUSE_SECONDS = 2.0
 class Patience:
     """How long to wait for a temporary obstacle to end, such as a mon election.
 
-    The timeout (`seconds`) also counts the time for gathering facts, which may take longer than the
-    pauses.
+    While we wait, we pause and gather facts in a loop. Both count towards the timeout
+    `seconds`, because gathering facts may take longer than a pause.
     """
 
     seconds: float
@@ -82,10 +82,11 @@ def _skip_failed_hosts(result: Result, world: World) -> bool:
 
 
 def _skip_failed_changes(result: Result, world: World, earlier_failures: Sequence[Failure]) -> bool:
-    """Add the changes of a failed step to `world.given_up`, so that later passes skip them.
+    """Add a failed step's changes to `world.given_up`, so that they are not tried again.
 
-    Returns False if nothing was added. For example, nothing is added if the same failure has
-    occurred before. That indicates a general problem, such as a lost connection to the cluster.
+    Returns False if nothing was added. This happens, for example, if all failures of the step
+    are already in `earlier_failures`. A repeated failure indicates a general problem, such as
+    a lost connection to the cluster.
     """
     step, outcome = result.step, result.outcome
     if (

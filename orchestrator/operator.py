@@ -56,10 +56,10 @@ AnsibleFor = Callable[[OneCluster, Callbacks], ClusterAnsible]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Settings:
-    """The settings from the command line and the environment.
+    """The operator's settings from the command line and the environment.
 
-    If `namespace` is empty, the CephClusters of all namespaces are managed. If `listen` is None,
-    there is no HTTP server.
+    - `namespace`: manage only the CephClusters in this namespace; empty means all
+    - `listen`: the host and port of the HTTP server; None means no server
     """
 
     home: files.Home
@@ -176,7 +176,8 @@ def manager_inputs(
 def client_profiles(settings: Settings, connection: Connection) -> ClientProfiles:
     """Create the object that writes the ClientProfile resources for the CSI drivers.
 
-    It takes their namespace from $POD_NAMESPACE, as the Ansible roles do.
+    The ClientProfiles are written to the namespace $POD_NAMESPACE. The Ansible roles use the
+    same namespace.
     """
     return ClientProfiles(connection=connection, home=settings.environment.get("POD_NAMESPACE", ""))
 

@@ -55,29 +55,35 @@ class Ansible(Protocol):
 
 @dataclass(frozen=True, slots=True)
 class ObjectDeletion:
-    """Makes a pass delete only these resources, for `orchestrator delete KIND/NAME`."""
+    """Tells a reconcile pass to do nothing but delete the resources in `objects`.
+
+    `orchestrator delete KIND/NAME` uses this.
+    """
 
     objects: Children
 
 
 @dataclass(frozen=True, slots=True)
 class Release:
-    """Makes a pass undo the adoption of a cluster, for `orchestrator release`."""
+    """Tells a reconcile pass to undo a cluster's adoption, for `orchestrator release`."""
 
 
 @dataclass(slots=True, kw_only=True)
 class World:
-    """The dependencies of a reconcile pass (stores, Ansible, clock), and state between passes.
+    """The dependencies of a reconcile pass, and the state that is kept for the next pass.
 
-    Unit tests replace the dependencies.
+    The dependencies include the stores, Ansible and the clock. Unit tests replace them.
 
-    - `at_work`: a context manager; passes inside it share what Ansible has prepared, such as pods
+    - `at_work`: returns a context manager. Inside its block, each reconcile pass can reuse
+      what Ansible has prepared, such as pods.
     - `looked`: when facts were last gathered
     - `failed_hosts`: hosts that are skipped in this run because a task failed there
     - `given_up`: changes that are not tried again in this run, and why
     - `refused`: since when Ceph has refused all OSD restarts
-    - `errand`: a special task that replaces the normal plan; the status is then not written
-    - `locks`: the variables of the last playbook run, if its lock must still be released
+    - `errand`: replaces the normal plan, to delete single resources or to undo an adoption.
+      If it is set, the status is not written.
+    - `locks`: the variables of the last playbook run, if the cluster lock that this run took
+      must still be released
     """
 
     specs: SpecSource
@@ -209,7 +215,10 @@ def _packages(cluster: CephCluster, world: World, facts: Facts) -> package_plan.
 
 
 def plan_for_predicted_facts(cluster: CephCluster, world: World, facts: Facts) -> Plan:
-    """Compute a plan from predicted facts, without changing the state in `world`."""
+    """Compute the plan for facts that are expected after a change, as a preview.
+
+    The state in `world` is not changed.
+    """
     return _plan(cluster, replace(world, restarts={}, refused={}), facts)
 
 
@@ -372,9 +381,10 @@ def _first_step_variables(key: ClusterKey, world: World, plan: Plan, facts: Fact
 
 
 def _is_lock_still_held(world: World, hosts: Sequence[HostName], facts: Facts) -> bool:
-    """Whether we still hold the cluster lock on these hosts and need not take it again.
+    """Whether we still hold the cluster lock on `hosts` and need not take it again.
 
-    The facts must be recent (see FRESH), and half of the lock's lifetime must remain.
+    The result is False if the facts are older than `FRESH`, or if less than half of the
+    lock's lifetime remains.
     """
     fresh = world.looked is not None and world.now() - world.looked < FRESH
     return fresh and planning.locks.is_own_lock_valid(facts, hosts, world.owner.seconds / 2)

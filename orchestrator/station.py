@@ -49,10 +49,13 @@ from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, Connection, 
 class Wanted:
     """Selects the CephCluster in Kubernetes that a command works on.
 
-    Either `manifest` or `key` identifies it. If both are None, Kubernetes must have exactly one
-    CephCluster. With `preview=True`, the manifest's spec replaces the spec in Kubernetes, in memory
-    only. Otherwise the two specs must be equal. The field `children` has the manifest's other
-    resources, such as CephBlockPools.
+    - `manifest`: the CephCluster from the user's manifest
+    - `children`: the manifest's other resources, such as CephBlockPools
+    - `key`: the namespace and name of the CephCluster, if there is no manifest
+    - `preview`: if True, the manifest's spec replaces the spec from Kubernetes, in memory
+      only. If False, the two specs must be equal.
+
+    Without `manifest` and `key`, Kubernetes must have exactly one CephCluster.
     """
 
     manifest: CephCluster | None = None
@@ -300,6 +303,9 @@ def _hold_lease(lease: Lease, token: Token) -> Iterator[None]:
 
 @contextmanager
 def _hold_lease_if_free(lease: Lease, token: Token) -> Iterator[None]:
-    """Hold the Lease within a block, unless somebody else has it."""
+    """Hold the Lease while the block runs, if the Lease is free.
+
+    If somebody else holds the Lease, the block runs without it.
+    """
     with _hold_lease(lease, token) if lease.confirm() else nullcontext():
         yield

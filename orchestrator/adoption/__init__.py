@@ -1,8 +1,10 @@
-"""Describes a running cluster in manifests, for `orchestrator adopt` (pure).
+"""Describes a running cluster in manifests, for `orchestrator adopt`.
 
-As a test, a plan is computed from these manifests and the same facts. If this plan would
-change the running cluster, the adoption is refused. If it would change only a child
-resource, such as a pool, that resource is left out of the manifests.
+This package does no I/O. It tests the manifests by computing a plan from them:
+
+- If the plan would change the running cluster, the adoption is refused.
+- If the plan would change only a child resource, such as a pool, that resource is left
+  out of the manifests.
 """
 
 from collections.abc import Collection

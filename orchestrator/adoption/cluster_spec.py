@@ -52,7 +52,10 @@ def running_versions(cluster: Cluster) -> set[str]:
 
 
 def why_option_stays(option: file_options.FileOption, facts: Facts) -> str:
-    """Say why `--take-options` leaves an option in ceph.conf. Empty if it is moved."""
+    """Return the reason why `--take-options` leaves an option in ceph.conf.
+
+    Empty if the option can move to the manifest's `cephConfig`.
+    """
     used = any(
         option.name in options
         for host in facts.hosts.values()
@@ -70,10 +73,12 @@ def _options_from_ceph_conf(facts: Facts) -> Iterator[tuple[str, str, str]]:
 def _options_to_preserve(
     spec: Fields, facts: Facts, cluster: Cluster
 ) -> Iterator[tuple[str, str, str]]:
-    """Yield (section, name, value) for Ceph options that `cephConfig` must preserve.
+    """Yield (section, name, value) for Ceph options that must be listed in `cephConfig`.
 
-    Otherwise a field of `spec` would change the option. Or the option would be removed,
-    because an earlier manifest set it.
+    Without such an entry, the next run would change the option. There are two cases:
+
+    - A field of `spec` implies a value that differs from the current value.
+    - An earlier manifest set the option, but `spec` does not. The run would remove it.
     """
     try:
         wanted = config.settings_from_spec(

@@ -108,9 +108,10 @@ def _object_stores(facts: Facts, cluster: Cluster) -> Iterator[Document]:
 
 
 def _common_options(found: list[found_gateways.FoundGateway]) -> dict[str, str]:
-    """The options that all these gateways have. Added gateways need them too.
+    """Return the gateway-specific options that have the same value in all given gateways.
 
-    Secrets are left out, and so are values that ceph.conf would not read back as they are.
+    Gateways that are added later need these options too. Secrets and empty values are left
+    out. So are values with characters that are special in ceph.conf, such as `#` or quotes.
     """
     return {
         name: value

@@ -33,7 +33,11 @@ def cluster_refusals(main: Document, facts: Facts) -> Iterator[Reason]:
 def keep_exact_resources(
     main: Document, resources: Sequence[Document], facts: Facts
 ) -> tuple[list[Document], list[str]]:
-    """Return the resources that match Ceph exactly, and why each other one is left out."""
+    """Select the resources whose manifests match the running cluster exactly.
+
+    Return two lists: these resources, and a note with the reason for each omitted resource.
+    `main` is the CephCluster.
+    """
     kept: dict[tuple[str, str], Document] = {}
     notes = []
     # The list of disks may be long, and no resource depends on it.

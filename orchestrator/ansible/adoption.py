@@ -1,4 +1,7 @@
-"""Builds the Ansible variables for an adoption or for `orchestrator release` (pure)."""
+"""Builds the Ansible variables for an adoption or for `orchestrator release`.
+
+This module does no I/O.
+"""
 
 from typing import Any
 

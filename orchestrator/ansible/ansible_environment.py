@@ -1,7 +1,8 @@
-"""Makes the environment variables for Ansible.
+"""Builds the environment variables for Ansible.
 
-The working directory may have the ansible.cfg of another project. Its settings for connections are
-used. Settings that would change how our playbooks work are replaced.
+The working directory may contain the ansible.cfg of another project. We use the
+connection settings from that file. We override the settings that would change how our
+playbooks work.
 """
 
 import locale
@@ -93,10 +94,10 @@ The ansible.cfg of another project may have other values.
 
 @dataclass(frozen=True, slots=True)
 class AnsibleEnvironment:
-    """Makes the environment variables for Ansible's programs.
+    """Builds the environment variables for programs such as ansible-playbook.
 
-    The field `config` is the user's ansible.cfg. The field `here` is the directory in which the
-    command was started.
+    - `config`: the user's ansible.cfg
+    - `here`: the directory in which the user started the command
     """
 
     config: Config

@@ -1,7 +1,9 @@
-"""Turns the `diff` of an Ansible task into texts that can be compared (pure).
+"""Turns the `diff` of an Ansible task into texts that can be compared.
 
-A `diff` has the content of a file before and after the task, or two mappings. If a task handles
-keys, Ansible hides its `diff`. Then only the number of such changes is known.
+A `diff` has the content of a file before and after the task, or two mappings. If a task
+handles keys, Ansible hides its `diff`. Then only the number of such changes is known.
+
+This module does no I/O.
 """
 
 import json
@@ -13,7 +15,10 @@ from orchestrator.model.outcome import Difference
 
 
 def secret_changes_summary(host: HostName, count: int) -> Difference:
-    """Return one Difference that says only how many secret changes a host has."""
+    """Return a Difference that counts a host's changes to keys and other secrets.
+
+    The content of these changes is not shown.
+    """
     text = f"{count} more changes, whose content is secret\n"
     return Difference(host=host, task="", subject="keys and secrets", before="", after=text)
 

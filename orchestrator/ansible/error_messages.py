@@ -1,7 +1,9 @@
-"""Turns Ansible's errors about an inventory into one message that a person can act on (pure).
+"""Turns Ansible's errors about an inventory into one helpful message.
 
-Ansible tries several plugins on a file and prints an error for each one that fails. Only the error
-of the plugin that fits the file is useful.
+Ansible tries several plugins on a file and prints an error for each one that fails. Only
+the error of the plugin that fits the file is useful.
+
+This module does no I/O.
 """
 
 import re

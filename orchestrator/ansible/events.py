@@ -1,7 +1,10 @@
-"""Turns the events of ansible-runner into progress lines and one Outcome (pure).
+"""Turns the events of ansible-runner into progress lines and one Outcome.
 
-Only the failures and one report for each host are kept. ansible-runner drops the content of a
-result that is too large. Such a result counts as "no answer", never as an empty answer.
+Only the failures and one report for each host are kept. ansible-runner drops the content
+of a result that is too large. Such a result counts as "no answer", never as an empty
+answer.
+
+This module does no I/O.
 """
 
 from collections import Counter

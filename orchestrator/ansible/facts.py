@@ -74,7 +74,11 @@ def update_facts(facts: Facts, outcome: Outcome) -> Facts:
 
 
 def with_offers(facts: Facts, asked: Iterable[HostName], outcome: Outcome) -> Facts:
-    """Return `facts` with the answers of the package repositories of the `asked` hosts."""
+    """Return a copy of `facts` that says what the hosts' package repositories offer.
+
+    Only the hosts in `asked` are updated from `outcome`. If a host reported nothing about its
+    repositories, the error "no answer" is recorded instead.
+    """
     silence = Offers(error="no answer")
     return facts.merged(
         {name: _updated_host(facts.hosts[name], outcome, silence) for name in asked}, facts.cluster
@@ -84,8 +88,8 @@ def with_offers(facts: Facts, asked: Iterable[HostName], outcome: Outcome) -> Fa
 def _updated_host(old: Host, outcome: Outcome, offers: Offers | None) -> Host:
     """Return the host's new facts from the outcome of a playbook run.
 
-    If the run returned no answer of the host's package repositories, `offers` is used
-    instead.
+    `offers` is a fallback. It is used if the outcome does not say what the host's package
+    repositories offer.
     """
     host = _host_from_outcome(_member(old), outcome)
     return replace(host, packages=replace(host.packages, offers=host.packages.offers or offers))

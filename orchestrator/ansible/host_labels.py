@@ -1,7 +1,9 @@
-"""Reads hosts' labels and taints from the variables `ceph_labels` and `ceph_taints` (pure).
+"""Reads hosts' labels and taints from the variables `ceph_labels` and `ceph_taints`.
 
-Both have the same form and limits as in Kubernetes. So a manifest can place daemons on hosts in the
-same way as on nodes.
+Both have the same form and limits as in Kubernetes. So a manifest can place daemons on
+hosts in the same way as on nodes.
+
+This module does no I/O.
 """
 
 import re

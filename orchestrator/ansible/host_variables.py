@@ -1,4 +1,7 @@
-"""The variables of a step that differ from host to host (pure)."""
+"""Builds the Ansible host variables for one step of the plan.
+
+This module does no I/O.
+"""
 
 from collections.abc import Sequence
 from dataclasses import asdict

@@ -1,4 +1,7 @@
-"""Reads the user's inventory, and makes the small inventory that each step adds to it (pure)."""
+"""Parses the user's inventory, and builds an extra inventory for each step of the plan.
+
+This module does no I/O.
+"""
 
 import contextlib
 import ipaddress
@@ -81,10 +84,13 @@ def _groups(listing: Mapping[str, Any]) -> dict[str, frozenset[str]]:
 def _groups_of(
     name: str, groups: Mapping[str, frozenset[str]], variables: Mapping[str, Any]
 ) -> tuple[str, ...]:
-    """Return the groups of a host.
+    """Return the inventory groups of a host.
 
-    ceph-ansible lets users rename its groups, for example with `mon_group_name`. A renamed group is
-    listed a second time, as in `monitors (ceph-ansible's mon_group_name)`.
+    ceph-ansible lets users rename groups, for example with `mon_group_name: monitors`. The
+    result then has two entries for this group:
+
+    - `monitors`
+    - `monitors (ceph-ansible's mon_group_name)`
     """
     own = sorted(group for group, hosts in groups.items() if name in hosts)
     renamed = {f"{kind}_group_name": usual for kind, usual in GROUPS.items()}

@@ -19,8 +19,9 @@ Renew = Callable[[Variables, Callable[[], bool]], None]
 def while_running(renew: Renew, variables: Variables, *, check: bool) -> Iterator[None]:
     """Renew the cluster lock periodically while the block runs.
 
-    Each renewal calls `renew(variables, ended)`. After the block, `ended()` returns True. A renewal
-    that is still running must then return soon.
+    A thread calls `renew(variables, ended)` for each renewal. The callback `ended()` returns
+    True once the block has ended. `renew` must then return soon, because this function waits
+    for the thread.
     """
     if check or not variables.extra.get("lock_renewal_hosts"):
         yield

@@ -1,6 +1,8 @@
-"""Decides on which hosts a run takes the lock, and when it releases the lock (pure).
+"""Decides on which hosts a run takes the cluster lock, and when the lock is released.
 
 The lock makes sure that only one run at a time changes the cluster.
+
+This module does no I/O.
 """
 
 from dataclasses import replace
@@ -34,10 +36,11 @@ def hosts_to_lock(found: Variables, facts: Facts) -> tuple[HostName, ...]:
 def add_lock_variables(
     variables: Variables, facts: Facts, owner: Owner, *, last: bool, kept: bool = False
 ) -> Variables:
-    """Add the variables that make a playbook take the cluster lock before it starts its work.
+    """Add the variables that make a playbook take the cluster lock before it starts work.
 
-    With `last=True`, the playbook also releases the lock at its end. Pass `kept=True` if we already
-    hold the lock. It is then not taken again, but is still renewed during a long run.
+    - `last`: the playbook also releases the lock when it ends
+    - `kept`: we already hold the lock, so the playbook does not take it again. The lock is
+      still renewed during a long run.
     """
     holding = hosts_to_lock(variables, facts)
     ours = (name for name, host in facts.hosts.items() if host.lock and host.lock.id == owner.id)

@@ -1,4 +1,7 @@
-"""Validates the inventory's package settings, and builds role variables (pure)."""
+"""Validates the inventory's package settings, and builds role variables.
+
+This module does no I/O.
+"""
 
 import re
 from collections.abc import Mapping

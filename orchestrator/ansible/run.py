@@ -59,9 +59,11 @@ OnProgress = Callable[[Progress], None]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Callbacks:
-    """Functions that a run calls: to report progress, and to ask whether it was cancelled.
+    """The functions that are called during an Ansible run.
 
-    `on_detection` is called before an image is asked for its version of Ceph.
+    - `on_progress`: receives each progress event
+    - `canceled`: returns True if the run must stop
+    - `on_detection`: is called before the Ceph version of a container image is detected
     """
 
     on_progress: OnProgress

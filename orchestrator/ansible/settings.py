@@ -1,9 +1,11 @@
-"""Makes Ansible's variables for the settings, mgr modules and dashboard of a step (pure).
+"""Makes Ansible's variables for the settings, mgr modules and dashboard of a step.
 
 If a step has no value for a variable, the role's default is used.
 
-An option may come from a Secret. Usually only the Secret's name is passed on. Its content is read
-only by tasks that hide their output.
+An option may come from a Secret. Usually only the Secret's name is passed on. Its content
+is read only by tasks that hide their output.
+
+This module does no I/O.
 """
 
 from collections.abc import Mapping

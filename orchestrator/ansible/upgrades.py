@@ -1,4 +1,7 @@
-"""Builds the Ansible variables for a step that upgrades daemons (pure)."""
+"""Builds the Ansible variables for a step that upgrades daemons.
+
+This module does no I/O.
+"""
 
 from typing import Any
 
@@ -44,9 +47,13 @@ def _restart_variables(step: Step, facts: Facts) -> dict[str, Any]:
 
 
 def _variables_for_next_part(step: Step, facts: Facts) -> dict[str, Any]:
-    """Let the run of the last mon or mgr ask which OSDs may stop. That saves a look at the hosts.
+    """Return variables that make a mon or mgr upgrade also ask Ceph which OSDs may stop.
 
-    The last mon counts too, because mgrs on hosts with a new release then upgrade themselves.
+    The OSD upgrade can then start without gathering facts again. The result is empty unless
+    the step upgrades the last outdated mon or the last outdated mgr.
+
+    The OSDs may come directly after the last mon, because mgrs then upgrade themselves if
+    their host has a new major release. The variables also list these mgrs.
     """
     kind = DaemonType.MON if isinstance(step, MonStep) else DaemonType.MGR
     version = facts.hosts[step.changes[0].host or step.admin_host].ceph_version

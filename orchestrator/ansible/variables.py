@@ -1,7 +1,9 @@
-"""Turns a step of the plan into a playbook, its hosts and its variables (pure).
+"""Turns a step of the plan into a playbook, its hosts and its variables.
 
-The argument_specs of the roles must name every variable used here. A test in tests/contract checks
-that.
+The argument_specs of the roles must name every variable used here. A test in
+tests/contract checks that.
+
+This module does no I/O.
 """
 
 from collections.abc import Mapping, Sequence
@@ -48,9 +50,12 @@ LEADER = "leader"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Variables:
-    """What Ansible needs to run a step: the playbook, the hosts and the variables.
+    """What Ansible needs to run one step of the plan.
 
-    `targets` are the hosts to work on. `hosts` are all hosts of the run with their variables.
+    - `playbook`: the file name of the playbook
+    - `targets`: the hosts that the step works on
+    - `hosts`: all hosts of the playbook run, each with its host variables
+    - `extra`: Ansible's extra variables
     """
 
     playbook: str
@@ -262,7 +267,7 @@ def _restart_consent_variables(step: OsdStep) -> dict[str, Any]:
 def osd_query_variables(restarts: Restarts) -> dict[str, Any]:
     """Return the variables that enable extra OSD queries in the role `facts`.
 
-    For example, the role asks which of the waiting OSDs may restart now.
+    For example, if OSDs need a restart, the role asks Ceph which of them may stop now.
     """
     sizes = {"facts_grown_osds": True} if restarts.sizes else {}
     if not restarts.waiting:

@@ -39,7 +39,7 @@ def import_operator() -> ModuleType:
 
 
 def build_workstation(target: Target, view: ProgressView, *, preview: bool) -> Workstation:
-    """Make the Workstation that works on a CephCluster in Kubernetes."""
+    """Build the `Workstation`, which plans and runs changes, for a cluster in Kubernetes."""
     composed = import_operator()
     from orchestrator import station as stations  # noqa: PLC0415 - see above
 

@@ -18,10 +18,10 @@ LOST = "\nWhat is removed is lost. There is no way back."
 
 
 def plan(station: app.Workstation, wanted: Mapping[str, Kind]) -> Plan:
-    """Return the plan that deletes the given resources, such as `CephBlockPool/replicapool`.
+    """Return the plan that deletes the given resources, such as `CephBlockPool/rbd`.
 
-    The plan is blocked if a resource is not empty, such as a pool with images. A run in check mode
-    asks Ceph about this.
+    The deletion is first tried in Ansible's check mode. If that fails, the plan is blocked.
+    This happens, for example, if a pool still has images.
     """
     known, seen = station.deletable()
     ending.exit_if_no_facts(station, seen)

@@ -106,9 +106,10 @@ def carry_out(call: Invocation, propose: Propose) -> NoReturn:
 
 
 def store_only(call: Invocation, propose: Propose, last_words: str) -> NoReturn:
-    """Store a harmless request, such as host maintenance, print `last_words`, and exit.
+    """Store a harmless request, such as host maintenance, in the mons and exit.
 
-    This neither asks for confirmation nor reconciles the cluster.
+    This neither asks for confirmation nor reconciles the cluster. `last_words` is the final
+    message for the user.
     """
     session = _Session(call, propose)
     session.store()
@@ -179,9 +180,10 @@ class _Session:
             self.station.world.facts.clear()
 
     def _run_or_look(self) -> Result:
-        """Reconcile the cluster. If the operator or another run is active, only plan.
+        """Reconcile the cluster, or only compute the plan if the cluster is busy.
 
-        That other process then works on the stored request.
+        Busy means that the operator or another run is active. That process then carries out the
+        OSD or host request, such as a drain, that we stored in the mons.
         """
         try:
             with self._view.showing():

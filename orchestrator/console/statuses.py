@@ -63,7 +63,11 @@ def _daemons(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[tup
 
 
 def _missing_daemons(status: Mapping[str, Any]) -> dict[str, list[str]]:
-    """Name the missing mons and mgrs, because `ceph versions` still counts them."""
+    """Return messages about mons out of quorum and unreachable mgrs, by daemon type.
+
+    The daemon counts alone would hide these problems, because `ceph versions` still counts
+    such daemons.
+    """
     mons = (status.get("mon") or {}).get("outOfQuorum") or ()
     mgrs = (status.get("mgr") or {}).get("unreachable") or ()
     return {

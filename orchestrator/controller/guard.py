@@ -84,10 +84,10 @@ class Guarded:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Beside:
-    """Runs playbooks for child resources, such as pools, beside the CephCluster's own pass.
+    """Runs the playbooks for child resources, such as CephBlockPools.
 
-    Both may run at the same time. These playbooks have a separate cancellation token (`rights`), so
-    an edit of the CephCluster does not cancel them.
+    These playbooks may run while the CephCluster itself is being reconciled. They have their
+    own cancellation token (`rights`), so an edit of the CephCluster does not cancel them.
     """
 
     inner: ClusterAnsible

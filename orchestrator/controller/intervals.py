@@ -1,6 +1,8 @@
-"""How often the health checks ask Ceph (pure).
+"""Computes the intervals between a cluster's health checks.
 
 As in Rook, environment variables override the spec.
+
+This module does no I/O.
 """
 
 from collections.abc import Mapping

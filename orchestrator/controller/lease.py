@@ -45,11 +45,11 @@ NO_LEASE = (AttributeError, KeyError, TypeError, ValueError)
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Times:
-    """Times in seconds.
+    """The timing of the leader election, in seconds.
 
-    `duration`: how old the last renewal must be before another operator may take the Lease.
-    `deadline`: how old the last renewal may be before the holder must stop working.
-    `retry`: the pause between two renewals.
+    - `duration`: another operator may take the Lease this long after the last renewal
+    - `deadline`: the holder must stop working this long after the last renewal
+    - `retry`: the pause between two renewals
     """
 
     duration: int = DURATION_SECONDS

@@ -16,11 +16,12 @@ from orchestrator.stores.kubernetes.statuses import StatusSubresource
 
 @dataclass(slots=True, kw_only=True)
 class ManagedCluster:
-    """The operator's in-memory state for one CephCluster, identified by its uid.
+    """The operator's in-memory state for one CephCluster.
 
-    A re-created CephCluster gets a new ManagedCluster. The operator warns about child resources of
-    unsupported kinds. The flag `children_changed` is true if child resources have changed since
-    that warning.
+    A re-created CephCluster has a new uid, so it gets a new ManagedCluster.
+
+    `children_changed` tells the next reconcile pass to check again for child resources of
+    unsupported kinds. The pass warns about such resources.
     """
 
     source: OneCluster

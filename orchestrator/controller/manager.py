@@ -66,11 +66,11 @@ MakeManagedCluster = Callable[[Raw], ManagedCluster]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ManagerInputs:
-    """Everything that a manager needs from outside. All managers of a process share it.
+    """The dependencies and settings of a Manager. All Managers of a process share them.
 
-    A manager works on the clusters of `namespace`. If `namespace` is empty, it works on the
-    clusters of all namespaces. Reports of the discovery daemons are in `operator_namespace`.
-    `settings_changed` is called when the ConfigMap with the operator's settings changes.
+    - `namespace`: manage only the CephClusters in this namespace; empty means all
+    - `operator_namespace`: the namespace that holds the discovery daemons' reports
+    - `settings_changed`: is called when the ConfigMap with the operator's settings changes
     """
 
     connection: Connection
@@ -314,9 +314,11 @@ class Manager:
     def _on_child(self, kind: kinds.Kind, change: News, raw: Raw) -> None:
         """Reconcile a namespace's child resources after one of them, such as a pool, changed.
 
-        The CephCluster is queued too if it is being deleted, because it may be waiting for this
-        resource to disappear. It is also queued if the operator does not support the resource's
-        kind. Its pass then writes a warning.
+        In two cases, a reconcile pass is also queued for the CephCluster:
+
+        - The CephCluster is being deleted. The deletion may be waiting for this resource to
+          disappear.
+        - The operator does not support the resource's kind. The pass then writes a warning.
         """
         del change
         for key, managed in tuple(self.managed_clusters.items()):

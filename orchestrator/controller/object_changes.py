@@ -1,8 +1,10 @@
-"""Decides which changes of Kubernetes objects need a reconcile pass (pure).
+"""Decides which changes of Kubernetes objects need a reconcile pass.
 
-A watch repeats events and also reports our own writes. After a reconnect, it may show a re-created
-object under the old name. So only the uid and selected fields are compared. The `*_view` functions
-select these fields for each kind.
+A watch repeats events and also reports our own writes. After a reconnect, it may show a
+re-created object under the old name. So only the uid and selected fields are compared.
+The `*_view` functions select these fields for each kind.
+
+This module does no I/O.
 """
 
 from collections.abc import Callable, Collection, Hashable, Mapping
@@ -35,7 +37,11 @@ class News(StrEnum):
 
 @dataclass(slots=True)
 class SeenObjects:
-    """Remembers the important fields of each object of one kind. The function `view` picks them."""
+    """Detects changes in the Kubernetes objects of one kind.
+
+    - `view`: a function that returns the fields of an object that are compared
+    - `known`: the last seen values of these fields, for each object
+    """
 
     view: View
     known: dict[tuple[str, str, str], Hashable] = field(default_factory=dict)

@@ -88,11 +88,14 @@ class ObjectPasses:
         )
 
     def _reconcile_external(self, cluster: CephCluster) -> float:
-        """Reconcile the child resources of an external cluster, without changing that cluster.
+        """Reconcile the child resources of an external cluster, without changing Ceph.
 
-        RADOS namespaces and subvolume groups get a ClientProfile for the CSI drivers. Object stores
-        get their endpoints in their status. All of them must already exist in Ceph. Returns the
-        seconds until the next pass.
+        These resources must already exist in Ceph:
+
+        - A RADOS namespace or subvolume group gets a ClientProfile for the CSI drivers.
+        - For an object store, the endpoints are written to its status.
+
+        Returns the seconds until the next reconcile pass.
         """
         unknown, found = Facts(hosts={}), self.objects.found(cluster)
         profiles = self._profiles(found)

@@ -81,10 +81,10 @@ class WorkQueue:
             return None
 
     def done(self, key: ClusterKey, again: float | None = None, *, hold: bool = False) -> None:
-        """Mark a cluster's pass as finished, and schedule its next pass.
+        """Mark a cluster's reconcile pass as finished, and schedule the next pass.
 
-        The argument `again` is the delay in seconds. A request may start the next pass earlier.
-        With `hold=True`, the delay is a failure backoff, which `nudge()` does not shorten.
+        - `again`: the delay in seconds. A call of `add`, `nudge` or `wake` may shorten it.
+        - `hold`: if True, the delay is a failure backoff, which `nudge` does not shorten
         """
         with self._changed:
             added, nudged = key in self._added, key in self._nudged

@@ -1,4 +1,7 @@
-"""Decides when the next pass of a cluster comes (pure)."""
+"""Decides when the next reconcile pass of a cluster starts.
+
+This module does no I/O.
+"""
 
 from dataclasses import dataclass, replace
 from enum import StrEnum
@@ -29,11 +32,12 @@ class Ending(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Verdict:
-    """The result of a pass.
+    """How a reconcile pass of the operator ended, and when the next pass starts.
 
-    `again`: the seconds until the next pass. If it is None, somebody must ask for the next pass.
-    `backoff`: if true, the pause grows with each failure, and `again` isn't used.
-    `result`: the result of the reconcile. None if the pass ended before the reconcile.
+    - `again`: the seconds until the next pass. With None, the next pass needs a trigger, such
+      as an edit of the CephCluster.
+    - `backoff`: if True, `again` is ignored and the delay grows with each failure
+    - `result`: the Result of `converge`; None if the pass ended before that call
     """
 
     ending: Ending

@@ -36,16 +36,20 @@ def plan(wanted: Objects, facts: Facts, cluster: Plan) -> Plan:
 
 
 def _placement_group_excess(kind_plans: Sequence[ObjectPlan], facts: Facts) -> tuple[Reason, ...]:
-    """Warn if the pools of each resource fit into the cluster, but not all of them together."""
+    """Warn if all planned pools together would exceed `mon_max_pg_per_osd`.
+
+    This can happen even if the pools of each single resource stay within the limit.
+    """
     added = sum(one.placement_groups for one in kind_plans)
     return Budget(facts.cluster).excess("all planned pools", added) if facts.cluster else ()
 
 
 def _insert_step(object_step: ObjectStep, steps: tuple[Step, ...]) -> tuple[Step, ...]:
-    """Insert the step for pools and other resources into the steps of the cluster's plan.
+    """Insert `object_step`, the step for pools and other resources, into `steps`.
 
-    It comes after the creation of OSDs, because a pool may need them. It comes before any later OSD
-    restarts, because these may take hours. Without such restarts, it comes last.
+    The step comes after the creation of OSDs, because a pool may need the new OSDs. If OSD
+    restarts follow, the step comes before them, because restarts may take hours. Otherwise
+    the step comes last.
     """
     place = len(steps)
     for index, one in reversed(list(enumerate(steps))):

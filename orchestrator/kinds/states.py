@@ -47,8 +47,9 @@ REASONS = {
 class State:
     """The state of one resource, such as a CephBlockPool.
 
-    `fields` has the status fields that are specific to its kind. `held` has the conditions about
-    its deletion, each as (type, is blocked, reason, message).
+    - `fields`: the status fields that are specific to the resource's kind
+    - `held`: the status conditions that say whether the resource's deletion is blocked, each
+      as (type, is blocked, reason, message)
     """
 
     phase: Phase
@@ -208,9 +209,10 @@ def build_status(
 def _conditions(
     state: State, before: Sequence[Mapping[str, Any]]
 ) -> Iterator[tuple[str, str, str, str]]:
-    """The type, status, reason and message of each condition.
+    """Yield (type, status, reason, message) for each status condition of a resource.
 
-    If an earlier condition no longer blocks the deletion, it gets the status `False`.
+    `before` has the previous conditions. If one of them blocked the resource's deletion and
+    no longer applies, it is yielded with the status `False`.
     """
     yield READY, str(state.phase is Phase.READY), REASONS[state.phase], state.message
     held = {one[0] for one in state.held}

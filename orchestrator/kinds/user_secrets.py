@@ -17,9 +17,10 @@ from orchestrator.planning.options import option_values
 class Wanted:
     """The Secret that one Ceph or RGW user should have.
 
-    `texts` maps a field of the Secret to its public value. `keys` maps a field of the Secret to a
-    key name, with which the Ansible role looks up the real key. `digests` maps a key name to the
-    digest of the key, if Ceph reported that key.
+    - `texts`: maps a field of the Secret to its public value
+    - `keys`: maps a field of the Secret to the name of a secret key; the Ansible role uses
+      this name to look up the real key
+    - `digests`: maps the name of a secret key to its digest, if Ceph reported that key
     """
 
     name: str

@@ -18,8 +18,9 @@ IMPLICIT = "<implicit>"
 class ClientProfile:
     """The content of the CSI ClientProfile for one RADOS namespace or subvolume group.
 
-    `cluster_id` is also the name of the ClientProfile. `section` is the part of its spec for one
-    type of driver, `rbd` or `cephFs`. `fields` are the fields of this section.
+    - `cluster_id`: the `clusterID` for StorageClasses, and the name of the ClientProfile
+    - `section`: the driver's section in the ClientProfile's spec, `rbd` or `cephFs`
+    - `fields`: the content of that section
     """
 
     cluster_id: str
@@ -30,10 +31,12 @@ class ClientProfile:
 def for_rados_namespace(
     namespace: str, pool: str, name: str, *, chosen: str | None = None
 ) -> ClientProfile:
-    """The profile of a CephBlockPoolRadosNamespace.
+    """Return the CSI ClientProfile of a CephBlockPoolRadosNamespace.
 
-    `namespace` is the Kubernetes namespace. `pool` is the `blockPoolName`, and `name` is the RADOS
-    namespace. `chosen` is the `clusterID` from the manifest, if any.
+    - `namespace`: the Kubernetes namespace
+    - `pool`: the manifest's `blockPoolName`
+    - `name`: the RADOS namespace
+    - `chosen`: the manifest's `clusterID`, if any
     """
     inner = "" if name == IMPLICIT else name
     return ClientProfile(
@@ -46,11 +49,13 @@ def for_rados_namespace(
 def for_subvolume_group(
     namespace: str, filesystem: str, name: str, *, chosen: str | None = None, notes: str = ""
 ) -> ClientProfile:
-    """The profile of a CephFilesystemSubVolumeGroup.
+    """Return the CSI ClientProfile of a CephFilesystemSubVolumeGroup.
 
-    `namespace` is the Kubernetes namespace. `filesystem` is the `filesystemName`, and `name` is the
-    group's name in Ceph. `chosen` is the `clusterID` from the manifest, if any. `notes` is the
-    RADOS namespace for CSI metadata; if it is empty, the drivers use their default.
+    - `namespace`: the Kubernetes namespace
+    - `filesystem`: the manifest's `filesystemName`
+    - `name`: the group's name in Ceph
+    - `chosen`: the manifest's `clusterID`, if any
+    - `notes`: the RADOS namespace for CSI metadata; if empty, the drivers use their default
     """
     return ClientProfile(
         cluster_id=chosen or kube_names.short_hash(f"{namespace}-{filesystem}-file-{name}"),

@@ -90,10 +90,11 @@ class Device:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LvmOsd:
-    """An OSD in logical volumes, as the tags of the volumes describe it.
+    """An OSD on logical volumes, as described by their LVM tags.
 
-    `devices` are the disks with its data, and `db_devices` the disks with its database. `db` and
-    `wal` are the volumes with its database and its write-ahead log.
+    - `devices`: the disks with the OSD's data
+    - `db_devices`: the disks with the OSD's database
+    - `db`, `wal`: the volumes with the database and the write-ahead log
     """
 
     id: OsdId

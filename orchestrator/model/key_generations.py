@@ -35,7 +35,8 @@ def wanted_generation(policy: KeyPolicy) -> int:
 def record(facts: Facts, name: str) -> Mapping[str, Any]:
     """Return the key rotation state that the mons store under `name`, or {}.
 
-    `name` means all keys of one type, such as `osd`, or a single key, such as `osd/osd.3`.
+    For example, the name `osd` stands for the keys of all OSDs. The name `osd/osd.3` stands
+    for the key of one OSD.
     """
     intents = facts.cluster.intents if facts.cluster else None
     return (intents or {}).get(f"keys/{name}", {})
@@ -60,9 +61,9 @@ def is_rotating(facts: Facts, *groups: str) -> bool:
 def group_status(facts: Facts, group: str) -> Mapping[str, Any]:
     """Return the `status.cephx` entry for all keys of one daemon type, or for `admin`.
 
-    If we never rotated these keys, the previous status is used, because Rook records its
-    rotations only there. MDS daemons and gateways then use the mgrs' entry: Rook gives them
-    the same generation.
+    If we never rotated these keys, the entry comes from the CephCluster's previous status.
+    Rook records its rotations only there. That status has no entries for MDS daemons and
+    gateways. They use the `mgr` entry, because Rook gives them the same key generation.
     """
     listed = group if group in STATUS_FIELDS else "mgr"
     inherited = None if record(facts, listed) else facts.cephx_status.get(STATUS_FIELDS[listed])

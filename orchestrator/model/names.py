@@ -13,7 +13,10 @@ _LETTERS = "abcdefghijklmnopqrstuvwxyz"
 
 @dataclass(frozen=True, slots=True, order=True)
 class ClusterKey:
-    """The namespace and name of a CephCluster. It is the only input of a reconcile pass."""
+    """The namespace and name of a CephCluster.
+
+    This key is the only input for reconciling the cluster.
+    """
 
     namespace: str
     name: str
@@ -26,7 +29,7 @@ class ClusterKey:
 class ObjectKey:
     """The kind, namespace and name of one resource, such as a CephBlockPool.
 
-    It is the input of a reconcile pass for that resource.
+    This key is the input for reconciling the resource.
     """
 
     kind: str

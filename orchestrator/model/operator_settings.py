@@ -44,7 +44,10 @@ class OperatorSettings:
     hostname_label: str = HOSTNAME
 
     def applied(self, raw: Raw) -> dict[str, Any]:
-        """Return a copy of a CephCluster. Switch it to the host network if that is enforced."""
+        """Return a copy of the CephCluster `raw` with the setting `on_host_network` applied.
+
+        If this setting is true, the copy uses the host network, whatever the manifest says.
+        """
         if not self.on_host_network:
             return dict(raw)
         spec = raw.get("spec") or {}

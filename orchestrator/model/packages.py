@@ -47,8 +47,9 @@ class Packages:
 class Order:
     """The Ceph packages to install on a host.
 
-    `version` is empty until the package repositories were queried. `release` is a Ceph
-    version or release name. It selects the repository if each Ceph release has its own.
+    - `release`: a Ceph version or release name; selects the package repository if there is
+      one repository for each Ceph release
+    - `version`: the version to install; empty until the repositories have been queried
     """
 
     names: tuple[str, ...]

@@ -182,8 +182,8 @@ class Service:
 class ModuleSetting:
     """A mgr module that must be on or off.
 
-    The field `serves` is only set if the module is on but listens at a wrong address. It then has
-    the correct address, and the module is restarted.
+    If a running module listens at a wrong address, `serves` has the correct address. The
+    module is then restarted. In all other cases, `serves` is None.
     """
 
     name: str
@@ -247,8 +247,9 @@ class OsdHost:
 class WantedService:
     """An auxiliary service, such as `crash`, that must be present or absent on a host.
 
-    `name` is the name of an Ansible role. `settings` has the role's variables, without the prefix
-    `<name>_`. `reason` says why the settings changed, if the manifest alone does not explain it.
+    - `name`: the name of the service's Ansible role
+    - `settings`: the role's variables, without the prefix `<name>_`
+    - `reason`: why the settings changed, if the manifest alone does not explain the change
     """
 
     name: str

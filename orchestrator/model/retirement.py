@@ -1,7 +1,8 @@
-"""Requests to take OSDs and hosts out of service. The mons store them.
+"""Requests to take OSDs and hosts out of service.
 
-They appear in the facts as `Cluster.intents`. A request has the goal, such as "remove
-osd.3". The progress is read from Ceph and from the hosts.
+A request is a record of a wanted action, such as "remove osd.3". The mons store these
+records, and the facts show them as `Cluster.intents`. The progress of the action is read
+from Ceph and from the hosts.
 """
 
 from collections.abc import Iterable, Mapping
@@ -36,7 +37,7 @@ class HostGoal(StrEnum):
 
 
 class Source(StrEnum):
-    """What has caused the request for an OSD."""
+    """What triggered the request to drain, remove or replace an OSD."""
 
     COMMAND = "command"
     HOST_DRAIN = "host drain"
@@ -184,7 +185,7 @@ def host_refusal(facts: Facts, host: HostName) -> str:
 
 
 def documents(requests: Iterable[Request]) -> dict[str, dict[str, Any]]:
-    """The requests as JSON, by their keys."""
+    """Convert OSD and host requests to JSON-ready dicts, keyed as in `Cluster.intents`."""
     return {
         one.key: _OSD.dump_python(one, mode="json")
         if isinstance(one, OsdRequest)
@@ -194,9 +195,10 @@ def documents(requests: Iterable[Request]) -> dict[str, dict[str, Any]]:
 
 
 def with_requests(facts: Facts, stored: Iterable[Request], removed: Iterable[str] = ()) -> Facts:
-    """Predict the facts after saving the requests `stored` and deleting others.
+    """Return a copy of the facts with changed OSD and host requests. Nothing is saved.
 
-    `removed` has the keys of the requests to delete.
+    - `stored`: the requests to add or replace
+    - `removed`: the keys of the requests to delete
     """
     gone = set(removed)
     kept = {key: intent for key, intent in _intents(facts).items() if key not in gone}

@@ -69,10 +69,13 @@ class Obstacle:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Upgrade:
-    """An unfinished upgrade from the versions `sources` to the version `target`.
+    """An unfinished upgrade of Ceph.
 
-    `current` is the type of daemons whose turn it is. `osd_release` is the value that
-    `require-osd-release` gets at the end; it is empty if the value stays.
+    - `sources`, `target`: the old versions and the new version
+    - `parts`: the progress for each daemon type
+    - `current`: the daemon type to upgrade now
+    - `osd_release`: the value to set for `require-osd-release` at the end; empty if no change
+      is needed
     """
 
     sources: tuple[str, ...]

@@ -220,8 +220,9 @@ def _plan_steps_in_order(
 def _plan_without_quorum(mon_plan: Plan, facts: Facts) -> Plan:
     """The plan while the mons have no quorum. It has only the steps for mons.
 
-    Later steps need data from Ceph, and Ceph does not answer without a quorum. The plan has no
-    admin host either. This prevents the steps for pools, which would create existing pools again.
+    Later steps need data from Ceph, which does not answer without a quorum.
+    `admin_host` is set to None, so that no steps for pools are planned. Without data
+    from Ceph, those steps would try to create pools that already exist.
     """
     mon_plan = replace(mon_plan, admin_host=None)
     if mon_plan.steps:

@@ -19,9 +19,10 @@ KnownOsds = Mapping[OsdId, Osd] | None
 class Context:
     """The data that every planning rule needs.
 
-    `fsid` is None until a new cluster has one. `mons` lists all mons that the cluster should have.
-    `mgrs` has the host of each mgr, by the mgr's id. Mgrs with an address of their own are not in
-    it.
+    - `fsid`: None until a new cluster has an fsid
+    - `mons`: all mons that the cluster should have
+    - `admin_host`: the host on which `ceph` commands run
+    - `mgrs`: the host of each mgr, by mgr id; omits pods with their own IP address
     """
 
     spec: CephClusterSpec

@@ -109,9 +109,9 @@ def slowest_tasks(rows: Sequence[RunRow]) -> tuple[TaskRow, ...]:
 
 
 def spans(record: Record, tasks: Tasks) -> tuple[Span, ...]:
-    """Return the time of each playbook run, from its start to the end of its last task.
+    """Return the start and end time of each playbook run.
 
-    The start time is parsed from the timestamp in the run's name.
+    The start comes from the timestamp in the run's name. The run ends with its last task.
     """
     return tuple(_span(run, tasks.get(run.run, ())) for run in record.runs)
 

@@ -59,8 +59,9 @@ def addressed(
 def mon_host(members: Iterable[Mapping[str, Any]]) -> str:
     """Return the value of Ceph's option `mon_host`: the addresses of all mons.
 
-    During an address change, a mon still listens on its old addresses. They are in its field
-    `heard`, and are used instead of its field `addrs`. A mon without addresses is left out.
+    During an address change, a mon still listens on its old addresses. The field `heard` has
+    these old addresses, so it takes priority over `addrs`. A mon without addresses is left
+    out.
     """
     listed = (member.get("heard") or member["addrs"] for member in members)
     return ",".join(addrs for addrs in listed if addrs)

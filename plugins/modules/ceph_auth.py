@@ -379,7 +379,10 @@ def _due_for_rotation(client: CephClient, users: Sequence[Mapping[str, Any]]) ->
 def _set_generations(
     client: CephClient, users: Sequence[Mapping[str, Any]], rotated: Sequence[str]
 ) -> dict[str, User]:
-    """Rotate keys and record their generations. Return the users that have new keys."""
+    """Rotate the keys of the users in `rotated`. Return these users with their new keys.
+
+    Also record the key generations (rotation numbers) in the config-key store.
+    """
     for user in users:
         entity, generation = user["entity"], user["key_generation"]
         if entity in rotated:

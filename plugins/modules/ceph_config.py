@@ -142,7 +142,7 @@ def observe(client: CephClient) -> dict[Setting, str]:
 
 
 def _section(entry: Mapping[str, Any]) -> str:
-    """Return the section in the form that `config set` takes, with the mask after a slash."""
+    """Return a config entry's section and mask for `config set`, such as `osd/class:ssd`."""
     mask = str(entry.get("mask") or "")
     return f"{entry['section']}/{mask}" if mask else str(entry["section"])
 
@@ -344,8 +344,10 @@ def _apply_and_record(
 ) -> tuple[bool, Failures]:
     """Apply the changes, and update the record of which options we manage.
 
-    Return a flag and the errors by setting. The flag is true if the record needed an update after
-    the changes, for example to drop an option.
+    The record is written before the changes and corrected afterwards. Return a pair:
+
+    - whether the record needed a correction, for example to drop an option
+    - the error for each setting that failed
     """
     record = owned.Owned(old_record.document())
     record_planned_changes(record, settings, changes, current)

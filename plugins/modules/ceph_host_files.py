@@ -104,8 +104,9 @@ _SYSTEMD = Path("/etc/systemd/system")
 class State:
     """The cluster's files on this host.
 
-    The field `conf` is the text of ceph.conf, and the field `whose` is the fsid in this text. The
-    field `shared` is true if another cluster has data here.
+    - `conf`: the text of ceph.conf
+    - `whose`: the fsid in ceph.conf
+    - `shared`: whether another cluster has data on this host
     """
 
     conf: str = ""
@@ -160,9 +161,12 @@ def observe(fsid: str, daemons: list[daemon_description.Daemon]) -> State:
 
 
 def _keyrings() -> list[str]:
-    """List the paths of the cluster's keyrings and of application keyrings.
+    """List the paths of the keyrings, and of our files that are removed with them.
 
-    Also include our index file, which lists the application keyrings, and an adoption's records.
+    - the cluster's keyrings
+    - the application keyrings that may be deleted
+    - our index of application keyrings
+    - the two files that save the host's state before its adoption
     """
     records = (client_keyrings.RECORD, as_found.record_path(), as_found.conf_path())
     return [*file_paths.KEYRINGS, *client_keyrings.deletable_paths(), *map(str, records)]

@@ -542,8 +542,9 @@ def observe(
 ) -> dict[str, Any]:
     """Gather all facts about the host and its cluster.
 
-    The cluster is queried only if this host's mon is the leader. With `speaks`, any mon in
-    quorum is enough. The function fails only if the host's disks cannot be listed.
+    By default, the cluster is queried only if this host's mon is the leader. If `speaks` is
+    true, it is enough that this mon is in quorum. The function fails only if the host's disks
+    cannot be listed.
     """
     errors: list[str] = []
     found, views = found_daemons.collect(errors)

@@ -162,9 +162,10 @@ def _mon_key(mons: tuple[mon_store.MonStore, ...]) -> str:
 
 
 def _admin_key(mons: tuple[mon_store.MonStore, ...]) -> str:
-    """Read the admin's key from its keyring.
+    """Return the key of `client.admin`, or "" if it cannot be found.
 
-    If the keyring is missing, ask the cluster for the key, with the key of a mon on this host.
+    Try the admin keyring first. If the key is not there, connect with a local mon's keyring
+    and run `auth get`.
     """
     key = keyring.key_of(managed_file.read(cluster.ADMIN_KEYRING), "client.admin")
     paths = [f"{mon.path}/keyring" for mon in mons if mon.epoch > 0]

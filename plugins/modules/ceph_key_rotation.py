@@ -178,11 +178,11 @@ def finish(given: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _must_keep_mon_key(given: Mapping[str, Any]) -> bool:
-    """Return whether the old `mon.` key must stay active because some hosts are unreachable.
+    """Return whether the old `mon.` key must stay active because hosts are unreachable.
 
-    A mon that misses the commit of the new key cannot rejoin, so the commit waits for all
-    hosts. Before the commit, the keyring files keep the old key, because new mons are created
-    from them.
+    A mon cannot rejoin if it is away when the new key becomes active. So the new key stays
+    pending until all hosts are reachable. Until then, the keyring files keep the old key,
+    because new mons are created from these files.
     """
     return given["users"] == [_MONS] and bool(given["only_hosts"])
 
@@ -207,8 +207,9 @@ def _record(client: CephClient, given: Mapping[str, Any]) -> None:
 
 
 def _wait(given: Mapping[str, Any], failure: str, obstacle: Callable[[CephClient], str]) -> None:
-    """Call `obstacle` repeatedly until it returns "". Raise CephError on timeout.
+    """Repeat a check of the cluster until it succeeds. Raise CephError on timeout.
 
+    The check is `obstacle(client)`. It returns the reason to keep waiting, or "" on success.
     Each attempt uses a new connection, because a mon election may be in progress.
     """
     end = time.monotonic() + given["wait"]

@@ -75,10 +75,12 @@ _IDENTITY_FIELDS = {"mon.": ("mon-secret",), identity.ADMIN: ("ceph-secret", "ad
 
 
 def secret_names(user: str) -> list[str]:
-    """List the Secrets with the user's key. An OSD has none: its pod asks Ceph for the key.
+    """List the Secrets that contain a Ceph user's key, in the order of writing.
 
-    The Secret that the operator reads comes first, because the first use of a new key makes
-    the old key invalid.
+    The first use of a new key makes the old key invalid. So the Secret that the operator
+    reads comes first. Otherwise the operator could lose access to Ceph.
+
+    An OSD has no Secret: its pod asks Ceph for the key.
     """
     own = identity.keyring_name(user)
     if user in _IDENTITY_FIELDS:

@@ -97,16 +97,19 @@ class Locks:
         self.mine = own_claim
 
     def observe(self) -> dict[str, Claim]:
-        """Return the claims on the lock by id. Each is from a run that holds or requests it."""
+        """Return the lock entries from this host and from the config-key store, by id.
+
+        Each entry belongs to an orchestrator run that has acquired or requested the lock.
+        """
         here = self._here.claim()
         stored = self._store.claims() if self._store else {}
         return {**stored, **({here.id: here} if here else {})}
 
     def take(self) -> Claim | None:
-        """Acquire the lock on this host, and in the config-key store if that is in use.
+        """Acquire the lock on this host and, if connected to Ceph, in the config-key store.
 
-        Return None on success. If another run blocks either lock, keep neither lock, and return
-        that run's lock entry.
+        Return None on success. If another run blocks one of the two locks, return the lock entry
+        of that run. We then hold neither lock.
         """
         with self._here.alone():
             found = self._here.claim()

@@ -1,7 +1,9 @@
-"""Decides from a discovery daemon's report whether to rescan a node's disks (pure).
+"""Decides from a discovery daemon's report whether to rescan a node's disks.
 
-An added or wiped disk triggers a scan. A removed or newly used disk does not. As in Rook, the
-report only triggers scans. It never decides which disks are used.
+An added or wiped disk triggers a scan. A removed or newly used disk does not. As in Rook,
+the report only triggers scans. It never decides which disks are used.
+
+This module does no I/O.
 """
 
 import json

@@ -1,7 +1,9 @@
-"""Decides which nodes need a new disk scan (pure).
+"""Decides which nodes need a new disk scan.
 
-A `Note` caches the result of a node's last scan. It includes a `Basis`: the node's state before
-that scan. The cached result is outdated when this state changes.
+A `Note` caches the result of a node's last scan. It includes a `Basis`: the node's state
+before that scan. The cached result is outdated when this state changes.
+
+This module does no I/O.
 """
 
 from collections.abc import Mapping, Sequence
@@ -24,11 +26,14 @@ Raw = Mapping[str, Any]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Basis:
-    """The state of a node before a disk scan. It shows later whether the scan is outdated.
+    """The state of a node before a disk scan, used to detect that the scan is outdated.
 
-    It has two fields: a hash of the node and of its disk selection in the manifest (`signature`),
-    and the discovery daemon's report (`discovered`). Both are read before the scan. So if a disk is
-    added during the scan, another scan follows.
+    - `signature`: a hash of the node's properties and of the manifest fields that select its
+      disks
+    - `discovered`: the discovery daemon's report for the node
+
+    Both are read before the scan. So if a disk is added during the scan, another scan
+    follows.
     """
 
     signature: str = ""

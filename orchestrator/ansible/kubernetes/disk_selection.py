@@ -1,7 +1,9 @@
-"""Extracts the manifest fields that select a node's disks (pure).
+"""Extracts the manifest fields that select a node's disks.
 
-A change of these fields triggers a new disk scan. Fields such as an OSD's device class or weight
-are left out, because changing them needs no access to the disk.
+A change of these fields triggers a new disk scan. Fields such as an OSD's device class or
+weight are left out, because changing them needs no access to the disk.
+
+This module does no I/O.
 """
 
 from collections.abc import Mapping

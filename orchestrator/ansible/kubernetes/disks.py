@@ -134,8 +134,8 @@ class Disks:
     def _reusable_pods(self, names: list[HostName], purpose: Purpose) -> dict[HostName, str]:
         """Return the pods of the last disk scan that can be reused on the given nodes.
 
-        The result is empty if any of the nodes has no running pod, or if the purpose is not
-        PREPARE.
+        Pods are reused only to prepare OSDs (`jobs.PREPARE`), and only if each of the nodes still
+        has a running pod. Otherwise the result is empty.
         """
         left = {name: self._stayed[name] for name in names if name in self._stayed}
         if purpose is not jobs.PREPARE or len(left) < len(names):

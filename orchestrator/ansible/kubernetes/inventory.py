@@ -1,8 +1,10 @@
-"""Makes the inventory for a step in Kubernetes. Its hosts are the nodes (pure).
+"""Builds the Ansible inventory for a step in Kubernetes, with the nodes as hosts.
 
-The tasks for a node run in the operator. If they need the node's disks, they run in the pod of a
-Job on that node. One more host stands for the operator itself. The tasks of this host talk to Ceph
-and to the API server.
+The tasks for a node run in the operator. If they need the node's disks, they run in the
+pod of a Job on that node. One more host stands for the operator itself. The tasks of this
+host talk to Ceph and to the API server.
+
+This module does no I/O.
 """
 
 import sys

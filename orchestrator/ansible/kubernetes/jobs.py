@@ -1,7 +1,9 @@
-"""Makes the Job whose pod gives access to a node's disks (pure).
+"""Makes the Job whose pod gives access to a node's disks.
 
-The Job has the same names and labels as in Rook. The pod only waits. Ansible's tasks run in the pod
-as on a host, and afterwards the Job is deleted.
+The Job has the same names and labels as in Rook. The pod only waits. Ansible's tasks run
+in the pod as on a host, and afterwards the Job is deleted.
+
+This module does no I/O.
 """
 
 from collections.abc import Mapping

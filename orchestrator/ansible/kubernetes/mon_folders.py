@@ -1,8 +1,10 @@
-"""Finds existing mon data on a node before a new cluster is created there (pure).
+"""Finds existing mon data on a node before a new cluster is created there.
 
-An init container of the node's Job searches for the data. It writes the result to its termination
-message, so one request that lists the pods returns all results. The container works on a copy of
-each mon store, because opening a store modifies it.
+An init container of the node's Job searches for the data. It writes the result to its
+termination message, so one request that lists the pods returns all results. The container
+works on a copy of each mon store, because opening a store modifies it.
+
+This module does no I/O.
 """
 
 import base64
@@ -47,10 +49,11 @@ Raw = Mapping[str, Any]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Folder:
-    """The data of one mon on a node.
+    """The data directory of one mon on a node.
 
-    `fsid` is the id of the mon's cluster. It is empty if the id is unknown. `key` is a digest of
-    the key that the mons of that cluster share.
+    - `mon`: the mon's id, such as `a`
+    - `fsid`: the fsid of the mon's cluster; empty if it is unknown
+    - `key`: a digest of the key that all mons of that cluster share
     """
 
     mon: str

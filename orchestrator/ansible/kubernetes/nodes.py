@@ -1,8 +1,10 @@
-"""Turns the nodes of a Kubernetes cluster into hosts of an inventory (pure).
+"""Turns the nodes of a Kubernetes cluster into hosts of an inventory.
 
 As in Rook, the host name comes from the label kubernetes.io/hostname, unless
-ROOK_CUSTOM_HOSTNAME_LABEL names another label. A NotReady node counts as unreachable, not as a node
-without daemons. A cordoned node has a taint, so it gets no new daemons.
+ROOK_CUSTOM_HOSTNAME_LABEL names another label. A NotReady node counts as unreachable, not
+as a node without daemons. A cordoned node has a taint, so it gets no new daemons.
+
+This module does no I/O.
 """
 
 import hashlib
@@ -28,8 +30,8 @@ Raw = Mapping[str, Any]
 class Node:
     """A node of the Kubernetes cluster.
 
-    If the node isn't ready, `trouble` says why. Otherwise `trouble` is empty. `object_name` is the
-    name of the Node object, which may differ from the node's name in the inventory.
+    - `object_name`: the name of the Node object; the name in the inventory may differ
+    - `trouble`: why the node is not ready; empty if it is ready
     """
 
     member: Member

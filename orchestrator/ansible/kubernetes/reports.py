@@ -1,4 +1,7 @@
-"""Converts the state of Kubernetes nodes into an Outcome, as if Ansible had gathered it (pure)."""
+"""Converts the state of Kubernetes nodes into an Outcome, like that of an Ansible run.
+
+This module does no I/O.
+"""
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace

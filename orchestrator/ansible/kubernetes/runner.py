@@ -74,9 +74,11 @@ SECONDS = "CEPH_ORCHESTRATOR_COMMAND_SECONDS"
 class ClusterRunner:
     """Runs playbooks for one CephCluster in Kubernetes.
 
-    The callback `cluster()` returns the current CephCluster object. The callback `alone()` returns
-    False if another process may be using the cluster's Jobs. In that case, facts are gathered
-    without Jobs.
+    Its callbacks include:
+
+    - `cluster()`: returns the current CephCluster object
+    - `alone()`: returns False if another process may be using the cluster's Jobs. Facts are
+      then gathered without Jobs.
     """
 
     def __init__(  # noqa: PLR0913 - one keyword for each thing that it is given
@@ -205,9 +207,10 @@ class ClusterRunner:
     def health(self) -> Raw | None:
         """Ask Ceph for its state, without a Job. Returns None if there is no cluster yet.
 
-        Raises OSError if the cluster once had a quorum and does not answer now. A subprocess
-        queries Ceph. This method passes it the mon addresses and the key, because the subprocess
-        would read them more slowly.
+        The query runs in a subprocess. The mon addresses and the Ceph key are read here, because
+        the subprocess would need more time to get them from the API server.
+
+        Raises OSError if the cluster once had a quorum and does not answer now.
         """
         secret = self._api.secret(mon_objects.SECRET)
         endpoints = self._api.config_map(mon_objects.ENDPOINTS)
@@ -306,9 +309,10 @@ class ClusterRunner:
         return reports.mark_failed_scans(outcome, failures)
 
     def _find_foreign_mons(self, all_nodes: Sequence[nodes.Node], outcome: Outcome) -> Outcome:
-        """Check the nodes chosen for the first mons for mon data of other clusters.
+        """Search for mon data that other clusters have left on the nodes.
 
-        The results are added to the reports of these nodes.
+        Only the nodes that get the first mons of a new cluster are searched. Returns `outcome`
+        with the results added to the reports of these nodes.
         """
         names = (
             ()
@@ -329,7 +333,10 @@ class ClusterRunner:
         return reports.add_foreign_mons(outcome, names, others)
 
     def _is_secret_lost(self) -> bool:
-        """Whether the cluster's Secret is lost, and the user hasn't agreed to a new cluster."""
+        """Whether the mons' Secret is missing although the CephCluster's status has an fsid.
+
+        Returns False if the user has agreed to a new cluster with an annotation.
+        """
         raw = self._cluster()
         fsid = ((raw.get("status") or {}).get("ceph") or {}).get("fsid")
         despite = consent.tolerated_fsids(raw["metadata"].get("annotations") or {})

@@ -34,9 +34,11 @@ Raw = Mapping[str, Any]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Image:
-    """The contents of a container image: its Ceph version (such as 20.2.4) and optional programs.
+    """What a Ceph container image contains.
 
-    `programs` is None if it isn't known yet which programs the image has.
+    - `version`: the Ceph version, such as 20.2.4
+    - `programs`: the optional programs in the image, such as ceph-exporter; None if they are
+      not known yet
     """
 
     version: str = ""
@@ -169,9 +171,10 @@ class Detector:
         self._api, self._cluster, self._canceled, self._begun = api, cluster, canceled, begun
 
     def trouble(self) -> str:
-        """Say why the image in the manifest may not be used. Returns "" if it may be used.
+        """Return the reason why the manifest's image must not be used, or "" if there is none.
 
-        If the image is new, a Job asks it for its version first.
+        If no detection result is cached for the image, this first runs a Job to detect the Ceph
+        version.
         """
         version = self._ceph_version_spec()
         image = str(version.get("image") or "")

@@ -132,9 +132,10 @@ def _plan_client(
 def _with_key_copies(
     user: _Client, client: Child[ClientSpec], found: AuthEntity | None, facts: Facts
 ) -> _Client:
-    """Add the changes to the user's Secret or keyring files to the plan for this user.
+    """Extend the plan for a Ceph user with the changes to the copies of the user's key.
 
-    `found` is the existing Ceph user, or None if this run creates or rotates the key.
+    The copies are a Secret in Kubernetes, or keyring files on hosts. `found` is the existing
+    Ceph user, or None if this run creates or rotates the key.
     """
     if facts.in_kubernetes:
         work, notices = (

@@ -69,12 +69,12 @@ def refuse_if_reordered(
 ) -> tuple[Reason, ...]:
     """Return a blocking reason if unnamed entries of `dataPools` seem to be reordered.
 
-    An unnamed entry gets its pool by position: the first entry of the filesystem `files` means
-    the pool `files-data0`. The entry counts as moved if all of these are true:
+    An unnamed entry gets its pool by position. For example, the first entry of the filesystem
+    `files` means the pool `files-data0`. This entry counts as moved if all of these are true:
 
-    - Its settings do not match that pool.
-    - Its settings match another numbered pool, such as `files-data1`.
-    - That other pool has no entry of its own that names it or matches its settings.
+    - The entry's settings do not match `files-data0`.
+    - They match another numbered pool, such as `files-data1`.
+    - `files-data1` has no entry, or only an unnamed entry whose settings do not match.
     """
     numbered = re.compile(rf"{re.escape(filesystem.name)}-data\d+")
     there = [

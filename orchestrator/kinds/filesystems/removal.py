@@ -22,11 +22,15 @@ _POOL, _FILESYSTEM = "pool ", "filesystem "
 
 
 def plan(child: Child[FilesystemSpec], facts: Facts) -> ObjectPlan:
-    """The plan that removes the filesystem of a deleted CephFilesystem.
+    """Return the plan that removes the filesystem of a deleted CephFilesystem.
 
-    The filesystem and its pools are preserved if the manifest asks for that, or if it describes no
-    pools. While the filesystem has subvolumes, the Ansible role removes neither the filesystem nor
-    its MDS daemons. This also applies to the MDS daemons of a preserved filesystem.
+    The filesystem and its pools are kept in two cases:
+
+    - The manifest sets `preserveFilesystemOnDelete` or `preservePoolsOnDelete`.
+    - The manifest has no `dataPools`.
+
+    The Ansible role refuses to remove a filesystem that has subvolumes. Subvolumes also block
+    the removal of the MDS daemons, even if the filesystem is kept.
     """
     cluster = facts.cluster
     if cluster is None or cluster.filesystems is None or cluster.pools is None:
@@ -96,10 +100,12 @@ def _storage_to_delete(
 ) -> Iterator[str]:
     """Yield `filesystem <name>` and `pool <name>` for the filesystem and pools to delete.
 
-    A pool is deleted only if the CephFilesystem owns it and nothing else uses it. On hosts, a pool
-    that we took over is never deleted. In Kubernetes, such a pool is deleted only if it is empty or
-    part of the filesystem. The reason is that the check for subvolumes protects only the pools in
-    the filesystem.
+    A pool is deleted only if the CephFilesystem owns it and nothing else uses it. The rules
+    are stricter for a pool that somebody else created:
+
+    - On hosts, the pool is never deleted.
+    - In Kubernetes, the pool must be empty or part of the filesystem. The Ansible role checks
+      only for subvolumes, so it would not notice data in a pool outside the filesystem.
     """
     name, spec = child.key.name, child.spec
     own = next((one for one in cluster.filesystems or () if one.name == name), None)

@@ -55,10 +55,11 @@ class AdoptedGateways(Gateways):
 
     @property
     def _conf_options(self) -> dict[str, str]:
-        """The ceph.conf options for added gateways, without our default realm and zone group.
+        """The ceph.conf options for new gateways of an adopted store.
 
-        These defaults are the store's name. An adopted zone uses other names, or usually has no
-        realm.
+        Realm and zone group are included only if the manifest sets them. Our default for both is
+        the store's name, which would be wrong here. An adopted zone usually has no realm, or it
+        uses other names.
         """
         usual = super()._conf_options.items()
         given = options.given_options(self.spec)
@@ -84,7 +85,7 @@ class AdoptedGateways(Gateways):
             yield from super().shortfall()
 
     def _obstacles(self) -> Iterator[str]:
-        """Why no gateway may be added."""
+        """Yield the reasons why no gateway may be added to the adopted store."""
         if missing := sorted({*self.ids} - {one.id for _, one in self.present}):
             yield f"no host that answers has {', '.join(missing)}; check {adoption.DAEMONS}"
         for one in self._adopted:
@@ -98,10 +99,13 @@ class AdoptedGateways(Gateways):
                 )
 
     def _lacking_options(self, adopted: FoundGateway) -> list[str]:
-        """Return the names of the options that prevent adding a gateway beside `adopted`.
+        """Return the names of missing or conflicting options that block a new gateway.
 
-        The manifest must set each of the adopted gateway's `own_options`. It must not name a
-        different realm or zone group.
+        The new gateway is compared with the existing gateway `adopted`:
+
+        - It needs a value for each option in `adopted.own_options`.
+        - It must not have a different realm or zone group.
+        - If `adopted` serves only TLS, the manifest must set `rgw_frontends`.
         """
         new, theirs = self._conf_options, adopted.options
         needed = {*adopted.own_options} - {*new}

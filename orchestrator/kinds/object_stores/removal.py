@@ -85,7 +85,7 @@ def _unsupported_store_reason(store: str) -> Reason:
 def _has_leftovers(store: str, pools: list[str], cluster: Cluster) -> bool:
     """Whether the gateways' Ceph user or any of the given pools still exists.
 
-    The removal of a store deletes this user last.
+    The user is deleted last. So if the user exists, the store's removal is unfinished.
     """
     user = RGW.about.entity(daemon_id(store))
     there = {pool.name for pool in cluster.pools or ()}

@@ -21,11 +21,14 @@ def build_tag(kind: str, name: str, *, stays: bool = False) -> str:
 
 
 def interrupted_creation_tag(pool: Pool, cluster: Cluster) -> str:
-    """The owner tag of a pool whose creation was interrupted. Empty for all other pools.
+    """Return the owner tag of a pool whose creation was interrupted, or else "".
 
-    During the creation, the tag is stored in the mons. It may remain there after a failure, and
-    somebody else may then create a pool with the same name. So the tag counts only if the pool has
-    the CRUSH rule or erasure code profile that we would have given it.
+    While we create a pool, its tag is stored in the mons. The tag may remain there after a
+    failure. Somebody else may then create a pool with the same name. So the tag counts only
+    if the pool follows our naming:
+
+    - A replicated pool has the CRUSH rule `<pool>`.
+    - An erasure coded pool has the profile `<pool>_ecprofile`.
     """
     own = pool.profile == f"{pool.name}_ecprofile" if pool.erasure_coded else pool.rule == pool.name
     return takeover.stored_record(f"NewPool/{pool.name}", cluster) if own else ""

@@ -33,9 +33,10 @@ NO_OSDS = Reason(
 class WantedPool:
     """A pool that a manifest asks for.
 
-    `name` is its name in Ceph. `application` says what uses the pool, such as `rbd`. `owner` is the
-    tag that names the owning resource. `statistics` turns per-image RBD statistics on or off; None
-    means no change.
+    - `name`: the pool's name in Ceph
+    - `application`: what uses the pool, such as `rbd`
+    - `owner`: the tag that names the owning resource, such as `CephFilesystem=files`
+    - `statistics`: turns per-image RBD statistics on or off; None means no change
     """
 
     name: str

@@ -1,10 +1,12 @@
-"""The CEL rules with which the API server refuses a CephCluster (`x-kubernetes-validations`).
+"""The CEL rules (`x-kubernetes-validations`) that validate a CephCluster.
 
-They stand at the same fields as Rook's rules, and accept every manifest that Rook's accept. Servers
-before Kubernetes 1.25 ignore them, so the parser and the planner must not rely on them.
+Our rules are attached to the same fields as Rook's rules. They accept every manifest that
+Rook's rules accept. API servers before Kubernetes 1.25 ignore CEL rules, so the parser
+and the planner must not rely on them.
 
-Put a rule at the deepest field that it can. A stored object that breaks a rule stays writable only
-while the field with the rule is unchanged.
+Attach each rule to the most deeply nested field possible. If a stored object already
+breaks a rule, it stays writable only while the rule's field is unchanged. A rule on a
+whole section would therefore block unrelated edits in that section.
 """
 
 from dataclasses import dataclass

@@ -112,7 +112,10 @@ def parse_one(
 def _all_warnings(
     resource: Object, child: Child[Any], warnings: Collection[Finding]
 ) -> Iterator[Problem]:
-    """Yield the given warnings. Then add one warning for all other fields that have no effect."""
+    """Yield the given warnings, then one warning that lists the fields without effect.
+
+    That list leaves out fields that already have a warning.
+    """
     yield from resource.place.problems(warnings)
     found = (
         resource.kind.effects.unsupported(child.spec, resource.platform)

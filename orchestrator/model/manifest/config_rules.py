@@ -88,9 +88,10 @@ def _refuse_unstorable_options(
 
 
 def warn_mclock_options(spec: CephClusterSpec) -> Iterator[Finding]:
-    """Finds recovery options that the OSDs' mClock scheduler removes from the config database.
+    """Warn about recovery options in `cephConfig` that the mClock scheduler controls.
 
-    Every run would set these options once more. This was seen with Ceph 20.
+    OSDs remove these options from the mon config database, as seen with Ceph 20. So every run
+    would have to set them again.
     """
     named = {
         _canonical(name): value

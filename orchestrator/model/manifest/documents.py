@@ -89,7 +89,7 @@ def select_cluster(documents: tuple[Document, ...], *, source: str, name: str) -
 
 
 def ignored_kind_warnings(documents: Iterable[Document], source: str) -> Iterator[Problem]:
-    """Yield one warning that the given documents are ignored. CephClusters are not listed."""
+    """Yield one warning that lists the given documents as ignored, except CephClusters."""
     ignored = [document for document in documents if not document.is_cluster]
     if ignored:
         kinds = ", ".join(

@@ -1,4 +1,4 @@
-"""The fields of Kubernetes `metadata` that a reconcile pass needs. Other fields are ignored."""
+"""The Kubernetes `metadata` fields that we use. Other fields are ignored."""
 
 import re
 from typing import Annotated
@@ -32,7 +32,10 @@ class Metadata(Section):
 
 
 def check_names(metadata: Metadata) -> tuple[Finding, ...]:
-    """Checks that name and namespace are valid DNS-1123 names. Other names are built from them."""
+    """Check that a resource's name and namespace are valid DNS-1123 names.
+
+    This is required because we build other names from these two.
+    """
     return (*_check_name(metadata.name), *_check_namespace(metadata.namespace))
 
 

@@ -62,7 +62,8 @@ def check(model: type[Model], raw: object, root: Path, kind: str = KIND) -> Chec
 def _with_optional_fields(model: type[Model]) -> type[Model]:
     """Return a subclass of the model in which each required field has an empty default.
 
-    This lets us read the valid fields of an invalid resource. We may need them to delete it.
+    The subclass can read the valid fields of an invalid resource. We may need these fields to
+    delete the resource.
     """
     fields: dict[str, Any] = {
         name: (info.rebuild_annotation(), _empty_value(info.annotation))

@@ -59,9 +59,9 @@ def refuse(message: str, remedy: str) -> PydanticCustomError:
 def check_unquoted_values(check: Callable[[str], object]) -> Callable[[object], object]:
     """Return a validator that applies a string check to unquoted booleans and numbers too.
 
-    This gives a better message. For example, YAML reads `confirmation: yes` as true. The user then
-    sees which values are valid. Pydantic's type error would only ask for quotes, although "yes" is
-    invalid too.
+    This gives a better error message. For example, YAML reads `confirmation: yes` as true.
+    Pydantic's type error would only ask for quotes, but "yes" is invalid too. The error from
+    `check` names the valid values instead.
     """
 
     def judged(value: object) -> object:

@@ -12,7 +12,8 @@ SHOWN = 8
 def missing_daemons(facts: Facts, cluster: Cluster) -> Iterator[Reason]:
     """Reports daemons that Ceph lists, but that were not found on any host.
 
-    An adoption would replace such a mon, and `orchestrator release` would not restore its host.
+    It is unsafe to adopt such a cluster. A mon that was not found would be replaced,
+    and `orchestrator release` would not restore that mon's host.
     """
     seen = {one.name for host in facts.hosts.values() for one in host.daemons}
     known = (

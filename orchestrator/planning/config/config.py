@@ -232,9 +232,10 @@ def _would_change_clients(context: Context, setting: ConfigSetting, current: Cur
 def _required_settings(context: Context) -> tuple[ConfigSetting, ...]:
     """The options that the config database must contain once the mons have a quorum.
 
-    A new cluster is created with all non-secret options, so only secret options are returned for
-    it. For an existing cluster, all options in the manifest are returned. Rook's defaults are added
-    until the cluster has an OSD or a mgr, because an interrupted creation may not have set them.
+    - New cluster: only the secret options. The others are set when it is created.
+    - Existing cluster: all options in the manifest, and workarounds for OSD bugs.
+    - Existing cluster with no OSD and no mgr: Rook's defaults too, because an
+      interrupted creation may not have set them.
     """
     cluster, own = context.facts.cluster, manifest_settings(context)
     named = {_key(setting) for setting in own}

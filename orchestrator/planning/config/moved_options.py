@@ -158,9 +158,11 @@ def _stale(context: Context, host: Host) -> Iterator[Stale]:
 def _expected(context: Context, daemon: Daemon, name: str, given: Mapping[str, str]) -> str | None:
     """The value that `cephConfig` gives the daemon for the option `name`.
 
-    `given` has the manifest's values by section. None if no section applies to the daemon, if the
-    option is set with a mask, if the value has a metavariable such as `$host`, or if another entry
-    of the config database overrides the value.
+    `given` has the manifest's values by section. The result is None in these cases:
+    - No section applies to the daemon.
+    - The option is set with a mask, such as `osd/class:ssd`.
+    - The value has a metavariable, such as `$host`.
+    - Another entry of the config database overrides the value.
     """
     config = context.facts.cluster.config if context.facts.cluster else ()
     values = {**{one.who: one.value for one in config if one.name == name}, **given}

@@ -93,9 +93,10 @@ def _has_config_changed(daemon: Daemon, record: str) -> bool:
 def did_not_come_back(daemon: Daemon, record: str) -> bool:
     """Whether `daemon` was started with its new configuration, but is not running.
 
-    If so, no other daemon is restarted. `record` is the hash of the new configuration. The host
-    stores the hash only after a successful start. So changed files with an old hash also mean a
-    failed start.
+    If so, no other daemon is restarted. A start is assumed in two cases:
+    - The host has stored `record`, the hash of the new configuration.
+    - The daemon's files have changed, but the stored hash is old. A failed start leaves
+      this state, because the hash is stored only after a successful start.
     """
     tried = daemon.record == record or bool(daemon.drifted)
     return tried and bool(daemon.record) and not daemon.running and not daemon.left_alone

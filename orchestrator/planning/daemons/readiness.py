@@ -1,8 +1,8 @@
 """Finds running daemons that have not reported to the mons yet.
 
-A new daemon needs some seconds for that. The playbook does not wait for new mgrs, so that it can
-create OSDs meanwhile. An interrupted run may also leave OSDs that are still starting. The next
-passes wait for these mgrs and OSDs.
+A new daemon needs some seconds to report. The playbook does not wait for new mgrs, so
+that it can create OSDs meanwhile. An interrupted run may also leave OSDs that are
+still starting. The reconcile loop then waits for these mgrs and OSDs.
 """
 
 from collections.abc import Iterator

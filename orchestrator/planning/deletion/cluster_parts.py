@@ -16,9 +16,10 @@ from orchestrator.planning.identity.identity import fsids_on_host
 class ClusterParts:
     """Everything on one host that belongs to the cluster.
 
-    `disks` has the path of each disk and its OSD. If `conf` is true, ceph.conf or our lines in it
-    must be removed. `old_data` is data of daemons that were removed earlier. `crashes` is the
-    number of crash dumps.
+    - `disks`: the path and the OSD id of each disk
+    - `conf`: whether ceph.conf, or our lines in that file, must be removed
+    - `old_data`: the data of daemons that were removed earlier
+    - `crashes`: the number of crash dumps
     """
 
     host: Host

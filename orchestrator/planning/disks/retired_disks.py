@@ -73,7 +73,10 @@ def serial(disk: Device) -> str:
 
 
 def _name_old_osd(decision: Decision, tree: Tree, gone: dict[str, OsdRequest]) -> Decision:
-    """Skip a device that holds nothing but removed OSDs."""
+    """Returns `decision`, marked as skipped if all OSDs on its device were removed.
+
+    `gone` maps the uuid of each removed OSD to the request that removed it.
+    """
     uuids = [label.uuid for label in tree.labels(decision.disk) if label.id >= 0]
     if not uuids or not all(uuid in gone for uuid in uuids):
         return decision
@@ -85,7 +88,10 @@ def _name_old_osd(decision: Decision, tree: Tree, gone: dict[str, OsdRequest]) -
 
 
 def _hold_if_removed(decision: Decision, requests: Sequence[OsdRequest]) -> Decision:
-    """Skip a blank device whose OSD was removed, although the manifest asks for the device."""
+    """Returns `decision`, marked as skipped if an OSD was removed from its device.
+
+    Otherwise the blank device would get a new OSD, because the manifest selects it.
+    """
     for request in requests if decision.wanted else ():
         if request.goal is OsdGoal.REMOVE and _is_disk_of(request, decision):
             text = (

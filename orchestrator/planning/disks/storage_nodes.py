@@ -23,9 +23,10 @@ SHOWN = 8
 class Assignment:
     """The hosts that are used for storage.
 
-    `selectors` says which devices of each host the manifest asks for. `nodes` has the entry of each
-    host in the manifest. `refused` reports ambiguous entries, and `unknown` reports entries that
-    fit no host.
+    - `selectors`: for each host, the devices that the manifest asks for
+    - `nodes`: each host's entry in `storage.nodes`
+    - `refused`: messages about ambiguous entries
+    - `unknown`: messages about entries that match no host
     """
 
     selectors: Mapping[HostName, Selector]

@@ -146,10 +146,11 @@ class Survey:
 
     @cached_property
     def disks_of_few_hosts(self) -> frozenset[str]:
-        """Names in `storage.devices` that are meant for some hosts only, such as a disk's WWN.
+        """The names in `storage.devices` that match a disk on at most half of the hosts.
 
-        At most half of the hosts have such a disk. A name that no host has is a mistake, unless a
-        host did not answer: the disk may be there.
+        Such a name, for example a WWN, is probably not meant for the other hosts. A name
+        that matches no disk is left out, because it is a mistake. But it is included
+        while a host is unreachable: the disk may be in that host.
         """
         listed = {one.fullpath or one.name for one in self.spec.storage.devices}
         hosts = [host for host in self.hosts if self.selector(host)] if listed else []

@@ -75,9 +75,10 @@ class _Inventory:
         return self.includes(host) or not is_localhost(host.name) or is_localhost(host.hostname)
 
     def identified(self, host: Host) -> Host:
-        """Returns the host. In a multi-host cluster, a host named `localhost` is marked as refused.
+        """Returns `host`, marked as unreachable if its inventory name is `localhost`.
 
-        The name `localhost` is ambiguous: it means a different machine on each workstation.
+        That name means a different machine on each workstation. It is accepted in
+        Kubernetes, in a single-host cluster, and if the machine has no other hostname.
         """
         named = is_localhost(host.hostname) or not host.hostname
         if (

@@ -92,9 +92,10 @@ def _daemon(host: Host, daemon: Daemon, obstacle: str) -> Member:
 
 
 def _without_host(cluster: Cluster, found: list[Member]) -> Iterator[Member]:
-    """Yields a blocked member for each mon, mgr or OSD that Ceph lists but `found` lacks.
+    """Yields a `Member` for each mon, mgr or OSD that is in Ceph but not in `found`.
 
-    Such a daemon is not set up on any reachable host, so its keyring cannot be updated.
+    Its `obstacle` blocks the key rotation. The daemon is not set up on any reachable
+    host, so its keyring cannot be updated.
     """
     names = {one.name for one in found}
     listed = (

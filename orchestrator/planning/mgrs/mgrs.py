@@ -259,9 +259,11 @@ def _ids_with_key(facts: Facts) -> set[str]:
 def _ids_in_use(facts: Facts) -> set[str]:
     """The mgr ids that are in use. A new mgr must not get one of them.
 
-    This includes mgrs on hosts that are unreachable or not in the inventory, because they may come
-    back. They are found by their cephx keys, because the mgr map still lists a removed mgr for some
-    seconds. An id is free again if all hosts answered and only its systemd unit name is left.
+    Mgrs on hosts that are unreachable or not in the inventory count too, because they
+    may come back. These mgrs are found by their cephx keys. The mgr map is only a
+    fallback, because it still lists a removed mgr for some seconds.
+
+    If only a systemd unit name is left of a mgr, its id is free once all hosts answer.
     """
     if unfinished_creation.has_only_run_mons(facts):
         return _existing_ids(facts)  # no mgr has used any of the keys

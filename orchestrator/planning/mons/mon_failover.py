@@ -1,7 +1,7 @@
-"""Announces the failover of mons that are out of quorum, and times the next run.
+"""Announces the failover of mons that are out of quorum, and schedules the next run.
 
-To predict a failover, the usual rules for mons are applied to a copy of the facts in which the
-outages have already exceeded the timeout.
+To predict a failover, the mons are planned again with a copy of the facts. In that
+copy, the outages have already exceeded the failover timeout.
 """
 
 import math
@@ -67,9 +67,12 @@ def pause_before_next_run(
 def _pause_in_outage(usual: float, seconds_left: float, look_seconds: float) -> float:
     """Seconds until the next run while a mon is out of quorum.
 
-    A run should start when the failover timeout ends, and no earlier run should still be busy.
-    `look_seconds` is the time needed to gather facts. It is subtracted from `seconds_left`, because
-    Ceph answers first, and the run then waits for the unreachable host.
+    A run should start when the failover timeout ends. No earlier run should still be
+    busy then.
+
+    `look_seconds` is the time needed to gather facts. `seconds_left` is out of date by
+    that time: it comes from Ceph's answer, which arrives before the run waits for the
+    unreachable host. So `look_seconds` is subtracted.
     """
     until_timeout = max(0.0, seconds_left - look_seconds)
     pause = min(usual, OUTAGE_PAUSE)

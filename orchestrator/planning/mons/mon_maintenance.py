@@ -10,9 +10,11 @@ from orchestrator.model.plan import Reason
 def holds_restart(facts: Facts, name: str) -> bool:
     """Whether the restart of the mon `name` must wait because of a host in maintenance.
 
-    True if the mon is on such a host, or if the remaining majority depends on a mon there, which
-    may stop at any moment. Also true if it is unknown which hosts are in maintenance. A mon that is
-    out of quorum never waits.
+    A mon that is out of quorum never waits. Any other mon waits in these cases:
+    - Its own host is in maintenance.
+    - During the restart, the quorum would depend on a mon on a host in maintenance.
+      That mon may stop at any moment.
+    - It is unknown which hosts are in maintenance.
     """
     cluster = facts.cluster
     if cluster is None or name not in cluster.quorum_names:

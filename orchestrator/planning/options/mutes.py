@@ -30,10 +30,11 @@ NO_MUTES = Mutes()
 def plan_mutes(
     spec: CephClusterSpec, cluster: Cluster | None, expected: Collection[str] = ()
 ) -> Mutes:
-    """The warnings to mute and to unmute.
+    """The health warnings to mute and to unmute.
 
-    For a new cluster, these are all warnings that should be muted. The manifest's own settings
-    cause some warnings (`expected`). These are muted unless the manifest says otherwise.
+    `expected` has the codes of warnings that the manifest's own settings cause. They are
+    muted too, unless the manifest says otherwise. For a new cluster, the result has all
+    warnings that should be muted.
     """
     policies = spec.health_check.mute_health_warning
     wanted = {code for code, mute in policies.items() if mute.policy == "mute"}

@@ -28,8 +28,9 @@ REGARDLESS = (
 class Round:
     """One round of OSD restarts.
 
-    The field `batch` has the OSDs that restart now. The field `next` has the OSDs that are checked
-    with `ok-to-stop` afterwards. `blocked` and `notices` say why the remaining OSDs wait.
+    - `batch`: the OSDs that restart now
+    - `next`: the OSDs that are checked with `ceph osd ok-to-stop` afterwards
+    - `blocked`, `notices`: why the remaining OSDs wait
     """
 
     batch: stop_consent.Batch = stop_consent.NOBODY

@@ -105,8 +105,9 @@ def restart_policy(spec: CephClusterSpec, osd_count: int | None) -> Consent:
 class Batch:
     """The OSDs that restart now.
 
-    `consented` is true if the OSDs passed `ceph osd ok-to-stop`. `asks` is true if this check must
-    still run. `refused` has Ceph's reason for each OSD that failed the check.
+    - `consented`: whether `ceph osd ok-to-stop` has allowed them to stop
+    - `asks`: whether that check must still run
+    - `refused`: Ceph's reason for each OSD that failed the check
     """
 
     osds: tuple[OsdId, ...] = ()

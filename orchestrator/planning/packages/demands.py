@@ -46,9 +46,9 @@ def find_demands(wanted: Objects, facts: Facts) -> Iterator[Demand]:
 def _managed_hosts(facts: Facts) -> list[Host]:
     """The reachable hosts on which we may install packages, except those in maintenance.
 
-    A host with neither Ceph nor `ceph_packages` is included only if the cluster is new, or if we
-    have installed packages on some host. If admins install the packages themselves, they may have
-    left that host out on purpose.
+    A host may lack both Ceph and the inventory variable `ceph_packages`. Such a host is
+    included only if the cluster is new, or if we have installed packages on some host.
+    Otherwise admins install the packages, and may have left the host out on purpose.
     """
     hosts = facts.hosts.values()
     requests = retirement.host_requests(facts)
@@ -135,7 +135,10 @@ def mons_are_upgraded(facts: Facts) -> bool:
 
 
 def _may_be_cured(host: Host, wanted: Tag) -> bool:
-    """Whether a daemon is down, and another version of the same release is wanted."""
+    """Whether a daemon on `host` is down, and installing `wanted` might fix the daemon.
+
+    `wanted` must be another patch version of the installed Ceph release.
+    """
     installed = releases.parse_version(host.ceph_version)
     down = not all(one.running for one in host.daemons)
     return down and installed is not None and _is_other_patch(wanted, installed)

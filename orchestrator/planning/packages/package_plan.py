@@ -74,7 +74,10 @@ class PackagePlan:
 
 
 def plan_packages(wanted: Objects, seen: Facts) -> PackagePlan:
-    """Plan the packages. An upgrade begins only if all hosts can get the new version."""
+    """Plans the installation of Ceph's packages on the hosts.
+
+    An upgrade begins only if all hosts can get the new version.
+    """
     spec = wanted.cluster.spec
     facts, _ = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(seen))
     asked, notices = host_target.image_tag(spec), tuple(version_notices.notices(spec, facts))
@@ -110,7 +113,8 @@ def _old_hosts(facts: Facts) -> list[Host]:
 def _left_behind(facts: Facts, found: Sequence[Demand]) -> Iterator[Reason]:
     """Reports mon hosts that would not get the new packages, and so block the upgrade.
 
-    The upgrade could not finish, and the upgraded mons could not be downgraded.
+    If the upgrade began anyway, it could not finish. It could not be undone either,
+    because mons cannot be downgraded.
     """
     served = {one.host.name for one in found}
     for host in _old_hosts(facts):

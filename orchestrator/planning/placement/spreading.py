@@ -70,10 +70,10 @@ class Spread:
         return found
 
     def _eligible_hosts(self, constraint: TopologySpreadConstraint, policy: str) -> Iterable[Host]:
-        """The hosts that count for the constraint.
+        """The hosts that count for the topology spread constraint.
 
-        They have a label for every topology key, and the policies of the constraint do not exclude
-        them.
+        A host must have a label for every topology key. The constraint's
+        `nodeAffinityPolicy` and `nodeTaintsPolicy` may exclude more hosts.
         """
         keys = {one.topology_key for one in self._constraints_with_policy(policy)}
         placement = self.pod.placement

@@ -18,9 +18,10 @@ from orchestrator.planning.retirement.proposal import (
 
 
 def drain(facts: Facts, name: HostName, *, zap: bool = False, force: bool = False) -> Proposal:
-    """Proposes `orchestrator host drain`, which moves or removes all daemons of a host.
+    """Builds the requests that `orchestrator host drain` will store.
 
-    The host need not be reachable, and need not be in the inventory.
+    A drain moves or removes all daemons of a host. The host need not be reachable, and
+    need not be in the inventory.
     """
     cluster, (host, bucket) = require_cluster(facts), _find(facts, name)
     stored = retirement.host_request(facts, name)
@@ -60,9 +61,9 @@ def _drain_lines(host: Host, request: HostRequest, cluster: Cluster) -> Iterator
 
 
 def maintenance(facts: Facts, name: HostName, *, force: bool = False) -> Proposal:
-    """Proposes the maintenance of a host, for example before a reboot or a repair.
+    """Builds the request that puts a host into maintenance, for example for a reboot.
 
-    Whether the host's daemons may stop is checked with Ceph later, when the request is stored.
+    Later, when the request is stored, Ceph is asked whether the host's daemons may stop.
     """
     cluster, (host, bucket) = require_cluster(facts), _find(facts, name)
     stored = retirement.host_request(facts, name)
@@ -153,8 +154,9 @@ def _osds(cluster: Cluster, host: Host, bucket: str) -> list[Osd]:
 def _mons(facts: Facts, host: Host) -> tuple[str, ...]:
     """The names of the mons in the monmap that belong to `host`.
 
-    For an unreachable host, mons are matched by address. If no other host is unreachable, all mons
-    that were not found on any host count.
+    If `host` is unreachable, the candidates are the mons that were not found on any host.
+    If it is the only unreachable host, all candidates are returned. Otherwise a
+    candidate must have the address of `host`.
     """
     members = require_cluster(facts).mons
     if host.reachable:

@@ -1,7 +1,7 @@
 """Decides when the maintenance of a host ends, and completes the drain of a host.
 
-The OSDs of a drained host have their own requests. Its mons, mgrs and gateways move by the rules
-of placement, which evict them.
+Each OSD of a drained host has its own removal request, which osd_steps.py handles.
+The placement rules move the host's mons, mgrs and gateways to other hosts.
 """
 
 from collections.abc import Iterator
@@ -30,7 +30,11 @@ MDS_HINT = " (an active MDS needs a standby for that: metadataServer.activeStand
 
 
 def is_back(request: HostRequest, facts: Facts) -> bool:
-    """Whether the host answers, and it or all its OSDs have restarted since the request."""
+    """Whether a host in maintenance has restarted and is reachable again.
+
+    Both a reboot and a restart of all the host's OSDs count, if they happened after the
+    maintenance began.
+    """
     host = facts.hosts.get(request.host)
     if host is None or not host.reachable:
         return False
@@ -185,7 +189,11 @@ def _remaining_daemons(request: HostRequest, facts: Facts, cluster: Cluster) -> 
 
 
 def _lost_mgrs(facts: Facts, cluster: Cluster) -> set[str] | None:
-    """The mgrs that have a key in Ceph, and that can only be on a drained host. None if unknown."""
+    """The names of mgrs that have a cephx key, but were not found on any host.
+
+    They are assumed to be on a drained host. None if that is uncertain: Ceph listed no
+    keys, or an unreachable host is not drained. Always empty in Kubernetes.
+    """
     silent = (host for host in facts.hosts.values() if not host.reachable)
     if facts.in_kubernetes:
         return set()

@@ -75,8 +75,8 @@ def _without_lost_hosts(facts: Facts) -> Facts:
 def _is_lost(host: Host, facts: Facts) -> bool:
     """Whether the host is unreachable and may be left out of the facts.
 
-    False for the last host of an inventory group such as `osds`. Without that group, every host
-    could get daemons of this type.
+    False for the last host of an inventory group such as `osds`. The group would
+    disappear with that host, and then every host could get OSDs.
     """
     others = inventory_groups.group_names(one for one in facts.hosts.values() if one is not host)
     own = frozenset(host.groups) - others

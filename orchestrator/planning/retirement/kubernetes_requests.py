@@ -1,4 +1,8 @@
-"""Creates requests to replace or remove OSDs, for Rook's annotation or a deleted Node."""
+"""Starts the replacement or removal of OSDs in response to changes in Kubernetes.
+
+An OSD is replaced if it has Rook's annotation for a replacement. An OSD is removed if
+its Node was deleted and the manifest sets `removeOSDsIfOutAndSafeToRemove`.
+"""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

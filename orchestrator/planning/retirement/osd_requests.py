@@ -26,7 +26,10 @@ SHOWN = 20
 def retire(
     facts: Facts, ids: Sequence[OsdId], goal: OsdGoal, *, zap: bool = False, force: bool = False
 ) -> Proposal:
-    """Drain, remove or replace OSDs. A repeated command continues the stored request."""
+    """Builds the requests to drain, remove or replace OSDs. `goal` selects the operation.
+
+    If an earlier command has stored a request for an OSD, that request is updated.
+    """
     cluster = require_cluster(facts)
     found = [_find(facts, cluster, osd, goal) for osd in ids]
     requests = [_changed(one.request, goal, zap=zap, force=force) for one in found]
@@ -81,9 +84,10 @@ def _require_possible(osd: RetiringOsd, goal: OsdGoal) -> RetiringOsd:
 
 
 def _changed(request: OsdRequest, goal: OsdGoal, *, zap: bool, force: bool) -> OsdRequest:
-    """Returns `request` with the goal and the flags of a new command.
+    """Returns `request`, updated for a new command such as `orchestrator osd remove`.
 
-    `--zap` and `--force` of an earlier command are not kept.
+    `goal` is the new operation: drain, remove or replace. `--zap` and `--force` of an
+    earlier command are not kept.
     """
     source = request.source if request.goal is goal else Source.COMMAND
     wiped = request.wiped and (request.zap or not zap)
@@ -98,7 +102,10 @@ def _require_room(cluster: Cluster, leaving: Sequence[OsdId], goal: OsdGoal) -> 
 
 
 def new_request(facts: Facts, cluster: Cluster, osd: Osd) -> OsdRequest:
-    """A new request with the OSD's present host, disks and weight. Callers set the goal."""
+    """A new `OsdRequest` with the OSD's present host, disks and CRUSH weight.
+
+    The caller must set its `goal` to the operation: drain, remove or replace.
+    """
     host = host_of(facts, osd) or Host(name=HostName(osd.host))
     tree = Tree(host=host)
     holding = retired_disks.data_devices(host, osd.uuid)
@@ -129,7 +136,10 @@ def _database_bytes(osd: Osd, tree: Tree) -> int:
 
 
 def host_of(facts: Facts, osd: Osd) -> Host | None:
-    """The host with the OSD's unit, or else the host that has its bucket in the CRUSH map."""
+    """The host that has the OSD's systemd unit or Deployment.
+
+    The fallback is the host whose CRUSH bucket contains the OSD. None if there is none.
+    """
     hosts = facts.hosts.values()
     for host in hosts:
         if any(one.osd_uuid == osd.uuid for one in host.daemons):
@@ -178,7 +188,10 @@ def _ending(request: OsdRequest) -> Iterator[str]:
 
 
 def cancel(facts: Facts, ids: Sequence[OsdId]) -> Proposal:
-    """Proposes to cancel the open requests for these OSDs. Refused for a destroyed OSD."""
+    """Builds the `Proposal` that cancels the drain, removal or replacement of these OSDs.
+
+    Raises RefusedError if one of the OSDs is already destroyed.
+    """
     cluster = require_cluster(facts)
     open_ = {one.request.id: one for one in retiring_osd.find_all(facts) if not one.request.done}
     for osd in set(ids) - set(open_) - {one.id for one in cluster.osds}:
@@ -200,7 +213,10 @@ def keep(requests: Sequence[OsdRequest]) -> Proposal:
 
 
 def forget(facts: Facts, ids: Sequence[OsdId]) -> Proposal:
-    """Proposes to delete these OSDs' finished requests, so that their disks can be reused."""
+    """Builds the `Proposal` that deletes the records of these removed or replaced OSDs.
+
+    Without these records, the old disks can get new OSDs.
+    """
     require_cluster(facts)
     done = [one for one in retirement.osd_requests(facts) if one.done]
     for osd in set(ids) - {one.id for one in done}:

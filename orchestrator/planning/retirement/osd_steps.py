@@ -178,7 +178,7 @@ def _weight_of_new_disk(osd: RetiringOsd, uuid: str) -> float | None:
 
 
 def blocked(osds: Sequence[RetiringOsd]) -> Iterator[Reason]:
-    """Say what each OSD waits for."""
+    """Reports why the drain, removal or replacement of these OSDs must wait."""
     moving = [one for one in osds if one.is_moving and not one.must_go_out]
     if moving:
         yield _movement_reason(moving)

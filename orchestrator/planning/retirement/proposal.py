@@ -1,4 +1,8 @@
-"""The requests that a command such as `osd remove` stores, and whether they are done."""
+"""Describes what a command such as `osd remove` will do, and checks whether it is done.
+
+The command stores requests in the cluster. A request is a record that names an OSD or
+a host, and an operation (its `goal`), such as drain or remove.
+"""
 
 from dataclasses import dataclass
 
@@ -21,7 +25,12 @@ class RefusedError(Exception):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Proposal:
-    """The requests that a command will store or delete. `lines` explain this to the user."""
+    """The changes that a command such as `osd remove` will make to the stored requests.
+
+    - `lines`: text that explains the changes to the user
+    - `stored`: the OSD and host requests to store
+    - `forgotten`: the requests to delete
+    """
 
     lines: tuple[str, ...]
     stored: tuple[Request, ...] = ()
@@ -45,7 +54,7 @@ class Proposal:
         return next(work.steps(plan, works), None)
 
     def is_carried_out(self, plan: Plan, facts: Facts) -> bool:
-        """Whether nothing is left that the orchestrator or Ceph can do for these requests."""
+        """Whether the orchestrator and Ceph have done all they can for this command."""
         cluster = facts.cluster
         if cluster is None or cluster.intents is None or "osds" in cluster.unanswered:
             return False
@@ -57,7 +66,10 @@ class Proposal:
         )
 
     def is_overruled(self, facts: Facts) -> bool:
-        """Whether somebody has canceled one of the requests, or changed its goal."""
+        """Whether somebody has canceled or changed an operation that this command began.
+
+        For example, a later command may have turned an OSD's drain into a removal.
+        """
         intents = facts.cluster.intents if facts.cluster else None
         lasting = (one for one in self.stored if one.goal not in {OsdGoal.KEEP, HostGoal.RETURN})
         return intents is not None and any(

@@ -14,7 +14,7 @@ NOT_ASKED = RequestState(objection="Ceph has not said yet whether it is safe to 
 
 @dataclass(frozen=True, kw_only=True)
 class RetiringOsd:
-    """A request together with the present state of its OSD."""
+    """A stored request to drain, remove or replace an OSD, with the OSD's present state."""
 
     request: OsdRequest
     facts: Facts
@@ -65,9 +65,11 @@ class RetiringOsd:
     def wanted_weight(self) -> float | None:
         """The CRUSH weight to set. None if the present weight stays.
 
-        An OSD that is being removed gets the weight 0, so that its data moves only once. An OSD
-        that is only `out` still adds to the weight of its host, so the purge would move data again.
-        For any other goal, a weight of 0 is reset to the original weight.
+        An OSD that is being removed gets the weight 0, so that its data moves only once.
+        An OSD that is only `out` still adds to the weight of its host, so the purge would
+        move data again.
+
+        If the OSD is not being removed, a weight of 0 is reset to the original weight.
         """
         now = self.cluster.crush_weights.get(self.request.id)
         if self.request.goal is OsdGoal.REMOVE:
@@ -116,7 +118,7 @@ class RetiringOsd:
 
     @property
     def awaits_disk(self) -> bool:
-        """Whether all is done for a replacement, except that no new disk has the id yet."""
+        """Whether the OSD's replacement waits only for a new disk to take over the OSD id."""
         request = self.request
         if request.goal is not OsdGoal.REPLACE or request.done or request.needs_wipe:
             return False
@@ -124,7 +126,10 @@ class RetiringOsd:
 
 
 def find_all(facts: Facts) -> list[RetiringOsd]:
-    """All requests for OSDs. Empty if Ceph did not list its OSDs."""
+    """A `RetiringOsd` for each stored request to drain, remove or replace an OSD.
+
+    Empty if Ceph did not list its OSDs.
+    """
     cluster = facts.cluster
     if cluster is None or "osds" in cluster.unanswered:
         return []

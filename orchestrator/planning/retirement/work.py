@@ -1,4 +1,7 @@
-"""Joins pieces of work into one run of the role `retirement`."""
+"""Combines changes, such as marking an OSD out, into one step of the plan.
+
+The Ansible role `retirement` runs this step.
+"""
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
@@ -11,10 +14,10 @@ from orchestrator.model.plan import Action, Change, Plan, RetirementStep
 
 @dataclass(frozen=True, slots=True)
 class Work:
-    """One line of the plan, and its items for the list variables of the role `retirement`.
+    """One change that the Ansible role `retirement` makes, such as marking an OSD out.
 
-    The keys of `in_ceph` and `on_host` are the names of these Ansible variables, without the prefix
-    `retirement_`.
+    The change is one line of the plan. `in_ceph` and `on_host` have the items to add to
+    the role's list variables. Each key is a variable's name without `retirement_`.
     """
 
     action: Action

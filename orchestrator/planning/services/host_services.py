@@ -139,10 +139,10 @@ def _wanted_csi_state(context: Context, *, present: bool) -> WantedService:
 
 
 def budget_recheck_seconds(context: Context) -> float | None:
-    """Seconds until the PodDisruptionBudgets must be checked again. None if that is not needed.
+    """Seconds until the next check of the PodDisruptionBudgets. None if none is needed.
 
-    A pass starts immediately when OSDs stop or come back. The timed check finds all other changes.
-    Without the timed check, a missed change could block evictions for ever.
+    The cluster is reconciled immediately when OSDs stop or come back. Other changes are
+    found by this timed check. Without it, a missed change could block evictions for ever.
     """
     if not context.spec.disruption_management.manage_pod_budgets:
         return None

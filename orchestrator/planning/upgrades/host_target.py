@@ -43,9 +43,10 @@ def is_managed(host: Host) -> bool:
 
 
 def newest_offered(asked: Tag, hosts: Iterable[Host]) -> Version | None:
-    """The version matching `asked` that the repositories of the most hosts offer, or None.
+    """Chooses a Ceph version that matches `asked` from the hosts' package repositories.
 
-    If several versions are offered to equally many hosts, the newest is returned.
+    The version that most hosts can install is chosen. In a tie, the newest is chosen.
+    None if no version matches.
     """
     answers = (host.packages.offers for host in hosts if host.packages.offers)
     found = [one for offers in answers for one in matching(asked, versions(offers.versions))]

@@ -12,10 +12,11 @@ from orchestrator.planning.upgrades import health_checks
 def pause_obstacles(
     annotations: Mapping[str, str], cluster: Cluster, kind: DaemonType
 ) -> Iterator[Obstacle]:
-    """Yield an obstacle for each pause that stops the upgrade of this daemon type.
+    """Yields an obstacle for each pause that stops the upgrade of this daemon type.
 
-    A pause comes from the annotation or from `orchestrator upgrade pause`. If it names a daemon
-    type, it stops that type and all later types. Any other pause stops all types.
+    A pause comes from the annotation `ceph-orchestrator/pause-upgrade`, or from
+    `orchestrator upgrade pause`. A pause that names a daemon type stops that type and
+    all types that are upgraded later. Any other pause stops all types.
     """
     asked = {}
     if (value := annotations.get(PAUSE_ANNOTATION, "false")) != "false":

@@ -65,9 +65,12 @@ def is_image_ahead(facts: Facts) -> bool:
 def _is_unfinished(part: Part, facts: Facts, wanted: Version) -> bool:
     """Whether daemons of this type still need the upgrade.
 
-    Ceph may report daemons with another version that we did not find as outdated. They count
-    only if Ceph reports an older major version, or if a host is unreachable. The reason: an
-    image tag such as `v20` may give pods different patch releases.
+    Ceph may report more daemons with another version than we found on the hosts. That can
+    be harmless: an image tag such as `v20` may give pods different patch releases. So
+    these extra daemons count only in these cases:
+    - Ceph reports an older major version.
+    - A host is unreachable.
+    - One of our daemons on a bare host did not report its version.
     """
     older = any(
         one[0] < wanted[0] for one in releases.count_daemons_by_version(facts.cluster, part.type)
@@ -95,10 +98,10 @@ def _hold_for_unknown_image(_host: Host, daemon: Daemon) -> Daemon:
 
 
 def _hold_without_quorum(host: Host, daemon: Daemon, wanted: Version) -> Daemon:
-    """Returns the daemon, marked as `held` if a restart would upgrade it.
+    """Returns the daemon, with `held` set to forbid a restart that would upgrade it.
 
-    Used while Ceph does not answer, so that it is unknown which daemons may be upgraded. A broken
-    daemon is not held: its repair may start it with the new version.
+    Used while Ceph does not answer. Then it is unknown which daemons may be upgraded.
+    A broken daemon is not held: its repair may start it with the new version.
     """
     works = daemon.running_seconds >= 0 and daemon.keyring and not daemon.drifted
     changes = (

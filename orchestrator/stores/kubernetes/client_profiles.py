@@ -49,8 +49,12 @@ class ClientProfiles:
     def keep(self, namespace: str, wanted: ClientProfile) -> str:
         """Create or update a ClientProfile for the Ceph cluster in the given namespace.
 
-        Returns "" on success, or the message UNSERVED or LEAVING if CSI drivers cannot use it yet.
-        Raises StoreError if its clusterID is invalid or already taken.
+        Returns "" on success, or a message if CSI drivers cannot use the profile yet:
+
+        - `UNSERVED`: the ClientProfile CRD is not installed
+        - `LEAVING`: an old profile with the same name is still being deleted
+
+        Raises StoreError if the profile's clusterID is invalid or already taken.
         """
         if not self._is_crd_installed:
             return UNSERVED
@@ -121,9 +125,11 @@ class ClientProfiles:
     def forgotten(self, namespace: str, now: datetime) -> bool:
         """Delete the ClientProfile and the CephConnection of a deleted cluster.
 
-        Returns False if this must be called again. The CephConnection is deleted last, because the
-        CSI operator needs it to finalize a ClientProfile. It stays if another ClientProfile still
-        uses it.
+        The CephConnection is deleted only when no ClientProfile uses it any more, because the CSI
+        operator needs the CephConnection to finalize a profile.
+
+        Returns False while we wait for the CSI operator to finalize a profile (at most
+        `PATIENCE`). In that case, call this method again later.
         """
         home = self.home or namespace
         if not self._is_crd_installed:

@@ -54,10 +54,13 @@ def reference(raw: Mapping[str, Any]) -> dict[str, Any]:
 
 @dataclass(slots=True)
 class OneCluster:
-    """One CephCluster in the API server. Its uid identifies it.
+    """One CephCluster in the API server, identified by its uid.
 
-    The object is read again for each step. `counts_as` is a function that applies the operator's
-    settings to the spec. These settings are never written to the API server.
+    The object is read again for each step of the plan.
+
+    - `latest`: the object as it was last read
+    - `counts_as`: a function that applies the operator's settings to the spec. Its result is
+      never written to the API server.
     """
 
     connection: Connection

@@ -100,10 +100,10 @@ class Connection:
             return self._dynamic
 
     def resource(self, kind: Kind) -> Any:  # noqa: ANN401 - the dynamic client has no types
-        """Return the client's resource for a kind.
+        """Return the dynamic client's Resource object for a kind.
 
-        Raises NotServedError if the server lacks the kind. Only one thread at a time may ask the
-        client, because the client's cache is empty for a moment while it is refreshed.
+        Lookups hold a lock, because the client's discovery cache is empty for a moment while it
+        is refreshed. Raises NotServedError if the API server does not have the kind.
         """
         try:
             with self._discovering:

@@ -32,10 +32,11 @@ from orchestrator.stores.kubernetes.connection import (
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Found:
-    """An object that belongs to a CephCluster, such as a CephBlockPool.
+    """A child resource of a CephCluster, such as a CephBlockPool.
 
-    `raw` is the object in the API server, and `child` is its parsed form. If the object is invalid,
-    `problems` says why, and `child` lacks the invalid values.
+    - `raw`: the object as the API server returned it
+    - `child`: the parsed object, without any invalid values
+    - `problems`: why the object is invalid; empty if it is valid
     """
 
     kind: TableKind

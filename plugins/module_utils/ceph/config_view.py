@@ -62,7 +62,12 @@ def normalize_record(written: object) -> dict[str, Any]:
 
 
 def describe_dashboard(dashboard_state: Mapping[str, Any] | None) -> dict[str, Any] | None:
-    """Describe the dashboard: its certificate, its users and the digest of our password."""
+    """Return the facts about the dashboard, or None if `dashboard_state` is None.
+
+    - `certificate`: whether the dashboard has a certificate
+    - `users`: the names of its accounts
+    - `password`: the digest of the login password that we stored, or ""
+    """
     if dashboard_state is None:
         return None
     accounts, login = dashboard_state["accounts"] or {}, dashboard_state["login"] or {}

@@ -34,10 +34,11 @@ def new_aes_key() -> str:
 
 
 def generate_identity(mon_key: str, admin_key: str, *, only_aes: bool = False) -> dict[str, str]:
-    """Generate a candidate fsid, mon key and admin key for a new cluster.
+    """Generate an fsid, a mon key and an admin key that a new cluster can use.
 
-    `mon_key` and `admin_key` are the existing keys, or "". If a key already exists, its field in
-    the result is "". `only_aes` is for mons that know no other type of key.
+    Pass the existing keys as `mon_key` and `admin_key`, or "" for a missing key. Only missing
+    keys are generated. The result has "" for an existing key. Set `only_aes` if the mons
+    support only the key type `aes`.
     """
     generate = new_aes_key if only_aes else new_key
     return {

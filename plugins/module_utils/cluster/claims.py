@@ -28,8 +28,11 @@ _PAUSE_SECONDS = 0.4
 class Claim:
     """A pending or granted request for the cluster lock.
 
-    `id` identifies the requester, and `owner` describes it in messages. `seconds` is the lifetime
-    of the request, and `expires` is its expiry time. `held` is true once the lock is granted.
+    - `owner`: a description of the requester, for messages
+    - `id`: the id of the requester
+    - `seconds`: how long the request is valid
+    - `expires`: when the request expires
+    - `held`: whether the lock was granted
     """
 
     owner: str

@@ -68,10 +68,11 @@ _LOST = (errno.ETIMEDOUT, errno.EPIPE, errno.ENOTCONN)
 
 @dataclass(frozen=True)
 class Waiting:
-    """The queue of OSDs that wait for a restart.
+    """The OSDs that wait for a restart, and options for the queries about OSDs.
 
-    The field `most` limits how many OSDs may restart at the same time. The flag `grown` requests an
-    extra query, which finds OSDs that have become larger than their CRUSH weight.
+    - `osds`: the ids of the waiting OSDs, to check with `ok-to-stop`
+    - `most`: how many OSDs may restart at the same time
+    - `grown`: whether to also find OSDs that are larger than their CRUSH weight
     """
 
     osds: Sequence[int] = ()

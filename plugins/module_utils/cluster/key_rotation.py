@@ -74,19 +74,20 @@ def record_done(client: CephClient, group: str, name: str, generation: int) -> N
 
 
 def record_hosts(client: CephClient, group: str, user: str, hosts: Sequence[str]) -> None:
-    """Record which hosts have the user's new key, when other hosts are unreachable.
+    """Record which hosts already have the user's new key.
 
-    The user's rotation stays unfinished.
+    Use this if some hosts are unreachable. The user's key rotation stays unfinished.
     """
     name = f"keys/{group}/{user}"
     intents.put(client, name, {**intents.read_all(client)[name], "hosts": list(hosts)})
 
 
 def close_groups(client: CephClient, groups: Mapping[str, Sequence[str]], generation: int) -> None:
-    """Record `generation` for each group of users whose key rotation is complete.
+    """Mark a group's key rotation as complete if all its users have finished theirs.
 
-    `groups` maps a name, such as `osd`, to its members. One config-key entry for the group
-    replaces the entries of its members.
+    `groups` maps each group name, such as `osd`, to its Ceph users. `generation` is the
+    number of the rotation. One config-key entry for the group replaces the entries of its
+    users.
     """
     records = intents.read_all(client)
     for group, names in groups.items():

@@ -92,7 +92,10 @@ def query_admin(name: str, words: Sequence[str]) -> Any:  # noqa: ANN401 - JSON
 
 
 def run_for_user(user: Mapping[str, Any], arguments: Sequence[str]) -> str:
-    """Run `radosgw-admin` in the user's `store`, `realm` and `zonegroup`."""
+    """Run `radosgw-admin` for the object store of an RGW user, and return the output.
+
+    The user's fields `store`, `realm` and `zonegroup` select the object store.
+    """
     return run_admin(user["store"], arguments, user.get("realm"), user.get("zonegroup"))
 
 

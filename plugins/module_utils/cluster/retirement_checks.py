@@ -45,7 +45,10 @@ class Checks:
         self.osds = {one["osd"]: one for one in dump["osds"]}
 
     def old_osd(self, request: Request) -> Mapping[str, Any] | None:
-        """Return the OSD that the request is about, or None if it is destroyed or purged."""
+        """Return the OSD map entry of the OSD that a removal or replacement request names.
+
+        Return None if this OSD was destroyed or purged, even if a new OSD has reused its id.
+        """
         osd = self.osds.get(request.get("id"))
         same = osd and osd["uuid"] == request.get("uuid") and "destroyed" not in osd["state"]
         return osd if same else None
@@ -156,10 +159,12 @@ class Checks:
         return ""
 
     def maintenance_state(self, request: Request) -> dict[str, bool]:
-        """Return whether a host in maintenance lacks `noout`, and whether its OSDs restarted.
+        """Return two flags about a host in maintenance.
 
-        `restarted` considers only the OSDs that are up, so an OSD that stays down does not hide
-        the restart of the others.
+        - `lacks_noout`: the host has OSDs, but its CRUSH bucket does not have `noout`
+        - `restarted`: some of its OSDs are up, and all of those started during the maintenance
+
+        OSDs that are down are ignored, so that they do not hide the restart of the others.
         """
         bucket = request.get("bucket", "")
         osds = [self.osds[one] for one in request.get("osds", ()) if one in self.osds]
@@ -171,10 +176,11 @@ class Checks:
 
 
 def request_states(client: CephClient, stored: Any, dump: Any, mgrs: Any) -> dict[str, Any]:  # noqa: ANN401 - JSON
-    """Return the state of each pending request for an OSD or for host maintenance, by name.
+    """Map the name of each stored OSD request or host maintenance request to its state.
 
-    `stored` is the config-key dump of the requests. If there is no request, Ceph is not
-    queried. Return {} if the data cannot be parsed.
+    A request is a config-key entry that asks, for example, to remove an OSD. `stored` is the
+    config-key dump of these entries, and `dump` is the OSD map. If there is no request, Ceph
+    is not queried. Return {} if the data cannot be parsed.
     """
     try:
         checks = Checks(client, intents.parse(stored), dump)

@@ -88,10 +88,10 @@ class Order:
         self.forget()
 
     def destroy(self) -> None:
-        """Destroy or purge the OSD. The caller must first check that this is safe, and stop it.
+        """Purge the OSD for a removal, or mark it as destroyed for a replacement.
 
-        The safety check is not repeated: Ceph cannot check a stopped OSD while any data is
-        moving.
+        The caller must first check that this is safe, and then stop the OSD. The safety check is
+        not repeated here: Ceph cannot check a stopped OSD while any data is moving.
         """
         request = self._request
         if request.get("goal") not in _DESTROYING or request["done"]:

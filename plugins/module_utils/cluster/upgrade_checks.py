@@ -45,7 +45,11 @@ def _has_version(client: CephClient, daemon: str, version: str) -> bool:
 
 
 def why_next_osds_wait(client: CephClient, restarted: Sequence[str], osds: Sequence[int]) -> str:
-    """Say why none of `osds` can stop after the restart of other daemons. Return "" if one can."""
+    """Return why none of `osds` may stop yet, or "" if at least one may.
+
+    `restarted` names the daemons that have just restarted. The placement groups of each
+    restarted OSD must report first. Otherwise `ok-to-stop` would use old data.
+    """
     for daemon in restarted:
         if daemon.startswith("osd.") and not _has_fresh_reports(client, daemon):
             return f"the placement groups of {daemon} have not reported since its restart"

@@ -87,7 +87,11 @@ def write(file: ManagedFile) -> None:
 
 
 def _link_target(path: Path) -> Path:
-    """Follow an admin's symbolic link. A link of the user `ceph` could point root at any file."""
+    """Follow `path` through the symlinks that the current user, usually root, owns.
+
+    Symlinks of other users are not followed. Otherwise the user `ceph` could make root
+    overwrite any file. Broken symlinks are not followed either.
+    """
     while path.is_symlink() and path.exists() and path.lstat().st_uid == os.geteuid():
         path = path.parent / path.readlink()
     return path

@@ -16,11 +16,14 @@ if TYPE_CHECKING:
 
 
 def restored(copy: str, present: str, *added: Sections) -> str:
-    """Return a ceph.conf with the options of `present` and `added`, in the layout of `copy`.
+    """Return the text of a ceph.conf with the current options in the original layout.
 
-    `copy` is the text that was saved at the adoption. `present` is the current text without
-    our lines. If the options equal those of `copy`, return `copy` unchanged. If somebody has
-    added comments since the adoption, use the layout of `present` to keep the comments.
+    - `copy`: the original text, saved when the host was adopted
+    - `present`: the current text, without the lines that we wrote
+    - `added`: more options to set, by section
+
+    If somebody has added comments since the adoption, use the current layout to keep them. If
+    there are no new comments and no option differs, return `copy` unchanged.
     """
     wanted = ceph_conf.parse(present)
     for sections in added:

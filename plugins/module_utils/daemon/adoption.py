@@ -67,11 +67,15 @@ def record_files() -> list[managed_file.ManagedFile]:
 
 
 def files_without(moved: Mapping[str, Mapping[str, str]]) -> list[managed_file.ManagedFile]:
-    """Return the files to write after the options in `moved` were stored in the mons.
+    """Return the files to write after options have moved from ceph.conf to the mons.
 
-    These are the adoption record, which now lists the options, and ceph.conf without the
-    options. A line stays in ceph.conf if its value differs from `moved`. Return [] if no line
-    must be removed.
+    `moved` has these options by section. There are two files:
+
+    - the adoption record, with the moved options added
+    - ceph.conf, with the moved options removed
+
+    An option stays in ceph.conf if it has another value there than in `moved`. Return [] if
+    there is nothing to remove.
     """
     text, record = managed_file.read(cluster.CONF), as_found.read() or as_found.Record()
     there = ceph_conf.parse(text)
@@ -133,7 +137,10 @@ def _other_units() -> list[str]:
 
 
 def _drop_ins_with_start_commands() -> list[str]:
-    """List the drop-ins of OSDs whose ExecStartPre would be reset by our drop-in."""
+    """List the OSDs' systemd drop-ins that would lose their ExecStartPre commands.
+
+    Our drop-in resets ExecStartPre. This affects each drop-in whose name sorts before ours.
+    """
     return sorted(
         str(path)
         for path in unit_states.ETC.glob("ceph-osd@*.service.d/*.conf")

@@ -133,11 +133,12 @@ def with_postponed_restart(
 def fill_from_record(daemon: daemon_description.Daemon) -> daemon_description.Daemon:
     """Fill in a daemon's unset settings from its record file on the host.
 
-    This is for a person who runs the role by hand. The orchestrator always passes
-    `daemon.record`, a hash of the daemon's description. Such a daemon is returned unchanged.
+    This is needed only if a person runs the role by hand. The orchestrator always sets
+    `daemon.record`, a hash of the daemon's description. If this hash is set, the daemon is
+    returned unchanged.
 
-    If the person changes no setting, the daemon gets the stored hash. Otherwise its hash stays
-    empty, so that the orchestrator notices the change.
+    If the person changes no setting, the hash is copied from the file too. Otherwise the hash
+    stays empty, so that the orchestrator notices the change.
     """
     found = _read_record(daemon)
     if daemon.record or not found.get("record"):

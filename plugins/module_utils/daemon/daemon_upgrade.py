@@ -33,7 +33,7 @@ def outdated_units(daemons: Sequence[str]) -> list[str]:
 
 
 def _numbers(version: str) -> str:
-    """Drop a vendor's suffix, as in `18.2.1-194.el9`."""
+    """Return the version without a vendor's suffix: `18.2.1-194.el9` becomes `18.2.1`."""
     return version.partition("-")[0]
 
 
@@ -48,7 +48,11 @@ def restart(units: Sequence[str], seconds: float) -> None:
 
 
 def wait_until_ended(units: Sequence[str], seconds: float) -> list[str]:
-    """Wait for the processes to end. Return the units that systemd is going to start again."""
+    """Wait up to `seconds` until all the systemd units are in the state `auto-restart`.
+
+    In this state, the process has exited and systemd is about to start it again. Return the
+    units that are in this state at the end of the wait.
+    """
 
     def look() -> readiness.Look:
         states = systemctl.show(units)

@@ -104,10 +104,13 @@ def _remove(path: Path) -> None:
 def _conf(
     new: Collection[str], returning: Sections, *, mons_changed: bool
 ) -> managed_file.ManagedFile:
-    """Return the restored ceph.conf, with the options in `returning` added.
+    """Return the ceph.conf that stays on the host after `orchestrator release`.
 
-    The lines that we wrote are removed, with two exceptions: the sections of the daemons in
-    `new` (created after the adoption), and the mon addresses if `mons_changed` is true.
+    `returning` has the options that move from the mons back into ceph.conf. Other lines that
+    we wrote are removed, except for:
+
+    - the sections of the daemons in `new`, which were created after the adoption
+    - the mon addresses, if `mons_changed` is true
     """
     text = managed_file.read(cluster.CONF)
     present = conf_record.revert_our_lines(text) if Path(conf_record.PATH).exists() else text
@@ -164,10 +167,13 @@ def _added_keyrings(record: as_found.Record, new: Collection[str]) -> Iterator[P
 
 
 def _added_links(record: as_found.Record, new: Collection[str]) -> Iterator[Path]:
-    """Yield the symlinks to delete: those that enabled systemd units after the adoption.
+    """Yield the systemd symlinks that were added after the adoption and may be deleted.
 
-    The daemons in `new` were created after the adoption and must start at boot. If there are
-    any, their units and all Ceph targets stay enabled.
+    These symlinks enable units at boot. The following units stay enabled:
+
+    - the daemons in `new`, which were created after the adoption and must start at boot
+    - all Ceph targets, if `new` is not empty
+    - the OSDs that cannot start without our systemd drop-in
     """
     targets = () if new else ("ceph.target", *(one.target for one in daemon_types.TYPES.values()))
     for link in map(Path, sorted({*adoption.links()} - {*record.links})):

@@ -100,8 +100,8 @@ class Known:
     def formed(self) -> bool:
         """Whether the cluster ever had a quorum.
 
-        Any Deployment of a non-mon daemon proves this: they are created only after the first
-        quorum.
+        One proof is a Deployment of any daemon other than a mon. Such Deployments are created
+        only after the first quorum.
         """
         later = any(kind_of(one) not in ("", "mon") for one in self.deployments)
         return self.mons.formed or later or bool(self.members)
@@ -117,9 +117,10 @@ class Known:
 
 
 def list_on_node(snapshot: Known, node: str, *, first: bool) -> list[Object]:
-    """List the daemons on a node.
+    """Return the facts about each daemon on a node.
 
-    A daemon that has no node must also appear in one report. It is listed with the first node.
+    Pass `first=True` for exactly one node. Its list also gets the daemons that have no node,
+    so that every daemon is reported once.
     """
     found = [
         _daemon_report(snapshot, kind, one)

@@ -336,10 +336,11 @@ def read_identity(mon_secret: Mapping[str, Any] | None) -> Identity:
 
 
 def with_credentials(current: Identity, credentials_secret: Mapping[str, Any] | None) -> Identity:
-    """Return the identity. If it has no user key, take the user and key from the given Secret.
+    """Return the cluster's fsid and keys, with a missing user key filled in from a Secret.
 
-    That Secret is `rook-ceph-operator-creds`. Older versions of Rook's import script create it for
-    an external cluster.
+    In that case, the user name comes from the Secret too. The Secret is
+    `rook-ceph-operator-creds`. Older versions of Rook's import script create it for an
+    external cluster.
     """
     given = secret_values(credentials_secret)
     user, key = given.get("userID", ""), given.get("userKey", "")

@@ -268,7 +268,10 @@ def container(cluster: Cluster, name: str, volume_mounts: Sequence[Object]) -> O
 
 
 def resources(cluster: Cluster, *keys: str) -> Object:
-    """Return the requests and limits for the first of `keys` that `spec.resources` has."""
+    """Return resource requests and limits from the manifest's `spec.resources`.
+
+    `keys` names the entries to try, in order. Return the first non-empty entry, or {}.
+    """
     found = cluster.section("resources")
     return next((dict(found[key]) for key in keys if found.get(key)), {})
 
@@ -316,9 +319,12 @@ def network(cluster: Cluster, host_network: Any = None) -> Object:  # noqa: ANN4
 def settings_hash(cluster: Cluster, kind: str, held: str = "") -> str:
     """Return a hash of all manifest settings that affect the pods of this daemon type.
 
-    A Deployment with a different hash is outdated. Earlier releases hashed the settings without
-    normalizing quantities such as `1024Mi`. If `held` is such an old-style hash of the
-    same settings, return it. The Deployment then still counts as current.
+    A Deployment with a different hash is outdated. `held` is the hash that the existing
+    Deployment has.
+
+    Earlier operator releases did not normalize quantities such as `1024Mi` before hashing. If
+    `held` is such a hash of the same settings, return `held`. The Deployment then still
+    counts as current.
     """
     shape = _pod_settings(cluster, kind)
     return held if held == _hash(shape) else _hash(kubernetes_quantities.normalize_resources(shape))

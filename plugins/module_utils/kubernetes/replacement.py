@@ -24,9 +24,12 @@ STAGES: Mapping[str, tuple[tuple[str, ...], Mapping[str, int]]] = {
 
 
 def report(deployment: Mapping[str, Any]) -> dict[str, str]:
-    """Return the facts `replace_request` and `replace_stage` of an OSD's Deployment.
+    """Read the state of an OSD's replacement from the annotations of its Deployment.
 
-    They come from its annotations. Empty values are left out, so the result is usually {}.
+    - `replace_request`: the value of the annotation `osd.rook.io/replace`
+    - `replace_stage`: `in-progress` or `ready-for-swap`
+
+    Empty values are left out, so the result is usually {}.
     """
     notes = deployment["metadata"].get("annotations") or {}
     shown = (one for one in ("ready-for-swap", "in-progress") if f"{REQUEST}-{one}" in notes)

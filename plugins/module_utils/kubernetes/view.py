@@ -375,10 +375,11 @@ def service_facts(snapshot: kubernetes_daemons.Known, node: str, *, first: bool)
 
 
 def _with_orphans(report: Object, snapshot: kubernetes_daemons.Known, node: str) -> Object:
-    """Return the service's report, plus a drift message per Deployment on a deleted node.
+    """Return a service's facts, with a drift message for each orphaned Deployment.
 
-    The service is the crash collector or the metrics exporter. Only one ready node that runs
-    it gets the messages. Updating the service on that node then deletes those Deployments.
+    The service is the crash collector or the metrics exporter. A Deployment is orphaned if
+    its node was deleted. The messages are added for only one node: the first ready node that
+    runs the service. The next update of the service on that node deletes the orphans.
     """
     if not snapshot.deleted_nodes:
         return report

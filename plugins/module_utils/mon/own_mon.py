@@ -30,7 +30,10 @@ def fallback_client_arguments() -> dict[str, str]:
 
 
 def as_mon() -> dict[str, str]:
-    """Return the arguments for `CephClient` to connect with a local mon's key, or {}."""
+    """Return the `CephClient` arguments to connect as `mon.`, with a local mon's keyring.
+
+    Return {} if this host has no such keyring, or if CEPH_CONF is set, as in a pod.
+    """
     key = "" if _has_ceph_conf_variable() else _keyring()
     return {**fallback_mon_host(), "name": "mon.", "keyring": key} if key else {}
 

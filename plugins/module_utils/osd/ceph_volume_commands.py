@@ -29,12 +29,15 @@ class ReportError(Exception):
 
 @dataclass(frozen=True)
 class Order:
-    """A request to create OSDs on one data device.
+    """The settings with which ceph-volume creates OSDs on one data device.
 
-    `total` is how many OSDs the device should have, and `count` is how many of them are missing.
-    `slots` is how many OSDs will share the metadata device in the end. `volume` names a logical
-    volume as group/name. `device` and `metadata` are paths of devices. `osd_ids` are the ids of
-    destroyed OSDs that the new ones take over.
+    - `device`: the path of the data device
+    - `total`: how many OSDs the data device should have
+    - `count`: how many of these OSDs are missing
+    - `metadata`: the path of the metadata device
+    - `slots`: how many OSDs will share the metadata device in the end
+    - `volume`: the name of the data device as `vg/lv`, if it is a logical volume
+    - `osd_ids`: the ids of destroyed OSDs, for the new OSDs to reuse
     """
 
     device: str

@@ -100,7 +100,10 @@ class Osds:
         }
 
     def reusable(self, ids: Sequence[int]) -> tuple[list[int], int]:
-        """Return the `ids` that are unused or belong to destroyed OSDs, and the OSD map epoch."""
+        """Return a pair: the `ids` that new OSDs may use, and the current OSD map epoch.
+
+        An id may be used if no OSD has it, or if its OSD is destroyed.
+        """
         dump = self._command("osd dump")
         taken = {osd["osd"] for osd in dump["osds"] if "destroyed" not in osd["state"]}
         return [one for one in ids if one not in taken], int(dump["epoch"])

@@ -29,10 +29,11 @@ _LOOP = {"CEPH_VOLUME_ALLOW_LOOP_DEVICES": "1"}
 
 @dataclass(frozen=True)
 class Plan:
-    """The plan for preparing one device.
+    """The plan for creating OSDs on one device with ceph-volume.
 
-    The mode is "raw", "batch" or "volume". The field `count` is the number of OSDs to create, and
-    the field `seen` is the state of the devices at planning time.
+    - `mode`: "raw", or one of the LVM modes "batch" and "volume"
+    - `count`: the number of OSDs to create
+    - `seen`: the state of the devices when the plan was made
     """
 
     mode: str

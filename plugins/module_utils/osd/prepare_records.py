@@ -31,8 +31,8 @@ _NEW_VOLUME = re.compile(r"\blvcreate .*?-n (osd-[a-z]+-[0-9a-f-]{36}) (\S+)")
 class Record:
     """One attempt to create OSDs on one device.
 
-    A later run recognizes the device by `by_id` and `size`. If the attempt reuses the ids of
-    destroyed OSDs, `epoch` is the epoch of the OSD map before it.
+    - `by_id`, `size`: the device's stable path and size, by which a later run recognizes it
+    - `epoch`: the OSD map epoch before the attempt, if ids of destroyed OSDs are reused
     """
 
     name: str

@@ -20,8 +20,10 @@ if TYPE_CHECKING:
 class Found:
     """The current content of a device after an interrupted OSD preparation.
 
-    `uuid` comes from the device's label, and is "" if there is no label. `finished` says that mkfs
-    was completed. `blank` says that the device is empty.
+    - `present`: whether the device is still there
+    - `uuid`: the OSD uuid in the BlueStore label, or "" if there is no label
+    - `finished`: whether the OSD's mkfs has completed
+    - `blank`: whether the device is empty
     """
 
     present: bool = True
@@ -32,11 +34,14 @@ class Found:
 
 @dataclass(frozen=True)
 class Known:
-    """An OSD in the OSD map. `new` is true if the OSD has certainly never been up.
+    """An OSD in the OSD map.
 
-    An OSD that reuses an id inherits `up_from`, the epoch of the last start, from the old
-    OSD. The field is set here only if the OSD is down and has Ceph's state `new`. `since`
-    then decides whether that start belongs to the old OSD.
+    - `new`: whether it is certain that the OSD has never been up
+    - `up_from`: the epoch of the last start under this OSD id. Set only if the OSD is down
+      and has Ceph's state `new`.
+
+    An OSD that reuses an id inherits `up_from` from the old OSD. The method `since()` decides
+    which of the two OSDs started in that epoch.
     """
 
     id: int
@@ -44,10 +49,10 @@ class Known:
     up_from: int = 0
 
     def since(self, epoch: int) -> Known:
-        """Return this OSD, marked as new if the last start of its id was not after `epoch`.
+        """Return this OSD, with `new=True` if it only inherited `up_from` from an old OSD.
 
-        `epoch` is the OSD map epoch before the preparation, so such a start belongs to the old
-        OSD with the same id.
+        `epoch` is the OSD map epoch before this OSD was created. A start in that epoch or earlier
+        must belong to an old OSD with the same id.
         """
         return Known(self.id, new=True) if 0 < self.up_from <= epoch else self
 

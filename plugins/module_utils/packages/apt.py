@@ -76,7 +76,7 @@ class Apt:
         return ""
 
     def offered(self, names: Sequence[str]) -> list[tuple[str, str]]:
-        """List the names and versions in the repositories, the newest version first."""
+        """List (name, version) for each available version of the packages, newest first."""
         rows = (line.split("|") for line in self._apt("apt-cache", "madison", *names).splitlines())
         return [(row[0].strip(), row[1].strip()) for row in rows if row[-1].endswith("Packages")]
 
@@ -163,9 +163,10 @@ class Apt:
         return path.replace(path.with_suffix(".asc" if armored else ".gpg"))
 
     def _write(self, name: str, ours: str) -> None:
-        """Write the text `ours`, followed by the host's `/etc/apt/<name>`, to the cache folder.
+        """Write our own copy of the apt configuration file `name` to the cache folder.
 
-        apt still reads the host's folder `/etc/apt/<name>.d`.
+        The copy has the text `ours`, followed by the content of `/etc/apt/<name>`. apt still
+        reads the host's folder `/etc/apt/<name>.d`.
         """
         text = f"{ours}\n{managed_file.read(str(ETC / name))}"
         file = managed_file.ManagedFile(str(self._cache / name), text, mode=0o600)

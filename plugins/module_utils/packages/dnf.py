@@ -41,7 +41,7 @@ class Dnf:
         return ""
 
     def offered(self, names: Sequence[str]) -> list[tuple[str, str]]:
-        """List the names and versions in the repositories, the newest version first."""
+        """List (name, version) for each available version of the packages, newest first."""
         listed = self._dnf("repoquery", "--queryformat", "%{name} %{evr}\n", *names)
         rows = re.findall(r"^(\S+) (\d\S*)$", listed, re.MULTILINE)
         return sorted(rows, key=lambda row: [*map(int, re.findall(r"\d+", row[1]))], reverse=True)

@@ -38,9 +38,13 @@ _CRASH = "ceph-crash.service"
 
 
 def facts() -> dict[str, Any]:
-    """Return the package manager's name and the state of our package installation.
+    """Return the facts about the installation of Ceph's packages on this host.
 
-    `offers`, the available versions, is None here, because reading the repositories is slow.
+    - `manager`: the name of the package manager
+    - `ours`: whether the host has a record of an installation by us
+    - `unfinished`: set if an installation did not finish
+    - `offers`: the available versions. Always None here, because reading the repositories is
+      slow.
     """
     return {
         "manager": manager_name(),
