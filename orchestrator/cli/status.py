@@ -35,8 +35,8 @@ Without --wait, the last value is always true.
 def status(target: options.Target, output: str, wait_seconds: float) -> NoReturn:
     """Show the cluster's status, in the fields of Rook's CephCluster.
 
-    With -f and -i the hosts are looked at first; without -i the last known status is shown, and
-    with --kubeconfig the one in Kubernetes.
+    With -f and -i, it reads the status from the hosts. Without -i, it shows the last saved status.
+    With --kubeconfig, it reads the status from Kubernetes.
     """
     seen = _status_from_kubernetes if target.kubeconfig else _status_from_hosts
     key, found, healthy = seen(target, wait_seconds)

@@ -35,7 +35,7 @@ def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
                 or _refuse_if_unmanaged_daemons(spec, cluster, max(running), wanted)
                 or (
                     _refuse_if_unhealthy(spec, cluster, running, wanted)
-                    if facts.in_kubernetes
+                    if facts.in_kubernetes  # on hosts, obstacles.py checks the health
                     else None
                 )
             )
