@@ -83,7 +83,10 @@ class Processes:
         return tuple(run.name for run in runs if not run.abandoned())
 
     def end_leftovers(self) -> int:
-        """End the runs whose orchestrator is gone. Returns how many processes were ended."""
+        """Stop Ansible runs that were left behind when their orchestrator process exited.
+
+        Return the number of stopped processes.
+        """
         runs = [Run(path) for path in self._folder.glob("*") if path.is_dir()]
         return sum(run.end(private=True) for run in runs if run.abandoned())
 

@@ -67,7 +67,7 @@ def identity(raw: Raw) -> tuple[str, str, str]:
 
 
 def identity_text(raw: Raw) -> str:
-    """Return the identity of an object as one text, for the cache of the client's informer."""
+    """Return `<namespace>/<name>/<uid>`, the object's key in the informer cache."""
     return "/".join(identity(raw))
 
 

@@ -128,10 +128,12 @@ def _awaits_disk(request: OsdRequest, cluster: Cluster, host: Host) -> bool:
 
 
 def _assign(request: OsdRequest, decisions: list[Decision], *, ready: bool) -> list[Decision]:
-    """Returns the decisions, with the replaced OSD's id given to the most similar new disk.
+    """Choose the new disk that replaces an OSD, and return the updated decisions.
 
-    `ready` is false until the old OSD is destroyed and, if needed, wiped. Until then the new disk
-    is only reserved.
+    The disk that is most similar to the old disk is chosen. If `ready` is true, it gets the
+    id of the old OSD. Otherwise it is only reserved.
+
+    `ready` means that the old OSD is destroyed and, if needed, its disk is wiped.
     """
     free = [
         (one, one.wanted)

@@ -1,4 +1,7 @@
-"""Lists the users that `spec.security.cephx.daemon` covers, and how each gets a key."""
+"""Lists the Ceph users for key rotation, and how each user receives its new key.
+
+The rotation of these keys is configured in `spec.security.cephx.daemon`.
+"""
 
 from collections.abc import Iterator
 from dataclasses import dataclass

@@ -52,7 +52,10 @@ class MonNetworks:
         return str(found.ip) if found else None
 
     def is_on_other_network(self, host: Host) -> bool:
-        """Whether `host` is outside the mons' network, and so is the last choice for a mon."""
+        """Whether `host` has no usable address in the network that all mons share.
+
+        Such a host is the last choice for a mon. Return False if the mons share no network.
+        """
         if not self.common or len(self.mons) != self._count_mons_in(self.mons, self.common[0]):
             return False
         return not any(_is_in_networks(one, self.common) for one in self._usable_addresses(host))

@@ -183,11 +183,11 @@ def _repairs(facts: Facts, fsid: Fsid | None, mons: Mons) -> Batches:
 
 
 def _is_upgraded_last(facts: Facts, mon: PlacedMon) -> bool:
-    """Whether the mon is upgraded after all other mons: it is the leader, on a bare host.
+    """Whether this mon must be upgraded last. This applies to the leader, unless in a pod.
 
-    A leader with a new Ceph release changes the list of mgr modules, so all mgrs restart
-    themselves. Mgrs that share a host with a mon then run the new version, and must not connect to
-    an old mon.
+    When the leader starts with a new Ceph release, it changes the list of mgr modules.
+    This makes all mgrs restart. A mgr on a mon's host then runs the new version too.
+    It must not connect to an old mon, so the other mons are upgraded first.
     """
     return any(
         daemon.upgrade_to and daemon.mon_state == "leader" and not host.pods

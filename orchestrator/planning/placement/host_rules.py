@@ -233,7 +233,7 @@ def excluded_host_reasons(
 
 
 def missing_label_reasons(placement: Placement, hosts: Sequence[Host]) -> Iterator[Reason]:
-    """Says that the placement requires a label that no host has."""
+    """Yield a Reason if the placement requires a label that no host has."""
     if labels := node_affinity.missing_labels_text(hosts, placement.node_affinity):
         text = f"no host has the label {labels}; set it with ceph_labels in the inventory, or "
         if any(host.pods for host in hosts):

@@ -154,9 +154,9 @@ def _osds(cluster: Cluster, host: Host, bucket: str) -> list[Osd]:
 def _mons(facts: Facts, host: Host) -> tuple[str, ...]:
     """The names of the mons in the monmap that belong to `host`.
 
-    If `host` is unreachable, the candidates are the mons that were not found on any host.
-    If it is the only unreachable host, all candidates are returned. Otherwise a
-    candidate must have the address of `host`.
+    An unreachable host cannot report its mons. For such a host, return the mons that no
+    host has reported. If several hosts are unreachable, these mons must also have the IP
+    address of `host`.
     """
     members = require_cluster(facts).mons
     if host.reachable:

@@ -191,8 +191,13 @@ def _remaining_daemons(request: HostRequest, facts: Facts, cluster: Cluster) -> 
 def _lost_mgrs(facts: Facts, cluster: Cluster) -> set[str] | None:
     """The names of mgrs that have a cephx key, but were not found on any host.
 
-    They are assumed to be on a drained host. None if that is uncertain: Ceph listed no
-    keys, or an unreachable host is not drained. Always empty in Kubernetes.
+    We assume that these mgrs are on an unreachable host that is drained.
+    Return None in the two cases where we cannot be sure:
+
+    - Ceph listed no keys.
+    - One of the unreachable hosts is not drained.
+
+    In Kubernetes, always return an empty set.
     """
     silent = (host for host in facts.hosts.values() if not host.reachable)
     if facts.in_kubernetes:

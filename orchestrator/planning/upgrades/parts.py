@@ -27,9 +27,10 @@ def without_version(kind: DaemonType, facts: Facts) -> list[str]:
 
 
 def died_before_upgrade(osd: Osd, facts: Facts) -> bool:
-    """Whether the OSD is out, and has been down since before the first mon was upgraded.
+    """Whether the OSD is `out` and went `down` before the first mon was upgraded.
 
-    `out` alone is not enough: Ceph also marks an OSD out that crashes with the new version.
+    Checking only `out` is not enough. If an OSD crashes with the new version, Ceph marks it
+    `out` too.
     """
     if osd.in_ or osd.down_since is None or not (facts.upgrade and facts.cluster):
         return False

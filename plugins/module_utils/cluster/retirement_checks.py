@@ -162,9 +162,9 @@ class Checks:
         """Return two flags about a host in maintenance.
 
         - `lacks_noout`: the host has OSDs, but its CRUSH bucket does not have `noout`
-        - `restarted`: some of its OSDs are up, and all of those started during the maintenance
+        - `restarted`: every running OSD of the host was started after the maintenance began
 
-        OSDs that are down are ignored, so that they do not hide the restart of the others.
+        `restarted` ignores OSDs that are down. It is false if no OSD is running.
         """
         bucket = request.get("bucket", "")
         osds = [self.osds[one] for one in request.get("osds", ()) if one in self.osds]
