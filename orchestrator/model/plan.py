@@ -274,7 +274,7 @@ class Base:
     - `admin_host`: the host on which `ceph` commands run
     - `mons`: all desired mons; every ceph.conf that the step writes lists them
     - `services`: auxiliary services that are set up after the step's own work
-    - `only_restarts`: the step upgrades daemons on hosts, and they need nothing but a restart
+    - `only_restarts`: true if this upgrade step only has to restart daemons on hosts
     """
 
     changes: tuple[Change, ...]
