@@ -22,6 +22,11 @@ COMMON = (
     "systemd-sysv udev"
 )
 EMPTY = "dbus iproute2 openssh-server procps python3 systemd systemd-sysv udev"
+# libnfs-utils is an NFS client that needs no support in the kernel.
+NFS_AND_MIRRORS = (
+    "cephfs-mirror libnfs-utils nfs-ganesha nfs-ganesha-ceph nfs-ganesha-rados-grace "
+    "nfs-ganesha-rgw rbd-mirror"
+)
 NODE_SUITE = "bookworm"
 NODE = (
     "conntrack containerd containernetworking-plugins dbus ethtool iproute2 iptables iputils-ping "
@@ -33,7 +38,7 @@ EXTRA = {
     "trixie": ("ceph-volume",),
     # Only Ceph 20 gets the dashboard. In older releases only one mgr module can load Debian's
     # python3-cryptography. With the dashboard, other modules would fail and the cluster would warn.
-    "forky": ("ceph-volume", "ceph-mgr-dashboard"),
+    "forky": ("ceph-volume", "ceph-mgr-dashboard", *NFS_AND_MIRRORS.split()),
 }
 
 

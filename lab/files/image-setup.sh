@@ -21,6 +21,9 @@ for unit in \
   ln -sf /dev/null "$root/etc/systemd/system/$unit"
 done
 
+# Debian starts these with the host. A test that needs an NFS server starts it.
+rm -f "$root"/etc/systemd/system/*.wants/nfs-* "$root"/etc/systemd/system/*.wants/rpcbind.*
+
 # Look at the host's own disks at boot, not at every device of the machine.
 install -d "$root/etc/systemd/system/systemd-udev-trigger.service.d"
 cat > "$root/etc/systemd/system/systemd-udev-trigger.service.d/lab.conf" <<'UNIT'
