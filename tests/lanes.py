@@ -8,14 +8,15 @@ import re
 
 from xdist.scheduler import LoadScopeScheduling
 
-_NODES = "tests/kubernetes/"
+_SHARED_FOLDERS = ("tests/kubernetes/", "tests/e2e/small/")
 _RELEASE = re.compile(r"\[(ceph\d+)\b")
 
 
 def lane(nodeid: str) -> str:
-    """The lab of a test: that of a release of Ceph, the nodes, or the one of its file."""
-    if nodeid.startswith(_NODES):
-        return _NODES
+    """The lab of a test: that of a release of Ceph, of its folder, or of its file."""
+    for folder in _SHARED_FOLDERS:
+        if nodeid.startswith(folder):
+            return folder
     shared = _RELEASE.search(nodeid)
     return shared[1] if shared else nodeid.partition("::")[0]
 

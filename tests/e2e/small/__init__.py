@@ -1,0 +1,1 @@
+"""Tests that share the two small clusters of tests/e2e/small_clusters.py."""

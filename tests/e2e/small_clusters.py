@@ -1,0 +1,115 @@
+"""Two clusters with one host each, `east` and `west`, that can reach each other.
+
+The tests in tests/e2e/small/ share them. With LAB_KEEP=1 they stay up for the next pytest run.
+"""
+
+import json
+import os
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from tests import guides
+from tests.e2e.site import BIN, Done, Site, call, checked, lab_of, thrown_away
+
+HOSTS = {"east": "ceph-1", "west": "ceph-2"}
+LAB = "small"
+
+Documents = Sequence[Mapping[str, Any]]
+
+
+@dataclass(frozen=True, slots=True)
+class SmallCluster:
+    """One mon, one mgr and one OSD on a single host of the lab."""
+
+    site: Site
+    name: str
+
+    @property
+    def host(self) -> str:
+        return HOSTS[self.name]
+
+    @property
+    def folder(self) -> Path:
+        return self.site.folder / self.name
+
+    @property
+    def state(self) -> Path:
+        return self.folder / "state"
+
+    @property
+    def inventory(self) -> Path:
+        return self.site.folder / f"{self.name}.yml"  # its paths are relative to the lab's folder
+
+    @property
+    def address(self) -> str:
+        return str(self._lab_inventory()["hosts"][self.host]["ansible_host"])
+
+    def _lab_inventory(self) -> dict[str, Any]:
+        return dict(yaml.safe_load(self.site.inventory.read_text())["all"])
+
+    def write_inventory(self, **variables: Any) -> None:
+        lab = self._lab_inventory()
+        own = {"vars": lab["vars"] | variables, "hosts": {self.host: lab["hosts"][self.host]}}
+        self.inventory.write_text(yaml.safe_dump({"all": own}))
+
+    def write_manifest(self, documents: Documents = ()) -> Path:
+        """Write the CephCluster and the documents into one file. Pools get a single copy."""
+        cluster = yaml.safe_load(self.site.manifest.read_text())
+        cluster["metadata"]["name"] = self.name
+        spec = cluster["spec"]
+        spec |= {"mon": {"count": 1}, "mgr": {"count": 1}}
+        spec["storage"]["devices"] = spec["storage"]["devices"][:1]
+        spec["cephConfig"]["global"] |= {
+            "mon_max_pg_per_osd": "1000",
+            "mon_warn_on_pool_no_redundancy": "false",
+            "osd_pool_default_pg_autoscale_mode": "off",
+            "osd_pool_default_pg_num": "1",
+            "osd_pool_default_size": "1",
+        }
+        self.folder.mkdir(exist_ok=True)
+        path = self.folder / "cluster.yaml"
+        path.write_text(yaml.safe_dump_all([cluster, *guides.with_single_copies(list(documents))]))
+        return path
+
+    def orchestrator(self, verb: str, *words: str, documents: Documents = ()) -> Done:
+        files = ["-f", str(self.write_manifest(documents)), "-i", str(self.inventory)]
+        environment = {**os.environ, "XDG_STATE_HOME": str(self.state)}
+        return call([str(BIN / "orchestrator"), verb, *files, *words], env=environment)
+
+    def run(self, documents: Documents = ()) -> str:
+        """Run the orchestrator, which must succeed. Return what it has printed."""
+        done = self.orchestrator("run", "--output", "plain", documents=documents)
+        checked(done)
+        return done.text
+
+    def ssh(self, *words: str) -> str:
+        return self.site.ssh(self.host, *words)
+
+    def ceph(self, *words: str) -> Any:
+        return json.loads(self.ssh("ceph", *words, "--format", "json"))
+
+
+@contextmanager
+def small_lab() -> Iterator[Site]:
+    hosts = ("--hosts", str(len(HOSTS)), "--disks", "1")
+    if not os.environ.get("LAB_KEEP"):
+        with thrown_away(LAB, *hosts) as site:
+            yield site
+        return
+    site = lab_of(LAB, ceph="20")
+    if not site.inventory.exists():
+        site.lab("up", *hosts)
+    yield site
+
+
+def built(site: Site, name: str) -> SmallCluster:
+    cluster = SmallCluster(site, name)
+    cluster.write_inventory()
+    if not cluster.state.exists():
+        cluster.run()
+    return cluster
