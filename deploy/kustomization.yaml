@@ -10,8 +10,10 @@ resources:
   - crds/cephclients.ceph.rook.io.yaml
   - crds/cephfilesystems.ceph.rook.io.yaml
   - crds/cephfilesystemsubvolumegroups.ceph.rook.io.yaml
+  - crds/cephfilesystemmirrors.ceph.rook.io.yaml
   - crds/cephobjectstores.ceph.rook.io.yaml
   - crds/cephobjectstoreusers.ceph.rook.io.yaml
+  - crds/cephrbdmirrors.ceph.rook.io.yaml
   - rbac/operator.yaml
   - rbac/daemons.yaml
   - operator.yaml

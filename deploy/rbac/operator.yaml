@@ -32,10 +32,12 @@ rules:
       - cephblockpoolradosnamespaces
       - cephblockpools
       - cephclients
+      - cephfilesystemmirrors
       - cephfilesystems
       - cephfilesystemsubvolumegroups
       - cephobjectstores
       - cephobjectstoreusers
+      - cephrbdmirrors
     verbs: [get, list, update, watch]
   # It writes their status.
   - apiGroups: [ceph.rook.io]
@@ -43,10 +45,12 @@ rules:
       - cephblockpoolradosnamespaces/status
       - cephblockpools/status
       - cephclients/status
+      - cephfilesystemmirrors/status
       - cephfilesystems/status
       - cephfilesystemsubvolumegroups/status
       - cephobjectstores/status
       - cephobjectstoreusers/status
+      - cephrbdmirrors/status
     verbs: [update]
   # Some API servers ask for this right before such an object may own others.
   - apiGroups: [ceph.rook.io]
@@ -54,22 +58,22 @@ rules:
       - cephblockpoolradosnamespaces/finalizers
       - cephblockpools/finalizers
       - cephclients/finalizers
+      - cephfilesystemmirrors/finalizers
       - cephfilesystems/finalizers
       - cephfilesystemsubvolumegroups/finalizers
       - cephobjectstores/finalizers
       - cephobjectstoreusers/finalizers
+      - cephrbdmirrors/finalizers
     verbs: [update]
   # Such objects block the deletion of their cluster. The operator only lists them.
   - apiGroups: [ceph.rook.io]
     resources:
       - cephbucketnotifications
       - cephbuckettopics
-      - cephfilesystemmirrors
       - cephnfses
       - cephobjectrealms
       - cephobjectzonegroups
       - cephobjectzones
-      - cephrbdmirrors
     verbs: [list]
   # Made by `make crds`: end.
   # Identity, keys and mon endpoints of the clusters.

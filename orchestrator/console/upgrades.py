@@ -17,6 +17,9 @@ METHODS = {
     DaemonType.OSD: "one first, then in batches that Ceph allows to stop",
     DaemonType.MDS: "standbys first; meanwhile one active MDS and no standby-replay",
     DaemonType.RGW: "one of each object store at a time",
+    DaemonType.RBD_MIRROR: "one at a time",
+    DaemonType.FS_MIRROR: "mirroring of filesystems pauses meanwhile",
+    DaemonType.NFS: "one at a time; its clients wait until it is back",
 }
 
 

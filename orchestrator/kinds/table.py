@@ -5,7 +5,7 @@ the operator's RBAC rules and watches, the pages of the manual, the command line
 resources that block the deletion of a cluster.
 """
 
-from orchestrator.kinds import clients, filesystems, object_stores, pools
+from orchestrator.kinds import clients, filesystems, mirror_daemons, object_stores, pools
 from orchestrator.model.crd.cluster import CEPH_CLUSTER
 from orchestrator.model.manifest.kind import Kind
 
@@ -20,7 +20,7 @@ KINDS = (
     Kind(name="CephBucketNotification"),
     Kind(name="CephBucketTopic"),
     Kind(name="CephCOSIDriver", blocks_deletion=False),
-    Kind(name="CephFilesystemMirror"),
+    mirror_daemons.FILESYSTEM_MIRROR,
     Kind(name="CephNFS", plural_ending="es"),
     Kind(name="CephNVMeOFGateway", blocks_deletion=False),
     Kind(name="CephObjectRealm"),
@@ -29,7 +29,7 @@ KINDS = (
     object_stores.OBJECT_STORE_USER,
     Kind(name="CephObjectZone"),
     Kind(name="CephObjectZoneGroup"),
-    Kind(name="CephRBDMirror"),
+    mirror_daemons.RBD_MIRROR,
 )
 
 READ = tuple(kind for kind in KINDS if kind.spec)

@@ -18,13 +18,19 @@ _SIDECAR = "mgr-sidecar"
 
 
 class DaemonType(StrEnum):
-    """The types of daemons that we look for on hosts. The values are Ceph's names."""
+    """The types of daemons that we look for on hosts. The values are Rook's names.
+
+    Ceph wants its daemons to be upgraded in this order.
+    """
 
     MON = "mon"
     MGR = "mgr"
     OSD = "osd"
     MDS = "mds"
     RGW = "rgw"
+    RBD_MIRROR = "rbd-mirror"
+    FS_MIRROR = "fs-mirror"
+    NFS = "nfs"
 
     @property
     def about(self) -> "Description":
@@ -37,6 +43,8 @@ class Description:
 
     - `singular` is the name for one daemon in messages, such as "an OSD".
     - `units` are the systemd units, `folders` the folders of the data, `entities` the Ceph users.
+    - `service` is the type's name in Ceph's service map. It is empty for types that are
+      not listed there.
     - `group` is the inventory group whose hosts may run daemons of this type.
     - `ports` must be open in a firewall.
     - `caps` are the caps of the Ceph users. Changed caps are reset to these values.
@@ -54,6 +62,7 @@ class Description:
     folders: str
     entities: str
     group: str
+    service: str = ""
     ports: tuple[str, ...] = OTHER_PORTS
     caps: Mapping[str, str] = field(default_factory=dict)
     placement: tuple[str, ...] = ()
@@ -133,7 +142,51 @@ DESCRIPTIONS: Mapping[DaemonType, Description] = {
         units=f"ceph-radosgw@rgw.{ANY}",
         folders=f"/var/lib/ceph/radosgw/ceph-rgw.{ANY}",
         entities=f"client.rgw.{ANY}",
+        service="rgw",
         caps={"mon": "allow rw", "osd": "allow rwx"},
+        least_memory=128,
+        enough_memory=1024,
+        placement=(),
+        resources=(),
+    ),
+    DaemonType.RBD_MIRROR: Description(
+        singular="an rbd-mirror",
+        program="rbd-mirror",
+        units=f"ceph-rbd-mirror@rbd-mirror.{ANY}",
+        folders=f"/var/lib/ceph/rbd-mirror/ceph-{ANY}",
+        entities=f"client.rbd-mirror.{ANY}",
+        group="rbdmirrors",
+        service="rbd-mirror",
+        ports=(),
+        caps={"mon": "profile rbd-mirror", "osd": "profile rbd"},
+        least_memory=64,
+        enough_memory=1024,
+    ),
+    DaemonType.FS_MIRROR: Description(
+        singular="a cephfs-mirror",
+        program="cephfs-mirror",
+        units=f"cephfs-mirror@{ANY}",
+        folders=f"/var/lib/ceph/fs-mirror/ceph-{ANY}",
+        entities=f"client.{ANY}",
+        group="fsmirrors",
+        service="cephfs-mirror",
+        ports=(),
+        caps={
+            "mds": "allow r",
+            "mgr": "allow r",
+            "mon": "allow profile cephfs-mirror",
+            "osd": "allow rw tag cephfs metadata=*, allow r tag cephfs data=*",
+        },
+        least_memory=64,
+        enough_memory=1024,
+    ),
+    # The caps of an NFS server name its CephNFS, so they are not listed here.
+    DaemonType.NFS: replace(
+        default_description("nfs"),
+        singular="an NFS server",
+        program="ganesha.nfsd",
+        entities=f"client.nfs-ganesha.{ANY}",
+        ports=(),
         least_memory=128,
         enough_memory=1024,
         placement=(),

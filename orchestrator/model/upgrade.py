@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 from orchestrator.model.daemon_types import DaemonType
 
-ORDER = (DaemonType.MON, DaemonType.MGR, DaemonType.OSD, DaemonType.MDS, DaemonType.RGW)
+ORDER = tuple(DaemonType)
 """The order in which Ceph wants its daemons to be upgraded."""
 
 PAUSE_INTENT = "upgrade/pause"

@@ -157,7 +157,10 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping, Sequence
 
-_ROTATED_DAEMONS = ("mgr.", "mds.", "client.rgw.")
+_ROTATED_DAEMONS = (
+    *("mgr.", "mds.", "client.rgw."),
+    *("client.rbd-mirror.", "client.fs-mirror", "client.nfs-ganesha."),
+)
 
 
 class User(NamedTuple):
@@ -187,7 +190,7 @@ def observe(client: CephClient, entities: Sequence[str]) -> dict[str, User]:
 
 
 def _newest_key(entity: str, found: Mapping[str, Any]) -> str:
-    """Return the user's key. For a mgr, MDS or RGW, return its pending key if it has one.
+    """Return the user's key. For a daemon with a keyring, return its pending key if it has one.
 
     Otherwise, rewriting the daemon's keyring would undo a key rotation that is in progress.
     """

@@ -38,6 +38,7 @@ def test_the_role_cleanup_takes_daemons_of_all_types() -> None:
 
 @pytest.mark.parametrize("kind", [kind for kind in DaemonType if kind.about.caps])
 def test_the_role_of_a_type_makes_users_with_its_caps(kind: DaemonType) -> None:
-    users = role(str(kind), "vars/main.yml")[f"_{kind}_user"]
+    mirrors = role("mirror_daemons", "vars/main.yml")["_mirror_daemons_users"]
+    users = mirrors.get(kind) or role(str(kind), "vars/main.yml")[f"_{kind}_user"]
     assert users["caps"] == kind.about.caps
     assert users["entity"] == kind.about.entity("{id}")

@@ -84,7 +84,7 @@ def _foreign_daemons(facts: Facts) -> Iterator[str]:
     active = (f"mds.{one.get('name', '?')}" for one in ranks if isinstance(one, Mapping))
     yield from (name for name in active if name not in names)
     services = (told.get("servicemap") or {}).get("services") or {}
-    types = {str(daemon.type) for daemon in held} | EVERYWHERE
+    types = {daemon.type.about.service for daemon in held} | EVERYWHERE
     yield from (str(name) for name in services if name not in types)
 
 

@@ -9,7 +9,10 @@ from dataclasses import dataclass
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
 from orchestrator.model.names import HostName
 
-GROUPS = ("admin", "mon", "mgr", "crash", "exporter", "mds", "rgw", "osd")
+OF_RESOURCES = tuple(str(kind) for kind in DaemonType if not kind.about.kept)
+"""The types of daemons that belong to a CephFilesystem or another child resource."""
+
+GROUPS = ("admin", "mon", "mgr", "crash", "exporter", *OF_RESOURCES, "osd")
 """In the order of the rotation. OSDs come last, because they can take longest."""
 
 LEFT_ALONE = "it is in maintenance, or has the label ceph.rook.io/do-not-reconcile"
@@ -24,6 +27,7 @@ class Member:
     - `hosts`: the hosts with a copy of the key
     - `shared`: the key belongs to no single daemon, so any host may have a copy
     - `live`: the running daemon accepts a new key
+    - `listed`: Ceph lists the daemon's processes, so we can wait for a new one
     - `obstacle`: why the rotation of this member cannot begin
     """
 
@@ -34,6 +38,7 @@ class Member:
     shared: bool = False
     live: bool = False
     restarts: bool = False
+    listed: bool = True
     obstacle: str = ""
 
     @property
@@ -90,6 +95,7 @@ def _daemon(host: Host, daemon: Daemon, obstacle: str) -> Member:
         live=live,
         # Only a new pod of an OSD writes its keyring.
         restarts=not live or (host.pods and daemon.type is DaemonType.OSD),
+        listed=daemon.type is not DaemonType.NFS,
         obstacle=obstacle,
     )
 

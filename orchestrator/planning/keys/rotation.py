@@ -257,7 +257,7 @@ class Rotation:
             "keys_users": [one.name for one in batch if one.has_key],
             "keys_live": [one.name for one in working if one.live],
             "keys_restarts": [one.name for one in batch if one.restarts or one.obstacle],
-            "keys_awaited": next((one.name for one in working if one.restarts), ""),
+            "keys_awaited": next((one.name for one in working if one.restarts and one.listed), ""),
             "keys_commit_first": any(one.live and one.restarts for one in batch),
             "keys_osds_need_consent": consent.asked,
         }

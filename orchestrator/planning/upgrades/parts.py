@@ -52,7 +52,8 @@ def upgrade_progress(
     others = [one for one in daemons if not is_outdated(one, target_version)]
     listed = releases.count_daemons_by_version(cluster, kind)
     unseen = max(0, listed.total() - listed[target_version] - len(waiting))
-    if kind is DaemonType.RGW:  # Ceph lists gateways late, and for a while after they have stopped
+    # Ceph lists services late, and for a while after they have stopped. It never lists NFS servers.
+    if kind.about.service or kind is DaemonType.NFS:
         unseen = min(unseen, len(without_version(kind, facts)))
         upgraded, absent = len(others) - unseen, 0
     else:

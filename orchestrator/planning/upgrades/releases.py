@@ -4,7 +4,7 @@ import re
 from collections import Counter
 from collections.abc import Mapping
 
-from orchestrator.model.facts import Cluster
+from orchestrator.model.facts import Cluster, DaemonType
 
 Version = tuple[int, int, int]
 
@@ -35,9 +35,10 @@ def major_version(name: str) -> int | None:
 def count_daemons_by_version(cluster: Cluster | None, section: str) -> Counter[Version]:
     """Count the daemons that run each Ceph version.
 
-    `section` is a key in the output of `ceph versions`, such as `mon` or `overall`.
+    `section` is a daemon type, or a key in the output of `ceph versions` such as `overall`.
     """
-    listed = cluster.versions.get(section) if cluster else None
+    name = (section.about.service or section) if isinstance(section, DaemonType) else section
+    listed = cluster.versions.get(name) if cluster else None
     counts: Counter[Version] = Counter()
     for text, count in listed.items() if isinstance(listed, Mapping) else ():
         if (found := parse_version(str(text))) and isinstance(count, int):

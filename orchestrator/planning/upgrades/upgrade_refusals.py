@@ -8,14 +8,14 @@ from collections.abc import Collection, Iterator
 from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning.upgrades import health_checks, releases, target
+from orchestrator.planning.upgrades import health_checks, parts, releases, target
 from orchestrator.planning.upgrades.releases import Version, format_release, format_version
 
 LONGEST_JUMP = 2
 """Ceph supports upgrades from the two previous releases."""
 
-UPGRADED = frozenset({"overall", *map(str, DaemonType)})
-"""The sections of `ceph versions` whose daemons the orchestrator upgrades."""
+NEVER_REFUSED = frozenset({"overall", "mon", "mgr", "osd", "mds", "rgw"})
+"""Daemons in these sections of `ceph versions` may run during an upgrade, whoever manages them."""
 
 
 def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
@@ -32,7 +32,7 @@ def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
             found = (
                 _refuse_too_large_jump(min(running), wanted)
                 or _refuse_if_previous_unfinished(cluster, running, wanted)
-                or _refuse_if_unmanaged_daemons(spec, cluster, max(running), wanted)
+                or _refuse_if_unmanaged_daemons(spec, facts, max(running), wanted)
                 or (
                     _refuse_if_unhealthy(spec, cluster, running, wanted)
                     if facts.in_kubernetes  # on hosts, obstacles.py checks the health
@@ -102,9 +102,12 @@ def _refuse_if_previous_unfinished(
 
 
 def _refuse_if_unmanaged_daemons(
-    spec: CephClusterSpec, cluster: Cluster, newest: Version, wanted: Version
+    spec: CephClusterSpec, facts: Facts, newest: Version, wanted: Version
 ) -> Reason | None:
-    left = sorted(kind for kind, some in cluster.versions.items() if some and kind not in UPGRADED)
+    daemons = ((host, one) for host in facts.hosts.values() for one in host.daemons)
+    managed = {one.type.about.service for host, one in daemons if parts.is_managed(host, one)}
+    listed = facts.cluster.versions if facts.cluster else {}
+    left = sorted({name for name, some in listed.items() if some} - NEVER_REFUSED - managed)
     if not left or wanted[0] == newest[0] or spec.skip_upgrade_checks:
         return None
     text = (

@@ -5,11 +5,15 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import stoppable
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
 
 if TYPE_CHECKING:
     from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
         CephClient,
     )
+
+_SERVICES = {"rgw": "rgw", "rbd-mirror": "rbd-mirror", "fs-mirror": "cephfs-mirror"}
+"""The name in Ceph's service map, for each type of daemon that is listed there."""
 
 
 def objection(client: CephClient, daemon: str) -> str:
@@ -29,8 +33,10 @@ def instances(client: CephClient, daemon: str) -> set[str]:
 
     The id is a gid or an epoch. It changes when the daemon restarts.
     """
-    kind, _, name = daemon.removeprefix("client.").partition(".")
-    finder = {"mon": _mon, "mgr": _mgr, "osd": _osd, "rgw": _gateways}[kind]
+    kind, name = daemon_types.of_entity(daemon)
+    if kind.name in _SERVICES:
+        return {str(one) for one in _in_service_map(client, _SERVICES[kind.name], name)}
+    finder = {"mon": _mon, "mgr": _mgr, "osd": _osd}[kind.name]
     return {str(one) for one in finder(client, name)}
 
 
@@ -51,7 +57,7 @@ def _osd(client: CephClient, name: str) -> list[object]:
     return [one["up_from"] for one in osds if str(one["osd"]) == name and one["up"]]
 
 
-def _gateways(client: CephClient, name: str) -> list[object]:
+def _in_service_map(client: CephClient, service: str, name: str) -> list[object]:
     services = client.command("service dump", target="mgr")["services"]
-    listed = services.get("rgw", {}).get("daemons", {}).values()
+    listed = services.get(service, {}).get("daemons", {}).values()
     return [one["gid"] for one in listed if isinstance(one, dict) and one["metadata"]["id"] == name]

@@ -31,6 +31,7 @@ class DaemonType:
     - `own_secret`: each daemon's keyring is in a separate Secret
     - `aliased`: the unit file has an alias that fits only one daemon, so `systemctl enable` refuses
       these units
+    - `own_target`: Ceph's packages have a systemd target for this type
     """
 
     name: str
@@ -42,6 +43,7 @@ class DaemonType:
     ports: tuple[str, ...] = OTHER_PORTS
     own_secret: bool = True
     aliased: bool = False
+    own_target: bool = True
 
     @property
     def folder(self) -> str:
@@ -55,7 +57,7 @@ class DaemonType:
 
     @property
     def target(self) -> str:
-        return f"{self.units.partition('@')[0]}.target"
+        return f"{self.units.partition('@')[0]}.target" if self.own_target else "ceph.target"
 
     def unit(self, daemon_id: str) -> str:
         return self.units.replace(ANY, daemon_id)
@@ -104,6 +106,29 @@ TYPES = {
         entities=f"client.rgw.{ANY}",
         aliased=True,
     ),
+    "rbd-mirror": replace(
+        with_standard_names("rbd-mirror"),
+        program="rbd-mirror",
+        units=f"ceph-rbd-mirror@rbd-mirror.{ANY}.service",
+        entities=f"client.rbd-mirror.{ANY}",
+        ports=(),
+    ),
+    # Rook has a single daemon of this type. Its id is `fs-mirror` too.
+    "fs-mirror": replace(
+        with_standard_names("fs-mirror"),
+        program="cephfs-mirror",
+        units=f"cephfs-mirror@{ANY}.service",
+        entities=f"client.{ANY}",
+        deployments=f"rook-ceph-{ANY}",
+        ports=(),
+    ),
+    "nfs": replace(
+        with_standard_names("nfs"),
+        program="ganesha.nfsd",
+        entities=f"client.nfs-ganesha.{ANY}",
+        ports=(),
+        own_target=False,
+    ),
 }
 
 
@@ -119,9 +144,12 @@ def parse_unit_name(unit: str) -> tuple[str, str] | None:
 
 
 def of_entity(entity: str) -> tuple[DaemonType, str]:
-    """Return the type and id of a daemon with a name such as `mgr.a` or `client.rgw.store.a`."""
+    """Return the type and id of a daemon with a name such as `mgr.a` or `client.rgw.store.a`.
+
+    For `client.fs-mirror`, both the type and the id are `fs-mirror`.
+    """
     name, _, daemon_id = entity.removeprefix("client.").partition(".")
-    return by_name(name), daemon_id
+    return by_name("nfs" if name == "nfs-ganesha" else name), daemon_id or name
 
 
 def ports(types: Iterable[str]) -> list[str]:

@@ -169,8 +169,8 @@ def difference(
         _add_daemon_changes(changes, state, one)
         if state.units[one.unit].enabled != enabled:
             (changes.enable if enabled else changes.disable).append(one.unit)
-    targets = [*sorted({one.target for one in daemons}), _ROOT_TARGET] if daemons else []
-    changes.enable += [name for name in targets if not state.units[name].enabled]
+    targets = [*sorted({one.target for one in daemons} - {_ROOT_TARGET}), _ROOT_TARGET]
+    changes.enable += [name for name in targets if daemons and not state.units[name].enabled]
     return changes
 
 

@@ -19,7 +19,10 @@ if TYPE_CHECKING:
 
 CONF = Path("/etc/ceph/ceph.conf")
 ADMIN_KEYRING = Path("/etc/ceph/ceph.client.admin.keyring")
-PROGRAMS = ("ceph", "ceph-mon", "ceph-mgr", "ceph-osd", "ceph-volume", "ceph-mds", "radosgw")
+PROGRAMS = (
+    *("ceph", "ceph-mon", "ceph-mgr", "ceph-osd", "ceph-volume", "ceph-mds", "radosgw"),
+    *("rbd-mirror", "cephfs-mirror", "ganesha.nfsd"),
+)
 MGR_MODULES = Path("/usr/share/ceph/mgr")
 _PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 _NICE = re.compile(rb'^CEPH_GIT_NICE_VER = "(\d[^"]*)"', re.MULTILINE)

@@ -130,7 +130,8 @@ def differences(live: Mapping[str, Any], wanted: Object, daemon_type: str) -> li
 
 
 def _container(spec: Mapping[str, Any], daemon_type: str) -> Mapping[str, Any]:
-    return next((one for one in spec["containers"] if one["name"] == daemon_type), {})
+    name = kubernetes_cluster.container_name(daemon_type)
+    return next((one for one in spec["containers"] if one["name"] == name), {})
 
 
 def _tolerations(spec: Mapping[str, Any]) -> list[Any]:

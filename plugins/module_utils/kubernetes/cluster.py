@@ -38,11 +38,15 @@ HOSTNAME = "kubernetes.io/hostname"
 BUDGET = "PodDisruptionBudget"
 CRON_JOB = "CronJob"
 
-OBJECTS = {"CephFilesystem": "rook_file_system", "CephObjectStore": "rook_object_store"}
+OBJECTS = {
+    "CephFilesystem": "rook_file_system",
+    "CephNFS": "ceph_nfs",
+    "CephObjectStore": "rook_object_store",
+}
 """The custom resource kinds that own daemons, each with the label for the resource's name."""
 
-OF_OBJECTS = ("mds", "rgw")
-"""The daemon types that belong to a CephFilesystem or CephObjectStore, not to the CephCluster."""
+OF_OBJECTS = ("mds", "rgw", "rbd-mirror", "fs-mirror", "nfs")
+"""The daemon types that belong to a resource such as a CephFilesystem, not to the CephCluster."""
 
 _PROBES = ("livenessProbe", "readinessProbe", "startupProbe")
 _NAME_LIMIT = 63
@@ -108,6 +112,11 @@ class Cluster:
         for name in path:
             found = (found or {}).get(name)
         return found or {}
+
+    @property
+    def resource(self) -> str:
+        """Return the plural that the API server uses for the owner's kind."""
+        return self.kind.lower() + ("es" if self.kind.endswith("S") else "s")
 
     @property
     def image(self) -> str:
@@ -240,6 +249,10 @@ def app(kind: str) -> str:
     return f"rook-ceph-{kind}"
 
 
+def container_name(kind: str) -> str:
+    return "nfs-ganesha" if kind == "nfs" else kind
+
+
 def deployment_name(kind: str, daemon_id: str) -> str:
     return daemon_types.by_name(kind).deployment(daemon_id)
 
@@ -263,6 +276,7 @@ def selector(cluster: Cluster, kind: str, daemon_id: str) -> dict[str, str]:
     if kind == "osd":
         return {**found, "ceph-osd-id": daemon_id}
     more = {"mon": {"mon_cluster": cluster.namespace}, "mgr": {"instance": daemon_id}}
+    more["nfs"] = {"instance": daemon_id.rpartition("-")[2]}
     return {
         **found,
         kind: daemon_id,
@@ -276,12 +290,17 @@ def id_to_label(kind: str, daemon_id: str) -> str:
     """Return the label value that identifies a daemon. Usually this is `daemon_id`.
 
     RGW gateways use their object store's name, as in Rook: `my.store.a` becomes `my-store`.
+    The NFS server `files.a` becomes `files-a`.
     """
+    if kind == "nfs":
+        return "-".join(daemon_id.rsplit(".", 1))
     return daemon_id.rpartition(".")[0].replace(".", "-") if kind == "rgw" else daemon_id
 
 
 def label_to_id(daemon_type: str, label_value: str) -> str:
     """Convert a daemon's label value to its id. For RGW, `my-store` becomes `my.store.a`."""
+    if daemon_type == "nfs":
+        return ".".join(label_value.rsplit("-", 1))
     return (
         f"{label_value.replace('-', '.')}.a"
         if daemon_type == "rgw" and label_value
@@ -308,7 +327,7 @@ def labels(cluster: Cluster, kind: str, daemon_id: str) -> dict[str, str]:
         "rook.io/operator-namespace": cluster.operator_namespace,
         "app.kubernetes.io/name": f"ceph-{kind}",
         "app.kubernetes.io/instance": name,
-        "app.kubernetes.io/component": f"{cluster.kind.lower()}s.ceph.rook.io",
+        "app.kubernetes.io/component": f"{cluster.resource}.ceph.rook.io",
         "app.kubernetes.io/part-of": cluster.name,
         "app.kubernetes.io/managed-by": _MANAGER,
         "app.kubernetes.io/created-by": _MANAGER,

@@ -349,7 +349,7 @@ def _running_seconds(snapshot: Known, kind: str, deployment: Mapping[str, Any]) 
     begun = [
         ((one.get("state") or {}).get("running") or {}).get("startedAt")
         for one in statuses
-        if one.get("name") == kind
+        if one.get("name") == kubernetes_cluster.container_name(kind)
     ]
     moments = filter(None, map(kubernetes_cluster.parse_timestamp, begun))
     ages = [snapshot.now - seconds for seconds in moments]

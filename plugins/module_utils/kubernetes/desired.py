@@ -24,6 +24,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
     mgr as kubernetes_mgr,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    mirrors as kubernetes_mirrors,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     mon as kubernetes_mon,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
@@ -60,7 +63,7 @@ class Daemons:
     def deployment(self, daemon: Mapping[str, Any]) -> Object:
         """Build a daemon's Deployment from the description that an Ansible role provides."""
         if daemon["type"] in kubernetes_cluster.OF_OBJECTS:
-            built = self._mds_or_rgw_deployment(self.cluster.seen_by(daemon), daemon)
+            built = self._deployment_of_resource(self.cluster.seen_by(daemon), daemon)
             beside = [f"{one['kind']}/{one['metadata']['name']}" for one in self.beside(daemon)]
             built["metadata"]["annotations"][kubernetes_cluster.BESIDE] = ",".join(beside)
             return built
@@ -75,10 +78,10 @@ class Daemons:
             return kubernetes_osd.deployment(self.cluster, told, self.fsid, self.node, programs)
         raise _unknown_type_error(daemon)
 
-    def _mds_or_rgw_deployment(
+    def _deployment_of_resource(
         self, cluster: kubernetes_cluster.Cluster, daemon: Mapping[str, Any]
     ) -> Object:
-        """Return the Deployment for an MDS or for RGW gateways.
+        """Return the Deployment for a daemon of a resource such as a CephFilesystem.
 
         `cluster` must come from `Cluster.seen_by(daemon)`.
         """
@@ -86,6 +89,8 @@ class Daemons:
             return kubernetes_mds.deployment(cluster, daemon, self.fsid)
         if daemon["type"] == "rgw":
             return kubernetes_rgw.deployment(cluster, daemon, self.fsid)
+        if daemon["type"] in kubernetes_mirrors.TYPES:
+            return kubernetes_mirrors.deployment(cluster, daemon, self.fsid)
         raise _unknown_type_error(daemon)
 
     def beside(self, daemon: Mapping[str, Any], api_version: str = "") -> list[Object]:

@@ -11,7 +11,10 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import keyring
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import letters
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    daemon_types,
+    letters,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     cluster as kubernetes_cluster,
 )
@@ -278,8 +281,9 @@ def keyring_name(entity: str) -> str:
     if entity == ADMIN:
         return ADMIN_KEYRING
     known = _SECRET_NAMES.get(entity) or kubernetes_csi.secret_name(entity)
-    daemon = entity.replace("client.rgw.", "rgw.", 1)
-    return known or f"rook-ceph-{daemon.replace('.', '-')}-keyring"
+    kind, daemon_id = daemon_types.of_entity(entity)
+    of_daemon = kind.secret(daemon_id) if kind.name in daemon_types.TYPES else ""
+    return known or of_daemon or f"rook-ceph-{entity.replace('.', '-')}-keyring"
 
 
 def secret(cluster: Cluster, name: str, values: Mapping[str, str]) -> Object:

@@ -30,7 +30,7 @@ argument_specs:
           type:
             description: The kind of daemon.
             type: str
-            choices: [mon, mgr, osd, mds, rgw]
+            choices: [mon, mgr, osd, mds, rgw, rbd-mirror, fs-mirror, nfs]
             required: true
           id:
             description: The daemon's id.

@@ -1,0 +1,10 @@
+---
+- name: Run the daemons of each type
+  ansible.builtin.include_tasks: run.yml
+  loop: "{{ mirror_daemons_present | map(attribute='type') | unique }}"
+  loop_control:
+    loop_var: mirror_daemons_type
+
+- name: Remove daemons and their users
+  ansible.builtin.include_tasks: absent.yml
+  when: (mirror_daemons_removed + mirror_daemons_removed_users) | length > 0

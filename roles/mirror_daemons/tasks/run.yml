@@ -1,0 +1,36 @@
+---
+- name: Make the keys
+  block:
+    # This fails without a quorum, before anything is changed.
+    - name: Make the users of the daemons
+      ceph_orchestrator.ceph.ceph_auth:
+        fsid: "{{ ceph_fsid | default('') }}"
+        users: "{{ _mirror_daemons_of_type | ceph_orchestrator.ceph.filled(_mirror_daemons_users[mirror_daemons_type]) }}"
+      register: _mirror_daemons_auth
+      delegate_to: "{{ _mirror_daemons_admin_host }}"
+      no_log: true
+
+    - name: Write the keyrings of the daemons
+      ansible.builtin.import_role:
+        name: ceph_orchestrator.ceph.daemon
+        tasks_from: keyrings
+        rolespec_validate: false
+      vars:
+        daemon_programs: ["{{ 'cephfs-mirror' if mirror_daemons_type == 'fs-mirror' else 'rbd-mirror' }}"]
+        daemon_keyrings: >-
+          {{ _mirror_daemons_of_type | ceph_orchestrator.ceph.filled(_mirror_daemons_keyring)
+             | ceph_orchestrator.ceph.with_objects(_mirror_daemons_of_type)
+             | ceph_orchestrator.ceph.with_keys(_mirror_daemons_auth['keys']) }}
+  rescue:
+    - name: Report why there are no keys
+      ansible.builtin.fail:
+        msg: "{{ ansible_failed_result.msg | default('a task failed on another host') }}"
+
+- name: Run the daemons
+  ansible.builtin.import_role:
+    name: ceph_orchestrator.ceph.daemon
+    rolespec_validate: false
+  vars:
+    daemon_conf: "{{ _mirror_daemons_conf }}"
+    daemon_instances: >-
+      {{ _mirror_daemons_of_type | ceph_orchestrator.ceph.daemon_descriptions(_mirror_daemons_description) }}

@@ -1,0 +1,41 @@
+---
+_mirror_daemons_mon_group: "{{ groups['mons'] | default([]) }}"
+_mirror_daemons_by_hand: >-
+  {{ dict(_mirror_daemons_mon_group | zip(_mirror_daemons_mon_group | map('extract', hostvars, 'ansible_host'))) }}
+_mirror_daemons_mons: "{{ (ceph_mons | default(_mirror_daemons_by_hand)) | ceph_orchestrator.ceph.mon_members }}"
+_mirror_daemons_admin_host: "{{ ceph_admin_host | default(_mirror_daemons_mons[0].host) }}"
+
+_mirror_daemons_conf:
+  global:
+    fsid: "{{ ceph_fsid | default(_mirror_daemons_auth.fsid, true) }}"
+    mon_host: "{{ _mirror_daemons_mons | ceph_orchestrator.ceph.mon_host }}"
+    public_network: "{{ ceph_public_network | default('') }}"
+    cluster_network: "{{ ceph_cluster_network | default('') }}"
+
+# In all templates below, `{type}` and `{id}` are replaced by those of each daemon.
+_mirror_daemons_users:
+  rbd-mirror:
+    entity: "client.rbd-mirror.{id}"
+    caps: {mon: profile rbd-mirror, osd: profile rbd}
+    keep_caps: "{{ ceph_targets is defined }}"  # an orchestrator plans changes of caps itself
+  fs-mirror:
+    entity: "client.{id}"
+    caps:
+      mds: allow r
+      mgr: allow r
+      mon: allow profile cephfs-mirror
+      osd: allow rw tag cephfs metadata=*, allow r tag cephfs data=*
+    keep_caps: "{{ ceph_targets is defined }}"
+
+_mirror_daemons_keyring:
+  entity: "{{ _mirror_daemons_users[mirror_daemons_type].entity }}"
+  path: "/var/lib/ceph/{type}/ceph-{id}/keyring"
+  state: present
+
+_mirror_daemons_description:
+  type: "{type}"
+  data_dir: "/var/lib/ceph/{type}/ceph-{id}"
+  settings: {keyring: "/var/lib/ceph/{type}/ceph-{id}/keyring"}
+_mirror_daemons_absent: "{{ _mirror_daemons_description | combine({'data': 'delete', 'state': 'absent'}) }}"
+
+_mirror_daemons_of_type: "{{ mirror_daemons_present | selectattr('type', 'eq', mirror_daemons_type) }}"
