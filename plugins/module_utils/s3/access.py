@@ -1,0 +1,142 @@
+"""Finds a gateway of an object store, and the keys of a user."""
+
+from __future__ import annotations
+
+import http.client
+import re
+import time
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import object_stores
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    rgw as kubernetes_rgw,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import signing
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.client import (
+    Endpoint,
+    S3Error,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping, Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+_WAIT, _PAUSE, _PROBE = 30.0, 0.5, 3.0
+_LISTENS = re.compile(r"(?<!\S)(ssl_)?(?:port=(\d+)|endpoint=(\[\S+\]|[^\s:]+)(?::(\d+))?)")
+_ADDRESS = re.compile(r"(?:[a-z]\w+:)?(\[\S+\]|[\d.]+):\d+/")
+_CERTIFICATE = re.compile(r"-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----")
+_EVERY_ADDRESS = ("", "0.0.0.0", "[::]")  # noqa: S104 - compared, not bound
+
+
+def user_keys(store: Mapping[str, Any], user: str) -> signing.Keys:
+    """Read a user's keys. The fields `store`, `realm` and `zonegroup` select the object store."""
+    return keys_in(object_stores.query_for_user(store, ("user", "info", f"--uid={user}")))
+
+
+def keys_in(user_info: Mapping[str, Any]) -> signing.Keys:
+    """Return the first active keys in the output of `radosgw-admin user info` or `user create`."""
+    for one in user_info.get("keys") or ():
+        if one.get("active", True) and ":" not in one.get("user", ""):
+            return signing.Keys(one["access_key"], one["secret_key"])
+    raise S3Error(f"user {user_info.get('user_id')} has no S3 keys")
+
+
+def find_endpoint(
+    ceph: CephClient, store: Mapping[str, Any], namespace: str = "", seconds: float = _WAIT
+) -> Endpoint:
+    """Return a gateway of the store that answers. Wait for one, because it may be starting.
+
+    In Kubernetes, `namespace` is that of the cluster, and the result is the store's Service.
+    """
+    name, end = store["store"], time.monotonic() + seconds
+    api = kubernetes_api.Api(namespace) if namespace else None
+    while True:
+        found = _of_service(api, name) if api else _registered(ceph, store.get("zone") or name)
+        problems = []
+        for endpoint in found:
+            if not (problem := _probe(endpoint)):
+                return endpoint
+            problems.append(f"{endpoint.url}: {problem}")
+        if time.monotonic() >= end:
+            told = "; ".join(problems) or "none runs"
+            raise S3Error(f"no gateway of object store {name} answers ({told})")
+        time.sleep(_PAUSE)
+
+
+def _probe(endpoint: Endpoint) -> str:
+    """Say why the gateway does not answer, or return "". The request has no keys."""
+    try:
+        connection = endpoint.connect(_PROBE)
+        try:
+            connection.request("HEAD", "/")
+            connection.getresponse()
+        finally:
+            connection.close()
+    except (OSError, http.client.HTTPException) as error:
+        return str(error) or type(error).__name__
+    return ""
+
+
+def _registered(ceph: CephClient, zone: str) -> list[Endpoint]:
+    return in_service_map(ceph.command("service dump", target="mgr"), zone)
+
+
+def in_service_map(dump: Mapping[str, Any], zone: str) -> list[Endpoint]:
+    """List the gateways of a zone in `ceph service dump`, those with HTTPS first."""
+    daemons = ((dump.get("services") or {}).get("rgw") or {}).get("daemons") or {}
+    found = (
+        endpoint
+        for daemon in daemons.values()
+        if isinstance(daemon, dict) and (daemon.get("metadata") or {}).get("zone_name") == zone
+        for endpoint in _of_daemon(daemon)
+    )
+    return _secure_first(list(dict.fromkeys(found)))
+
+
+def _of_daemon(daemon: Mapping[str, Any]) -> Iterator[Endpoint]:
+    metadata, own = daemon["metadata"], _ADDRESS.match(str(daemon.get("addr")))
+    frontends = " ".join(text for key, text in metadata.items() if key.startswith("frontend_conf"))
+    for tls, port, bound, bound_port in _LISTENS.findall(frontends):
+        number = int(port or bound_port or (443 if tls else 80))
+        address = bound if bound not in _EVERY_ADDRESS else own and own[1]
+        if tls and metadata.get("hostname"):  # a certificate usually has names, not addresses
+            yield Endpoint(metadata["hostname"], number, tls=True)
+        if address:
+            yield Endpoint(address.strip("[]"), number, tls=bool(tls))
+
+
+def _of_service(api: kubernetes_api.Api, store: str) -> list[Endpoint]:
+    name = kubernetes_rgw.service_name(store)
+    spec = (api.get("Service", name) or {}).get("spec") or {}
+    address = spec.get("clusterIP")
+    host = address if address not in (None, "", "None") else ""
+    ports = {one.get("name"): int(one["port"]) for one in spec.get("ports") or () if host}
+    found = [Endpoint(host, ports["http"])] if "http" in ports else []
+    if "https" in ports:
+        found.append(Endpoint(host, ports["https"], tls=True, trusted=_certificate(api, name)))
+    return _secure_first(found)
+
+
+def _certificate(api: kubernetes_api.Api, service: str) -> str:
+    """Read the certificate that the gateways' pods mount, without its issuers and its key."""
+    pod = (api.get("Deployment", f"{service}-a") or {}).get("spec", {}).get("template", {})
+    for volume in pod.get("spec", {}).get("volumes") or ():
+        if volume["name"] == "rook-ceph-rgw-cert":
+            secret = api.get("Secret", volume["secret"]["secretName"])
+            values = kubernetes_identity.secret_values(secret)
+            text = values.get("tls.crt") or values.get(kubernetes_rgw.CERTIFICATE_AND_KEY, "")
+            return "".join(_CERTIFICATE.findall(text)[:1])
+    return ""
+
+
+def _secure_first(endpoints: Sequence[Endpoint]) -> list[Endpoint]:
+    return sorted(endpoints, key=lambda one: not one.tls)

@@ -1,0 +1,149 @@
+"""Sends signed S3 and SNS requests to a gateway.
+
+It uses no proxy and follows no redirect, so requests reach only the given gateway. An error has
+neither keys nor the body of the request.
+"""
+
+from __future__ import annotations
+
+import base64
+import hashlib
+import http.client
+import ssl
+from dataclasses import dataclass, field
+from datetime import datetime, timezone
+from http import HTTPStatus
+from typing import TYPE_CHECKING
+from xml.etree import ElementTree as ET
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import redact
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import signing
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+_SECONDS = 60.0
+_PARTIAL_CHAIN = 0x80000
+"""OpenSSL's flag to trust a certificate without its issuer. Python 3.9 has no name for it."""
+
+
+class S3Error(HostError):
+    """A request failed. `status` is 0 if no answer came. `code` is such as `NoSuchBucket`."""
+
+    def __init__(self, message: str, status: int = 0, code: str = "") -> None:
+        super().__init__(message)
+        self.status, self.code = status, code
+
+
+@dataclass(frozen=True)
+class Endpoint:
+    """Where a gateway listens.
+
+    With `trusted` (certificates as PEM), an HTTPS gateway must show one of them, under any name.
+    Without it, the authorities of this machine must confirm the name `host`.
+    """
+
+    host: str
+    port: int
+    tls: bool = False
+    trusted: str = field(default="", repr=False)
+
+    @property
+    def authority(self) -> str:
+        return f"[{self.host}]:{self.port}" if ":" in self.host else f"{self.host}:{self.port}"
+
+    @property
+    def url(self) -> str:
+        return f"{'https' if self.tls else 'http'}://{self.authority}"
+
+    def connect(self, seconds: float) -> http.client.HTTPConnection:
+        if not self.tls:
+            return http.client.HTTPConnection(self.host, self.port, timeout=seconds)
+        context = ssl.create_default_context(cadata=self.trusted or None)
+        if self.trusted:
+            context.check_hostname = False
+            context.verify_flags = ssl.VerifyFlags(_PARTIAL_CHAIN)
+        return http.client.HTTPSConnection(self.host, self.port, timeout=seconds, context=context)
+
+
+@dataclass(frozen=True)
+class Client:
+    """One user at one gateway."""
+
+    endpoint: Endpoint
+    keys: signing.Keys
+
+    def bucket(
+        self,
+        method: str,
+        bucket: str,
+        query: Mapping[str, str] | None = None,
+        body: bytes = b"",
+        headers: Mapping[str, str] | None = None,
+    ) -> bytes:
+        """Send an S3 request about a bucket, and return the body of the answer."""
+        sent = {"host": self.endpoint.authority, **_checksum(body), **(headers or {})}
+        request = signing.Request(method, f"/{bucket}", query or {}, sent, body)
+        return self._send(request, f"{method} {request.target}")
+
+    def sns(self, action: str, parameters: Mapping[str, str]) -> ET.Element:
+        """Send an SNS request, such as `CreateTopic`, and return the parsed answer."""
+        form = "application/x-www-form-urlencoded; charset=utf-8"
+        headers = {"host": self.endpoint.authority, "content-type": form}
+        body = signing.encode({"Action": action, "Version": "2010-03-31", **parameters}).encode()
+        return parse_xml(self._send(signing.Request("POST", "/", {}, headers, body, "sns"), action))
+
+    def _send(self, request: signing.Request, subject: str) -> bytes:
+        headers = signing.signed_headers(request, self.keys, datetime.now(timezone.utc))
+        where = f"{subject} at {self.endpoint.url}"
+        try:
+            status, body = _exchange(self.endpoint, request, headers)
+        except (OSError, http.client.HTTPException) as error:
+            raise S3Error(f"{where}: {error or type(error).__name__}") from None
+        if status < HTTPStatus.MULTIPLE_CHOICES:
+            return body
+        code, message = _refusal(body)
+        text = f"{where}: {status} {code}{': ' if message else ''}{message}".rstrip()
+        for key in filter(None, (self.keys.secret, self.keys.access)):
+            text = text.replace(key, redact.HIDDEN)
+        raise S3Error(text, status, code)
+
+
+def parse_xml(body: bytes) -> ET.Element:
+    """Parse a gateway's answer. The tags lose their namespaces. No body gives an empty element."""
+    try:
+        root = ET.fromstring(body.strip() or b"<Empty/>")  # noqa: S314 - from the cluster's gateway
+    except ET.ParseError as error:
+        raise S3Error(f"the gateway's answer is not XML: {error}") from None
+    for element in root.iter():
+        element.tag = element.tag.rpartition("}")[2]
+    return root
+
+
+def _exchange(
+    endpoint: Endpoint, request: signing.Request, headers: Mapping[str, str]
+) -> tuple[int, bytes]:
+    connection = endpoint.connect(_SECONDS)
+    try:
+        connection.request(request.method, request.target, request.body, headers)
+        answer = connection.getresponse()
+        return answer.status, answer.read()
+    finally:
+        connection.close()
+
+
+def _checksum(body: bytes) -> dict[str, str]:
+    """Gateways refuse some bodies without this header, such as the rules of a lifecycle."""
+    digest = hashlib.md5(body, usedforsecurity=False).digest()
+    return {"content-md5": base64.b64encode(digest).decode()} if body else {}
+
+
+def _refusal(body: bytes) -> tuple[str, str]:
+    try:
+        root = parse_xml(body)
+    except S3Error:
+        return "", ""
+    return root.findtext(".//Code") or "", root.findtext(".//Message") or ""

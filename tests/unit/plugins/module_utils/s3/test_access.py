@@ -1,0 +1,38 @@
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import access, client
+
+
+def urls(frontend, address="192.0.2.7:0/123", zone="objects"):
+    metadata = {"zone_name": zone, "hostname": "one", "frontend_config#0": frontend}
+    daemons = {"summary": "", "4711": {"addr": address, "metadata": metadata}}
+    dump = {"services": {"rgw": {"daemons": daemons}}}
+    return [one.url for one in access.in_service_map(dump, "objects")]
+
+
+@pytest.mark.parametrize(
+    ("frontend", "expected"),
+    [
+        ("beast port=8080", ["http://192.0.2.7:8080"]),
+        ("beast endpoint=192.0.2.9:81", ["http://192.0.2.9:81"]),
+        ("beast endpoint=0.0.0.0", ["http://192.0.2.7:80"]),
+        (
+            "beast port=80 ssl_port=443 ssl_certificate=/c",
+            ["https://one:443", "https://192.0.2.7:443", "http://192.0.2.7:80"],
+        ),
+    ],
+)
+def test_gateways_are_found_in_the_service_map(frontend, expected):
+    assert urls(frontend) == expected
+
+
+def test_an_address_of_ipv6_gets_brackets():
+    assert urls("beast port=80", "[2001:db8::1]:0/5") == ["http://[2001:db8::1]:80"]
+
+
+def test_gateways_of_other_stores_are_left_out():
+    assert urls("beast port=80", zone="other") == []
+
+
+def test_a_user_without_keys_is_named():
+    with pytest.raises(client.S3Error, match="user alice has no S3 keys"):
+        access.keys_in({"user_id": "alice", "keys": []})
