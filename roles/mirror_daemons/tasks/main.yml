@@ -3,7 +3,7 @@
   ansible.builtin.include_tasks: run.yml
   loop: "{{ mirror_daemons_present | map(attribute='type') | unique }}"
   loop_control:
-    loop_var: mirror_daemons_type
+    loop_var: _mirror_daemons_type
 
 - name: Remove daemons and their users
   ansible.builtin.include_tasks: absent.yml

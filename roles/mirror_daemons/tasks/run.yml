@@ -5,7 +5,7 @@
     - name: Make the users of the daemons
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ ceph_fsid | default('') }}"
-        users: "{{ _mirror_daemons_of_type | ceph_orchestrator.ceph.filled(_mirror_daemons_users[mirror_daemons_type]) }}"
+        users: "{{ _mirror_daemons_of_type | ceph_orchestrator.ceph.filled(_mirror_daemons_users[_mirror_daemons_type]) }}"
       register: _mirror_daemons_auth
       delegate_to: "{{ _mirror_daemons_admin_host }}"
       no_log: true
@@ -16,7 +16,7 @@
         tasks_from: keyrings
         rolespec_validate: false
       vars:
-        daemon_programs: ["{{ 'cephfs-mirror' if mirror_daemons_type == 'fs-mirror' else 'rbd-mirror' }}"]
+        daemon_programs: ["{{ 'cephfs-mirror' if _mirror_daemons_type == 'fs-mirror' else 'rbd-mirror' }}"]
         daemon_keyrings: >-
           {{ _mirror_daemons_of_type | ceph_orchestrator.ceph.filled(_mirror_daemons_keyring)
              | ceph_orchestrator.ceph.with_objects(_mirror_daemons_of_type)

@@ -28,7 +28,7 @@ _mirror_daemons_users:
     keep_caps: "{{ ceph_targets is defined }}"
 
 _mirror_daemons_keyring:
-  entity: "{{ _mirror_daemons_users[mirror_daemons_type].entity }}"
+  entity: "{{ _mirror_daemons_users[_mirror_daemons_type].entity }}"
   path: "/var/lib/ceph/{type}/ceph-{id}/keyring"
   state: present
 
@@ -38,4 +38,4 @@ _mirror_daemons_description:
   settings: {keyring: "/var/lib/ceph/{type}/ceph-{id}/keyring"}
 _mirror_daemons_absent: "{{ _mirror_daemons_description | combine({'data': 'delete', 'state': 'absent'}) }}"
 
-_mirror_daemons_of_type: "{{ mirror_daemons_present | selectattr('type', 'eq', mirror_daemons_type) }}"
+_mirror_daemons_of_type: "{{ mirror_daemons_present | selectattr('type', 'eq', _mirror_daemons_type) }}"

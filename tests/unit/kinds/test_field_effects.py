@@ -17,7 +17,9 @@ VALID = {
     "CephBlockPool": POOL,
     "CephBlockPoolRadosNamespace": {"blockPoolName": "a"},
     "CephFilesystemSubVolumeGroup": {"filesystemName": "a"},
+    "CephFilesystemMirror": {},
     "CephObjectStoreUser": {"store": "a"},
+    "CephRBDMirror": {"count": 1},
 }
 
 

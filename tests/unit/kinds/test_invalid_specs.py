@@ -19,6 +19,7 @@ REQUIRED = {
     "CephFilesystemSubVolumeGroup": "spec.filesystemName",
     "CephObjectStore": "spec.gateway.port",
 }
+ONE_IN_A_CLUSTER = ("CephRBDMirror", "CephFilesystemMirror")
 
 
 def document(kind, **rest):
@@ -56,7 +57,7 @@ def test_an_empty_spec_names_what_is_required(kind):
 def test_deleting_an_object_with_an_empty_spec_removes_nothing_else(kind):
     raw = document(kind.name, spec={})
     child = children.parse_one(children.from_api_object(raw, kind), cluster())[0]
-    assert "x" in kind.called(child)
+    assert "x" in kind.called(child) or kind.name in ONE_IN_A_CLUSTER
     assert kind.remove(child, served()).changes == ()
 
 

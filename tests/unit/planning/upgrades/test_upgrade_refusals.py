@@ -140,3 +140,13 @@ def test_an_upgrade_is_unfinished_until_the_last_osd_has_the_release(image, osds
     }
     found = facts.changed(found, cluster=replace(found.cluster, versions=versions))
     assert turns.is_image_ahead(found) is expected
+
+
+def test_our_own_mirroring_daemons_do_not_stop_an_upgrade():
+    found = running("19.2.3", image="20.2.4")
+    one = {"ceph version 19.2.3 (0123) squid (stable)": 1}
+    cluster = replace(found.cluster, versions={**found.cluster.versions, "cephfs-mirror": one})
+    host = next(iter(found.hosts.values()))
+    ours = facts.daemon(facts.DaemonType.FS_MIRROR, "fs-mirror", record="set up")
+    host = replace(host, daemons=(*host.daemons, ours))
+    assert codes(facts.changed(found, host, cluster=cluster)) == []

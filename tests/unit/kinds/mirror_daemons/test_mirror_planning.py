@@ -1,0 +1,111 @@
+"""Where rbd-mirror and cephfs-mirror run, and in which order they start, restart and leave."""
+
+from dataclasses import replace
+
+from orchestrator.kinds.mirror_daemons import FILESYSTEM_MIRROR, RBD_MIRROR
+from orchestrator.model.facts import AuthEntity, DaemonType
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Child, Objects
+from orchestrator.planning.options.records import config_hash
+from tests.fakes import clusters, facts
+
+OTHER_HOSTS = {"key": "kubernetes.io/hostname", "operator": "NotIn", "values": ("store-a",)}
+TERMS = {"nodeSelectorTerms": ({"matchExpressions": (OTHER_HOSTS,)},)}
+NOT_ON_A = {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": TERMS}}
+
+
+def child(name="images", kind=RBD_MIRROR, **spec):
+    return Child(key=ObjectKey(kind.name, "rook-ceph", name), spec=kind.spec.model_validate(spec))
+
+
+def mirror(name, **values):
+    record = config_hash(type="rbd-mirror", id=name)
+    return facts.daemon(DaemonType.RBD_MIRROR, name, **{"record": record, **values})
+
+
+def running(programs=("rbd-mirror", "cephfs-mirror"), **daemons):
+    """Three healthy hosts. The keyword `a` gives the host store-a one more daemon."""
+    found = facts.healthy()
+    hosts = [
+        replace(
+            host,
+            binaries=(*host.binaries, *programs),
+            daemons=(*host.daemons, *filter(None, [daemons.get(name[-1])])),
+        )
+        for name, host in found.hosts.items()
+    ]
+    return facts.changed(found, *hosts)
+
+
+def planned(found, *children, kind=RBD_MIRROR):
+    return kind.plan(Objects(cluster=clusters.cluster(), children=children), found)
+
+
+def lines(plan):
+    return [f"{one.action} {one.subject} {one.host}" for one in plan.changes]
+
+
+def test_each_daemon_gets_its_own_host():
+    assert lines(planned(running(), child(count=2))) == [
+        "create rbd-mirror.a store-a",
+        "create rbd-mirror.b store-b",
+    ]
+
+
+def test_the_mirror_of_filesystems_has_rooks_id():
+    plan = planned(running(), child(kind=FILESYSTEM_MIRROR), kind=FILESYSTEM_MIRROR)
+    (entry,) = plan.hosts["store-a"]["mirror_daemons_present"]
+    assert (entry["type"], entry["id"]) == ("fs-mirror", "fs-mirror")
+
+
+def test_a_second_pass_changes_nothing():
+    plan = planned(running(c=mirror("a")), child(count=1))
+    assert (plan.changes, plan.roles, plan.blocked) == ((), {}, ())
+
+
+def test_too_few_hosts_and_missing_packages_are_named():
+    assert [one.code for one in planned(running(), child(count=4)).blocked] == ["MirrorPlacement"]
+    codes = [one.code for one in planned(running(programs=()), child(count=1)).blocked]
+    assert codes == ["MirrorPlacement", "MissingPackage", "MissingPackage", "MissingPackage"]
+
+
+def test_daemons_restart_one_at_a_time_and_not_while_one_is_down():
+    old = running(a=mirror("a", record="old"), b=mirror("b", record="old"))
+    assert lines(planned(old, child(count=2))) == ["update rbd-mirror.a store-a"]
+    down = running(a=mirror("a", active="failed"), b=mirror("b", record="old"))
+    assert lines(planned(down, child(count=2))) == ["start rbd-mirror.a store-a"]
+
+
+def test_a_daemon_starts_on_its_new_host_before_it_leaves_and_keeps_its_key():
+    wanted = child(count=1, placement=NOT_ON_A)
+    assert lines(planned(running(a=mirror("a")), wanted)) == ["create rbd-mirror.a store-b"]
+    plan = planned(running(a=mirror("a"), b=mirror("a")), wanted)
+    assert lines(plan) == ["remove rbd-mirror.a store-a"]
+    assert plan.roles == {"mirror_daemons": {"mirror_daemons_removed_users": []}}
+
+
+def test_a_lower_count_removes_our_daemon_with_its_key_and_leaves_those_of_others():
+    found = running(a=mirror("a"), b=mirror("b"), c=mirror("theirs", record=""))
+    plan = planned(found, child(count=1))
+    assert lines(plan) == ["remove rbd-mirror.b store-b"]
+    assert plan.roles["mirror_daemons"]["mirror_daemons_removed_users"] == ["client.rbd-mirror.b"]
+
+
+def test_a_daemon_that_may_be_on_an_unreachable_host_is_not_made_again():
+    found = running()
+    auth = (AuthEntity(entity="client.rbd-mirror.a", caps={}),)
+    found = facts.changed(found, facts.silent("store-c"), cluster=replace(found.cluster, auth=auth))
+    assert lines(planned(found, child(count=1))) == []
+
+
+def test_a_second_resource_is_refused():
+    plan = planned(running(), child("second", count=2), child("first", count=1))
+    assert lines(plan) == ["create rbd-mirror.a store-a"]
+    assert [one.code for one in plan.blocked] == ["SecondMirror"]
+
+
+def test_a_deletion_removes_only_our_daemons():
+    found = running(a=mirror("a"), c=mirror("theirs", record=""))
+    (made,) = RBD_MIRROR.made(found)
+    assert lines(RBD_MIRROR.remove(made, found)) == ["remove rbd-mirror.a store-a"]
+    assert list(RBD_MIRROR.made(running(c=mirror("theirs", record="")))) == []
