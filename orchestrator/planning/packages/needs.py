@@ -12,7 +12,13 @@ from orchestrator.planning.hosts import host_names
 
 DASHBOARD = "ceph-mgr-dashboard"
 VOLUME = "ceph-volume"
-KINDS = {DaemonType.MDS: "CephFilesystem", DaemonType.RGW: "CephObjectStore"}
+KINDS = {
+    DaemonType.MDS: "CephFilesystem",
+    DaemonType.RGW: "CephObjectStore",
+    DaemonType.RBD_MIRROR: "CephRBDMirror",
+    DaemonType.FS_MIRROR: "CephFilesystemMirror",
+    DaemonType.NFS: "CephNFS",
+}
 """Daemons of these types are only needed if the manifest has such an object."""
 
 _VOLUME_APART = 17
