@@ -16,6 +16,8 @@ data:
   ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS: "15"
   # true: all pods use the network of their node, whatever the manifests say.
   ROOK_ENFORCE_HOST_NETWORK: "false"
+  # What tenants may write into additionalConfig of their bucket claims.
+  ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS: maxObjects,maxSize
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -13,23 +13,27 @@ from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.spec import KIND
 
 DEPLOY = Path(__file__).resolve().parents[1] / "deploy"
-LISTED = re.compile(r"(?:  - crds/.*\n)+")
+LISTED = re.compile(r"(?:  - crds/.*\n)+(?:  - rbac/tenants.yaml\n)?")
 BEGIN, END = (f"  # Made by `make crds`: {word}.\n" for word in ("begin", "end"))
+DEFINED = tuple(one for kind in READ for one in (kind, *kind.companions))
+"""The kinds that have a CustomResourceDefinition."""
 
 
 def made() -> dict[str, str]:
     """The text of each file, by its path relative to deploy/."""
     return {
-        **{f"crds/{kind.crd}.yaml": crd.text(kind, explain.texts(kind)) for kind in READ},
+        **{f"crds/{kind.crd}.yaml": crd.text(kind, explain.texts(kind)) for kind in DEFINED},
         "kustomization.yaml": _kustomization(),
         "rbac/operator.yaml": _rights(),
+        "rbac/tenants.yaml": _rights_in_all_namespaces(),
         "../examples/kubernetes-1.20/without-rules.yaml": _patch_without_rules(),
     }
 
 
 def _kustomization() -> str:
-    """kustomization.yaml with the name of each CRD file. Kustomize allows no patterns there."""
-    listed = "".join(f"  - crds/{kind.crd}.yaml\n" for kind in READ)
+    """kustomization.yaml with each file that only some kinds need. It allows no patterns."""
+    listed = "".join(f"  - crds/{kind.crd}.yaml\n" for kind in DEFINED)
+    listed += "  - rbac/tenants.yaml\n"
     return LISTED.sub(listed, (DEPLOY / "kustomization.yaml").read_text(encoding="utf-8"))
 
 
@@ -45,24 +49,10 @@ def _patch_without_rules() -> str:
 
 def _rights() -> str:
     """rbac/operator.yaml with the rights for all kinds of the table."""
-    before, _, rest = (
-        (DEPLOY / "rbac" / "operator.yaml").read_text(encoding="utf-8").partition(BEGIN)
-    )
     named = [kind for kind in KINDS if kind.blocks_deletion and kind not in CHILDREN]
     made = [kind for kind in CHILDREN if kind.is_kept_in_kubernetes]
     rules = (
-        *_rule(
-            "The operator makes what such objects describe, and sets their finalizers.",
-            made,
-            "get, list, update, watch",
-        ),
-        *_rule("It writes their status.", made, "update", "/status"),
-        *_rule(
-            "Some API servers ask for this right before such an object may own others.",
-            made,
-            "update",
-            "/finalizers",
-        ),
+        *_rules_to_keep(made),
         *_rule(
             "A change of such an object starts a pass for its cluster.",
             [kind for kind in CHILDREN if kind not in made],
@@ -74,6 +64,25 @@ def _rights() -> str:
             "list",
         ),
     )
+    return _with_rules("operator.yaml", rules)
+
+
+def _rights_in_all_namespaces() -> str:
+    """rbac/tenants.yaml with the rights for the kinds that may be in any namespace."""
+    anywhere = [kind for kind in CHILDREN if kind.is_kept_in_kubernetes and kind.cluster_namespace]
+    return _with_rules("tenants.yaml", _rules_to_keep(anywhere))
+
+
+def _rules_to_keep(kinds: list[Kind]) -> Iterator[str]:
+    reason = "The operator makes what such objects describe, and sets their finalizers."
+    yield from _rule(reason, kinds, "get, list, update, watch")
+    yield from _rule("It writes their status.", kinds, "update", "/status")
+    reason = "Some API servers ask for this right before such an object may own others."
+    yield from _rule(reason, kinds, "update", "/finalizers")
+
+
+def _with_rules(name: str, rules: Iterable[str]) -> str:
+    before, _, rest = (DEPLOY / "rbac" / name).read_text(encoding="utf-8").partition(BEGIN)
     return "".join((before, BEGIN, *rules, END, rest.partition(END)[2]))
 
 

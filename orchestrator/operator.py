@@ -7,6 +7,7 @@ import uuid
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
+from functools import cache
 from pathlib import Path
 
 import structlog
@@ -156,7 +157,7 @@ def manager_inputs(
         ansible_for=ansible_for,
     )
     drivers = client_profiles(settings, connection)
-    beside = object_passes(connection, drivers)
+    beside = object_passes(connection, drivers, settings.environment)
     return ManagerInputs(
         connection=connection,
         metrics=metrics,
@@ -166,6 +167,7 @@ def manager_inputs(
         ).run,
         make_object_pass=beside.run,
         release_orphans=beside.objects.release_orphans,
+        awaited_namespaces=beside.objects.awaited_namespaces,
         environment=settings.environment,
         namespace=settings.namespace,
         operator_namespace=settings.operator_namespace,
@@ -182,12 +184,25 @@ def client_profiles(settings: Settings, connection: Connection) -> ClientProfile
     return ClientProfiles(connection=connection, home=settings.environment.get("POD_NAMESPACE", ""))
 
 
-def object_passes(connection: Connection, profiles: ClientProfiles) -> ObjectPasses:
+def object_passes(
+    connection: Connection, profiles: ClientProfiles, environment: Mapping[str, str] | None = None
+) -> ObjectPasses:
     """Create the reconciler for CephBlockPools and the other child resources of a CephCluster."""
     return ObjectPasses(
-        objects=Objects(connection=connection, now=_now, profiles=profiles),
+        objects=Objects(
+            connection=connection,
+            now=_now,
+            profiles=profiles,
+            settings=operator_settings.read(environment or {}),
+            warn=_warn_once,
+        ),
         tell=event_writer(connection),
     )
+
+
+@cache
+def _warn_once(text: str) -> None:
+    log.warning(text)
 
 
 def event_writer(connection: Connection) -> Tell:

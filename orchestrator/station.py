@@ -20,7 +20,6 @@ from orchestrator.controller.object_passes import ObjectPasses
 from orchestrator.controller.passes import Passes
 from orchestrator.controller.tokens import CanceledError, Token
 from orchestrator.controller.verdict import Ending, Verdict
-from orchestrator.kinds.states import Phase
 from orchestrator.model import operator_settings
 from orchestrator.model.manifest import parse_object
 from orchestrator.model.names import ClusterKey
@@ -146,7 +145,7 @@ class Station(Workstation):
         return tuple(
             Reason(code="ObjectNotReady", message=f"{one.child.key}: {one.message}")
             for one in found
-            if one.phase != Phase.READY
+            if not one.ready
         )
 
     def plan(self) -> tuple[Plan, Outcome | None]:
@@ -189,7 +188,8 @@ def build_station(
     """Build the workstation for a CephCluster in Kubernetes."""
     connection = connect(settings.kubeconfig)
     given = selection.object(connection, settings.namespace)
-    raw = operator_settings.read(settings.environment).applied(given)
+    of_operator = operator_settings.read(settings.environment)
+    raw = of_operator.applied(given)
     cluster = parse_object(raw, source=f"CephCluster {key_of(raw)}").cluster
     interruption = Interruption()
     recorder = create_recorder(
@@ -213,7 +213,9 @@ def build_station(
     drivers = client_profiles(settings, connection)
     managed = clusters.managed(raw)
     managed.rights.token = managed.beside.rights.token = Token(interruption.event)
-    managed.world.children = partial(children.list_valid_resources, connection)
+    managed.world.children = partial(
+        children.list_valid_resources, connection, settings=of_operator
+    )
     if selection.preview:
         managed.world.specs = files.OneSpec(cluster)
         managed.world.children = _merged_children_lister(managed.world.children, selection.children)
@@ -227,7 +229,7 @@ def build_station(
         managed=managed,
         lease=lease,
         passes=Passes(connection=connection, tell=event_writer(connection), profiles=drivers),
-        object_passes=object_passes(connection, drivers),
+        object_passes=object_passes(connection, drivers, settings.environment),
     )
 
 
@@ -243,7 +245,9 @@ def _merged_children_lister(
     def children(cluster: CephCluster) -> Children:
         found = {child.key: child for child in list_stored(cluster)}
         for child in manifest_children:
-            found[child.key] = replace(child, cephx_status=found.get(child.key, child).cephx_status)
+            stored = found.get(child.key, child)
+            kept = {"context": stored.context, "uid": stored.uid} if stored.context else {}
+            found[child.key] = replace(child, cephx_status=stored.cephx_status, **kept)
         return tuple(found.values())
 
     return children

@@ -125,8 +125,12 @@ def _parse_kind_and_name(argument: str) -> tuple[Kind, Granting, str]:
 
 
 def _find_resource(children: Children, kind: Kind, name: str) -> Child[Any]:
-    known = {child.key.name: child for child in children if child.key.kind == kind.name}
-    if name not in known:
-        names = ", ".join(known) or "none"
+    own = [child for child in children if child.key.kind == kind.name]
+    known = {f"{child.key.namespace}/{child.key.name}": child for child in own}
+    found = [full for full, child in known.items() if name in {full, child.key.name}]
+    if len(found) > 1:
+        raise click.UsageError(f"several {kind.plural} have this name; use {' or '.join(found)}")
+    if not found:
+        names = ", ".join(child.key.name for child in own) or "none"
         raise click.UsageError(f"there is no {kind.name} {name} in the manifest; it has: {names}")
-    return known[name]
+    return known[found[0]]

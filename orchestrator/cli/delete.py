@@ -45,7 +45,8 @@ def delete(  # noqa: PLR0913, PLR0917 - one for each option
     For example, this deletes a pool with its data, and nothing else:
     orchestrator delete CephBlockPool/replicapool -f cluster.yaml -i hosts.yml
 
-    An object that still has something inside, such as images, is not deleted.
+    An object that still has something inside, such as images, is not deleted. The exception is
+    an ObjectBucketClaim: with the reclaim policy Delete, its bucket goes with all objects.
     """
     view = reading.progress_view(output)
     kinds = [object_deletion.parse_kind(one) for one in objects]

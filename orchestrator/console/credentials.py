@@ -11,9 +11,11 @@ def as_text(credentials: Credentials) -> str:
     """Return the text of a file that is both a ceph.conf and a keyring.
 
     Ceph's programs can use this one file for both. For a user of an object store, this returns a
-    configuration file for S3 clients.
+    configuration file for S3 clients. For a bucket claim, it returns the seven variables.
     """
     access = credentials.access
+    if access.variables:
+        return as_environment(credentials)
     if access.store:
         return _s3_config_file(credentials)
     more = (f"# {name}: {value}" for name, value in access.values.items())
@@ -42,10 +44,11 @@ def _s3_config_file(credentials: Credentials) -> str:
 
 
 def _aws_variables(credentials: Credentials) -> dict[str, str]:
+    access = credentials.access
     return {
         "AWS_ACCESS_KEY_ID": credentials.secrets["access_key"],
         "AWS_SECRET_ACCESS_KEY": credentials.secrets["secret_key"],
-        "AWS_ENDPOINT_URL": credentials.access.values["endpoint"],
+        **(access.variables or {"AWS_ENDPOINT_URL": access.values["endpoint"]}),
     }
 
 
@@ -74,10 +77,12 @@ def as_environment(credentials: Credentials) -> str:
 
 
 def _shell_assignments(lines: Mapping[str, str]) -> str:
-    return "\n".join(f"{name}={shlex.quote(value)}" for name, value in lines.items())
+    return "\n".join(f"{name}={value and shlex.quote(value)}" for name, value in lines.items())
 
 
 def _credential_fields(credentials: Credentials) -> dict[str, str]:
+    if credentials.access.variables:
+        return _aws_variables(credentials)
     if credentials.access.store:
         own = {"user": credentials.access.user, "store": credentials.access.store}
         return {**own, **credentials.secrets, **credentials.access.values}

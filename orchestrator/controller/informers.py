@@ -29,6 +29,7 @@ from orchestrator.controller.object_changes import News, Raw, SeenObjects, View,
 from orchestrator.stores.kubernetes import pages
 from orchestrator.stores.kubernetes.connection import (
     CONNECT_SECONDS,
+    FORBIDDEN,
     GONE,
     NOT_FOUND,
     Connection,
@@ -45,8 +46,6 @@ QUIET_SECONDS = 60.0
 """The count of 410 Gone errors is reset after this long without such an error."""
 
 TRIED_BEFORE_LISTING = 3
-
-FORBIDDEN = 403
 
 METADATA_LIST = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json"
 METADATA = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json"

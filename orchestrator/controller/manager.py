@@ -5,7 +5,7 @@ A manager is started once and stopped once. After SIGHUP or a lost Lease, a new 
 
 import threading
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import partial
 
 from orchestrator.controller import object_changes
@@ -26,6 +26,7 @@ from orchestrator.model.manifest import SpecError, parse_object
 from orchestrator.model.manifest import kind as kinds
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.spec.health import HealthCheck
+from orchestrator.stores.kubernetes import claims
 from orchestrator.stores.kubernetes.clusters import is_being_deleted, key_of, uid_of
 from orchestrator.stores.kubernetes.connection import (
     CEPH_CLUSTER,
@@ -52,6 +53,17 @@ NOT_EVERYWHERE = (SERVICE_MONITOR,)
 
 _CHILD_KINDS = frozenset(kind.name for kind in CHILDREN if kind.is_kept_in_kubernetes)
 
+_PARTS_OF_CLAIMS = tuple(
+    Subject(
+        kind=kind,
+        view=object_changes.owned_view,
+        labels=claims.LABEL if kind.name in claims.DELIVERED else "",
+        metadata_only=True,
+        optional=True,
+    )
+    for kind in (*claims.DELIVERED.values(), *claims.WITHOUT_NAMESPACE.values())
+)
+
 NODE_SECONDS = 2.0
 """If a node changes, a pass starts after this time.
 
@@ -71,6 +83,7 @@ class ManagerInputs:
     - `namespace`: manage only the CephClusters in this namespace; empty means all
     - `operator_namespace`: the namespace that holds the discovery daemons' reports
     - `settings_changed`: is called when the ConfigMap with the operator's settings changes
+    - `awaited_namespaces`: the namespaces of the clusters for which deleted objects of a kind wait
     """
 
     connection: Connection
@@ -85,6 +98,7 @@ class ManagerInputs:
     resync_seconds: int = RESYNC_SECONDS
     turns: Turns = field(default_factory=Turns)
     settings_changed: Callable[[], None] = lambda: None
+    awaited_namespaces: Callable[[kinds.Kind], frozenset[str]] = lambda _kind: frozenset()
 
 
 @dataclass(slots=True)
@@ -208,6 +222,12 @@ class Manager:
                 self._informer(one, partial(self._on_child, kind))
                 for kind, one in zip(CHILDREN, children, strict=True)
             ),
+            *(
+                self._informer(replace(one, namespace=""), partial(self._on_child_anywhere, kind))
+                for kind, one in zip(CHILDREN, children, strict=True)
+                if kind.cluster_namespace
+            ),
+            *(self._informer(one, self._wake_all_lanes) for one in _PARTS_OF_CLAIMS),
         ]
 
     def _informer(self, subject: Subject, on_change: Callable[[News, Raw], None]) -> Informer:
@@ -330,6 +350,19 @@ class Manager:
         self._wake_child_reconcilers(key_of(raw).namespace)
         if is_being_deleted(raw):
             self._release_orphans(key_of(raw).namespace)
+
+    def _on_child_anywhere(self, kind: kinds.Kind, change: News, raw: Raw) -> None:
+        """Reconcile the child resources of all clusters: metadata does not tell which is meant."""
+        self._wake_all_lanes(change, raw)
+        if change is not News.DELETED and is_being_deleted(raw):
+            own = self.inputs.namespace
+            for namespace in {own} if own else self.inputs.awaited_namespaces(kind):
+                self._release_orphans(namespace)
+
+    def _wake_all_lanes(self, change: News, raw: Raw) -> None:
+        del change, raw
+        for lane in tuple(self.lanes.values()):
+            lane.wake()
 
     def _release_orphans(self, namespace: str) -> None:
         """Remove the finalizers of deleted child resources if the namespace has no CephCluster."""

@@ -59,6 +59,9 @@ Profiles = Mapping[str, Object] | None
 
 WAITING = State(phase=Phase.PROGRESSING, message="the CephCluster is not ready yet")
 BEGUN = State(phase=Phase.PROGRESSING, message="it is being configured")
+NOT_EXTERNAL = State(
+    phase=Phase.FAILURE, message="this kind is not built for an external cluster: nothing is made"
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -101,10 +104,12 @@ class ObjectPasses:
         profiles = self._profiles(found)
         for one in found:
             told = one.kind.profile is not None or one.kind.is_external(one.child.spec)
-            if not told or cluster_view(one.raw).skipped:
+            if not (told or one.kind.cluster_namespace) or cluster_view(one.raw).skipped:
                 continue
             if one.deleting:
                 self.objects.release(one)
+            elif not told:
+                self._write_status(one, NOT_EXTERNAL)
             elif self._validate(one) and self._add_finalizer(one):
                 fields = states.status_fields(one.kind, one.child, unknown)
                 self._write_profile_and_status(
@@ -129,7 +134,8 @@ class ObjectPasses:
             for one in leaving:  # all data of the cluster will be destroyed
                 self.objects.release(one)
         elif (staying or leaving) and usable:
-            return self._apply_and_remove(managed, cluster, staying, leaving)
+            free = [one for one in leaving if not self._check_dependents(one, every)]
+            return self._apply_and_remove(managed, cluster, staying, free, len(leaving))
         elif staying or leaving:
             for one in staying:
                 if not one.phase:
@@ -142,17 +148,18 @@ class ObjectPasses:
         managed: ManagedCluster,
         cluster: CephCluster,
         to_apply: Sequence[Found],
-        to_remove: Sequence[Found],
+        free: Sequence[Found],
+        deleted: int,
     ) -> float | None:
         """Create or update child resources in Ceph, and remove the deleted ones from Ceph.
 
-        One playbook run does both. Then the status of each resource is written. Returns the seconds
+        `deleted` counts all deleted resources, and `free` has those without dependents. One
+        playbook run does all work. Then the status of each resource is written. Returns the seconds
         until the next pass, or None after a failure.
         """
-        free = [one for one in to_remove if not self._check_dependents(one)]
         valid = [one for one in to_apply if self._validate(one) and self._add_finalizer(one)]
         if not free and not valid:
-            return WAITING_SECONDS if to_remove else RESYNC_SECONDS
+            return WAITING_SECONDS if deleted else RESYNC_SECONDS
         for one in free:
             if one.phase != Phase.DELETING:
                 self._write_status(one, states.deleting_state(one.kind, one.child))
@@ -172,6 +179,8 @@ class ObjectPasses:
             )
             if before and before != facts.upgrade and not failures:
                 return NEXT_PART_SECONDS  # the work that is due now is new, and has not failed
+            valid, free = self._with_fresh_context(cluster, valid, free)
+            wanted = replace(wanted, children=tuple(one.child for one in valid))
         settled, profiles = _up_to_date_keys(valid, wanted, facts), self._profiles(valid)
         phases = {
             self._write_profile_and_status(
@@ -188,9 +197,16 @@ class ObjectPasses:
             return WAITING_SECONDS
         if key_generations.is_rotating(facts, "mds", "rgw"):  # no event tells of its end
             return WAITING_SECONDS
-        return (
-            RESYNC_SECONDS if phases <= {Phase.READY} and gone == [True] * len(to_remove) else None
-        )
+        return RESYNC_SECONDS if phases <= {Phase.READY} and gone == [True] * deleted else None
+
+    def _with_fresh_context(
+        self, cluster: CephCluster, *groups: Sequence[Found]
+    ) -> list[list[Found]]:
+        """Read again the resources that have a context, because a run may have changed it."""
+        stale = any(one.kind.context for group in groups for one in group)
+        found = self.objects.found(cluster) if stale else ()
+        fresh = {one.child.uid: one for one in found if one.kind.context}
+        return [[_fresh_or_same(one, fresh) for one in group] for group in groups]
 
     def _release_if_shared(self, resource: Found, all_resources: Sequence[Found]) -> bool:
         """Remove a deleted resource's finalizer if another resource uses the same Ceph object.
@@ -209,9 +225,9 @@ class ObjectPasses:
             self.objects.release(resource)
         return shared
 
-    def _check_dependents(self, resource: Found) -> bool:
+    def _check_dependents(self, resource: Found, every: Sequence[Found]) -> bool:
         """Return True if other resources depend on this resource, and list them in its status."""
-        dependents = self.objects.dependents(resource)
+        dependents = self.objects.dependents(resource, every)
         if dependents:
             self._write_status(
                 resource,
@@ -231,7 +247,8 @@ class ObjectPasses:
         Returns False if the resource was deleted or edited in the meantime. That change triggers
         another pass.
         """
-        held = self.objects.hold(resource) if resource.kind.remove else True
+        needed = resource.kind.remove and resource.kind.has_finalizer
+        held = self.objects.hold(resource) if needed else True
         if held and not resource.phase:
             self._write_status(resource, BEGUN)
         return held
@@ -305,6 +322,12 @@ class ObjectPasses:
         else:
             text = f"failed to reconcile {name}. {state.message}"
             self.tell(resource.raw, WARNING, "ReconcileFailed", text)
+
+
+def _fresh_or_same(old: Found, fresh: Mapping[str, Found]) -> Found:
+    """Keep the old reading if a user has deleted or spoiled the resource during the run."""
+    new = fresh.get(old.child.uid, old)
+    return new if new.deleting == old.deleting and (new.deleting or not new.problems) else old
 
 
 def _up_to_date_keys(valid: Sequence[Found], wanted: Objects, facts: Facts) -> frozenset[ObjectKey]:

@@ -22,6 +22,7 @@ class Access:
     - `store`: the object store, if `user` is a user of an object store; empty for a user of Ceph
     - `realm`: the `realm` and `zonegroup` of an adopted object store
     - `values`: other values that the application needs, such as the name of a `pool`
+    - `variables`: for a bucket claim, the environment variables that go with the two keys
     - `example`: a command that works with these credentials
     - `problem`: why the resource is not usable yet, and how to fix that; if set, all other fields
       are empty
@@ -31,6 +32,7 @@ class Access:
     store: str = ""
     realm: Mapping[str, str] = field(default_factory=dict)
     values: Mapping[str, str] = field(default_factory=dict)
+    variables: Mapping[str, str] = field(default_factory=dict)
     example: str = ""
     problem: str = ""
 

@@ -17,6 +17,7 @@ class Child(Generic[Spec]):
     - `source`: the file or server from which the resource was read
     - `deleting`: whether the resource must be deleted
     - `cephx_status`: its `status.cephx` in Kubernetes, which tells how often Rook rotated its key
+    - `context`: what its kind has read from other objects, such as a claim's StorageClass
     """
 
     key: ObjectKey
@@ -28,6 +29,7 @@ class Child(Generic[Spec]):
     labels: Mapping[str, str] = field(default_factory=dict)
     uid: str = ""
     cephx_status: Mapping[str, Any] = field(default_factory=dict)
+    context: Any = None
 
 
 Children = tuple[Child[Any], ...]

@@ -13,7 +13,12 @@ SECONDS = "ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS"
 HOST_NETWORK = "ROOK_ENFORCE_HOST_NETWORK"
 REVISIONS = "ROOK_REVISION_HISTORY_LIMIT"
 LABEL = "ROOK_CUSTOM_HOSTNAME_LABEL"
+NO_CLAIMS = "ROOK_DISABLE_OBJECT_BUCKET_CLAIM"
+CLAIM_CONFIG = "ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS"
+PROVISIONER_PREFIX = "ROOK_OBC_PROVISIONER_NAME_PREFIX"
+PROVISIONER_BY_NAMESPACE = "ROOK_OBC_WATCH_OPERATOR_NAMESPACE"
 
+USUAL_CLAIM_CONFIG = ("maxObjects", "maxSize")
 COMMAND_SECONDS = 15
 HOSTNAME = "kubernetes.io/hostname"
 
@@ -35,6 +40,9 @@ class OperatorSettings:
     - `on_host_network`: all pods use the network of their node, whatever the manifests say
     - `revisions`: how many old versions of a Deployment Kubernetes keeps; None means our default
     - `hostname_label`: the label that names a node
+    - `claim_config`: the keys that `additionalConfig` of a claim may have; None allows all
+    - `provisioner_by_namespace`: whether the name of the buckets' provisioner begins with the
+      cluster's namespace; None accepts both forms
     """
 
     allow_loop_devices: bool = False
@@ -42,6 +50,10 @@ class OperatorSettings:
     on_host_network: bool = False
     revisions: int | None = None
     hostname_label: str = HOSTNAME
+    serves_claims: bool = True
+    claim_config: tuple[str, ...] | None = USUAL_CLAIM_CONFIG
+    provisioner_prefix: str = ""
+    provisioner_by_namespace: bool | None = None
 
     def applied(self, raw: Raw) -> dict[str, Any]:
         """Return a copy of the CephCluster `raw` with the setting `on_host_network` applied.
@@ -76,6 +88,12 @@ def read(environment: Mapping[str, str]) -> OperatorSettings:
         on_host_network=_is_true(environment, HOST_NETWORK),
         revisions=_read_integer(environment, REVISIONS, least=0),
         hostname_label=environment.get(LABEL, "") or HOSTNAME,
+        serves_claims=not _is_true(environment, NO_CLAIMS),
+        claim_config=_read_list(environment, CLAIM_CONFIG, USUAL_CLAIM_CONFIG),
+        provisioner_prefix=environment.get(PROVISIONER_PREFIX, ""),
+        provisioner_by_namespace=_is_true(environment, PROVISIONER_BY_NAMESPACE)
+        if environment.get(PROVISIONER_BY_NAMESPACE)
+        else None,
     )
 
 
@@ -85,7 +103,7 @@ def invalid_value_warnings(environment: Mapping[str, str]) -> Iterator[str]:
         text = environment.get(name, "")
         if text and _read_integer(environment, name, least=least) is None:
             yield f"{name} is {text!r}, and must be a whole number of at least {least}: not used"
-    for name in (LOOPS, HOST_NETWORK):
+    for name in (LOOPS, HOST_NETWORK, NO_CLAIMS, PROVISIONER_BY_NAMESPACE):
         text = environment.get(name, "")
         if text and text.lower() not in {"true", "false"}:
             yield f"{name} is {text!r}, and must be true or false: taken for false"
@@ -102,6 +120,12 @@ def _without_path(section: Raw, path: tuple[str, ...]) -> dict[str, Any]:
 
 def _is_true(environment: Mapping[str, str], name: str) -> bool:
     return environment.get(name, "").lower() == "true"
+
+
+def _read_list(
+    environment: Mapping[str, str], name: str, usual: tuple[str, ...]
+) -> tuple[str, ...]:
+    return tuple(environment[name].replace(",", " ").split()) if name in environment else usual
 
 
 def _read_integer(environment: Mapping[str, str], name: str, *, least: int) -> int | None:

@@ -8,8 +8,8 @@ import helm_python as helm
 import pytest
 import yaml
 
+from handbook.objects import DEFINED
 from orchestrator import __version__
-from orchestrator.kinds.table import READ
 from tests.contract.paths import ROOT
 
 CHART = ROOT / "deploy" / "helm" / "ceph-orchestrator"
@@ -45,7 +45,7 @@ def test_it_renders_the_same_objects():
     crds = {name: wanted.pop(name) for name in tuple(wanted) if name[0] == CRD}
     assert rendered() == wanted
     assert objects(given["data"] for given in helm.Chart.load(str(CHART)).crds) == crds
-    assert {name for _, name in crds} == {kind.crd for kind in READ}
+    assert {name for _, name in crds} == {kind.crd for kind in DEFINED}
 
 
 def test_another_operator_has_ended_before_this_one_begins():
@@ -101,6 +101,13 @@ def test_a_value_that_is_misspelt_or_of_the_wrong_kind_is_refused(values):
     chart = helm.Chart.load(str(CHART))
     with pytest.raises(helm.HelmError):
         chart.validate_schema(chart.merge_values(copy.deepcopy(values)))
+
+
+def test_the_rights_in_the_namespaces_of_tenants_can_be_left_out():
+    left_out = set(rendered()) - set(rendered({"serveTenants": False}))
+    assert left_out == {
+        (kind, "rook-ceph-tenants") for kind in ("ClusterRole", "ClusterRoleBinding")
+    }
 
 
 def test_the_discovery_of_disks_can_be_left_out():

@@ -58,7 +58,7 @@ def test_only_objects_that_have_an_effect_are_changed() -> None:
     others = {
         name: verbs
         for group, name, verbs in rights()
-        if group == "ceph.rook.io" and not name.startswith("cephclusters")
+        if group in {kind.group for kind in KINDS} and not name.startswith("cephclusters")
     }
     listed = {kind.resource: frozenset({"list"}) for kind in KINDS if kind.blocks_deletion}
     watched = {kind.resource: frozenset({"list", "watch"}) for kind in CHILDREN}

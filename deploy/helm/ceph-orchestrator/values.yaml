@@ -17,6 +17,10 @@ config:
   ROOK_CEPH_ALLOW_LOOP_DEVICES: "false"
   ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS: "15"
   ROOK_ENFORCE_HOST_NETWORK: "false"
+  ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS: maxObjects,maxSize
+
+# Rights in all namespaces, for bucket claims and other objects of tenants. They include all Secrets.
+serveTenants: true
 
 # A pod on each node that tells the operator about new disks. The names are those of Rook's chart.
 enableDiscoveryDaemon: true

@@ -59,7 +59,7 @@ def crd(kind: Kind, descriptions: Mapping[str, str] | None = None) -> dict[str, 
                 "shortNames": list(kind.short_names),
                 "singular": kind.name.lower(),
             },
-            "scope": "Namespaced",
+            "scope": "Namespaced" if kind.namespaced else "Cluster",
             "versions": [_version(kind, descriptions or {})],
         },
     }

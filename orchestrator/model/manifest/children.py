@@ -25,6 +25,7 @@ from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.manifest.place import Place
 from orchestrator.model.manifest.problems import Finding, Problem
 from orchestrator.model.manifest.support import Platform
+from orchestrator.model.manifest.surroundings import Raw, Surroundings
 from orchestrator.model.objects import Child, Children
 from orchestrator.model.spec import CephCluster
 from orchestrator.model.spec.base import Section
@@ -39,6 +40,7 @@ class Object:
     place: Place
     platform: Platform = Platform.KUBERNETES
     cephx_status: Mapping[str, Any] = field(default_factory=dict)
+    context: Any = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -62,13 +64,29 @@ def kind_of(document: Document, kinds: Iterable[Kind]) -> Kind | None:
     return None
 
 
-def from_document(document: Document, kind: Kind, source: str, platform: Platform) -> Object:
+def from_document(document: Document, kind: Kind, source: str, around: Surroundings) -> Object:
     """Wrap a document from a YAML file as a resource that is ready for validation."""
     where = place.for_yaml_document(document.node, source)
-    return Object(kind=kind, raw=document.raw, place=where, platform=platform)
+    context = _context(kind, document.with_namespace, around)
+    return Object(
+        kind=kind, raw=document.raw, place=where, platform=around.platform, context=context
+    )
 
 
-def from_api_object(raw: Mapping[str, object], kind: Kind) -> Object:
+def cluster_namespace(document: Document, kind: Kind, around: Surroundings) -> str:
+    """The namespace of the document's CephCluster. Empty if the document does not say that."""
+    if kind.cluster_namespace is None:
+        return document.key.namespace
+    return kind.cluster_namespace(document.with_namespace, around)
+
+
+def _context(kind: Kind, raw: Raw, around: Surroundings) -> object:
+    return kind.context(raw, around) if kind.context else None
+
+
+def from_api_object(
+    raw: Mapping[str, object], kind: Kind, around: Surroundings | None = None
+) -> Object:
     """Wrap an object from the API server as a resource that is ready for validation.
 
     The resource has no line numbers, so messages contain its name instead.
@@ -79,7 +97,10 @@ def from_api_object(raw: Mapping[str, object], kind: Kind) -> Object:
     source = f"{kind.name} {named.get('namespace')}/{named.get('name')}"
     status = cleaned.get("status")
     cephx = status.get("cephx", {}) if isinstance(status, Mapping) else {}
-    return Object(kind=kind, raw=cleaned, place=Place(source=source), cephx_status=cephx)
+    context = _context(kind, cleaned, around or Surroundings())
+    return Object(
+        kind=kind, raw=cleaned, place=Place(source=source), cephx_status=cephx, context=context
+    )
 
 
 def read(objects: Iterable[Object], cluster: CephCluster) -> Reading:
@@ -131,22 +152,29 @@ def _all_warnings(
 
 
 def wrong_namespace_warnings(
-    documents: Iterable[Document],
+    documents: Iterable[tuple[Document, str]],
     clusters: Collection[Document],
     selected_cluster: Document,
     source: str,
 ) -> Iterator[Problem]:
-    """Warn about each resource whose namespace has no CephCluster."""
+    """Warn about each resource that has no CephCluster.
+
+    Each document comes with the namespace in which it expects its cluster.
+    """
     namespaces = {one.key.namespace for one in clusters}
-    for one in documents:
-        if one.key.namespace not in namespaces:
-            found = Finding(
-                ("metadata", "namespace"),
-                f"is not the namespace of a CephCluster: this {one.kind} is ignored",
-                f"write namespace: {selected_cluster.key.namespace}",
-                one.key.namespace,
-            )
+    for one, expected in documents:
+        if expected not in namespaces:
+            found = _wrong_namespace(one, expected, selected_cluster.key.namespace)
             yield from place.for_yaml_document(one.node, source).problems([found])
+
+
+def _wrong_namespace(document: Document, expected: str, right: str) -> Finding:
+    ignored = f"this {document.kind} is ignored"
+    if expected == document.key.namespace:
+        message = f"is not the namespace of a CephCluster: {ignored}"
+        return Finding(("metadata", "namespace"), message, f"write namespace: {right}", expected)
+    message = f"leads to the namespace {expected}, which has no CephCluster: {ignored}"
+    return Finding(("spec",), message, f"name the namespace {right} in place of {expected}")
 
 
 def _parse_resource(
@@ -158,12 +186,14 @@ def _parse_resource(
         raise AssertionError(f"{kind.name} has no model to read it with")
     meta = validation.check(metadata.Metadata, raw.get("metadata", {}), ("metadata",))
     spec = validation.check(kind.spec, raw.get("spec", {}), ("spec",), kind.name)
+    child = _child(one, meta.model, spec.model)
     errors = texts.merge_findings(
         (
             *frame.check_required_fields(raw, kind.api_version, kind.name),
             *_metadata_errors(meta, one.platform),
             *spec.refused,
             *_cross_field_errors(kind, spec, cluster),
+            *(() if spec.refused or meta.refused else kind.check_context(child)),
         ),
         texts.check_strings(raw),
     )
@@ -172,7 +202,7 @@ def _parse_resource(
         *(replace(one, message=f"{one.message}: ignored") for one in strange),
         *_prefix_with_spec(rule.apply(kind.warnings, spec.model, _invalid_paths(spec))),
     )
-    return _child(one, meta.model, spec.model), tuple(errors), warnings
+    return child, tuple(errors), warnings
 
 
 def _metadata_errors(
@@ -234,4 +264,5 @@ def _child(resource: Object, meta: metadata.Metadata, spec: Section) -> Child[Se
         labels=meta.labels,
         uid=meta.uid,
         cephx_status=resource.cephx_status,
+        context=resource.context,
     )

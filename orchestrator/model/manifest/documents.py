@@ -1,7 +1,7 @@
 """Finds the CephCluster among the documents of a YAML file, which often has other kinds too."""
 
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from orchestrator.model import names
 from orchestrator.model.manifest import metadata, missing, nodes, traces
@@ -40,8 +40,31 @@ class Document:
         namespace = _string_or_empty(values.get("namespace")) or metadata.DEFAULT_NAMESPACE
         return names.ClusterKey(namespace, _string_or_empty(values.get("name")))
 
+    @property
+    def with_namespace(self) -> Mapping[str, object]:
+        """The object as an API server would store it: its metadata has a namespace."""
+        found = self.raw.get("metadata")
+        values = found if isinstance(found, Mapping) else {}
+        return {**self.raw, "metadata": {**values, "namespace": self.key.namespace}}
+
     def answers_to(self, name: str) -> bool:
         return name in {self.key.name, str(self.key)}
+
+
+@dataclass(slots=True)
+class Index:
+    """Finds the documents of a file by kind and name, and remembers which were asked for."""
+
+    documents: tuple[Document, ...]
+    used: list[Document] = field(default_factory=list)
+
+    def get(self, kind: str, namespace: str, name: str) -> Mapping[str, object] | None:
+        """The last such document, because `kubectl apply` also lets the last one win."""
+        for one in reversed(self.documents):
+            if (one.kind, one.key.name) == (kind, name) and namespace in {"", one.key.namespace}:
+                self.used.append(one)
+                return one.with_namespace
+        return None
 
 
 def split(

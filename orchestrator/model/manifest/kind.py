@@ -10,6 +10,7 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.manifest.problems import Finding
 from orchestrator.model.manifest.rule import Rule
 from orchestrator.model.manifest.support import FieldEffects
+from orchestrator.model.manifest.surroundings import Raw, Surroundings
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import ObjectPlan
 from orchestrator.model.spec import CephClusterSpec
@@ -29,6 +30,10 @@ Made = Callable[[Facts], Iterator[Child[Any]]]
 
 Reported = Callable[[Child[Any], Facts], Mapping[str, Any]]
 """A function that returns the status fields that are specific to a kind."""
+
+
+def _field_of_spec(child: Child[Any], name: str) -> object:
+    return child.spec.model_dump(by_alias=True)[name]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -69,6 +74,17 @@ class Kind:
     - `reported`: returns the status fields that are specific to this kind
     - `is_external`: whether an object only points to a service in an external cluster
     - `profile`: how CSI drivers reach an object; its clusterID is written into `status.info`
+    - `cluster_namespace`: lets objects be in any namespace, and tells the namespace of an object's
+      CephCluster; it returns "" if the object does not say that
+    - `context`: reads from other objects what the planner needs; the result is `Child.context`
+    - `check_context`: finds the mistakes that only this context shows
+    - `refers_to`: the name that an object has in a field of another kind's `needed_by`
+    - `has_finalizer`: False if Kubernetes alone removes what belongs to an object; `remove` is then
+      only for hosts
+    - `finalizer_name`: the finalizer, if its name is not the usual one
+    - `lasting_phase`: an object keeps this phase until it is deleted, also after a failure
+    - `companions`: kinds that only the operator writes, for objects of this kind
+    - `namespaced`: False if objects have no namespace; only for a companion
     """
 
     name: str
@@ -102,6 +118,15 @@ class Kind:
     is_external: Callable[[Any], bool] = lambda _spec: False
     reported: Reported = lambda _child, _facts: {}
     profile: Callable[[Child[Any]], ClientProfile] | None = None
+    cluster_namespace: Callable[[Raw, Surroundings], str] | None = None
+    context: Callable[[Raw, Surroundings], Any] | None = None
+    check_context: Callable[[Child[Any]], Iterator[Finding]] = lambda _child: iter(())
+    refers_to: Callable[[Child[Any], str], object] = _field_of_spec
+    has_finalizer: bool = True
+    finalizer_name: str = ""
+    lasting_phase: str = ""
+    companions: tuple["Kind", ...] = ()
+    namespaced: bool = True
 
     @property
     def is_kept_in_kubernetes(self) -> bool:
@@ -129,7 +154,7 @@ class Kind:
     @property
     def finalizer(self) -> str:
         """Rook's finalizer for objects of this kind, such as cephblockpool.ceph.rook.io."""
-        return f"{self.name.lower()}.{self.group}"
+        return self.finalizer_name or f"{self.name.lower()}.{self.group}"
 
     @property
     def crd(self) -> str:

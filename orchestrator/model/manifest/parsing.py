@@ -28,8 +28,13 @@ from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.manifest.place import Place
 from orchestrator.model.manifest.problems import Finding, Path, Problem, SpecError, sort_by_position
 from orchestrator.model.manifest.support import Platform
+from orchestrator.model.manifest.surroundings import Surroundings
 from orchestrator.model.objects import Children
+from orchestrator.model.operator_settings import OperatorSettings
 from orchestrator.model.spec import API_VERSION, KIND, CephCluster, CephClusterSpec
+
+_UNRESTRICTED = OperatorSettings(claim_config=None)
+"""A file does not tell the operator's settings, and its author is the cluster's admin."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -69,17 +74,22 @@ def parse_manifest(
         raise SpecError((*earlier, *(() if earlier else error.problems))) from None
     reader = _Reader(place=place.for_yaml_document(chosen.node, source), platform=platform)
     manifest = reader.read(chosen.raw, earlier)
-    known = [(one, kind) for one in found if (kind := children.kind_of(one, kinds))]
-    here = [pair for pair in known if pair[0].key.namespace == chosen.key.namespace]
+    index, own = documents.Index(found), chosen.key.namespace
+    around = Surroundings(get=index.get, platform=platform, settings=_UNRESTRICTED)
+    known = [
+        (one, kind, children.cluster_namespace(one, kind, around) or own)
+        for one in found
+        if (kind := children.kind_of(one, kinds))
+    ]
     beside = children.read(
-        (children.from_document(one, kind, source, platform) for one, kind in here),
+        (children.from_document(one, kind, source, around) for one, kind, at in known if at == own),
         manifest.cluster,
     )
     if beside.refused:
         raise SpecError(beside.refused)
     options = [one for one in found if override.is_override_config_map(one, chosen)]
-    objects = [one for one, _ in known]
-    understood = {id(one) for one in (*options, *objects)}
+    objects = [(one, at) for one, _, at in known]
+    understood = {id(one) for one in (*options, *index.used, *(one for one, _ in objects))}
     clusters = [one for one in found if one.is_cluster]
     astray = children.wrong_namespace_warnings(objects, clusters, chosen, source)
     others = documents.ignored_kind_warnings(

@@ -34,7 +34,7 @@ CONNECT_SECONDS, ANSWER_SECONDS = 5.0, 30.0
 MOST_CONNECTIONS = 64
 """Each informer keeps one connection open. Connections above this number are closed after use."""
 
-NOT_FOUND, CONFLICT, GONE, BROKEN = 404, 409, 410, 500
+FORBIDDEN, NOT_FOUND, CONFLICT, GONE, BROKEN = 403, 404, 409, 410, 500
 NO_CACHE = "/dev/null/none"
 """An unusable path, which disables the discovery cache file of the dynamic client.
 
@@ -47,6 +47,10 @@ MERGE = "application/merge-patch+json"
 
 class ConflictError(StoreError):
     """Somebody else has changed or created the object in the meantime."""
+
+
+class ForbiddenError(StoreError):
+    """The operator's account lacks a right."""
 
 
 class NotServedError(StoreError):
@@ -281,6 +285,8 @@ def _error_class(error: Any) -> type[StoreError]:  # noqa: ANN401 - two classes 
     """
     if error.status == CONFLICT:
         return ConflictError
+    if error.status == FORBIDDEN:
+        return ForbiddenError
     return SilentError if not error.status or error.status >= BROKEN else StoreError
 
 

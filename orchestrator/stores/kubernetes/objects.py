@@ -1,18 +1,22 @@
 """Reads a CephCluster's child resources, such as pools, and writes their finalizers and status."""
 
-from collections.abc import Callable, Iterator, Mapping
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Any
 
 from orchestrator import condition_times
 from orchestrator.kinds import immutable, states
+from orchestrator.kinds.buckets import names as bucket_names
 from orchestrator.kinds.states import Phase, State
 from orchestrator.kinds.table import CHILDREN, KINDS
 from orchestrator.model.manifest import children
 from orchestrator.model.manifest.kind import Kind as TableKind
 from orchestrator.model.objects import Child
+from orchestrator.model.operator_settings import OperatorSettings
 from orchestrator.model.spec import CephCluster
+from orchestrator.stores.kubernetes import claims
 from orchestrator.stores.kubernetes.client_profiles import ClientProfiles
 from orchestrator.stores.kubernetes.clusters import (
     change_finalizers,
@@ -24,10 +28,12 @@ from orchestrator.stores.kubernetes.clusters import (
 from orchestrator.stores.kubernetes.connection import (
     CEPH_CLUSTER,
     Connection,
+    ForbiddenError,
     Kind,
     Object,
     retry_on_conflict,
 )
+from orchestrator.stores.kubernetes.finder import CLUSTER_NAMESPACE, Finder
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -37,6 +43,7 @@ class Found:
     - `raw`: the object as the API server returned it
     - `child`: the parsed object, without any invalid values
     - `problems`: why the object is invalid; empty if it is valid
+    - `cluster_namespace`: the namespace of its CephCluster
     """
 
     kind: TableKind
@@ -44,6 +51,7 @@ class Found:
     child: Child[Any]
     problems: str = ""
     warnings: str = ""
+    cluster_namespace: str = ""
 
     @property
     def deleting(self) -> bool:
@@ -62,6 +70,12 @@ class Found:
     def phase(self) -> str:
         """The phase in the object's status. Empty if the status has none yet."""
         return str((self.raw.get("status") or {}).get("phase") or "")
+
+    @property
+    def ready(self) -> bool:
+        told = condition_times.find_condition(self.raw.get("status") or {}, states.READY)
+        named = self.kind.phases.get(Phase.READY, Phase.READY)
+        return self.phase == named and told.get("status") != "False"
 
     @property
     def message(self) -> str:
@@ -84,45 +98,49 @@ class Objects:
     connection: Connection
     now: Callable[[], datetime]
     profiles: ClientProfiles
+    settings: OperatorSettings = field(default_factory=OperatorSettings)
+    warn: Callable[[str], None] = lambda _text: None
 
     def found(self, cluster: CephCluster) -> tuple[Found, ...]:
         """Return all child resources of a CephCluster, even invalid ones. Raises StoreError."""
         made = [kind for kind in CHILDREN if kind.is_kept_in_kubernetes]
+        finder = self._finder(cluster.key.namespace)
         return tuple(
-            _parse_resource(kind, raw, cluster)
+            _parse_resource(raw, prepared, cluster)
             for kind in made
-            for raw in self._list_objects(kind, cluster.key.namespace)
+            for raw, prepared in finder.resources(kind)
         )
 
-    def _list_objects(self, kind: TableKind, namespace: str) -> list[Object]:
-        asked = Kind(kind.api_version, kind.name)
-        served = asked in self.connection.served(kind.api_version)
-        return self.connection.list(asked, namespace) if served else []
+    def _finder(self, namespace: str) -> Finder:
+        return Finder(self.connection, namespace, self.settings, self.warn)
 
-    def dependents(self, resource: Found) -> Mapping[str, tuple[str, ...]]:
+    def _list_objects(self, kind: TableKind, namespace: str) -> list[Object]:
+        return self._finder(namespace).objects(kind)
+
+    def dependents(
+        self, resource: Found, every: Sequence[Found] = ()
+    ) -> Mapping[str, tuple[str, ...]]:
         """Return the names of the resources that depend on the given resource.
 
-        The keys are the plurals of their kinds, such as `CephFilesystems`.
+        The keys are the plurals of their kinds, such as `CephFilesystems`. `every` is the result
+        of `found`. Dependents that may be in other namespaces are taken from there.
         """
-        key = key_of(resource.raw)
-        return dict(self._dependents(resource.kind, key.namespace, key.name))
+        named = {
+            other.plural: _dependents_anywhere(resource, other, every)
+            if other.cluster_namespace
+            else self._dependents_beside(resource, other)
+            for other in KINDS
+            if other.name in resource.kind.needed_by
+        }
+        found = {plural: tuple(sorted(names)) for plural, names in named.items()}
+        return {plural: names for plural, names in found.items() if names}
 
-    def _dependents(
-        self, kind: TableKind, namespace: str, name: str
-    ) -> Iterator[tuple[str, tuple[str, ...]]]:
-        for other in KINDS:
-            field = kind.needed_by.get(other.name)
-            listed = self._list_objects(other, namespace) if field else []
-            names = [
-                str(metadata(one).get("name"))
-                for one in listed
-                if name
-                in _referenced_names(
-                    (immutable.with_original_values(other, one).get("spec") or {}).get(field)
-                )
-            ]
-            if names:
-                yield other.plural, tuple(sorted(names))
+    def _dependents_beside(self, resource: Found, other: TableKind) -> Iterator[str]:
+        key, reference = key_of(resource.raw), resource.kind.needed_by[other.name]
+        for one in self._list_objects(other, key.namespace):
+            spec = immutable.with_original_values(other, one).get("spec") or {}
+            if key.name in _referenced_names(spec.get(reference)):
+                yield key_of(one).name
 
     def hold(self, found: Found) -> bool:
         """Set the finalizer. Returns False if the object was edited or deleted in the meantime.
@@ -138,7 +156,7 @@ class Objects:
             nonlocal there
             current = self._reread_if_unedited(found)
             there = current is not None and not is_being_deleted(current)
-            return current if there else None
+            return _with_cluster_namespace(current, found) if current and there else None
 
         change_finalizers(
             self.connection, found.asked, read, lambda names: [*names, *({name} - set(names))]
@@ -161,10 +179,19 @@ class Objects:
             return
         for kind in CHILDREN:
             if kind.is_kept_in_kubernetes and kind.remove:
-                for raw in filter(is_being_deleted, self._list_objects(kind, namespace)):
-                    self._release_object(kind, raw)
+                with suppress(*((ForbiddenError,) if kind.cluster_namespace else ())):
+                    for raw in filter(is_being_deleted, self._list_objects(kind, namespace)):
+                        self._release_object(kind, raw)
+
+    def awaited_namespaces(self, kind: TableKind) -> frozenset[str]:
+        """The namespaces of the clusters for which deleted objects of this kind wait."""
+        finder = self._finder("")
+        deleted = filter(is_being_deleted, finder.everywhere(kind))
+        return frozenset(finder.cluster_namespace(kind, raw) for raw in deleted) - {""}
 
     def _release_object(self, kind: TableKind, raw: Object) -> None:
+        if kind.name == bucket_names.KIND:
+            claims.release(self.connection, raw)
         if kind.profile and not self._is_profile_shared(raw):
             self.profiles.drop(key_of(raw).namespace, _cluster_id(raw))
         asked = Kind(kind.api_version, kind.name)
@@ -225,6 +252,8 @@ class Objects:
                 before = {**resource.kind.first_status, **before}
         status = states.build_status(state, before, resource.generation, self.now())
         status["phase"] = resource.kind.phases.get(status["phase"], status["phase"])
+        if before.get("phase") == resource.kind.lasting_phase and not resource.deleting:
+            status["phase"] = before["phase"]
         if recorded := immutable.values_to_store(
             resource.kind, resource.raw, valid=not resource.problems
         ):
@@ -248,6 +277,30 @@ class Objects:
         return current if current and uid_of(current) == uid_of(raw) else None
 
 
+def _with_cluster_namespace(raw: Object, found: Found) -> Object:
+    if found.kind.cluster_namespace is None:
+        return raw
+    meta = metadata(raw)
+    noted = {**(meta.get("annotations") or {}), CLUSTER_NAMESPACE: found.cluster_namespace}
+    return {**raw, "metadata": {**meta, "annotations": noted}}
+
+
+def _dependents_anywhere(
+    resource: Found, other: TableKind, every: Sequence[Found]
+) -> Iterator[str]:
+    """Yield `namespace/name`, or only the name in the resource's own namespace.
+
+    If the resource may itself be in any namespace, only its neighbours can refer to it.
+    """
+    key, reference = resource.child.key, resource.kind.needed_by[other.name]
+    for one in every:
+        if one.kind is other and other.refers_to(one.child, reference) == key.name:
+            if one.child.key.namespace == key.namespace:
+                yield one.child.key.name
+            elif resource.kind.cluster_namespace is None:
+                yield str(key_of(one.raw))
+
+
 def _referenced_names(value: Any) -> Iterator[str]:  # noqa: ANN401 - JSON
     """Yield the names of the resources that a field of a spec refers to.
 
@@ -261,11 +314,9 @@ def _referenced_names(value: Any) -> Iterator[str]:  # noqa: ANN401 - JSON
             name for one in value if isinstance(one, dict) for name in _referenced_names(one)
         )
     elif isinstance(value, dict):
-        for field, one in value.items():
+        for key, one in value.items():
             yield from (
-                _referenced_names(one)
-                if field.endswith("PoolName") or isinstance(one, list)
-                else ()
+                _referenced_names(one) if key.endswith("PoolName") or isinstance(one, list) else ()
             )
 
 
@@ -274,9 +325,13 @@ def _cluster_id(raw: Object) -> str:
     return str(((raw.get("status") or {}).get("info") or {}).get("clusterID") or "")
 
 
-def _parse_resource(kind: TableKind, raw: Object, cluster: CephCluster) -> Found:
-    original = children.from_api_object(immutable.with_original_values(kind, raw), kind)
-    child, problems, warnings = children.parse_one(original, cluster)
-    refused = "; ".join((*immutable.edit_errors(kind, raw), *map(str, problems)))
-    told = "; ".join(map(str, warnings))
-    return Found(kind=kind, raw=raw, child=child, problems=refused, warnings=told)
+def _parse_resource(raw: Object, prepared: children.Object, cluster: CephCluster) -> Found:
+    child, problems, warnings = children.parse_one(prepared, cluster)
+    return Found(
+        kind=prepared.kind,
+        raw=raw,
+        child=child,
+        problems="; ".join((*immutable.edit_errors(prepared.kind, raw), *map(str, problems))),
+        warnings="; ".join(map(str, warnings)),
+        cluster_namespace=cluster.key.namespace,
+    )

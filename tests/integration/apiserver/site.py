@@ -42,7 +42,7 @@ def with_crd(connection: Connection) -> None:
     for path in (ROOT / "deploy" / "crds").iterdir():
         made(connection, CRD, yaml.safe_load(path.read_text()))
     wanted = {Kind(kind.api_version, kind.name) for kind in READ}
-    eventually(lambda: wanted <= set(connection.served(CEPH_CLUSTER.api_version)))
+    eventually(lambda: all(one in connection.served(one.api_version) for one in wanted))
 
 
 def made(connection: Connection, kind: Kind, body: dict[str, Any]) -> Object:

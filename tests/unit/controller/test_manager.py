@@ -10,6 +10,7 @@ from orchestrator.controller.manager import NODE_SECONDS, Manager, ManagerInputs
 from orchestrator.controller.metrics import Metrics
 from orchestrator.controller.object_changes import News
 from orchestrator.controller.queue import NUDGE_SECONDS
+from orchestrator.kinds.buckets import CLAIM
 from orchestrator.kinds.pools import BLOCK_POOL
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.facts import DaemonType
@@ -63,7 +64,7 @@ def due(manager, seconds):
 
 def test_all_that_a_cluster_is_made_of_is_watched():
     manager = Manager(inputs())
-    watched = {one.subject.kind.name: one.subject for one in manager.informers}
+    watched = {one.subject.kind.name: one.subject for one in reversed(manager.informers)}
     children = [kind.name for kind in CHILDREN]
 
     assert set(watched) == {
@@ -74,12 +75,15 @@ def test_all_that_a_cluster_is_made_of_is_watched():
         "Deployment",
         "EndpointSlice",
         "Node",
+        "ObjectBucket",
         "PodDisruptionBudget",
         "Secret",
         "Service",
         "ServiceMonitor",
+        "StorageClass",
     }
-    assert [name for name, one in watched.items() if one.optional] == ["ServiceMonitor", *children]
+    optional = {name for name, one in watched.items() if one.optional}
+    assert optional == {"ObjectBucket", "ServiceMonitor", "StorageClass", *children}
     whole = {name for name, one in watched.items() if not one.metadata_only}
     assert whole == {"CephCluster", "Node"}
 
@@ -182,3 +186,20 @@ def test_changed_disks_start_a_pass(manager):
     manager._on_discovery(News.CHANGED, {"metadata": {"name": "local-device-n1"}})
 
     assert due(manager, NODE_SECONDS) == KEY
+
+
+def test_claims_are_watched_in_all_namespaces_also_by_an_operator_of_one():
+    subjects = [one.subject for one in Manager(inputs(namespace="storage")).informers]
+    assert {one.namespace for one in subjects if one.kind.name == CLAIM.name} == {"", "storage"}
+
+
+@pytest.mark.parametrize(("own", "expected"), [("", ["lost"]), ("ns", []), ("other", ["other"])])
+def test_a_deleted_claim_wakes_each_cluster_and_goes_if_it_has_none(own, expected):
+    released, woken = [], []
+    given = inputs(namespace=own, awaited_namespaces=lambda _kind: frozenset({"ns", "lost"}))
+    made = Manager(replace(given, release_orphans=released.append))
+    made.managed_clusters[KEY] = SimpleNamespace()
+    made.lanes["1"] = SimpleNamespace(wake=lambda: woken.append(KEY))
+    raw = {"metadata": {"namespace": "shop", "name": "x", "deletionTimestamp": "now"}}
+    made._on_child_anywhere(CLAIM, News.CHANGED, raw)
+    assert (woken, released) == ([KEY], expected)

@@ -18,6 +18,7 @@ from orchestrator.stores.kubernetes.connection import (
     SECRET,
     ConflictError,
     Connection,
+    ForbiddenError,
     connect,
     translate_errors,
 )
@@ -88,7 +89,8 @@ def test_a_server_that_does_not_answer_is_named_in_one_short_sentence(tmp_path):
         (ApiException(status=0, reason="SSLError: certificate verify failed"), SilentError),
         (TimeoutError("timed out"), SilentError),
         (ReadTimeoutError(None, "/", "timed out"), SilentError),
-        (ApiException(status=403, reason="Forbidden"), StoreError),
+        (ApiException(status=403, reason="Forbidden"), ForbiddenError),
+        (ApiException(status=422, reason="Invalid"), StoreError),
         (ApiException(status=409, reason="Conflict"), ConflictError),
         (ValueError("no JSON"), StoreError),
     ],

@@ -1,0 +1,59 @@
+"""The entry for ObjectBucketClaim in the table of kinds."""
+
+from orchestrator.kinds.buckets import access, context, names, planning, removal, rules
+from orchestrator.kinds.buckets.spec import ClaimSpec, ClaimStatus, ObjectBucketSpec
+from orchestrator.model.manifest.kind import Column, Kind
+from orchestrator.model.manifest.support import FieldEffects
+
+_CLASS = Column(name="StorageClass", type="string", path=".spec.storageClassName")
+_PHASE = Column(name="Phase", type="string", path=".status.phase")
+_AGE = Column(name="Age", type="date", path=".metadata.creationTimestamp")
+
+OBJECT_BUCKET = Kind(
+    name="ObjectBucket",
+    group=names.GROUP,
+    version=names.VERSION,
+    namespaced=False,
+    short_names=("ob", "obs"),
+    about="Tells which bucket and which user an ObjectBucketClaim has. The operator writes it.",
+    spec=ObjectBucketSpec,
+    columns=(
+        _CLASS,
+        Column(name="ClaimNamespace", type="string", path=".spec.claimRef.namespace"),
+        Column(name="ClaimName", type="string", path=".spec.claimRef.name"),
+        Column(name="ReclaimPolicy", type="string", path=".spec.reclaimPolicy"),
+        _PHASE,
+        _AGE,
+    ),
+    opened=frozenset({""}),
+    effects=FieldEffects(everywhere=("reclaimPolicy",)),
+)
+
+CLAIM = Kind(
+    name=names.KIND,
+    group=names.GROUP,
+    version=names.VERSION,
+    blocks_deletion=False,  # it blocks its object store, and that blocks the cluster
+    short_names=("obc", "obcs"),
+    about="Asks for a bucket in an object store, and for the keys that reach it.",
+    spec=ClaimSpec,
+    status=ClaimStatus,
+    columns=(_CLASS, _PHASE, _AGE),
+    effects=FieldEffects(
+        everywhere=("additionalConfig", "bucketName", "generateBucketName", "storageClassName"),
+        in_pods=("objectBucketName",),
+    ),
+    phases={"Progressing": "Pending", "Failure": "Pending", "Ready": "Bound"},
+    lasting_phase="Bound",
+    finalizer_name=names.FINALIZER,
+    companions=(OBJECT_BUCKET,),
+    cluster_namespace=context.cluster_namespace,
+    context=context.read,
+    check_context=rules.check,
+    plan=planning.plan,
+    remove=removal.plan,
+    made=removal.created_claims,
+    called=names.qualified,
+    refers_to=removal.store_of,
+    access=access.claim_access,
+)

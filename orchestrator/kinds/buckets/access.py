@@ -1,0 +1,20 @@
+"""How applications reach the bucket of a claim, for `orchestrator credentials`."""
+
+from orchestrator.kinds.buckets import bindings, delivery
+from orchestrator.kinds.buckets.bindings import Claim
+from orchestrator.kinds.object_stores import found_gateways
+from orchestrator.model.access import Access
+from orchestrator.model.facts import Facts
+from orchestrator.model.objects import Objects
+
+
+def claim_access(claim: Claim, _wanted: Objects, facts: Facts) -> Access:
+    found = bindings.bound(claim, facts)
+    if found is None:
+        return Access(problem="it has no bucket yet; `orchestrator run` makes it")
+    return Access(
+        user=found.user,
+        store=found.store,
+        realm=found_gateways.realm_input(found.store, facts),
+        variables=delivery.variables(found),
+    )

@@ -1,0 +1,176 @@
+"""Reads the objects around a claim: its StorageClass, ObjectBucket, Secret and ConfigMap.
+
+A tenant can write the claim, its Secret and its ConfigMap. So these never decide which bucket or
+user a bound claim has. Only an admin can write the other two.
+"""
+
+import hashlib
+import json
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+
+from orchestrator.kinds.buckets import names
+from orchestrator.model.manifest.support import Platform
+from orchestrator.model.manifest.surroundings import Raw, Surroundings, text_at, texts_at, value_at
+from orchestrator.model.operator_settings import OperatorSettings
+
+KEYS = ("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY")
+DIGEST = "ceph-orchestrator/digest"
+"""This annotation of a Secret shows whether somebody has edited the keys. Rook writes none."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class BucketClass:
+    """A StorageClass. `bucket` is an existing bucket to which its claims get access."""
+
+    name: str
+    provisioner: str
+    reclaim_policy: str
+    store: str
+    namespace: str
+    bucket: str
+    region: str
+
+    @property
+    def is_for_ceph(self) -> bool:
+        return f".{self.provisioner}".endswith(f".{names.PROVISIONER}")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ObjectBucket:
+    """What an ObjectBucket says. `state` is its `additionalState`."""
+
+    bucket: str
+    storage_class: str
+    reclaim_policy: str
+    phase: str
+    host: str
+    port: str
+    config: Mapping[str, str]
+    state: Mapping[str, str]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Context:
+    """The context of a claim.
+
+    - `object_bucket`: the claim's own ObjectBucket
+    - `taken`: the kinds in which somebody else's object has the name that the claim needs
+    - `has_keys`: whether the claim's Secret is there and unchanged
+    - `config_map`: the data of the claim's ConfigMap
+    """
+
+    platform: Platform = Platform.HOSTS
+    settings: OperatorSettings = field(default_factory=OperatorSettings)
+    storage_class: BucketClass | None = None
+    object_bucket: ObjectBucket | None = None
+    taken: tuple[str, ...] = ()
+    has_keys: bool = False
+    config_map: Mapping[str, str] = field(default_factory=dict)
+
+
+def cluster_namespace(claim: Raw, around: Surroundings) -> str:
+    """The namespace of the claim's object store. Empty if the claim is for another provisioner."""
+    if not around.settings.serves_claims:
+        return ""
+    found = _named_object_bucket(claim, around)
+    own = found if found and is_bound_to(found, claim) else None
+    if bound := text_at(own, "spec", "additionalState", "objectStoreNamespace"):
+        return bound
+    asked = _storage_class(claim, around)
+    if asked is None or not asked.is_for_ceph:
+        return ""
+    return asked.namespace or asked.provisioner.removesuffix(names.PROVISIONER).rstrip(".")
+
+
+def read(claim: Raw, around: Surroundings) -> Context:
+    asked = _storage_class(claim, around)
+    if around.platform is Platform.HOSTS:
+        return Context(settings=around.settings, storage_class=asked)
+    place = text_at(claim, "metadata", "namespace"), text_at(claim, "metadata", "name")
+    found = {kind: around.get(kind, *place) for kind in ("Secret", "ConfigMap")}
+    own = {kind: one for kind, one in found.items() if one and is_owned(one, claim)}
+    found["ObjectBucket"] = named = _named_object_bucket(claim, around)
+    if named and is_bound_to(named, claim):
+        own["ObjectBucket"] = named
+    return Context(
+        platform=around.platform,
+        settings=around.settings,
+        storage_class=asked,
+        object_bucket=_object_bucket(own["ObjectBucket"]) if "ObjectBucket" in own else None,
+        taken=tuple(kind for kind, one in found.items() if one and kind not in own),
+        has_keys=_has_keys(own.get("Secret")),
+        config_map=_data(own.get("ConfigMap")),
+    )
+
+
+def is_owned(raw: Raw, claim: Raw) -> bool:
+    owners = value_at(raw, "metadata", "ownerReferences")
+    uids = [text_at(one, "uid") for one in owners] if isinstance(owners, list | tuple) else []
+    return text_at(claim, "metadata", "uid") in filter(None, uids)
+
+
+def is_bound_to(object_bucket: Raw, claim: Raw) -> bool:
+    """Whether the ObjectBucket belongs to the claim.
+
+    A claim from a backup has a new uid, but it still names its bucket.
+    """
+    reference, meta = texts_at(object_bucket, "spec", "claimRef"), texts_at(claim, "metadata")
+    same = {name for name in ("namespace", "name", "uid") if reference.get(name) == meta.get(name)}
+    bucket = text_at(object_bucket, "spec", "endpoint", "bucketName")
+    restored = bool(bucket) and bucket == text_at(claim, "spec", "bucketName")
+    of_ceph = text_at(object_bucket, "spec", "additionalState", "cephUser")
+    return bool(of_ceph) and {"namespace", "name"} <= same and ("uid" in same or restored)
+
+
+def _named_object_bucket(claim: Raw, around: Surroundings) -> Raw | None:
+    if around.platform is Platform.HOSTS:
+        return None
+    place = text_at(claim, "metadata", "namespace"), text_at(claim, "metadata", "name")
+    return around.get("ObjectBucket", "", names.object_bucket_name(*place))
+
+
+def _storage_class(claim: Raw, around: Surroundings) -> BucketClass | None:
+    name = text_at(claim, "spec", "storageClassName")
+    raw = around.get("StorageClass", "", name) if name else None
+    if raw is None:
+        return None
+    return BucketClass(
+        name=name,
+        provisioner=text_at(raw, "provisioner"),
+        reclaim_policy=_scalar(raw, "reclaimPolicy") or "Delete",
+        store=_scalar(raw, "parameters", "objectStoreName"),
+        namespace=_scalar(raw, "parameters", "objectStoreNamespace"),
+        bucket=_scalar(raw, "parameters", "bucketName"),
+        region=_scalar(raw, "parameters", "region"),
+    )
+
+
+def _scalar(raw: Raw, *path: str) -> str:
+    """In a file, a value such as `2024` is a number. It must not count as missing."""
+    found = value_at(raw, *path)
+    return "" if found is None else str(found)
+
+
+def _object_bucket(raw: Raw) -> ObjectBucket:
+    return ObjectBucket(
+        bucket=text_at(raw, "spec", "endpoint", "bucketName"),
+        storage_class=text_at(raw, "spec", "storageClassName"),
+        reclaim_policy=text_at(raw, "spec", "reclaimPolicy"),
+        phase=text_at(raw, "status", "phase"),
+        host=text_at(raw, "spec", "endpoint", "bucketHost"),
+        port=_scalar(raw, "spec", "endpoint", "bucketPort"),
+        config=texts_at(raw, "spec", "endpoint", "additionalConfig"),
+        state=texts_at(raw, "spec", "additionalState"),
+    )
+
+
+def _data(raw: Raw | None) -> dict[str, str]:
+    """The data of a Secret or ConfigMap. One that is being deleted has none."""
+    return {} if text_at(raw, "metadata", "deletionTimestamp") else texts_at(raw, "data")
+
+
+def _has_keys(secret: Raw | None) -> bool:
+    values = [_data(secret).get(name, "") for name in KEYS]
+    written = text_at(secret, "metadata", "annotations", DIGEST)
+    return all(values) and written in {"", hashlib.sha256(json.dumps(values).encode()).hexdigest()}

@@ -1,0 +1,165 @@
+"""Plans how applications get a claim's seven variables.
+
+In Kubernetes they are in a Secret and a ConfigMap. On hosts they are in a file.
+"""
+
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field
+from typing import Any
+
+from orchestrator.kinds.buckets import additional_config, names
+from orchestrator.kinds.buckets.bindings import Binding, Claim, context_of
+from orchestrator.model.daemon_types import DaemonType
+from orchestrator.model.facts import Facts
+from orchestrator.model.names import HostName
+from orchestrator.model.plan import Action, Change, Reason
+
+HOSTS = "ceph-orchestrator/credentials-hosts"
+FOLDER = "/etc/ceph/buckets"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Delivery:
+    """`objects` is the input for Kubernetes. `files` tells for each host if it gets the file."""
+
+    changes: tuple[Change, ...] = ()
+    blocked: tuple[Reason, ...] = ()
+    objects: Mapping[str, Any] | None = None
+    files: Mapping[HostName, bool] = field(default_factory=dict)
+
+
+def variables(binding: Binding) -> dict[str, str]:
+    """The five variables that are not secret."""
+    return {
+        "BUCKET_HOST": binding.host,
+        "BUCKET_NAME": binding.bucket,
+        "BUCKET_PORT": binding.port,
+        "BUCKET_REGION": binding.region,
+        "BUCKET_SUBREGION": "",
+    }
+
+
+def plan(claim: Claim, binding: Binding, facts: Facts, *, due: bool) -> Delivery:
+    """`due` is true if this run changes the bucket, the user or the endpoint."""
+    if facts.in_kubernetes:
+        return _plan_objects(claim, binding, facts, due=due)
+    return _plan_files(claim, binding, facts, due=due)
+
+
+def plan_removal(claim: Claim, facts: Facts) -> Delivery:
+    return _file_removals(claim, facts, ())
+
+
+def _plan_objects(claim: Claim, binding: Binding, facts: Facts, *, due: bool) -> Delivery:
+    outdated = list(_outdated_kinds(claim, binding))
+    changes = tuple(
+        Change(
+            action=Action.UPDATE if binding.ready else Action.CREATE,
+            subject=f"{kind} of {names.subject(claim)}",
+            reason="it does not describe the bucket yet",
+        )
+        for kind in outdated
+    )
+    needed = due or outdated
+    return Delivery(
+        changes=changes, objects=_object_input(claim, binding, facts, outdated) if needed else None
+    )
+
+
+def _outdated_kinds(claim: Claim, binding: Binding) -> Iterator[str]:
+    context = context_of(claim)
+    if not context.has_keys:
+        yield "Secret"
+    wanted = variables(binding)
+    if any(context.config_map.get(f"BUCKET_{n}") != wanted[f"BUCKET_{n}"] for n in _COMPARED):
+        yield "ConfigMap"
+    found = context.object_bucket
+    right = (binding.host, binding.port, dict(claim.spec.additional_config), "Bound")
+    if not found or (found.host, found.port, found.config, found.phase) != right:
+        yield "ObjectBucket"
+    elif not claim.spec.object_bucket_name:
+        yield "spec"
+
+
+_COMPARED = ("HOST", "NAME", "PORT")
+"""The region is not compared, because each release of Rook has written another one."""
+
+
+def _object_input(
+    claim: Claim, binding: Binding, facts: Facts, outdated: list[str]
+) -> dict[str, Any]:
+    context = context_of(claim)
+    usual = f"{facts.namespace}.{names.PROVISIONER}"
+    provisioner = context.storage_class.provisioner if context.storage_class else usual
+    return {
+        "claim": names.qualified(claim),
+        "uid": claim.uid,
+        "label": provisioner.replace("/", "-")[: names.LONGEST_BUCKET].rstrip("-."),
+        "outdated": outdated,
+        "storage_class": binding.storage_class,
+        "reclaim_policy": "Retain" if binding.retain else "Delete",
+        "config": dict(claim.spec.additional_config),
+        "additional_state": {
+            "cephUser": binding.user,
+            "objectStoreName": binding.store,
+            "objectStoreNamespace": facts.namespace,
+            "granted": str(binding.granted).lower(),
+            **({} if binding.own_user else {additional_config.OWNER: binding.user}),
+        },
+    }
+
+
+def _plan_files(claim: Claim, binding: Binding, facts: Facts, *, due: bool) -> Delivery:
+    wanted, key = _file_hosts(claim, facts), names.qualified(claim)
+    usable = [name for name in wanted if name in facts.hosts and facts.hosts[name].reachable]
+    there = {name: facts.hosts[name].bucket_files.get(key) for name in usable}
+    outdated = [name for name, digest in there.items() if not digest or digest != binding.file]
+    reason = f"applications read there how to reach bucket {binding.bucket}"
+    gone = _file_removals(claim, facts, wanted)
+    written = (
+        Change(
+            action=Action.CREATE if there[name] is None else Action.UPDATE,
+            subject=_path(claim),
+            host=name,
+            reason=reason,
+        )
+        for name in outdated
+    )
+    return Delivery(
+        changes=(*written, *gone.changes),
+        blocked=tuple(_not_written(claim, name, facts) for name in wanted if name not in usable),
+        files={**dict.fromkeys(usable if due else outdated, True), **gone.files},
+    )
+
+
+def _file_hosts(claim: Claim, facts: Facts) -> tuple[HostName, ...]:
+    """By default these are the mons' hosts. They have the admin's key anyway."""
+    if HOSTS in claim.annotations:
+        words = re.split(r"[,\s]+", claim.annotations[HOSTS])
+        return tuple(HostName(word) for word in dict.fromkeys(words) if word)
+    mons = (host.name for host, _ in facts.daemons(DaemonType.MON) if host.reachable)
+    return tuple(dict.fromkeys(mons))
+
+
+def _file_removals(claim: Claim, facts: Facts, wanted: tuple[HostName, ...]) -> Delivery:
+    having = (one for one in facts.hosts.values() if names.qualified(claim) in one.bucket_files)
+    hosts = [one.name for one in having if one.reachable and one.name not in wanted]
+    reason = "the claim does not ask for it there"
+    return Delivery(
+        changes=tuple(
+            Change(action=Action.REMOVE, subject=_path(claim), host=name, reason=reason)
+            for name in hosts
+        ),
+        files=dict.fromkeys(hosts, False),
+    )
+
+
+def _not_written(claim: Claim, host: HostName, facts: Facts) -> Reason:
+    why = "it does not answer" if host in facts.hosts else "the inventory has no such host"
+    text = f"{_path(claim)} is not written: {why}"
+    return Reason(code="BucketFileNotWritten", host=host, message=text)
+
+
+def _path(claim: Claim) -> str:
+    return f"{FOLDER}/{names.qualified(claim)}.env"

@@ -1,0 +1,47 @@
+"""Chooses BUCKET_HOST and BUCKET_PORT for a claim."""
+
+from collections.abc import Iterator
+
+from orchestrator.kinds.object_stores import found_gateways, gateways, options
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.model.facts import Facts, Host
+from orchestrator.model.objects import Child
+
+Endpoint = tuple[str, str]
+"""A host and a port."""
+
+
+def choose(store: Child[ObjectStoreSpec], present: Endpoint, facts: Facts) -> Endpoint:
+    """Keep the present endpoint while it leads to the store, because applications have read it.
+
+    Both parts are empty for a new store on hosts. The Ansible module then finds its gateway.
+    """
+    known = list(_endpoints(store, facts))
+    short = present[0].removesuffix(".cluster.local"), present[1]
+    told = store.spec.hosting and store.spec.hosting.advertise_endpoint
+    unsure = not (told or facts.in_kubernetes or all(one.reachable for one in facts.hosts.values()))
+    return present if not known or short in known or (unsure and all(present)) else known[0]
+
+
+def _endpoints(store: Child[ObjectStoreSpec], facts: Facts) -> Iterator[Endpoint]:
+    spec = store.spec
+    if spec.hosting and (told := spec.hosting.advertise_endpoint):
+        yield told.dns_name, str(told.port)
+    elif facts.in_kubernetes:
+        ports = filter(None, (spec.gateway.secure_port, spec.gateway.port))
+        yield from ((options.service_dns_name(store.key), str(port)) for port in ports)
+    else:
+        yield from _on_hosts(store, facts)
+
+
+def _on_hosts(store: Child[ObjectStoreSpec], facts: Facts) -> Iterator[Endpoint]:
+    for found in found_gateways.find_gateways(facts):
+        if found.zone == store.key.name:
+            yield found.bound_address or _address(found.host), str(found.ports[0])
+    made = gateways.existing_gateways(store.key.name, facts)
+    for host, _ in sorted(made, key=lambda pair: not pair[1].running):
+        yield _address(host), str(options.http_port(store.spec))
+
+
+def _address(host: Host) -> str:
+    return host.address or host.reached_at or str(host.name)

@@ -1,0 +1,46 @@
+"""The names that belong to an ObjectBucketClaim. They are the same as in Rook."""
+
+import uuid
+from typing import Any
+
+from orchestrator.model.objects import Child
+
+KIND = "ObjectBucketClaim"
+GROUP, VERSION = "objectbucket.io", "v1alpha1"
+FINALIZER = f"{GROUP}/finalizer"
+LABEL = "bucket-provisioner"
+PROVISIONER = "ceph.rook.io/bucket"
+LONGEST_BUCKET = 63
+
+_SEED = uuid.uuid5(uuid.NAMESPACE_DNS, GROUP)
+
+
+def object_bucket_name(namespace: str, name: str) -> str:
+    return f"obc-{namespace}-{name}"
+
+
+def qualified(claim: Child[Any]) -> str:
+    return f"{claim.key.namespace}/{claim.key.name}"
+
+
+def subject(claim: Child[Any]) -> str:
+    """How plans and messages name the claim. The Ansible modules use the same words."""
+    return f"bucket claim {qualified(claim)}"
+
+
+def user_name(claim: Child[Any]) -> str:
+    return f"{object_bucket_name(claim.key.namespace, claim.key.name)}-{_uid(claim)}"
+
+
+def generated_bucket_name(claim: Child[Any], prefix: str) -> str:
+    """The prefix and a UUID.
+
+    The UUID follows from the claim, so a repeated attempt never makes a second bucket.
+    """
+    suffix = f"-{uuid.uuid5(_SEED, _uid(claim))}"
+    return prefix[: LONGEST_BUCKET - len(suffix)].rstrip(".") + suffix
+
+
+def _uid(claim: Child[Any]) -> str:
+    """A claim in a file has no uid."""
+    return claim.uid or str(uuid.uuid5(_SEED, qualified(claim)))

@@ -1,0 +1,234 @@
+"""Plans the work for ObjectBucketClaims. A claim that cannot be served holds up no other."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import asdict, dataclass, field, replace
+from typing import Any
+
+from orchestrator.kinds.buckets import additional_config, bindings, delivery, endpoints, names
+from orchestrator.kinds.buckets.bindings import Binding, Claim, context_of
+from orchestrator.kinds.buckets.delivery import Delivery
+from orchestrator.kinds.object_stores import found_gateways
+from orchestrator.kinds.object_stores import planning as stores
+from orchestrator.kinds.object_stores.reported import is_external
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.model import adoption
+from orchestrator.model.facts import Facts
+from orchestrator.model.names import HostName, ObjectKey
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+
+ROLE = "buckets"
+UNKNOWN = Reason(
+    code="BucketClaimsUnknown",
+    message="Ceph did not tell which claims have buckets, so none is made, changed or deleted",
+    transient=True,
+)
+
+Store = Child[ObjectStoreSpec]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _Work:
+    """The plan for one claim. `entry` is the input for the module `ceph_bucket_claim`."""
+
+    claim: Claim
+    binding: Binding | None = None
+    blocked: tuple[Reason, ...] = ()
+    changes: tuple[Change, ...] = ()
+    entry: Mapping[str, Any] | None = None
+    delivered: Delivery = field(default_factory=Delivery)
+
+
+def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
+    claims = [one for one in wanted.of(names.KIND) if not one.deleting]
+    if facts.cluster is not None and facts.cluster.made is None and claims:
+        return ObjectPlan(blocked=(UNKNOWN,))
+    work = _plan_claims(wanted, facts)
+    changes = tuple(change for one in work for change in (*one.changes, *one.delivered.changes))
+    return ObjectPlan(
+        changes=changes,
+        roles={ROLE: _role_variables(work, facts)} if changes else {},
+        hosts=file_variables([(one.claim, one.delivered) for one in work]),
+        blocked=tuple(reason for one in work for reason in (*one.blocked, *one.delivered.blocked)),
+        notices=tuple(notice for one in claims for notice in _notices(one)),
+    )
+
+
+def expected(wanted: Objects, facts: Facts) -> dict[ObjectKey, Binding]:
+    """The binding of each claim that has its bucket, or that gets it in this run.
+
+    The run may still refuse a new binding, because its bucket may belong to somebody else.
+    """
+    found = {one.key: bindings.bound(one, facts) for one in wanted.of(names.KIND)}
+    planned = {one.claim.key: one.binding for one in _plan_claims(wanted, facts) if one.binding}
+    return {**planned, **{key: one for key, one in found.items() if one}}
+
+
+def _plan_claims(wanted: Objects, facts: Facts) -> list[_Work]:
+    usable = stores.usability_by_store(wanted, facts)
+    known = {one.key.name: one for one in wanted.of(stores.KIND) if one.key.name in usable}
+    claims = (one for one in wanted.of(names.KIND) if not one.deleting)
+    return [_plan_claim(one, known, usable, facts) for one in claims]
+
+
+def _role_variables(work: Sequence[_Work], facts: Facts) -> dict[str, Any]:
+    return {
+        "buckets_namespace": facts.namespace if facts.in_kubernetes else "",
+        "buckets_wanted": [one.entry for one in work if one.entry],
+        "buckets_objects": [one.delivered.objects for one in work if one.delivered.objects],
+    }
+
+
+def file_variables(work: Sequence[tuple[Claim, Delivery]]) -> dict[HostName, dict[str, list[str]]]:
+    found: dict[HostName, dict[str, list[str]]] = {}
+    for claim, delivered in work:
+        for host, present in delivered.files.items():
+            variable = "buckets_files" if present else "buckets_files_removed"
+            found.setdefault(host, {}).setdefault(variable, []).append(names.qualified(claim))
+    return found
+
+
+def _plan_claim(
+    claim: Claim, known: Mapping[str, Store], usable: Mapping[str, bool], facts: Facts
+) -> _Work:
+    before, asked = bindings.existing(claim, facts), claim.context.storage_class
+    if before is None and asked is None:
+        text = f"there is no StorageClass {claim.spec.storage_class_name}"
+        return _Work(claim=claim, blocked=(_impossible(claim, text),))
+    binding = before or bindings.new(claim, asked, facts)
+    if refused := tuple(_impossible(claim, text) for text in _refusals(claim, binding, before)):
+        return _Work(claim=claim, blocked=refused)
+    store = known.get(binding.store)
+    work = _compare(claim, _updated(claim, binding, store, facts), before, facts)
+    waits = (
+        tuple(_store_obstacles(claim, binding.store, store, usable, facts)) if work.entry else ()
+    )
+    return _Work(claim=claim, blocked=waits) if waits else work
+
+
+def _updated(claim: Claim, binding: Binding, store: Store | None, facts: Facts) -> Binding:
+    """On hosts there is no ObjectBucket, so the reclaim policy follows the StorageClass."""
+    present, asked = (binding.host, binding.port), claim.context.storage_class
+    host, port = endpoints.choose(store, present, facts) if store else present
+    retain = binding.retain if facts.in_kubernetes else asked.reclaim_policy != "Delete"
+    return replace(binding, host=host, port=port, retain=retain)
+
+
+def _compare(claim: Claim, binding: Binding, before: Binding | None, facts: Facts) -> _Work:
+    digests = additional_config.digests(claim.spec.additional_config)
+    keys = sorted({*digests, *binding.config})
+    changed = [key for key in keys if digests.get(key) != binding.config.get(key)]
+    changes = tuple(_changes(claim, binding, before, changed))
+    delivered = delivery.plan(claim, binding, facts, due=bool(changes))
+    if not (changes or delivered.objects or any(delivered.files.values())):
+        return _Work(claim=claim, delivered=delivered)
+    retained = bindings.retained(claim, binding.store, binding.bucket, facts)
+    entry = {
+        **module_input(claim, binding, facts),
+        "known": bool(before or retained),
+        "config": additional_config.converted(claim.spec.additional_config),
+        "digests": digests,
+    }
+    return _Work(claim=claim, binding=binding, changes=changes, entry=entry, delivered=delivered)
+
+
+def module_input(claim: Claim, binding: Binding, facts: Facts) -> dict[str, Any]:
+    return {
+        "claim": names.qualified(claim),
+        "binding": asdict(replace(binding, uid=claim.uid)),
+        "location": found_gateways.realm_input(binding.store, facts),
+    }
+
+
+def _changes(
+    claim: Claim, binding: Binding, before: Binding | None, changed_keys: list[str]
+) -> Iterator[Change]:
+    subject, bucket = names.subject(claim), f"bucket {binding.bucket} in {binding.store}"
+    if before is None or not before.ready:
+        reason = (
+            f"it gets access to the existing {bucket}" if binding.granted else f"it gets {bucket}"
+        )
+        yield Change(action=Action.CREATE, subject=subject, reason=reason)
+        return
+    moved = (before.host, before.port) != (binding.host, binding.port)
+    parts = [
+        *changed_keys,
+        *(["the endpoint"] if moved else []),
+        *(["reclaimPolicy"] if before.retain != binding.retain else []),
+    ]
+    if parts:
+        yield Change(action=Action.UPDATE, subject=subject, reason=f"{', '.join(parts)} changed")
+
+
+def _refusals(claim: Claim, binding: Binding, before: Binding | None) -> Iterator[str]:
+    context = context_of(claim)
+    yield from (_name_is_taken(claim, kind) for kind in context.taken)
+    if before:
+        for name, value in _edited_fields(claim, before):
+            undo = f"set it back to {value}" if value else "remove it"
+            yield f"{name} cannot change after the bucket is chosen: {undo}, or make another claim"
+    digests = additional_config.digests(claim.spec.additional_config)
+    for key in additional_config.OF_BUCKET if binding.granted else ():
+        if digests.get(key) not in {None, binding.config.get(key)}:
+            yield f"{key} would change bucket {binding.bucket}, which is not the claim's: remove it"
+
+
+def _name_is_taken(claim: Claim, kind: str) -> str:
+    if kind == "ObjectBucket":
+        name = names.object_bucket_name(claim.key.namespace, claim.key.name)
+        return f"ObjectBucket {name} belongs to another claim: give this claim another name"
+    return (
+        f"{kind} {claim.key.name} does not belong to this claim, so it stays as it is: "
+        "delete it, or give the claim another name"
+    )
+
+
+def _edited_fields(claim: Claim, before: Binding) -> Iterator[tuple[str, str]]:
+    """Yield each field that no longer fits the binding, with its right value."""
+    spec, asked = claim.spec, claim.context.storage_class
+    if spec.storage_class_name != before.storage_class:
+        yield "storageClassName", before.storage_class
+    elif asked and not claim.uid:  # only in a file can a StorageClass be edited
+        granted = before.bucket if before.granted else ""
+        if asked.store != before.store:
+            yield f"objectStoreName of StorageClass {asked.name}", before.store
+        if asked.bucket != granted:
+            yield f"bucketName of StorageClass {asked.name}", granted
+    if not before.granted and spec.bucket_name not in {"", before.bucket}:
+        yield "bucketName", before.bucket
+    owner = "" if before.own_user else before.user
+    if spec.additional_config.get(additional_config.OWNER, "") != owner:
+        yield additional_config.OWNER, owner
+
+
+def _store_obstacles(
+    claim: Claim, name: str, store: Store | None, usable: Mapping[str, bool], facts: Facts
+) -> Iterator[Reason]:
+    if store is None:
+        yield _impossible(claim, f"no valid CephObjectStore describes its object store {name}")
+    elif is_external(store.spec):
+        yield _impossible(claim, f"claims are not built for a store like {name}, which is external")
+    elif adoption.daemon_ids(store.annotations) and not found_gateways.realm_input(name, facts):
+        text = f"no adopted gateway of the zone {name} is found: bring the gateway's host back"
+        yield _impossible(claim, text)
+    elif not usable[name]:
+        text = f"{names.subject(claim)} waits for its object store {name}"
+        yield Reason(code="BucketClaimWaits", message=text, transient=True)
+
+
+def _impossible(claim: Claim, text: str) -> Reason:
+    return Reason(code="BucketClaimImpossible", message=f"{names.subject(claim)}: {text}")
+
+
+def _notices(claim: Claim) -> Iterator[Reason]:
+    config, asked = claim.spec.additional_config, claim.context.storage_class
+    unused = [key for key in additional_config.OF_USER if key in config]
+    if unused and additional_config.OWNER in config:
+        yield _unused(claim, " and ".join(unused), "the user of bucketOwner keeps its own quotas")
+    if asked and asked.bucket and claim.spec.bucket_name not in {"", asked.bucket}:
+        yield _unused(claim, "bucketName", f"its StorageClass gives the bucket {asked.bucket}")
+
+
+def _unused(claim: Claim, fields: str, why: str) -> Reason:
+    text = f"{names.subject(claim)}: no effect of {fields}: {why}"
+    return Reason(code="BucketClaimFieldUnused", message=text)

@@ -1,0 +1,74 @@
+"""Plans what a deleted ObjectBucketClaim takes with it: its bucket, or only its access."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from orchestrator.kinds.buckets import bindings, delivery, names, planning
+from orchestrator.kinds.buckets.bindings import Binding, Claim
+from orchestrator.kinds.buckets.context import BucketClass, Context
+from orchestrator.kinds.buckets.spec import ClaimSpec
+from orchestrator.model.facts import Facts
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Child
+from orchestrator.model.plan import Action, Change, ObjectPlan
+
+
+def plan(claim: Claim, facts: Facts) -> ObjectPlan:
+    """The work is done when the record is gone, and the ObjectBucket has the phase Released."""
+    if facts.cluster is None or facts.cluster.made is None:
+        return ObjectPlan(blocked=(planning.UNKNOWN,))
+    found = claim.context.object_bucket
+    released = found is None or found.phase == "Released"
+    binding = bindings.existing(claim, facts)
+    if binding is None or (released and bindings.recorded(claim, facts) is None):
+        return ObjectPlan()
+    binding = replace(binding, retain=binding.retain or _file_says_retain(claim, facts))
+    files = delivery.plan_removal(claim, facts)
+    variables = {
+        "buckets_namespace": facts.namespace if facts.in_kubernetes else "",
+        "buckets_removed": [planning.module_input(claim, binding, facts)],
+        "buckets_released": [] if released else [names.qualified(claim)],
+    }
+    return ObjectPlan(
+        changes=(_change(claim, binding), *files.changes),
+        roles={planning.ROLE: variables},
+        hosts=planning.file_variables([(claim, files)]),
+    )
+
+
+def _file_says_retain(claim: Claim, facts: Facts) -> bool:
+    """A user may write Retain into the file and delete the claim, without a run in between."""
+    asked = claim.context.storage_class
+    return not facts.in_kubernetes and bool(asked) and asked.reclaim_policy != "Delete"
+
+
+def _change(claim: Claim, binding: Binding) -> Change:
+    bucket = f"bucket {binding.bucket}"
+    stays = binding.retain or binding.granted
+    reason = f"{bucket} stays" if stays else f"{bucket} is deleted with all its objects"
+    return Change(action=Action.REMOVE, subject=names.subject(claim), reason=reason)
+
+
+def created_claims(facts: Facts) -> Iterator[Claim]:
+    for namespace, name, binding in bindings.all_recorded(facts):
+        asked = BucketClass(
+            name=binding.storage_class,
+            provisioner=names.PROVISIONER,
+            reclaim_policy="Retain" if binding.retain else "Delete",
+            store=binding.store,
+            namespace=facts.namespace,
+            bucket=binding.bucket if binding.granted else "",
+            region=binding.region,
+        )
+        yield Child(
+            key=ObjectKey(names.KIND, namespace, name),
+            spec=ClaimSpec(storage_class_name=asked.name, bucket_name=binding.bucket),
+            context=Context(storage_class=asked),
+        )
+
+
+def store_of(claim: Claim, _field: str) -> str:
+    """The name of the object store that cannot be deleted while the claim exists."""
+    context: Context = claim.context
+    told = context.object_bucket.state.get("objectStoreName") if context.object_bucket else ""
+    return told or (context.storage_class.store if context.storage_class else "")

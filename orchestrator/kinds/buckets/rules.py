@@ -1,0 +1,97 @@
+"""Finds the mistakes in a claim, and in the StorageClass that it names."""
+
+import re
+from collections.abc import Iterator
+
+from orchestrator.kinds.buckets import additional_config, names
+from orchestrator.kinds.buckets.context import BucketClass, Context
+from orchestrator.kinds.buckets.spec import ClaimSpec
+from orchestrator.model import operator_settings
+from orchestrator.model.manifest.fields import closest_match
+from orchestrator.model.manifest.problems import Finding
+from orchestrator.model.manifest.support import Platform
+from orchestrator.model.objects import Child
+
+_CLASS = ("spec", "storageClassName")
+_BUCKET = re.compile(r"(?!.*(\.\.|\.-|-\.))(?![0-9.]+$)[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]")
+_EXISTING_BUCKET = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.-]*")
+_LONGEST_NAME = 253
+
+
+def check(claim: Child[ClaimSpec]) -> Iterator[Finding]:
+    """What is bound already is not checked again: Rook's rules for it may have been wider."""
+    context: Context = claim.context
+    if context.object_bucket is None:
+        yield from _check_new(claim, context)
+    applied = context.object_bucket.config if context.object_bucket else {}
+    for key, text in claim.spec.additional_config.items():
+        if applied.get(key) != text:
+            yield from _check_config(key, text, context)
+
+
+def _check_new(claim: Child[ClaimSpec], context: Context) -> Iterator[Finding]:
+    name = claim.spec.storage_class_name
+    if not name:
+        yield Finding(_CLASS, "is required", "name a StorageClass for buckets")
+    elif context.storage_class:
+        for message, remedy in _class_mistakes(context.storage_class, context):
+            yield Finding(_CLASS, message, remedy, name)
+        yield from _check_bucket_name(claim, context.storage_class)
+    elif context.platform is Platform.HOSTS:
+        yield Finding(_CLASS, "is no StorageClass in this file", "add the StorageClass", name)
+    if len(names.object_bucket_name(claim.key.namespace, claim.key.name)) > _LONGEST_NAME:
+        yield Finding(("metadata", "name"), "is too long for its ObjectBucket", "shorten it")
+
+
+def _class_mistakes(asked: BucketClass, context: Context) -> Iterator[tuple[str, str]]:
+    anywhere = context.platform is Platform.HOSTS and asked.is_for_ceph
+    right = _provisioners(asked.namespace or "NAMESPACE", context.settings)
+    if not (asked.store and asked.namespace):
+        remedy = "give it the parameters objectStoreName and objectStoreNamespace"
+        yield "is a StorageClass that names no object store", remedy
+    elif not anywhere and asked.provisioner not in right:
+        message = f"is a StorageClass of the provisioner {asked.provisioner or '(none)'}"
+        yield message, f"give it the provisioner {right[0]}"
+    if asked.reclaim_policy not in {"Delete", "Retain"}:
+        yield f"has the reclaimPolicy {asked.reclaim_policy}", "write Delete or Retain"
+    if asked.bucket and not _EXISTING_BUCKET.fullmatch(asked.bucket):
+        yield f"names the bucket {asked.bucket!r}", "name an existing bucket, without a tenant"
+
+
+def _provisioners(namespace: str, settings: operator_settings.OperatorSettings) -> list[str]:
+    if settings.provisioner_prefix:
+        return [f"{settings.provisioner_prefix}.{names.PROVISIONER}"]
+    forms = {True: f"{namespace}.{names.PROVISIONER}", False: names.PROVISIONER}
+    return [
+        name for form, name in forms.items() if settings.provisioner_by_namespace in {form, None}
+    ]
+
+
+def _check_bucket_name(claim: Child[ClaimSpec], asked: BucketClass) -> Iterator[Finding]:
+    spec, path = claim.spec, ("spec", "bucketName")
+    remedy = "use 3 to 63 lower-case letters, digits, dashes and dots, with a letter"
+    if asked.bucket:
+        return  # as in Rook, the bucket of the class wins
+    if spec.bucket_name:
+        if not _BUCKET.fullmatch(spec.bucket_name):
+            yield Finding(path, "is no valid name of a bucket", remedy, spec.bucket_name)
+    elif not spec.generate_bucket_name:
+        yield Finding(path, "is required", "add bucketName or generateBucketName")
+    elif not _BUCKET.fullmatch(names.generated_bucket_name(claim, spec.generate_bucket_name)):
+        path = ("spec", "generateBucketName")
+        yield Finding(path, "cannot begin the name of a bucket", remedy, spec.generate_bucket_name)
+
+
+def _check_config(key: str, text: str, context: Context) -> Iterator[Finding]:
+    path, allowed = ("spec", "additionalConfig", key), context.settings.claim_config
+    if key not in additional_config.KEYS:
+        near = closest_match(key, additional_config.KEYS)
+        yield Finding(path, "is not known", f"did you mean {near}?" if near else "remove it")
+    elif allowed is not None and key not in allowed:
+        remedy = f"remove it, or ask an admin to add it to {operator_settings.CLAIM_CONFIG}"
+        yield Finding(path, "is not allowed", remedy)
+    else:
+        try:
+            additional_config.convert(key, text)
+        except ValueError as error:
+            yield Finding(path, f"cannot be used: {error}", "correct it", text)

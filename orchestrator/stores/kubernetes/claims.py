@@ -1,0 +1,47 @@
+"""Names the objects around an ObjectBucketClaim, and lets them go when the claim goes."""
+
+from functools import partial
+
+from orchestrator.kinds.buckets import context
+from orchestrator.kinds.buckets.names import FINALIZER, GROUP, LABEL, VERSION, object_bucket_name
+from orchestrator.stores.kubernetes.clusters import change_finalizers, key_of, metadata, uid_of
+from orchestrator.stores.kubernetes.connection import CONFIG_MAP, SECRET, Connection, Kind, Object
+
+__all__ = ["DELIVERED", "LABEL", "OBJECT_BUCKET", "STORAGE_CLASS", "WITHOUT_NAMESPACE", "release"]
+
+OBJECT_BUCKET = Kind(f"{GROUP}/{VERSION}", "ObjectBucket")
+STORAGE_CLASS = Kind("storage.k8s.io/v1", "StorageClass")
+WITHOUT_NAMESPACE = {kind.name: kind for kind in (OBJECT_BUCKET, STORAGE_CLASS)}
+DELIVERED = {kind.name: kind for kind in (SECRET, CONFIG_MAP)}
+"""What a claim gets in its own namespace. Both have the label LABEL."""
+
+
+def release(connection: Connection, claim: Object) -> None:
+    """Delete the claim's ObjectBucket, and remove the finalizers of its Secret and ConfigMap.
+
+    Kubernetes deletes these two together with their owner, the claim.
+    """
+    for kind in DELIVERED.values():
+        change_finalizers(connection, kind, partial(_delivered, connection, kind, claim), _without)
+    read = partial(_object_bucket, connection, claim)
+    if found := read():
+        connection.delete(OBJECT_BUCKET, "", key_of(found).name, uid=uid_of(found))
+        change_finalizers(connection, OBJECT_BUCKET, read, _without)
+
+
+def _delivered(connection: Connection, kind: Kind, claim: Object) -> Object | None:
+    """After `kubectl delete --cascade=orphan` the object has our finalizer, but no owner."""
+    key = key_of(claim)
+    found = connection.get(kind, key.namespace, key.name)
+    orphaned = found and not metadata(found).get("ownerReferences")
+    return found if found and (orphaned or context.is_owned(found, claim)) else None
+
+
+def _object_bucket(connection: Connection, claim: Object) -> Object | None:
+    key = key_of(claim)
+    found = connection.get(OBJECT_BUCKET, "", object_bucket_name(key.namespace, key.name))
+    return found if found and context.is_bound_to(found, claim) else None
+
+
+def _without(finalizers: list[str]) -> list[str]:
+    return [one for one in finalizers if one != FINALIZER]

@@ -1,0 +1,101 @@
+"""Changes the policy of a bucket, and keeps the statements that others need."""
+
+from __future__ import annotations
+
+import json
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.client import S3Error
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.client import Client
+
+    Policy = dict[str, Any]
+
+_QUERY = {"policy": ""}
+_OF_CLAIMS = "obc-"
+_ALLOWED = (
+    "AbortMultipartUpload",
+    "DeleteObject",
+    "DeleteObjectVersion",
+    "GetBucketAcl",
+    "GetBucketCORS",
+    "GetBucketLocation",
+    "GetBucketTagging",
+    "GetBucketVersioning",
+    "GetObject",
+    "GetObjectAcl",
+    "GetObjectTagging",
+    "GetObjectVersion",
+    "GetObjectVersionAcl",
+    "ListBucket",
+    "ListBucketMultipartUploads",
+    "ListBucketVersions",
+    "ListMultipartUploadParts",
+    "PutObject",
+    "PutObjectAcl",
+    "PutObjectTagging",
+    "PutObjectVersionAcl",
+)
+"""A guest works with objects. Only the owner changes the settings of the bucket."""
+
+
+def with_grant(policy: Policy, bucket: str, user: str) -> Policy:
+    """An existing grant stays as it is, because Rook's grants allow more than ours."""
+    if any(_is_grant(one, user) for one in _statements(policy)):
+        return policy
+    statement = {
+        "Sid": user,
+        "Effect": "Allow",
+        "Principal": {"AWS": [f"arn:aws:iam:::user/{user}"]},
+        "Action": [f"s3:{action}" for action in _ALLOWED],
+        "Resource": [f"arn:aws:s3:::{bucket}", f"arn:aws:s3:::{bucket}/*"],
+    }
+    return {"Version": "2012-10-17", **policy, "Statement": [*_statements(policy), statement]}
+
+
+def without_grant(policy: Policy, user: str) -> Policy:
+    kept = [one for one in _statements(policy) if not _is_grant(one, user)]
+    return policy if kept == _statements(policy) else {**policy, "Statement": kept}
+
+
+def replaced(policy: Policy, text: str) -> Policy:
+    """The policy of `bucketPolicy`, with the grants that other claims have."""
+    wanted = json.loads(text) if text else {"Version": "2012-10-17"}
+    own = _statements(wanted)
+    ids = [one.get("Sid") for one in own if isinstance(one, dict)]
+    grants = [one for one in _statements(policy) if str(one.get("Sid")).startswith(_OF_CLAIMS)]
+    return {**wanted, "Statement": [*own, *(one for one in grants if one["Sid"] not in ids)]}
+
+
+def update(owner: Client, bucket: str, change: Callable[[Policy], Policy]) -> bool:
+    """Return whether the policy has changed."""
+    before = _read(owner, bucket)
+    after = change(before)
+    if after == before or not (_statements(before) or _statements(after)):
+        return False
+    if _statements(after):
+        owner.bucket("PUT", bucket, _QUERY, json.dumps(after).encode())
+    else:
+        owner.bucket("DELETE", bucket, _QUERY)
+    return True
+
+
+def _read(owner: Client, bucket: str) -> Policy:
+    try:
+        return dict(json.loads(owner.bucket("GET", bucket, _QUERY)))
+    except S3Error as error:
+        if error.code == "NoSuchBucketPolicy":
+            return {}
+        raise
+
+
+def _is_grant(statement: Mapping[str, Any], user: str) -> bool:
+    return statement.get("Sid") == user and statement.get("Effect") == "Allow"
+
+
+def _statements(policy: Mapping[str, Any]) -> list[Any]:
+    found = policy.get("Statement") or []
+    return list(found) if isinstance(found, list) else [found]

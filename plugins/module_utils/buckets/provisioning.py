@@ -1,0 +1,141 @@
+"""Gives a claim its user and its bucket, or access to an existing bucket."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.buckets import policies
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import owned
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import object_stores
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import bucket_files
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import access
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.buckets.records import (
+        Records,
+    )
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.buckets.store import Store
+
+    User = Mapping[str, Any]
+
+_QUOTAS = {
+    "user": {"maxObjects": "--max-objects", "maxSize": "--max-size"},
+    "bucket": {"bucketMaxObjects": "--max-objects", "bucketMaxSize": "--max-size"},
+}
+_NO_LIMIT = _NO_BUCKETS = -1
+
+
+class Provisioning:
+    """Works on one entry of the option `claims`. Each step can be repeated."""
+
+    def __init__(self, store: Store, records: Records, entry: Mapping[str, Any]) -> None:
+        self._store, self._records, self._entry = store, records, entry
+        self._binding = dict(entry["binding"])
+        self._bucket, self._user = self._binding["bucket"], self._binding["user"]
+
+    def look(self) -> tuple[User | None, str | None]:
+        """Return the user and the owner of the bucket. Raise HostError to refuse the claim."""
+        user, owner = self._store.user(self._user), self._store.owner(self._bucket)
+        if user is None and not self._binding["own_user"]:
+            raise HostError(f"bucketOwner {self._user} is no user of {self._store.name}")
+        if user and any(str(user.get(flag)).lower() == "true" for flag in ("system", "admin")):
+            raise HostError(f"user {self._user} administers the store, so no claim gets its keys")
+        if self._binding["granted"]:
+            if owner is None:
+                raise HostError(f"its StorageClass names bucket {self._bucket}, which is missing")
+        elif owner is not None and not self._is_own(owner):
+            raise HostError(
+                f"bucket {self._bucket} exists already and is not this claim's, so it stays with "
+                "its owner. Choose another bucketName, or use a StorageClass that names the bucket"
+            )
+        return user, owner
+
+    def _is_own(self, owner: str) -> bool:
+        """The user of `bucketOwner` may have buckets that no claim has made."""
+        return owner == self._user and bool(self._binding["own_user"] or self._entry["known"])
+
+    def apply(self) -> tuple[dict[str, str], dict[str, str]]:
+        """Return the two keys and the five other variables."""
+        found, owner = self.look()
+        changed = self._changed_keys(everything=found is None or owner is None)
+        # An empty digest marks a value that may be applied. So it is cleared if it is removed.
+        unsure = {**self._binding["config"], **dict.fromkeys(changed, "")}
+        self._records.begin({**self._binding, "config": unsure})
+        user = found or self._create_user()
+        if owner is None:
+            self._store.s3(user).bucket("PUT", self._bucket)
+            self._store.note(f"create bucket {self._bucket}")
+        elif owner != self._user and (found is None or not self._binding["ready"]):
+            self._grant(owner)
+        self._configure(user, changed)
+        return self._finish(user)
+
+    def _changed_keys(self, *, everything: bool) -> list[str]:
+        before, after = self._binding["config"], self._entry["digests"]
+        keys = sorted({*before, *after})
+        return [key for key in keys if everything or before.get(key) != after.get(key)]
+
+    def _create_user(self) -> User:
+        most = _NO_BUCKETS if self._binding["granted"] else 1
+        named = (f"--uid={self._user}", f"--display-name={self._user}")
+        output = self._store.change("user", "create", *named, f"--max-buckets={most}")
+        return dict(object_stores.parse_json(output))
+
+    def _grant(self, owner: str) -> None:
+        found = self._store.user(owner)
+        if found is None:
+            raise HostError(f"bucket {self._bucket} belongs to no user who could grant access")
+        change = partial(policies.with_grant, bucket=self._bucket, user=self._user)
+        if policies.update(self._store.s3(found), self._bucket, change):
+            self._store.note(f"grant {self._user} access to bucket {self._bucket}")
+
+    def _configure(self, user: User, changed: Collection[str]) -> None:
+        if self._binding["own_user"]:
+            self._set_quota("user", changed, f"--uid={self._user}")
+        if self._binding["granted"]:
+            return
+        self._set_quota("bucket", changed, f"--bucket={self._bucket}")
+        config = self._entry["config"]
+        if "bucketPolicy" in changed:
+            change = partial(policies.replaced, text=config.get("bucketPolicy", ""))
+            if policies.update(self._store.s3(user), self._bucket, change):
+                self._store.note(f"set the policy of bucket {self._bucket}")
+        if "bucketLifecycle" in changed:
+            body = config.get("bucketLifecycle", "").encode()
+            method = "PUT" if body else "DELETE"
+            self._store.s3(user).bucket(method, self._bucket, {"lifecycle": ""}, body)
+            self._store.note(f"set the lifecycle of bucket {self._bucket}")
+
+    def _set_quota(self, scope: str, changed: Collection[str], target: str) -> None:
+        options = _QUOTAS[scope]
+        if not any(key in changed for key in options):
+            return
+        limits = {name: self._entry["config"].get(key, _NO_LIMIT) for key, name in options.items()}
+        words = (target, f"--quota-scope={scope}")
+        self._store.change("quota", "set", *words, *(f"{k}={v}" for k, v in limits.items()))
+        limited = any(value != _NO_LIMIT for value in limits.values())
+        self._store.change("quota", "enable" if limited else "disable", *words)
+
+    def _finish(self, user: User) -> tuple[dict[str, str], dict[str, str]]:
+        if not self._binding["host"]:
+            found = self._store.endpoint()
+            self._binding.update(host=found.host, port=str(found.port))
+        pair = access.keys_in(user)
+        keys = {"AWS_ACCESS_KEY_ID": pair.access, "AWS_SECRET_ACCESS_KEY": pair.secret}
+        variables = {
+            "BUCKET_HOST": self._binding["host"],
+            "BUCKET_NAME": self._bucket,
+            "BUCKET_PORT": self._binding["port"],
+            "BUCKET_REGION": self._binding["region"],
+            "BUCKET_SUBREGION": "",
+        }
+        file = owned.digest(bucket_files.content({**keys, **variables}))
+        done = {"ready": True, "config": self._entry["digests"], "file": file}
+        self._records.write({**self._binding, **done})
+        return keys, variables

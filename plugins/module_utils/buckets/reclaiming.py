@@ -1,0 +1,62 @@
+"""Takes from a deleted claim its bucket, or only its access."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.buckets import policies
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.buckets.records import (
+        Records,
+    )
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.buckets.store import Store
+
+
+def reclaim(store: Store, records: Records, binding: Mapping[str, Any]) -> None:
+    """Each step can be repeated. The record goes last."""
+    if store.exists():
+        _leave_bucket(store, records, binding)
+        if binding["own_user"]:
+            _end_access(store, binding["user"])
+    records.delete()
+
+
+def _leave_bucket(store: Store, records: Records, binding: Mapping[str, Any]) -> None:
+    """A bucket is deleted only while the claim's user owns it. An admin may have given it away."""
+    bucket, user = binding["bucket"], binding["user"]
+    owner = store.owner(bucket)
+    if owner is None:
+        return
+    if owner != user:
+        _revoke(store, bucket, owner, user)
+    elif binding["granted"]:
+        return
+    elif binding["retain"]:
+        records.retain(binding)
+    else:
+        store.change("bucket", "rm", f"--bucket={bucket}", "--purge-objects")
+
+
+def _revoke(store: Store, bucket: str, owner: str, user: str) -> None:
+    found = store.user(owner)
+    if not found or not found.get("keys"):
+        return  # nobody can edit the policy; without its user, the statement allows nothing
+    if policies.update(store.s3(found), bucket, partial(policies.without_grant, user=user)):
+        store.note(f"revoke the access of {user} to bucket {bucket}")
+
+
+def _end_access(store: Store, name: str) -> None:
+    """Remove the user. A user who has buckets stays, and gets keys that no application knows."""
+    user, uid = store.user(name), f"--uid={name}"
+    if user is None:
+        return
+    if not store.has_buckets(name):
+        store.change("user", "rm", uid)
+        return
+    store.change("key", "create", uid, "--key-type=s3", "--gen-access-key", "--gen-secret")
+    for key in user.get("keys") or ():
+        store.change("key", "rm", uid, "--key-type=s3", f"--access-key={key['access_key']}")

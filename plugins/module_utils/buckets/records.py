@@ -1,0 +1,40 @@
+"""Stores in the mons which bucket and which user a claim has."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_keys
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import made_objects
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+
+class Records:
+    """The record of one claim, and the record that its bucket gets if it outlives the claim."""
+
+    def __init__(self, ceph: CephClient, claim: str, binding: Mapping[str, Any]) -> None:
+        self._ceph = ceph
+        place = f"{claim.partition('/')[0]}/{binding['store']}/{binding['bucket']}"
+        self._own = f"{made_objects.PREFIX}ObjectBucketClaim/{claim}"
+        self._retained = f"{made_objects.PREFIX}RetainedBucket/{place}"
+
+    def write(self, binding: Mapping[str, Any]) -> None:
+        if config_keys.get(self._ceph, self._own) != binding:
+            config_keys.put(self._ceph, self._own, binding)
+
+    def begin(self, binding: Mapping[str, Any]) -> None:
+        """From now on, no other claim can take a retained bucket back."""
+        self.write(binding)
+        self._ceph.command("config-key rm", key=self._retained)
+
+    def retain(self, binding: Mapping[str, Any]) -> None:
+        config_keys.put(self._ceph, self._retained, binding)
+
+    def delete(self) -> None:
+        self._ceph.command("config-key rm", key=self._own)

@@ -1,0 +1,96 @@
+"""Reads and changes the users and buckets of one object store."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    object_stores,
+    object_users,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import access, client
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+_NO_BUCKET = ("(2) No such file", "(2002)", "NoSuchBucket")
+
+
+class Store:
+    """`location` has the field `store`, and may have `realm`, `zonegroup` and `zone`.
+
+    `namespace` is that of the cluster in Kubernetes. `done` gets a line for each change.
+    """
+
+    def __init__(
+        self, ceph: CephClient, location: Mapping[str, Any], namespace: str, done: list[str]
+    ) -> None:
+        self._ceph, self._location, self._namespace, self._done = ceph, location, namespace, done
+        self._endpoint: client.Endpoint | HostError | None = None
+        self._exists = False
+        self.name = str(location["store"])
+
+    def exists(self) -> bool:
+        """Ask this first: `radosgw-admin` would create the pools of a missing store."""
+        if not self._exists:
+            zone = self._location.get("zone") or self.name
+            pools = {one["pool_name"] for one in self._ceph.command("osd dump")["pools"]}
+            self._exists = f"{zone}.rgw.meta" in pools or (
+                ".rgw.root" in pools and zone in (self._query("zone", "list").get("zones") or ())
+            )
+        return self._exists
+
+    def endpoint(self) -> client.Endpoint:
+        """A failure is remembered too, so that only the first claim waits for a dead gateway."""
+        if self._endpoint is None:
+            try:
+                self._endpoint = access.find_endpoint(self._ceph, self._location, self._namespace)
+            except HostError as error:
+                self._endpoint = error
+        if isinstance(self._endpoint, HostError):
+            raise self._endpoint
+        return self._endpoint
+
+    def user(self, name: str) -> Mapping[str, Any] | None:
+        """The result has the user's secret keys."""
+        try:
+            return dict(self._query("user", "info", f"--uid={name}"))
+        except HostError as error:
+            if object_users.UNKNOWN in str(error):
+                return None
+            raise
+
+    def owner(self, bucket: str) -> str | None:
+        """None if there is no such bucket."""
+        try:
+            return str(self._query("metadata", "get", f"bucket:{bucket}")["data"]["owner"])
+        except HostError as error:
+            if any(words in str(error) for words in _NO_BUCKET):
+                return None
+            raise
+
+    def has_buckets(self, user: str) -> bool:
+        answer = self._query("bucket", "list", "--max-entries=1", f"--uid={user}")
+        return bool(answer.get("buckets", answer) if isinstance(answer, dict) else answer)
+
+    def change(self, *words: str) -> str:
+        """Run `radosgw-admin`. Its output may have keys."""
+        output = object_stores.run_for_user(self._location, words)
+        self.note(" ".join(word for word in words if not word.startswith("--access-key")))
+        return output
+
+    def note(self, change: str) -> None:
+        self._done.append(f"{self.name}: {change}")
+
+    def s3(self, user: Mapping[str, Any]) -> client.Client:
+        return client.Client(self.endpoint(), access.keys_in(user))
+
+    def _query(self, *words: str) -> Any:  # noqa: ANN401 - JSON
+        return object_stores.query_for_user(self._location, words)

@@ -1,0 +1,48 @@
+"""Writes and reports the files from which applications read the variables of a bucket claim."""
+
+from __future__ import annotations
+
+import shlex
+import stat
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import owned
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+FOLDER = Path("/etc/ceph/buckets")
+MODE = 0o600
+
+
+def content(variables: Mapping[str, str]) -> str:
+    """Lines that both a shell and systemd's EnvironmentFile can read."""
+    lines = (f"{name}={value and shlex.quote(value)}\n" for name, value in variables.items())
+    return "".join(sorted(lines))
+
+
+def path_of(claim: str) -> Path:
+    """The file of a claim, which is given as NAMESPACE/NAME."""
+    namespace, _, name = claim.partition("/")
+    if not namespace or not name or "/" in name or namespace.startswith("."):
+        raise managed_file.HostError(f"{claim!r} must be NAMESPACE/NAME")
+    return FOLDER / namespace / f"{name}.env"
+
+
+def paths() -> list[Path]:
+    return sorted(FOLDER.glob("*/*.env"))
+
+
+def collect() -> dict[str, str]:
+    """The digest of each claim's file. It is empty if the file has another mode."""
+    return {f"{path.parent.name}/{path.stem}": _digest(path) for path in paths()}
+
+
+def _digest(path: Path) -> str:
+    try:
+        private = stat.S_IMODE(path.stat().st_mode) == MODE
+        return owned.digest(managed_file.read(str(path))) if private else ""
+    except OSError:
+        return ""

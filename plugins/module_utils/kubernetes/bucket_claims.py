@@ -1,0 +1,146 @@
+"""Writes the Secret, the ConfigMap and the ObjectBucket of an ObjectBucketClaim, as in Rook."""
+
+from __future__ import annotations
+
+import base64
+import hashlib
+import json
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.api import (
+    KubernetesError,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.api import Api
+
+    Object = dict[str, Any]
+
+VERSION, CLAIM, OBJECT_BUCKET = "objectbucket.io/v1alpha1", "ObjectBucketClaim", "ObjectBucket"
+FINALIZER = "objectbucket.io/finalizer"
+LABEL = "bucket-provisioner"
+DIGEST = "ceph-orchestrator/digest"
+
+
+def object_bucket_name(claim: str) -> str:
+    return f"obc-{claim.replace('/', '-')}"
+
+
+def release(api: Api, claim: str) -> bool:
+    """Note in the ObjectBucket that Ceph has let go of the claim."""
+    found = api.get(OBJECT_BUCKET, object_bucket_name(claim))
+    return found is not None and _set_phase(api, found, "Released")
+
+
+def _set_phase(api: Api, found: Object, phase: str) -> bool:
+    status = found.get("status") or {}
+    if status.get("phase") == phase:
+        return False
+    api.replace_status({**found, "status": {**status, "phase": phase}})
+    return True
+
+
+class Delivery:
+    """Works on one entry of the option `claims`. `written` gets the kinds that have changed."""
+
+    def __init__(self, api: Api, entry: Mapping[str, Any]) -> None:
+        self._namespace, _, self._name = entry["claim"].partition("/")
+        self._api, self._entry = api.elsewhere(self._namespace), entry
+        self.written: list[str] = []
+
+    def write(self, keys: Mapping[str, str], variables: Mapping[str, str]) -> None:
+        claim = self._api.get(CLAIM, self._name)
+        if claim is None or claim["metadata"]["uid"] != self._entry["uid"]:
+            raise KubernetesError("the claim is gone")
+        if "Secret" in self._entry["outdated"]:
+            data = {name: base64.b64encode(keys[name].encode()).decode() for name in sorted(keys)}
+            digest = hashlib.sha256(json.dumps(list(data.values())).encode()).hexdigest()
+            self._write_owned("Secret", data, {DIGEST: digest})
+        if "ConfigMap" in self._entry["outdated"]:
+            self._write_owned("ConfigMap", variables, {})
+        self._write_object_bucket(variables)
+        self._complete_claim(variables["BUCKET_NAME"])
+
+    @property
+    def _reference(self) -> Object:
+        return {"apiVersion": VERSION, "kind": CLAIM, "name": self._name, "uid": self._entry["uid"]}
+
+    def _metadata(self, name: str) -> Object:
+        return {"name": name, "labels": {LABEL: self._entry["label"]}, "finalizers": [FINALIZER]}
+
+    def _write_owned(self, kind: str, data: Mapping[str, str], notes: Mapping[str, str]) -> None:
+        live = self._owned(kind)
+        owner = {**self._reference, "controller": True, "blockOwnerDeletion": True}
+        new = {**self._metadata(self._name), "ownerReferences": [owner]}
+        base = live or {"apiVersion": "v1", "kind": kind, "metadata": new}
+        annotations = {**(base["metadata"].get("annotations") or {}), **notes}
+        metadata = {**base["metadata"], **({"annotations": annotations} if annotations else {})}
+        self._save(
+            live, {**base, "metadata": metadata, "data": {**(base.get("data") or {}), **data}}
+        )
+
+    def _owned(self, kind: str) -> Object | None:
+        """Return the claim's Secret or ConfigMap. One that a user has deleted is let go first."""
+        live = self._api.get(kind, self._name)
+        if live is None:
+            return None
+        metadata = live["metadata"]
+        if self._entry["uid"] not in [one["uid"] for one in metadata.get("ownerReferences") or ()]:
+            raise KubernetesError(f"{kind} {self._name} is not this claim's, so it stays as it is")
+        if not metadata.get("deletionTimestamp"):
+            return live
+        others = [one for one in metadata.get("finalizers") or () if one != FINALIZER]
+        self._api.replace({**live, "metadata": {**metadata, "finalizers": others}})
+        return None
+
+    def _write_object_bucket(self, variables: Mapping[str, str]) -> None:
+        """An existing ObjectBucket keeps its reclaim policy, because an admin may change that."""
+        name = object_bucket_name(self._entry["claim"])
+        live = self._api.get(OBJECT_BUCKET, name)
+        base = live or self._new_object_bucket(name, variables)
+        spec, reference = base["spec"], {**self._reference, "namespace": self._namespace}
+        theirs = spec.get("claimRef") or {}
+        if (theirs.get("namespace"), theirs.get("name")) != (self._namespace, self._name):
+            raise KubernetesError(f"ObjectBucket {name} belongs to another claim")
+        endpoint = {
+            **spec["endpoint"],
+            "bucketHost": variables["BUCKET_HOST"],
+            "bucketPort": int(variables["BUCKET_PORT"]),
+            "additionalConfig": self._entry["config"],
+        }
+        spec = {**spec, "claimRef": {**theirs, **reference}, "endpoint": endpoint}
+        if _set_phase(self._api, self._save(live, {**base, "spec": spec}), "Bound"):
+            self.written.append(f"phase of {OBJECT_BUCKET}")
+
+    def _new_object_bucket(self, name: str, variables: Mapping[str, str]) -> Object:
+        spec = {
+            "storageClassName": self._entry["storage_class"],
+            "reclaimPolicy": self._entry["reclaim_policy"],
+            "claimRef": {**self._reference, "namespace": self._namespace},
+            "additionalState": self._entry["additional_state"],
+            "endpoint": {
+                "bucketName": variables["BUCKET_NAME"],
+                "region": variables["BUCKET_REGION"],
+                "subRegion": variables["BUCKET_SUBREGION"],
+            },
+        }
+        metadata = self._metadata(name)
+        return {"apiVersion": VERSION, "kind": OBJECT_BUCKET, "metadata": metadata, "spec": spec}
+
+    def _complete_claim(self, bucket: str) -> None:
+        live = self._api.get(CLAIM, self._name)
+        if live is None or live["metadata"]["uid"] != self._entry["uid"]:
+            return
+        named = {"bucketName": bucket, "objectBucketName": object_bucket_name(self._entry["claim"])}
+        labels = {LABEL: self._entry["label"], **(live["metadata"].get("labels") or {})}
+        metadata = {**live["metadata"], "labels": labels}
+        self._save(live, {**live, "metadata": metadata, "spec": {**live["spec"], **named}})
+
+    def _save(self, live: Object | None, wanted: Object) -> Object:
+        if live == wanted:
+            return wanted
+        saved = self._api.replace(wanted) if live else self._api.create(wanted)
+        self.written.append(wanted["kind"])
+        return saved

@@ -1,0 +1,251 @@
+"""Gives bucket claims their buckets and users, and takes them away."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_bucket_claim
+short_description: Keep the buckets and users of bucket claims
+version_added: 0.2.0
+description:
+  - Creates a user and a bucket for each claim, or lets the user into an existing bucket.
+  - A bucket that belongs to another user is never taken or deleted.
+  - If one claim fails, the others are still served. The module then fails and names each.
+  - The result for O(claims) has keys, so use C(no_log).
+extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
+options:
+  namespace:
+    description: In Kubernetes, the namespace of the cluster. The store's Service is there.
+    type: str
+    default: ""
+  claims:
+    description: The claims that must have their bucket.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      claim:
+        description: The claim, as C(NAMESPACE/NAME).
+        type: str
+        required: true
+      binding:
+        description:
+          - The record of the claim, which is stored in the mons.
+          - C(store), C(bucket) and C(user) are required. With C(granted) the bucket must exist,
+            and the user gets only access to it. Without C(own_user) the user must exist, and is
+            never changed. Without C(retain) the bucket is deleted with the claim.
+        type: dict
+        required: true
+      location:
+        description: The C(realm) and the C(zonegroup), if they are not named after the store.
+        type: dict
+        default: {}
+      known:
+        description: Whether an earlier run has chosen this bucket for a claim.
+        type: bool
+        default: false
+      config:
+        description:
+          - C(maxObjects), C(maxSize), C(bucketMaxObjects) and C(bucketMaxSize) as numbers,
+            C(bucketPolicy) as JSON, and C(bucketLifecycle) as XML.
+        type: dict
+        default: {}
+      digests:
+        description:
+          - A short text for each value of I(config). A value is applied if its text differs from
+            that in C(config) of I(binding). It is cleared if only I(binding) has it.
+        type: dict
+        default: {}
+  removed:
+    description: The claims that lose their bucket or their access.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      claim:
+        description: The claim, as C(NAMESPACE/NAME).
+        type: str
+        required: true
+      binding:
+        description:
+          - The record of the claim, which is stored in the mons.
+          - C(store), C(bucket) and C(user) are required. With C(granted) the bucket must exist,
+            and the user gets only access to it. Without C(own_user) the user must exist, and is
+            never changed. Without C(retain) the bucket is deleted with the claim.
+        type: dict
+        required: true
+      location:
+        description: The C(realm) and the C(zonegroup), if they are not named after the store.
+        type: dict
+        default: {}
+attributes:
+  diff_mode:
+    description: It shows the changes.
+    support: full
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Give a claim its bucket
+  ceph_orchestrator.ceph.ceph_bucket_claim:
+    claims:
+      - claim: shop/photos
+        binding: {store: objects, bucket: photos, user: obc-shop-photos}
+  register: served
+  no_log: true
+"""
+
+RETURN = r"""
+commands:
+  description: What was done. In check mode it names the claims that would be worked on.
+  returned: always
+  type: list
+  elements: str
+  sample: ["objects: create bucket photos"]
+secrets:
+  description: The two keys of each claim that was served.
+  returned: always
+  type: dict
+  sample: {shop/photos: {AWS_ACCESS_KEY_ID: "********", AWS_SECRET_ACCESS_KEY: "********"}}
+variables:
+  description: The five other variables of each claim that was served.
+  returned: always
+  type: dict
+  sample: {shop/photos: {BUCKET_NAME: photos, BUCKET_HOST: 192.0.2.1, BUCKET_PORT: "80"}}
+reclaimed:
+  description: The claims of O(removed) of which nothing is left to do.
+  returned: always
+  type: list
+  elements: str
+  sample: [shop/photos]
+"""
+
+
+from typing import TYPE_CHECKING, Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.buckets import reclaiming
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.buckets.provisioning import (
+    Provisioning,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.buckets.records import Records
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.buckets.store import Store
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    cluster,
+    commands,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.api import (
+    KubernetesError,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+    Entry = Mapping[str, Any]
+
+_REMOVED: dict[str, dict[str, Any]] = {
+    "claim": {"type": "str", "required": True},
+    "binding": {"type": "dict", "required": True},
+    "location": {"type": "dict", "default": {}},
+}
+_CLAIM: dict[str, dict[str, Any]] = {
+    **_REMOVED,
+    "known": {"type": "bool", "default": False},
+    "config": {"type": "dict", "default": {}},
+    "digests": {"type": "dict", "default": {}},
+}
+_BINDING = {
+    "granted": False,
+    "own_user": True,
+    "retain": True,
+    "ready": False,
+    "config": {},
+    "host": "",
+    "port": "",
+    "region": "",
+}
+
+
+class Claims:
+    """Works on one claim after the other, and collects the results."""
+
+    def __init__(self, ceph: CephClient, namespace: str, *, check: bool) -> None:
+        self._ceph, self._namespace, self._check = ceph, namespace, check
+        self._stores: dict[str, Store] = {}
+        self.done: list[str] = []
+        self.failures: list[str] = []
+        self.results: dict[str, Any] = {"secrets": {}, "variables": {}, "reclaimed": []}
+
+    def attempt(self, work: Callable[[Store, Records, Entry], None], given: Entry) -> None:
+        entry = {**given, "binding": {**_BINDING, **given["binding"]}}
+        try:
+            work(self._store(entry), Records(self._ceph, entry["claim"], entry["binding"]), entry)
+        except (CephError, HostError, KubernetesError, ValueError) as error:
+            # The orchestrator finds the message of each claim between the semicolons.
+            self.failures.append(f"bucket claim {entry['claim']}: {error}".replace("; ", ", "))
+
+    def serve(self, store: Store, records: Records, entry: Entry) -> None:
+        claim, work = entry["claim"], Provisioning(store, records, entry)
+        if self._check:
+            if store.exists():
+                work.look()
+            store.note(f"serve bucket claim {claim}")
+        elif store.exists():
+            self.results["secrets"][claim], self.results["variables"][claim] = work.apply()
+        else:
+            raise HostError(f"there is no object store {store.name}")
+
+    def reclaim(self, store: Store, records: Records, entry: Entry) -> None:
+        if not self._check:
+            reclaiming.reclaim(store, records, entry["binding"])
+        store.note(f"end bucket claim {entry['claim']}")
+        self.results["reclaimed"].append(entry["claim"])
+
+    def _store(self, entry: Entry) -> Store:
+        name = entry["binding"]["store"]
+        if not name:
+            raise HostError("its ObjectBucket names no object store: create its StorageClass again")
+        if name not in self._stores:
+            location = {**entry["location"], "store": name}
+            self._stores[name] = Store(self._ceph, location, self._namespace, self.done)
+        return self._stores[name]
+
+
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
+    if module.check_mode and cluster.lacks_connection_files():
+        new = [f"serve bucket claim {one['claim']}" for one in module.params["claims"]]
+        return {**commands.result(new), "secrets": {}, "variables": {}, "reclaimed": []}
+    with cluster.connect(module.params) as ceph:
+        claims = Claims(ceph, module.params["namespace"], check=module.check_mode)
+        for entry in module.params["claims"]:
+            claims.attempt(claims.serve, entry)
+        for entry in module.params["removed"]:
+            claims.attempt(claims.reclaim, entry)
+    result = commands.result_or_fail(module, claims.done, claims.failures, **claims.results)
+    return {**result, **claims.results}
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            **cluster.ARGUMENTS,
+            "namespace": {"type": "str", "default": ""},
+            "claims": {"type": "list", "elements": "dict", "default": [], "options": _CLAIM},
+            "removed": {"type": "list", "elements": "dict", "default": [], "options": _REMOVED},
+        },
+        supports_check_mode=True,
+    )
+    cluster.run_and_exit(module, _reconcile)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,105 @@
+"""Writes and removes the files with the variables of bucket claims."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_bucket_file
+short_description: Keep the files from which applications read how to reach their buckets
+version_added: 0.2.0
+description:
+  - The file of a claim is C(/etc/ceph/buckets/NAMESPACE/NAME.env). Only root can read it.
+extends_documentation_fragment: [ceph_orchestrator.ceph.changing]
+options:
+  claims:
+    description: The claims that have a file on this host, each as C(NAMESPACE/NAME).
+    type: list
+    elements: str
+    default: []
+  removed:
+    description: The claims whose file is removed.
+    type: list
+    elements: str
+    default: []
+  secrets:
+    description: The result C(secrets) of M(ceph_orchestrator.ceph.ceph_bucket_claim).
+    type: dict
+    default: {}
+  variables:
+    description: The result C(variables) of that module. A claim without them is skipped.
+    type: dict
+    default: {}
+attributes:
+  diff_mode:
+    description: It shows the names of the files.
+    support: full
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Write the file of a claim
+  ceph_orchestrator.ceph.ceph_bucket_file:
+    claims: [shop/photos]
+    secrets: "{{ served.secrets }}"
+    variables: "{{ served.variables }}"
+  no_log: true
+"""
+
+RETURN = r"""
+commands:
+  description: What was done, or would be done in check mode.
+  returned: success
+  type: list
+  elements: str
+  sample: [write /etc/ceph/buckets/shop/photos.env]
+"""
+
+
+from typing import TYPE_CHECKING, Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import commands
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import bucket_files
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+
+def _files(given: Mapping[str, Any]) -> Iterator[managed_file.ManagedFile]:
+    for claim in given["claims"]:
+        if claim in given["variables"]:
+            text = bucket_files.content({**given["secrets"][claim], **given["variables"][claim]})
+            yield managed_file.ManagedFile(
+                str(bucket_files.path_of(claim)), text, bucket_files.MODE
+            )
+
+
+def _reconcile(given: Mapping[str, Any], *, check: bool) -> list[str]:
+    outdated = managed_file.outdated_files(_files(given))
+    gone = [path for path in map(bucket_files.path_of, given["removed"]) if path.exists()]
+    if not check:
+        for file in outdated:
+            managed_file.write(file)
+        for path in gone:
+            path.unlink()
+    return [*(f"write {file.path}" for file in outdated), *(f"remove {path}" for path in gone)]
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            "claims": {"type": "list", "elements": "str", "default": []},
+            "removed": {"type": "list", "elements": "str", "default": []},
+            "secrets": {"type": "dict", "default": {}, "no_log": True},
+            "variables": {"type": "dict", "default": {}},
+        },
+        supports_check_mode=True,
+    )
+    try:
+        module.exit_json(**commands.result(_reconcile(module.params, check=module.check_mode)))
+    except (managed_file.HostError, OSError) as error:
+        module.fail_json(msg=str(error))
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,155 @@
+"""Writes the Kubernetes objects that tell an application how to reach the bucket of its claim."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_kubernetes_bucket_claim
+short_description: Keep the Secret, ConfigMap and ObjectBucket of ObjectBucketClaims
+version_added: 0.2.0
+description:
+  - The Secret and the ConfigMap have the name and the namespace of their claim. An object of that
+    name is never changed if the claim does not own it.
+  - If one claim fails, the others are still served. The module then fails and names each.
+extends_documentation_fragment: [ceph_orchestrator.ceph.changing]
+options:
+  claims:
+    description: The claims whose objects are written.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      claim:
+        description: The claim, as C(NAMESPACE/NAME).
+        type: str
+        required: true
+      uid:
+        description: The claim's uid.
+        type: str
+        required: true
+      label:
+        description: The value of the label C(bucket-provisioner).
+        type: str
+        required: true
+      outdated:
+        description: C(Secret) and C(ConfigMap) are written only if they are in this list.
+        type: list
+        elements: str
+        default: [Secret, ConfigMap]
+      storage_class:
+        description: The name of the claim's StorageClass.
+        type: str
+        required: true
+      reclaim_policy:
+        description: The reclaim policy of a new ObjectBucket.
+        type: str
+        choices: [Delete, Retain]
+        default: Retain
+      config:
+        description: The C(additionalConfig) that is applied.
+        type: dict
+        default: {}
+      additional_state:
+        description: The C(additionalState) of a new ObjectBucket. It names the user and the store.
+        type: dict
+        required: true
+  released:
+    description: The claims whose ObjectBucket gets the phase Released, each as C(NAMESPACE/NAME).
+    type: list
+    elements: str
+    default: []
+  secrets:
+    description: The result C(secrets) of M(ceph_orchestrator.ceph.ceph_bucket_claim).
+    type: dict
+    default: {}
+  variables:
+    description: The result C(variables) of that module. A claim without them is skipped.
+    type: dict
+    default: {}
+attributes:
+  diff_mode:
+    description: It shows which objects change.
+    support: full
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Note that a claim has lost its bucket
+  ceph_orchestrator.ceph.ceph_kubernetes_bucket_claim:
+    released: [shop/photos]
+"""
+
+RETURN = r"""
+commands:
+  description: What was written. In check mode it names the claims that would be worked on.
+  returned: always
+  type: list
+  elements: str
+  sample: ["shop/photos: Secret"]
+"""
+
+
+from typing import TYPE_CHECKING, Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import commands
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import bucket_claims
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+_CLAIM: dict[str, dict[str, Any]] = {
+    "claim": {"type": "str", "required": True},
+    "uid": {"type": "str", "required": True},
+    "label": {"type": "str", "required": True},
+    "outdated": {"type": "list", "elements": "str", "default": ["Secret", "ConfigMap"]},
+    "storage_class": {"type": "str", "required": True},
+    "reclaim_policy": {"type": "str", "choices": ["Delete", "Retain"], "default": "Retain"},
+    "config": {"type": "dict", "default": {}},
+    "additional_state": {"type": "dict", "required": True},
+}
+
+
+def _write(api: kubernetes_api.Api, claim: str, entry: Any, given: Mapping[str, Any]) -> list[str]:  # noqa: ANN401 - JSON
+    if entry is None:
+        return ["phase of ObjectBucket"] if bucket_claims.release(api, claim) else []
+    delivery = bucket_claims.Delivery(api, entry)
+    delivery.write(given["secrets"][claim], given["variables"][claim])
+    return delivery.written
+
+
+def _reconcile(given: dict[str, Any], *, check: bool) -> dict[str, Any]:
+    work = {one["claim"]: one for one in given["claims"] if one["claim"] in given["variables"]}
+    work.update(dict.fromkeys(given["released"]))
+    if check or not work:
+        return commands.result(list(work))
+    api = kubernetes_api.Api("")
+    done: list[str] = []
+    failures: list[str] = []
+    for claim, entry in work.items():
+        try:
+            done += [f"{claim}: {kind}" for kind in _write(api, claim, entry, given)]
+        except kubernetes_api.KubernetesError as error:  # noqa: PERF203 - the others go on
+            failures.append(f"bucket claim {claim}: {error}".replace("; ", ", "))
+    if failures:
+        raise kubernetes_api.KubernetesError("; ".join(failures))
+    return commands.result(done)
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            "claims": {"type": "list", "elements": "dict", "default": [], "options": _CLAIM},
+            "released": {"type": "list", "elements": "str", "default": []},
+            "secrets": {"type": "dict", "default": {}, "no_log": True},
+            "variables": {"type": "dict", "default": {}},
+        },
+        supports_check_mode=True,
+    )
+    kubernetes_api.run_and_exit(module, _reconcile)
+
+
+if __name__ == "__main__":
+    main()

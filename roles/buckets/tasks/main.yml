@@ -1,0 +1,66 @@
+---
+# A claim that fails does not hold up the others: it is told at the end.
+- name: Give the claims their buckets
+  ceph_orchestrator.ceph.ceph_bucket_claim:
+    fsid: "{{ ceph_fsid | default('') }}"
+    namespace: "{{ buckets_namespace }}"
+    claims: "{{ buckets_wanted }}"
+  register: _buckets_served
+  delegate_to: "{{ ceph_admin_host | default((groups['mons'] | default([inventory_hostname]))[0]) }}"
+  run_once: true
+  no_log: true
+  ignore_errors: true
+  when: buckets_wanted | length > 0
+
+- name: Write and remove the files of the claims
+  ceph_orchestrator.ceph.ceph_bucket_file:
+    claims: "{{ buckets_files }}"
+    removed: "{{ buckets_files_removed }}"
+    # A host gets only the keys of its own files.
+    secrets: "{{ _buckets_served.secrets | default({}) | dict2items | selectattr('key', 'in', buckets_files) | items2dict }}"
+    variables: "{{ _buckets_served.variables | default({}) }}"
+  register: _buckets_filed
+  no_log: true
+  ignore_errors: true
+  when: (buckets_files + buckets_files_removed) | length > 0
+
+- name: Write the Secrets, ConfigMaps and ObjectBuckets
+  ceph_orchestrator.ceph.ceph_kubernetes_bucket_claim:
+    claims: "{{ buckets_objects }}"
+    secrets: "{{ _buckets_served.secrets | default({}) }}"
+    variables: "{{ _buckets_served.variables | default({}) }}"
+  register: _buckets_delivered
+  delegate_to: "{{ ceph_admin_host | default(inventory_hostname) }}"
+  run_once: true
+  no_log: true
+  ignore_errors: true
+  when: buckets_objects | length > 0
+
+# This comes after the new claims, because a full bucket takes long to delete.
+- name: Take buckets or access from deleted claims
+  ceph_orchestrator.ceph.ceph_bucket_claim:
+    fsid: "{{ ceph_fsid | default('') }}"
+    namespace: "{{ buckets_namespace }}"
+    removed: "{{ buckets_removed }}"
+  register: _buckets_ended
+  delegate_to: "{{ ceph_admin_host | default((groups['mons'] | default([inventory_hostname]))[0]) }}"
+  run_once: true
+  ignore_errors: true
+  when: buckets_removed | length > 0
+
+- name: Mark their ObjectBuckets as released
+  ceph_orchestrator.ceph.ceph_kubernetes_bucket_claim:
+    released: "{{ buckets_released | intersect(_buckets_ended.reclaimed | default([])) }}"
+  register: _buckets_marked
+  delegate_to: "{{ ceph_admin_host | default(inventory_hostname) }}"
+  run_once: true
+  ignore_errors: true
+  when: buckets_released | length > 0
+
+- name: Report the claims that failed
+  ansible.builtin.fail:
+    msg: "{{ _buckets_failed | map(attribute='msg', default='a task for bucket claims failed') | join('; ') }}"
+  vars:
+    _buckets_failed: >-
+      {{ [_buckets_served, _buckets_filed, _buckets_delivered, _buckets_ended, _buckets_marked] | select('failed') | list }}
+  when: _buckets_failed | length > 0

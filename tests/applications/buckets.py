@@ -1,0 +1,72 @@
+"""Bucket claims, and an application that reaches its bucket with only the seven variables."""
+
+import shlex
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Any
+
+import boto3
+import pytest
+from botocore.config import Config
+from botocore.exceptions import ClientError
+
+SEVEN = {
+    "AWS_ACCESS_KEY_ID",
+    "AWS_SECRET_ACCESS_KEY",
+    "BUCKET_HOST",
+    "BUCKET_NAME",
+    "BUCKET_PORT",
+    "BUCKET_REGION",
+    "BUCKET_SUBREGION",
+}
+
+
+def claim(name: str, of_class: str, namespace: str = "default", **spec: Any) -> dict[str, Any]:
+    return {
+        "apiVersion": "objectbucket.io/v1alpha1",
+        "kind": "ObjectBucketClaim",
+        "metadata": {"name": name, "namespace": namespace},
+        "spec": {"storageClassName": of_class, **spec},
+    }
+
+
+def storage_class(model: Mapping[str, Any], name: str, **fields: Any) -> dict[str, Any]:
+    return {**model, "metadata": {"name": name}, **fields}
+
+
+def variables(text: str) -> dict[str, str]:
+    return {name: value for name, _, value in (one.partition("=") for one in shlex.split(text))}
+
+
+def refusal(request: Callable[..., object], **arguments: Any) -> str:
+    """The code with which the gateway refuses the request."""
+    with pytest.raises(ClientError) as caught:
+        request(**arguments)
+    return str(caught.value.response["Error"]["Code"])
+
+
+@dataclass(frozen=True)
+class Application:
+    variables: Mapping[str, str]
+
+    @property
+    def bucket(self) -> str:
+        return self.variables["BUCKET_NAME"]
+
+    @cached_property
+    def s3(self) -> Any:
+        return boto3.client(
+            "s3",
+            endpoint_url=f"http://{self.variables['BUCKET_HOST']}:{self.variables['BUCKET_PORT']}",
+            aws_access_key_id=self.variables["AWS_ACCESS_KEY_ID"],
+            aws_secret_access_key=self.variables["AWS_SECRET_ACCESS_KEY"],
+            region_name=self.variables["BUCKET_REGION"] or "us-east-1",
+            config=Config(proxies={}, retries={"max_attempts": 0}, s3={"addressing_style": "path"}),
+        )
+
+    def put(self, key: str, body: bytes) -> None:
+        self.s3.put_object(Bucket=self.bucket, Key=key, Body=body)
+
+    def get(self, key: str) -> bytes:
+        return bytes(self.s3.get_object(Bucket=self.bucket, Key=key)["Body"].read())
