@@ -13,7 +13,10 @@ resources:
   - crds/cephfilesystemmirrors.ceph.rook.io.yaml
   - crds/cephobjectstores.ceph.rook.io.yaml
   - crds/cephobjectstoreusers.ceph.rook.io.yaml
+  - crds/objectbucketclaims.objectbucket.io.yaml
+  - crds/objectbuckets.objectbucket.io.yaml
   - crds/cephrbdmirrors.ceph.rook.io.yaml
+  - rbac/tenants.yaml
   - rbac/operator.yaml
   - rbac/daemons.yaml
   - operator.yaml

@@ -39,6 +39,11 @@ rules:
       - cephobjectstoreusers
       - cephrbdmirrors
     verbs: [get, list, update, watch]
+  # The operator makes what such objects describe, and sets their finalizers.
+  - apiGroups: [objectbucket.io]
+    resources:
+      - objectbucketclaims
+    verbs: [get, list, update, watch]
   # It writes their status.
   - apiGroups: [ceph.rook.io]
     resources:
@@ -52,6 +57,11 @@ rules:
       - cephobjectstoreusers/status
       - cephrbdmirrors/status
     verbs: [update]
+  # It writes their status.
+  - apiGroups: [objectbucket.io]
+    resources:
+      - objectbucketclaims/status
+    verbs: [update]
   # Some API servers ask for this right before such an object may own others.
   - apiGroups: [ceph.rook.io]
     resources:
@@ -64,6 +74,11 @@ rules:
       - cephobjectstores/finalizers
       - cephobjectstoreusers/finalizers
       - cephrbdmirrors/finalizers
+    verbs: [update]
+  # Some API servers ask for this right before such an object may own others.
+  - apiGroups: [objectbucket.io]
+    resources:
+      - objectbucketclaims/finalizers
     verbs: [update]
   # Such objects block the deletion of their cluster. The operator only lists them.
   - apiGroups: [ceph.rook.io]

@@ -149,7 +149,7 @@ def _refuse_if_depended_on(
             label(other)
             for other in staying
             if other.key.kind in fields
-            and other.spec.model_dump(by_alias=True)[fields[other.key.kind]] == child.key.name
+            and _kind(other).refers_to(other, fields[other.key.kind]) == child.key.name
             and _removal_plan(other, facts).changes
         ]
         if plan.changes and names:

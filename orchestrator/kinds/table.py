@@ -5,7 +5,7 @@ the operator's RBAC rules and watches, the pages of the manual, the command line
 resources that block the deletion of a cluster.
 """
 
-from orchestrator.kinds import clients, filesystems, mirror_daemons, object_stores, pools
+from orchestrator.kinds import buckets, clients, filesystems, mirror_daemons, object_stores, pools
 from orchestrator.model.crd.cluster import CEPH_CLUSTER
 from orchestrator.model.manifest.kind import Kind
 
@@ -27,6 +27,7 @@ KINDS = (
     object_stores.OBJECT_STORE,
     Kind(name="CephObjectStoreAccount", blocks_deletion=False),
     object_stores.OBJECT_STORE_USER,
+    buckets.CLAIM,
     Kind(name="CephObjectZone"),
     Kind(name="CephObjectZoneGroup"),
     mirror_daemons.RBD_MIRROR,

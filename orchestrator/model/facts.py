@@ -393,6 +393,7 @@ class Host:
     pods: bool = False
     services: tuple[Service, ...] = ()
     keyrings: tuple[Keyring, ...] = ()
+    bucket_files: Mapping[str, str] = field(default_factory=dict)
     user_secrets: tuple[UserSecret, ...] = ()
     labels: Mapping[str, str] = field(default_factory=dict)
     taints: tuple[Taint, ...] = ()

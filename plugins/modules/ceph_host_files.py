@@ -86,6 +86,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon impo
     removal,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import (
+    bucket_files,
     client_keyrings,
     file_paths,
 )
@@ -166,10 +167,12 @@ def _keyrings() -> list[str]:
     - the cluster's keyrings
     - the application keyrings that may be deleted
     - our index of application keyrings
+    - the files of bucket claims
     - the two files that save the host's state before its adoption
     """
     records = (client_keyrings.RECORD, as_found.record_path(), as_found.conf_path())
-    return [*file_paths.KEYRINGS, *client_keyrings.deletable_paths(), *map(str, records)]
+    own = map(str, (*records, *bucket_files.paths()))
+    return [*file_paths.KEYRINGS, *client_keyrings.deletable_paths(), *own]
 
 
 def _local_fsids() -> Iterator[str]:

@@ -371,6 +371,11 @@ host:
         - path: /etc/ceph/ceph.client.app.keyring
           keys:
             client.app: sha256:f52fbd32b2b3b86ff88ef6c490628285f482af15ddcb29541f94bcf526a3f6c7
+    bucket_files:
+      description: The digest of each file that the role C(buckets) has written, by its claim.
+      type: dict
+      sample:
+        shop/photos: sha256:f52fbd32b2b3b86ff88ef6c490628285f482af15ddcb29541f94bcf526a3f6c7
     unfinished:
       description:
         - Interrupted attempts to make an OSD, also on disks that were removed since. The module
@@ -511,6 +516,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon impo
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import devices, lvm_list
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import (
     addresses,
+    bucket_files,
     ceph_install,
     client_keyrings,
     file_paths,
@@ -575,6 +581,7 @@ def observe(
         "unfinished": unfinished,
         "services": found_services.collect(errors),
         "keyrings": client_keyrings.collect(),
+        "bucket_files": bucket_files.collect(),
         "lock": locks.describe_host_lock(time.time()),
         "errors": errors,
     }

@@ -47,6 +47,8 @@ _VERSIONS = {
     "ServiceMonitor": "monitoring.coreos.com/v1",
     "CephConnection": "csi.ceph.io/v1",
     "ClientProfile": "csi.ceph.io/v1",
+    "ObjectBucket": "objectbucket.io/v1alpha1",
+    "ObjectBucketClaim": "objectbucket.io/v1alpha1",
 }
 _GROUPS = {
     kubernetes_cluster.BUDGET: "policy",
@@ -138,6 +140,13 @@ class Api:
             )
         except Exception as error:
             raise _api_error(f"replace {kind} {name}", error) from error
+
+    def replace_status(self, body: Object) -> None:
+        kind, name = body["kind"], body["metadata"]["name"]
+        try:
+            self._resource(kind).status.replace(body=body, name=name, **self._write_options)
+        except Exception as error:
+            raise _api_error(f"replace the status of {kind} {name}", error) from error
 
     @property
     def _write_options(self) -> dict[str, str]:
