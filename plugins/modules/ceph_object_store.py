@@ -32,6 +32,18 @@ options:
         description: Whether commands without the name of a realm mean this one.
         type: bool
         default: false
+      zone:
+        description: An existing zone that the store serves. The module then only records this.
+        type: str
+        default: ""
+      realm:
+        description: The realm of I(zone).
+        type: str
+        default: ""
+      zonegroup:
+        description: The zone group of I(zone).
+        type: str
+        default: ""
   removed:
     description:
       - Object stores to remove, with their realm, zone group and zone.
@@ -49,6 +61,25 @@ options:
         type: list
         elements: str
         default: []
+      zone:
+        description:
+          - The zone that the store serves. The module then removes nothing. It fails if this is the
+            last store of a master zone that has peers or buckets.
+        type: str
+        default: ""
+      realm:
+        description: The realm of I(zone).
+        type: str
+        default: ""
+      zonegroup:
+        description: The zone group of I(zone).
+        type: str
+        default: ""
+  forgotten:
+    description: Stores that no longer serve a zone. Their records are removed.
+    type: list
+    elements: str
+    default: []
 attributes:
   diff_mode:
     description: It shows the commands.
@@ -90,6 +121,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import zone_stores
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping
@@ -102,12 +134,13 @@ _STORE: dict[str, dict[str, Any]] = {
     "name": {"type": "str", "required": True},
     "pools": {"type": "list", "elements": "str", "default": []},
     "default": {"type": "bool", "default": False},
+    **{name: {"type": "str", "default": ""} for name in ("realm", "zonegroup", "zone")},
 }
-_REMOVED = {name: _STORE[name] for name in ("name", "pools")}
+_REMOVED = {name: option for name, option in _STORE.items() if name != "default"}
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    wanted = module.params["stores"]
+    wanted = [store for store in module.params["stores"] if not store["zone"]]
     if module.check_mode and cluster.lacks_connection_files():
         return commands.result([line for store in wanted for line in _creation_commands(store)])
     done: list[str] = []
@@ -121,8 +154,10 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         failures += [
             failure
             for store in module.params["removed"]
+            if not store["zone"]
             for failure in _remove_store(client, store, done, check=module.check_mode)
         ]
+        failures += zone_stores.keep(client, module.params, check=module.check_mode)
     return commands.result_or_fail(module, done, failures)
 
 
@@ -199,6 +234,7 @@ def main() -> None:
             **cluster.ARGUMENTS,
             "stores": {"type": "list", "elements": "dict", "default": [], "options": _STORE},
             "removed": {"type": "list", "elements": "dict", "default": [], "options": _REMOVED},
+            "forgotten": {"type": "list", "elements": "str", "default": []},
         },
         supports_check_mode=True,
     )

@@ -8,6 +8,7 @@ short_description: Keep the users of object stores
 version_added: 0.2.0
 description:
   - Creates users and changes what differs. Ceph makes their keys, and existing keys stay.
+  - In a zone that is not the master of its realm, the master zone makes the changes.
   - The result has no keys. Only users in O(removed) are deleted.
   - If one user fails, the others are still made. The module then fails and names each that is not.
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
@@ -31,6 +32,9 @@ options:
         type: str
       zonegroup:
         description: The zone group, if it is not named after the store. Empty for Ceph's default.
+        type: str
+      zone:
+        description: The zone, if the store serves a zone of a realm with several sites.
         type: str
       display_name:
         description: The user's name for people. By default it is the id.
@@ -86,6 +90,9 @@ options:
       zonegroup:
         description: The zone group, if it is not named after the store. Empty for Ceph's default.
         type: str
+      zone:
+        description: The zone, if the store serves a zone of a realm with several sites.
+        type: str
 attributes:
   diff_mode:
     description: It shows the commands.
@@ -133,6 +140,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import user_commands
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping
@@ -147,6 +155,7 @@ _USER: dict[str, dict[str, Any]] = {
     "store": {"type": "str", "required": True},
     "realm": {"type": "str"},
     "zonegroup": {"type": "str"},
+    "zone": {"type": "str"},
     "display_name": {"type": "str", "default": ""},
     "caps": {"type": "dict", "default": {}},
     "operations": {"type": "str", "default": object_users.EVERY},
@@ -156,7 +165,7 @@ _USER: dict[str, dict[str, Any]] = {
     "record": {"type": "str", "default": "", "no_log": False},
     "take_over": {"type": "bool", "default": False},
 }
-_REMOVED = {name: _USER[name] for name in ("name", "store", "realm", "zonegroup")}
+_REMOVED = {name: _USER[name] for name in ("name", "store", "realm", "zonegroup", "zone")}
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
@@ -204,7 +213,7 @@ def _ensure_user(
     for this change are logged in the list `command_log`.
     """
     name, store = user["name"], user["store"]
-    there = pools.get(f"{store}.rgw.meta")
+    there = pools.get(object_stores.meta_pool(user))
     if there is None and not check:
         yield f"user {name}: there is no object store {store}"
         return
@@ -215,7 +224,7 @@ def _ensure_user(
         record.claim(exists=found is not None, differences=differing)
     for words in object_users.commands(user, found):
         if not check:
-            object_stores.run_for_user(user, words)
+            user_commands.run(user, words)
         command_log.append(_format_command(user, words))
     if user["record"]:
         record.write(user["record"])
@@ -236,14 +245,14 @@ def _remove_user(
     """
     name, store = user["name"], user["store"]
     try:
-        if f"{store}.rgw.meta" in pools and _read_user(user) is not None:
+        if object_stores.meta_pool(user) in pools and _read_user(user) is not None:
             if buckets := _buckets(user):
                 left = f"buckets: {pool_removal.abbreviate_names(buckets)}"
                 yield f"user {name} of object store {store}: it {pool_removal.NOT_EMPTY}: {left}"
                 return
             words = ("user", "rm", f"--uid={name}")
             if not check:
-                object_stores.run_for_user(user, words)
+                user_commands.run(user, words)
             command_log.append(_format_command(user, words))
         if not check:
             made_objects.delete_record(client, KIND, f"{store}/{name}")
@@ -254,7 +263,7 @@ def _remove_user(
 def _buckets(user: Mapping[str, Any]) -> list[str]:
     """List the first few buckets of a user. Older Ceph releases ignore the limit and list all."""
     asked = ("bucket", "list", f"--max-entries={pool_removal.NAMED + 1}", f"--uid={user['name']}")
-    answer = object_stores.query_for_user(user, asked)
+    answer = user_commands.query(user, asked)
     listed = answer.get("buckets", answer) if isinstance(answer, dict) else answer
     return [str(one) for one in listed]
 
@@ -266,7 +275,7 @@ def _read_user(user: Mapping[str, Any]) -> Mapping[str, Any] | None:
     `object_users`.
     """
     try:
-        found: Mapping[str, Any] = object_stores.query_for_user(
+        found: Mapping[str, Any] = user_commands.query(
             user, ("user", "info", f"--uid={user['name']}")
         )
     except HostError as error:

@@ -4,9 +4,11 @@ import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 
+from orchestrator.kinds import sites
 from orchestrator.kinds.object_stores.gateways import RGW, belongs_to_store
 from orchestrator.kinds.object_stores.options import FRONTENDS
 from orchestrator.model.facts import Cluster, Daemon, Facts, Host
+from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Reason
 from orchestrator.planning.adoption import file_options
 
@@ -62,19 +64,22 @@ def find_gateways(facts: Facts) -> list[FoundGateway]:
     ]
 
 
-def realm_input(store: str, facts: Facts) -> dict[str, str]:
-    """Return an adopted store's `realm` and `zonegroup`, as input for Ansible modules.
+def realm_input(store: str, facts: Facts, wanted: Objects | None = None) -> dict[str, str]:
+    """Return the names that are not the store's own name, as input for Ansible modules.
 
-    Empty if the store has no adopted gateway, for example because we created it.
+    A store with `spec.zone` has `realm`, `zonegroup` and `zone`. An adopted store has the first
+    two. With `wanted`, the result is also right for a store that this run creates.
     """
+    if site := sites.of_store(store, facts.cluster, wanted):
+        return site.as_input
     found = next((one for one in find_gateways(facts) if one.zone == store), None)
     if found is None:
         return {}
     return {name.removeprefix("rgw_"): found.options.get(name, "") for name in REALM_OPTIONS}
 
 
-def new_realm_obstacles(store: str, facts: Facts) -> Iterator[Reason]:
-    """Yield a reason not to create a store while existing gateways have no `rgw_realm`.
+def new_realm_obstacles(subject: str, facts: Facts) -> Iterator[Reason]:
+    """Yield a reason not to create a store or realm while existing gateways have no `rgw_realm`.
 
     A new store needs a realm, and Ceph makes the first realm the default. Those gateways
     would switch to that realm at their next restart.
@@ -82,7 +87,7 @@ def new_realm_obstacles(store: str, facts: Facts) -> Iterator[Reason]:
     running = (one for one in find_gateways(facts) if one.daemon.running or one.daemon.enabled)
     if names := [one.daemon.name for one in running if not one.options.get("rgw_realm")]:
         text = (
-            f"object store {store} needs a new realm, which {', '.join(names)} could serve instead "
+            f"{subject} needs a new realm, which {', '.join(names)} could serve instead "
             "of the present buckets after a restart; first put the present zone into a realm, and "
             "set rgw_realm for its gateways"
         )

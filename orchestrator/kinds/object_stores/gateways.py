@@ -7,6 +7,7 @@ from typing import Any
 
 from orchestrator.kinds.object_stores import options
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.kinds.sites import Site
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Action, Change, Reason
@@ -45,6 +46,7 @@ class Gateways:
     cluster: CephClusterSpec
     facts: Facts
     busy: Collection[HostName] = field(default=())
+    site: Site | None = None
     settings: tuple[tuple[str, str, str], ...] = ()
     """Options for the mon config database. Always empty: on hosts, they are in ceph.conf."""
 
@@ -63,7 +65,7 @@ class Gateways:
 
     @property
     def _conf_options(self) -> dict[str, str]:
-        return options.ceph_conf_options(self.store, self.spec)
+        return options.ceph_conf_options(self.store, self.spec, self.site)
 
     @cached_property
     def _unreachable_ids(self) -> frozenset[str]:
@@ -124,6 +126,11 @@ class Gateways:
     def hosts(self) -> frozenset[HostName]:
         """The hosts where gateways of this store will use its port after this plan."""
         return frozenset({*(host.name for host, _ in self.present), *self._hosts_of_new})
+
+    @property
+    def all_seen(self) -> bool:
+        """False if a gateway may be on a host that does not answer."""
+        return not self._unreachable_ids
 
     @property
     def _hosts_of_new(self) -> Iterator[HostName]:

@@ -3,8 +3,9 @@
 from collections.abc import Iterator
 from typing import Any
 
+from orchestrator.kinds import sites
 from orchestrator.kinds.object_stores import gateways, options, planning
-from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec, Zone
 from orchestrator.kinds.pools import owners, removal
 from orchestrator.kinds.pools.spec import PoolSpec, Replicated
 from orchestrator.model.facts import Cluster, DaemonType, Facts
@@ -18,28 +19,40 @@ RGW = DaemonType.RGW
 def plan(child: Child[ObjectStoreSpec], facts: Facts, cluster: Cluster) -> ObjectPlan:
     """The plan that removes the store, its gateways, and the pools that we created for it."""
     store, spec = child.key.name, child.spec
-    own = owners.created_pools(planning.KIND, store, cluster)
-    names = [pool.name for pool in own if pool.name != planning.ROOT]  # all stores share ROOT
+    site = served_site(child, cluster)
+    if not site and sites.kind_with_name(store, cluster):
+        return ObjectPlan()  # the realm, zone and pools of this name are not the store's
+    own = () if site else owners.created_pools(planning.KIND, store, cluster)
+    names = [pool.name for pool in own if pool.name != sites.ROOT]  # all stores share ROOT
     pools = [] if spec.preserve_pools_on_delete else names
     running = {daemon.id: host.name for host, daemon in gateways.existing_gateways(store, facts)}
     ids = sorted({*running, *_gateway_ids_with_keys(store, cluster)})
-    if not pools and not ids:
+    if not pools and not ids and not sites.of_store(store, cluster):
         return ObjectPlan()
     reason = (
         removal.data_loss_message(pools, cluster) if pools else "its pools stay with their data"
     )
     change = Change(action=Action.REMOVE, subject=f"object store {store}", reason=reason)
-    settings = options.ceph_conf_options(store, spec)
+    settings = options.ceph_conf_options(store, spec, site)
     entry: dict[str, Any] = {
         "name": store,
         "pools": pools,
         "gateways": [{"id": one, "settings": settings} for one in ids],
+        **(site.as_input if site else {}),
     }
     return ObjectPlan(
         changes=(change, *_gateway_removals(store, running)),
         roles={planning.ROLE: {"object_stores_removed": [entry]}},
         hosts={host: {} for host in running.values()},
     )
+
+
+def served_site(child: Child[ObjectStoreSpec], cluster: Cluster) -> sites.Site | None:
+    """The zone that the store serves, unless it has its own. That zone and its pools stay."""
+    store = child.key.name
+    has_own = owners.managed_pools(planning.KIND, store, cluster)
+    named = None if has_own else sites.of_zone(child.spec.zone.name, cluster)
+    return sites.of_store(store, cluster) or named
 
 
 def _gateway_ids_with_keys(store: str, cluster: Cluster) -> Iterator[str]:
@@ -58,12 +71,16 @@ def _gateway_removals(store: str, running: dict[str, HostName]) -> Iterator[Chan
 
 
 def created_stores(facts: Facts) -> Iterator[Child[ObjectStoreSpec]]:
-    """Yield a CephObjectStore for each store that we created, based on the pools' owner tags."""
+    """Yield a CephObjectStore for each store that we created, by records and owner tags."""
     if facts.cluster is None:
         return
+    in_zones = sites.records(sites.STORE, facts.cluster)
+    for name, record in in_zones.items():
+        key, zone = ObjectKey(planning.KIND, facts.namespace, name), Zone(name=record.words[-1])
+        yield Child(key=key, spec=ObjectStoreSpec(zone=zone))
     pool = PoolSpec(replicated=Replicated(size=1))
     for name in owners.creator_names(planning.KIND, facts.cluster):
-        if any(
+        if name in in_zones or any(
             map(owners.was_taken_over, owners.managed_pools(planning.KIND, name, facts.cluster))
         ):
             continue

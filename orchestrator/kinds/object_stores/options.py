@@ -9,6 +9,7 @@ import re
 from collections.abc import Iterator, Mapping
 
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.kinds.sites import Site
 from orchestrator.model.names import ObjectKey
 
 FRONTENDS = "rgw_frontends"
@@ -39,24 +40,32 @@ def http_port(spec: ObjectStoreSpec) -> int:
     return int(found[1]) if found else spec.gateway.port
 
 
-def ceph_conf_options(store: str, spec: ObjectStoreSpec) -> dict[str, str]:
+def ceph_conf_options(
+    store: str, spec: ObjectStoreSpec, site: Site | None = None
+) -> dict[str, str]:
     """The ceph.conf options for gateways on hosts. The manifest overrides our defaults."""
     frontends = {FRONTENDS: f"beast port={spec.gateway.port}"}
     return {
         **frontends,
-        **dict(_zone_and_api_options(store, spec, _dns_names(spec))),
+        **dict(_zone_and_api_options(site or Site(store, store, store), spec, _dns_names(spec))),
+        **_sync_options(spec),
         **dict(_swift_options(spec)),
         **given_options(spec),
     }
 
 
-def command_line_options(store: ObjectKey, spec: ObjectStoreSpec) -> dict[str, str]:
+def command_line_options(
+    store: ObjectKey, spec: ObjectStoreSpec, site: Site | None = None
+) -> dict[str, str]:
     """The options that gateways in Kubernetes get as command-line arguments."""
     names = list(_dns_names(spec))
     if names:
         names.append(service_dns_name(store))
     return {
-        **dict(_zone_and_api_options(store.name, spec, names)),
+        **dict(
+            _zone_and_api_options(site or Site(store.name, store.name, store.name), spec, names)
+        ),
+        **_sync_options(spec),
         **_normalize_names(spec.gateway.rgw_command_flags),
     }
 
@@ -92,13 +101,18 @@ def _normalize_names(options: Mapping[str, str]) -> dict[str, str]:
 
 
 def _zone_and_api_options(
-    store: str, spec: ObjectStoreSpec, names: Iterator[str] | list[str]
+    site: Site, spec: ObjectStoreSpec, names: Iterator[str] | list[str]
 ) -> Iterator[tuple[str, str]]:
-    yield from ((name, store) for name in ("rgw_realm", "rgw_zonegroup", "rgw_zone"))
+    yield from ((f"rgw_{part}", name) for part, name in site.as_input.items())
     if spec.protocols.enable_apis:
         yield "rgw_enable_apis", ",".join(spec.protocols.enable_apis)
     if listed := ",".join(names):
         yield "rgw_dns_name", listed
+
+
+def _sync_options(spec: ObjectStoreSpec) -> dict[str, str]:
+    """A gateway reads this option only when it starts."""
+    return {"rgw_run_sync_thread": "false"} if spec.gateway.disable_multisite_sync_traffic else {}
 
 
 def _swift_options(spec: ObjectStoreSpec) -> Iterator[tuple[str, str]]:

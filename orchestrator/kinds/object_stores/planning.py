@@ -5,16 +5,24 @@ from dataclasses import replace
 from functools import cached_property
 from typing import Any
 
-from orchestrator.kinds import takeover
-from orchestrator.kinds.object_stores import found_gateways, options, unbuilt
+from orchestrator.kinds import sites, takeover
+from orchestrator.kinds.object_stores import (
+    addresses,
+    found_gateways,
+    options,
+    secrets,
+    unbuilt,
+    zone_obstacles,
+    zone_pools,
+)
 from orchestrator.kinds.object_stores.adopted_gateways import AdoptedGateways
 from orchestrator.kinds.object_stores.gateways import RGW, Gateways, existing_gateways
 from orchestrator.kinds.object_stores.pod_gateways import PodGateways
-from orchestrator.kinds.object_stores.rules import pools_in_spec
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
-from orchestrator.kinds.pools import owners
+from orchestrator.kinds.object_stores.zone_pools import DATA, pool_names
 from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.pools.planning import WantedPool
+from orchestrator.kinds.sites import ROOT
 from orchestrator.model import adoption
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import HostName
@@ -23,12 +31,6 @@ from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 
 KIND = "CephObjectStore"
 ROLE = "object_stores"
-ROOT = ".rgw.root"
-"""The one pool that all stores share: it has the realms and zones."""
-METADATA = ("control", "meta", "log", "buckets.index", "buckets.non-ec", "otp")
-DATA = "buckets.data"
-LEAST_PGS = "8"
-APPLICATION = "rgw"
 
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
@@ -52,6 +54,17 @@ def usability_by_store(wanted: Objects, facts: Facts) -> Mapping[str, bool]:
     return {one.name: not one.blocked for one in _compare_stores(children, wanted, facts)}
 
 
+def zone_endpoints(zone: str, wanted: Objects, facts: Facts) -> list[str]:
+    """The URLs of the gateways that sync this zone after the run. Empty if they are not known."""
+    children = [one for one in wanted.of(KIND) if not one.deleting]
+    found = [
+        one.endpoints
+        for one in _compare_stores(children, wanted, facts)
+        if one.spec.zone.name == zone and not one.spec.gateway.disable_multisite_sync_traffic
+    ]
+    return [] if None in found else sorted({url for urls in found for url in urls or ()})
+
+
 def _compare_stores(
     children: list[Child[ObjectStoreSpec]], wanted: Objects, facts: Facts
 ) -> Iterator["_Store"]:
@@ -67,7 +80,7 @@ def _compare_stores(
         for host, _ in (*existing_gateways(child.key.name, facts), *adopted):
             ports.setdefault(host.name, set()).add(options.http_port(child.spec))
     named = {child.spec.name or child.key.name for child in wanted.of(pools.KIND)}
-    if _has_root(facts):
+    if zone_pools.has_root(facts) or wanted.of(sites.REALM):  # a realm makes it
         named.add(ROOT)
     for child in children:
         port = options.http_port(child.spec)
@@ -78,20 +91,6 @@ def _compare_stores(
             named.add(ROOT)
         for name in store.gateways.hosts:
             ports.setdefault(name, set()).add(port)
-
-
-def _has_root(facts: Facts) -> bool:
-    """Whether the shared pool `.rgw.root` exists.
-
-    If it exists, the plan does not change it, because other stores may use it.
-    """
-    cluster = facts.cluster
-    return cluster is not None and any(
-        pool.name == ROOT
-        and APPLICATION in pool.applications
-        and not owners.interrupted_creation_tag(pool, cluster)
-        for pool in cluster.pools or ()
-    )
 
 
 class _Store:
@@ -111,7 +110,10 @@ class _Store:
     ) -> None:
         self.name, self.spec, self._facts = child.key.name, child.spec, facts
         self.adopted = () if facts.in_kubernetes else adoption.daemon_ids(child.annotations)
-        own = _pools(self.name, self.spec, root=root)
+        self._child, self._wanted = child, wanted
+        zone = self.spec.zone.name
+        self.site = sites.of_zone(zone, facts.cluster, wanted) if zone else None
+        own = iter(()) if zone else zone_pools.wanted_pools(KIND, self.name, self.spec, root=root)
         self.wanted_pools = [
             replace(pool, take_over=takeover.is_allowed(child))
             for pool in (_adopted_pools(own, self.spec, facts) if self.adopted else own)
@@ -119,7 +121,7 @@ class _Store:
         self.stored = pools.plan_pools(self.wanted_pools, facts.cluster)
         self._pods = facts.in_kubernetes
         self.gateways: Gateways | PodGateways = (
-            PodGateways(child=child, facts=facts)
+            PodGateways(child=child, facts=facts, site=self.site)
             if self._pods
             else Gateways(
                 store=self.name,
@@ -127,6 +129,7 @@ class _Store:
                 cluster=wanted.cluster.spec,
                 facts=facts,
                 busy=busy,
+                site=self.site,
             )
         )
         if self.adopted:
@@ -146,26 +149,24 @@ class _Store:
     def _blocking_reasons(self) -> Iterator[Reason]:
         yield from unbuilt.blocking_reasons(self.name, self.spec, pods=self._pods)
         yield from self.stored.blocked
-        if not self.adopted and not self.gateways.present:
-            yield from found_gateways.new_realm_obstacles(self.name, self._facts)
-        if not self.adopted and (missing := self._missing_pools()):
+        yield from zone_obstacles.of_store(self._child, self._wanted, self._facts)
+        if self.adopted and self.spec.zone.name:
+            text = f"object store {self.name}: adopted gateways keep their zone; remove spec.zone"
+            yield Reason(code="ObjectStoreImpossible", message=text)
+        if not self.adopted and not self.spec.zone.name:
+            yield from self._own_zone_obstacles()
+        if self.gateways.lacking >= self.gateways.count:
+            yield from self.gateways.shortfall()
+
+    def _own_zone_obstacles(self) -> Iterator[Reason]:
+        if not self.gateways.present:
+            yield from found_gateways.new_realm_obstacles(f"object store {self.name}", self._facts)
+        if missing := zone_pools.missing_pools(self.name, self.wanted_pools, self._facts):
             text = (
                 f"object store {self.name}: the pools {', '.join(missing)} are not there, and its "
                 "manifest does not describe them. Add metadataPool and dataPool"
             )
             yield Reason(code="ObjectStoreImpossible", message=text)
-        if self.gateways.lacking >= self.gateways.count:
-            yield from self.gateways.shortfall()
-
-    def _missing_pools(self) -> list[str]:
-        """The required pools of the store that are missing both in Ceph and in the manifest."""
-        there = (
-            {pool.name for pool in (self._facts.cluster.pools or ())}
-            if self._facts.cluster
-            else set()
-        )
-        made = {pool.name for pool in self.wanted_pools}
-        return [name for name in pool_names(self.name) if name not in there | made | {ROOT}]
 
     @property
     def changes(self) -> tuple[Change, ...]:
@@ -178,6 +179,20 @@ class _Store:
             reason = f"served on port {gateway.port or gateway.secure_port}"
             subject = f"object store {self.name}"
             yield Change(action=Action.CREATE, subject=subject, reason=reason)
+        elif self.site and not sites.of_store(self.name, self._facts.cluster):
+            reason = f"it is not yet recorded that it serves the zone {self.site.zone}"
+            yield Change(action=Action.UPDATE, subject=f"object store {self.name}", reason=reason)
+
+    @property
+    def endpoints(self) -> list[str] | None:
+        """The URLs at which other zones reach the gateways. None if a host does not tell."""
+        if isinstance(self.gateways, PodGateways):
+            return [secrets.endpoint(self._child)]
+        if told := addresses.advertised(self.spec):
+            return [told]
+        hosts = (self._facts.hosts[name] for name in self.gateways.hosts)
+        urls = [addresses.of_gateway(host, self.spec) for host in hosts]
+        return urls if self.gateways.all_seen else None
 
     @property
     def notices(self) -> Iterator[Reason]:
@@ -189,30 +204,15 @@ class _Store:
     @property
     def entry(self) -> dict[str, Any]:
         """The store as input for the Ansible module `ceph_object_store`."""
+        if self.site:
+            return {"name": self.name, **self.site.as_input}
         entry = {"name": self.name, "pools": [ROOT, *pool_names(self.name)]}
         return {**entry, "default": True} if self.spec.default_realm else entry
 
 
-def pool_names(store: str) -> list[str]:
-    """The names of the pools that only this store uses. Ceph expects these names."""
-    return [f"{store}.rgw.{part}" for part in (*METADATA, DATA)]
-
-
 def manifest_pool_names(store: str, spec: ObjectStoreSpec) -> list[str]:
     """The names of the store's pools in the manifest, without the shared pool `.rgw.root`."""
-    return [pool.name for pool in _pools(store, spec, root=False)]
-
-
-def _pools(store: str, spec: ObjectStoreSpec, *, root: bool) -> Iterator[WantedPool]:
-    described = dict(pools_in_spec(spec))
-    note = owners.build_tag(KIND, store, stays=spec.preserve_pools_on_delete)
-    if metadata := described.get("metadataPool"):
-        parameters = {"pg_num_min": LEAST_PGS, **metadata.parameters}
-        small = metadata.model_copy(update={"parameters": parameters})
-        for name in (*([ROOT] if root else []), *pool_names(store)[:-1]):
-            yield WantedPool(name=name, application=APPLICATION, spec=small, owner=note)
-    if data := described.get("dataPool"):
-        yield WantedPool(name=pool_names(store)[-1], application=APPLICATION, spec=data, owner=note)
+    return [pool.name for pool in zone_pools.wanted_pools(KIND, store, spec)]
 
 
 def _adopted_pools(

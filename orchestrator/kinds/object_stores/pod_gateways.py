@@ -13,6 +13,7 @@ from orchestrator.kinds import pod_daemons
 from orchestrator.kinds.object_stores import options
 from orchestrator.kinds.object_stores.gateways import Work
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.kinds.sites import Site
 from orchestrator.model.facts import Daemon, DaemonType, Facts
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Child
@@ -33,6 +34,7 @@ class PodGateways:
 
     child: Child[ObjectStoreSpec]
     facts: Facts
+    site: Site | None = None
     surplus: tuple[Work, ...] = ()
     hosts: frozenset[HostName] = frozenset()
 
@@ -96,7 +98,7 @@ class PodGateways:
             "settings": {**owner["settings"], **probes},
             "gateway": self._gateway_settings(),
         }
-        settings = options.command_line_options(self.child.key, self.spec)
+        settings = options.command_line_options(self.child.key, self.spec, self.site)
         return pod_daemons.describe_daemon(RGW, name, settings=settings, object=pods)
 
     def _gateway_settings(self) -> dict[str, Any]:

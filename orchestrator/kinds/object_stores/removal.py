@@ -3,7 +3,9 @@
 The plan removes the store's gateways, its realm and zone, and its pools.
 """
 
-from orchestrator.kinds import takeover
+from typing import Any
+
+from orchestrator.kinds import sites, takeover
 from orchestrator.kinds.object_stores import host_removal, planning
 from orchestrator.kinds.object_stores.pod_gateways import RGW, daemon_id
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
@@ -21,13 +23,25 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts) -> ObjectPlan:
     The Ansible role refuses to remove a store that has buckets. A pool is not removed if the
     manifest does not describe it, because that pool existed before the store.
     """
-    store, spec, cluster = child.key.name, child.spec, facts.cluster
-    if cluster is None or cluster.pools is None:
+    cluster = facts.cluster
+    if cluster is None or cluster.pools is None or (child.spec.zone.name and cluster.made is None):
         return ObjectPlan(blocked=(UNKNOWN,))
     if not facts.in_kubernetes:
         return host_removal.plan(child, facts, cluster)
+    if site := host_removal.served_site(child, cluster):
+        left = _has_leftovers(child.key.name, [], cluster) or sites.of_store(
+            child.key.name, cluster
+        )
+        return _removal(child, {"pools": [], **site.as_input}, cluster) if left else ObjectPlan()
+    if sites.kind_with_name(child.key.name, cluster):
+        return ObjectPlan()  # the realm, zone and pools of this name are not the store's
+    return _with_own_zone(child, cluster)
+
+
+def _with_own_zone(child: Child[ObjectStoreSpec], cluster: Cluster) -> ObjectPlan:
+    store, spec = child.key.name, child.spec
     described = planning.manifest_pool_names(store, spec)
-    there = any(pool.name in described for pool in cluster.pools)
+    there = any(pool.name in described for pool in cluster.pools or ())
     if there and not owners.managed_pools(planning.KIND, store, cluster):
         return takeover.skip_deletion_plan(cluster, UNKNOWN)
     pools = [] if spec.preserve_pools_on_delete else _pools_to_delete(store, described, cluster)
@@ -35,12 +49,17 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts) -> ObjectPlan:
         return ObjectPlan()
     if spec.zone.name or shares_pools(spec):
         return ObjectPlan(blocked=(_unsupported_store_reason(store),))
+    return _removal(child, {"pools": pools}, cluster)
+
+
+def _removal(child: Child[ObjectStoreSpec], what: dict[str, Any], cluster: Cluster) -> ObjectPlan:
+    store = child.key.name
     reason = f"{child.key} was deleted"
     change = Change(action=Action.REMOVE, subject=f"object store {store}", reason=reason)
     user = RGW.about.entity(daemon_id(store))
     entry = {
         "name": store,
-        "pools": pools,
+        **what,
         "gateways": [{"id": daemon_id(store)}],
         "settings": [
             {"section": one.section, "name": one.name}
@@ -71,13 +90,14 @@ def _pools_to_delete(store: str, manifest_pools: list[str], cluster: Cluster) ->
 
 
 def _unsupported_store_reason(store: str) -> Reason:
-    """The reason not to delete a store that uses `spec.zone` or `spec.sharedPools`.
+    """The reason not to delete a store with `spec.sharedPools`, or in a zone that we do not keep.
 
-    Only Rook creates stores with these fields. We cannot check whether they still have buckets.
+    Only Rook creates such stores. We cannot check whether they still have buckets.
     """
     text = (
-        f"object store {store}: spec.zone and spec.sharedPools are not built yet, so nobody knows "
-        "whether it still has buckets, and it stays; delete it with Rook or with Ceph's commands"
+        f"object store {store}: it has spec.sharedPools, or a zone that was never Ready here. So "
+        "nobody knows whether it still has buckets, and it stays; "
+        "delete it with Rook or with Ceph's commands"
     )
     return Reason(code="ObjectStoreNotBuilt", message=text)
 

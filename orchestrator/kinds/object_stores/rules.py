@@ -4,10 +4,11 @@ Rook refuses such manifests too.
 """
 
 from collections.abc import Iterator
+from typing import Any
 
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.kinds.object_stores.zone_pools import WithPools, pools_in_spec
 from orchestrator.kinds.pools import rules as pools
-from orchestrator.kinds.pools.spec import PoolSpec
 from orchestrator.model.daemon_types import DaemonType
 from orchestrator.model.manifest import resource_rules
 from orchestrator.model.manifest.problems import Finding
@@ -17,27 +18,17 @@ from orchestrator.model.spec import CephClusterSpec
 _HIGHEST_PORT = 65535
 
 
-def pools_in_spec(spec: ObjectStoreSpec) -> Iterator[tuple[str, PoolSpec]]:
-    """Yield (field name, pool spec) for the store's `metadataPool` and `dataPool`.
-
-    Pools without settings are left out, because they must exist already.
-    """
-    for name, pool in (("metadataPool", spec.metadata_pool), ("dataPool", spec.data_pool)):
-        if pool.model_fields_set:
-            yield name, pool
-
-
 def _prefix_path(name: str, finding: Finding) -> Finding:
     return Finding((name, *finding.path), finding.message, finding.remedy, finding.value)
 
 
-def _check_pools(spec: ObjectStoreSpec) -> Iterator[Finding]:
+def _check_pools(spec: WithPools) -> Iterator[Finding]:
     for name, pool in pools_in_spec(spec):
         for rule in pools.POOL_REFUSALS:
             yield from (_prefix_path(name, found) for found in rule.check(pool))
 
 
-def _check_metadata_pool(spec: ObjectStoreSpec) -> Iterator[Finding]:
+def _check_metadata_pool(spec: WithPools) -> Iterator[Finding]:
     """Refuses erasure coding for metadata.
 
     Metadata includes indexes, which Ceph cannot store in erasure coded pools.
@@ -73,14 +64,14 @@ def _check_resources(spec: ObjectStoreSpec) -> Iterator[Finding]:
     return resource_rules.check_daemon_resources(path, DaemonType.RGW, spec.gateway.resources)
 
 
-def check_against_cluster(spec: ObjectStoreSpec, cluster: CephClusterSpec) -> Iterator[Finding]:
+def check_against_cluster(spec: WithPools, cluster: CephClusterSpec) -> Iterator[Finding]:
     for name, pool in pools_in_spec(spec):
         yield from (
             _prefix_path(name, found) for found in pools.check_against_cluster(pool, cluster)
         )
 
 
-def _pool_warnings(spec: ObjectStoreSpec) -> Iterator[Finding]:
+def _pool_warnings(spec: WithPools) -> Iterator[Finding]:
     for name, pool in pools_in_spec(spec):
         for rule in pools.WARNINGS:
             yield from (_prefix_path(name, found) for found in rule.check(pool))
@@ -93,12 +84,28 @@ def _warn_dashboard_enabled(spec: ObjectStoreSpec) -> Iterator[Finding]:
         yield Finding(("gateway", "dashboardEnabled"), message, "remove it")
 
 
-REFUSALS: tuple[Rule[ObjectStoreSpec], ...] = (
+def _warn_pools_in_zone(spec: ObjectStoreSpec) -> Iterator[Finding]:
+    fields = [name for name, _ in pools_in_spec(spec)]
+    fields += ["preservePoolsOnDelete"] if spec.preserve_pools_on_delete else []
+    for name in fields if spec.zone.name else ():
+        message = "has no effect: the pools of a store with spec.zone belong to that zone"
+        yield Finding((name,), message, "move it to the CephObjectZone")
+
+
+POOL_REFUSALS: tuple[Rule[Any], ...] = (
     Rule(_check_pools, ("metadataPool.**", "dataPool.**")),
     Rule(_check_metadata_pool, ("metadataPool.**",)),
+)
+POOL_WARNINGS: tuple[Rule[Any], ...] = (Rule(_pool_warnings),)
+REFUSALS: tuple[Rule[ObjectStoreSpec], ...] = (
+    *POOL_REFUSALS,
     Rule(_check_ports, ("gateway.**",)),
     Rule(_check_instances, ("gateway.**",)),
     Rule(_check_resources, ("gateway.resources.**",)),
     Rule(_check_default_realm, ("defaultRealm", "zone.**")),
 )
-WARNINGS: tuple[Rule[ObjectStoreSpec], ...] = (Rule(_pool_warnings), Rule(_warn_dashboard_enabled))
+WARNINGS: tuple[Rule[ObjectStoreSpec], ...] = (
+    *POOL_WARNINGS,
+    Rule(_warn_dashboard_enabled),
+    Rule(_warn_pools_in_zone),
+)

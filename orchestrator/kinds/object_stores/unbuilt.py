@@ -15,7 +15,6 @@ def blocking_reasons(store: str, spec: ObjectStoreSpec, *, pods: bool = False) -
     """Yield the reasons not to create the store, such as unimplemented fields or a long name."""
     gateway, security = spec.gateway, spec.security
     fields = {
-        "zone": spec.zone.name,
         "sharedPools": shares_pools(spec),
         "gateway.externalRgwEndpoints": gateway.external_rgw_endpoints,
         "security": security
@@ -60,7 +59,6 @@ def ignored_field_notices(
     fields = {
         "auth.keystone": spec.auth.keystone,
         "gateway.caBundleRef": gateway.ca_bundle_ref,
-        "gateway.disableMultisiteSyncTraffic": gateway.disable_multisite_sync_traffic,
         "gateway.opsLogSidecar": gateway.ops_log_sidecar,
         "gateway.readAffinity": gateway.read_affinity,
         "gateway.rgwConfigFromSecret": gateway.rgw_config_from_secret,

@@ -1,9 +1,10 @@
 """Plans the work for CephObjectStoreUsers. Each user waits for its object store."""
 
 from collections.abc import Iterator, Mapping
+from functools import cache, partial
 from typing import Any
 
-from orchestrator.kinds import takeover
+from orchestrator.kinds import sites, takeover
 from orchestrator.kinds.object_stores import found_gateways, planning, secrets
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
@@ -47,7 +48,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         (one, secrets.plan_secret(one, stores[one.spec.store], facts, renewed=one in due))
         for one in free
     ]
-    variables = _variables(due, work, facts)
+    variables = _variables(due, work, wanted, facts)
     return ObjectPlan(
         changes=(
             *(_change(one, known) for one in due),
@@ -61,19 +62,21 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 def _variables(
     changed_users: list[Child[ObjectStoreUserSpec]],
     secret_changes: list[tuple[Child[ObjectStoreUserSpec], Work]],
+    objects: Objects,
     facts: Facts,
 ) -> dict[str, Any]:
     """The variables for the role `object_users`: the users and the Secrets to create or update."""
     entries = [entry for _, one in secret_changes for entry in one.entries]
     shown = [
         {"name": user.key.name, "store": user.spec.store}
+        | found_gateways.realm_input(user.spec.store, facts, objects)
         for user, one in secret_changes
         if one.entries
     ]
     wanted = [
         module_input(one)
         | takeover.module_option(one)
-        | found_gateways.realm_input(one.spec.store, facts)
+        | found_gateways.realm_input(one.spec.store, facts, objects)
         for one in changed_users
     ]
     return {
@@ -91,11 +94,12 @@ def stored_records(cluster: Cluster) -> dict[str, str]:
     A user is left out if the pool `<store>.rgw.meta` was deleted, because that pool held the user.
     """
     pools = {pool.name: pool.id for pool in cluster.pools or ()}
+    meta_pool = cache(partial(sites.meta_pool, cluster=cluster))
     found = {}
     for name, text in (cluster.made or {}).items():
         kind, _, user = name.partition("/")
         known, _, pool = text.rpartition("-")
-        if kind == KIND and pool == str(pools.get(f"{user.partition('/')[0]}.rgw.meta")):
+        if kind == KIND and pool == str(pools.get(meta_pool(user.partition("/")[0]))):
             found[name] = known.removeprefix(takeover.TAKEN)
     return found
 

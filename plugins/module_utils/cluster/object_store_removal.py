@@ -42,19 +42,19 @@ def describe_buckets(name: str, pools: Pools, existing: object_stores.Found) -> 
     if f"{name}.rgw.meta" not in pools:
         return ""
     if name not in existing.zones:
-        return pool_removal.abbreviate_names(_buckets_from_rados(name))
+        return pool_removal.abbreviate_names(buckets_from_rados(f"{name}.rgw.meta", "root"))
     asked = ("metadata", "list", "bucket", f"--max-entries={pool_removal.NAMED + 1}")
     answer = object_stores.query_admin(name, asked)
     listed = answer.get("keys") if isinstance(answer, dict) else answer
     return pool_removal.abbreviate_names([str(one) for one in listed or ()])
 
 
-def _buckets_from_rados(name: str) -> list[str]:
+def buckets_from_rados(pool: str, namespace: str) -> list[str]:
     """List an object store's buckets by reading its metadata pool directly with `rados`.
 
     `radosgw-admin` cannot list buckets if the zone is missing, as after an interrupted removal.
     """
-    place = ("--pool", f"{name}.rgw.meta", "--namespace", "root")
+    place = ("--pool", pool, "--namespace", namespace)
     listed = program.run(["rados", *place, "ls"], _SECONDS).splitlines()
     return [one for one in listed if not one.startswith(".bucket.meta.")]
 

@@ -94,9 +94,15 @@ def query_admin(name: str, words: Sequence[str]) -> Any:  # noqa: ANN401 - JSON
 def run_for_user(user: Mapping[str, Any], arguments: Sequence[str]) -> str:
     """Run `radosgw-admin` for the object store of an RGW user, and return the output.
 
-    The user's fields `store`, `realm` and `zonegroup` select the object store.
+    The user's fields `store`, `realm`, `zonegroup` and `zone` select the object store.
     """
-    return run_admin(user["store"], arguments, user.get("realm"), user.get("zonegroup"))
+    zone = user.get("zone") or user["store"]
+    return run_admin(zone, arguments, user.get("realm"), user.get("zonegroup"))
+
+
+def meta_pool(user: Mapping[str, Any]) -> str:
+    """A pool without which a store has no users and buckets. A zone may have any pools."""
+    return ".rgw.root" if user.get("zone") else f"{user['store']}.rgw.meta"
 
 
 def query_for_user(user: Mapping[str, Any], arguments: Sequence[str]) -> Any:  # noqa: ANN401 - JSON
@@ -117,7 +123,7 @@ def run_admin(
         return program.run(["radosgw-admin", *arguments, *of_store], _SECONDS)
     except HostError as error:
         if tuple(arguments) == ("realm", "rm") and "Unrecognized argument: 'rm'" in str(error):
-            return run_admin(store, ("realm", "delete"))  # its name in Ceph 16
+            return run_admin(store, ("realm", "delete"), realm, zonegroup)  # its name in Ceph 16
         raise HostError(_KEY.sub(rf"\g<1>{redact.HIDDEN}", str(error))) from None
 
 

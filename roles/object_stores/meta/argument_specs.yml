@@ -33,6 +33,15 @@ argument_specs:
             description: Pools that are removed too, with all their data.
             type: list
             elements: str
+          zone:
+            description: The zone that it serves, if it has none of its own. The zone stays.
+            type: str
+          zonegroup:
+            description: The zone group of that zone.
+            type: str
+          realm:
+            description: The realm of that zone.
+            type: str
           gateways:
             description: Its gateways, which are stopped before.
             type: list

@@ -5,6 +5,9 @@
     _object_stores_gone:
       - name: "{{ _object_stores_one.name }}"
         pools: "{{ _object_stores_one.pools | default([]) }}"
+        realm: "{{ _object_stores_one.realm | default('') }}"
+        zonegroup: "{{ _object_stores_one.zonegroup | default('') }}"
+        zone: "{{ _object_stores_one.zone | default('') }}"
     _object_stores_gateways: "{{ _object_stores_one.gateways | default([]) }}"
   block:
     # In check mode the module only looks. While the gateways run, users can still empty their buckets.
@@ -34,6 +37,7 @@
         removed: "{{ _object_stores_gone }}"
       delegate_to: "{{ _object_stores_admin_host }}"
       run_once: true
+      when: _object_stores_one.zone is not defined
 
     # This comes last: as long as a user is there, something of the store is left.
     - name: Remove the users of its gateways, and their options
@@ -45,6 +49,14 @@
       vars:
         rgw_removed: "{{ _object_stores_gateways }}"
         rgw_removed_settings: "{{ _object_stores_one.settings | default([]) }}"
+
+    - name: Forget that it served a zone
+      ceph_orchestrator.ceph.ceph_object_store:
+        fsid: "{{ ceph_fsid | default('') }}"
+        forgotten: ["{{ _object_stores_one.name }}"]
+      delegate_to: "{{ _object_stores_admin_host }}"
+      run_once: true
+      when: _object_stores_one.zone is defined
   rescue:
     - name: Note what keeps the object store
       ansible.builtin.set_fact:

@@ -3,7 +3,8 @@
   ceph_orchestrator.ceph.ceph_credentials_info:
     fsid: "{{ ceph_fsid | default('') }}"
     # A user of somebody else that was not taken over gets no Secret.
-    object_users: "{{ object_users_shown | reject('in', _object_users_made.foreign | default([])) | list }}"
+    object_users: >-
+      {{ object_users_shown | rejectattr('name', 'in', _object_users_made.foreign | default([]) | map(attribute='name') | list) | list }}
     lenient: true
   register: _object_users_keys
   delegate_to: "{{ ceph_admin_host | default((groups['mons'] | default([inventory_hostname]))[0]) }}"

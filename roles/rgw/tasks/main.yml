@@ -1,12 +1,12 @@
 ---
 - name: Make the gateways' keys
   ansible.builtin.import_tasks: prepare.yml
-  when: rgw_daemons | length > 0
+  when: _rgw_daemons | length > 0
   tags: rgw_prepare
 
 - name: Run the gateways
   ansible.builtin.import_tasks: run.yml
-  when: rgw_daemons | length > 0
+  when: _rgw_daemons | length > 0
   tags: rgw_run
 
 - name: Remove gateways that are too many

@@ -13,7 +13,7 @@
     - name: Make the gateways' users
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ ceph_fsid | default('') }}"
-        users: "{{ rgw_daemons | ceph_orchestrator.ceph.filled(_rgw_user) }}"
+        users: "{{ _rgw_daemons | ceph_orchestrator.ceph.filled(_rgw_user) }}"
       register: _rgw_auth
       delegate_to: "{{ _rgw_admin_host }}"
       no_log: true
@@ -26,8 +26,8 @@
       vars:
         daemon_programs: [radosgw]
         daemon_keyrings: >-
-          {{ rgw_daemons | ceph_orchestrator.ceph.filled(_rgw_keyring)
-             | ceph_orchestrator.ceph.with_objects(rgw_daemons)
+          {{ _rgw_daemons | ceph_orchestrator.ceph.filled(_rgw_keyring)
+             | ceph_orchestrator.ceph.with_objects(_rgw_daemons)
              | ceph_orchestrator.ceph.with_keys(_rgw_auth['keys']) }}
   rescue:
     - name: Report why there are no keys

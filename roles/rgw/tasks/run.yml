@@ -13,7 +13,7 @@
     port: "{{ item.port }}"
     timeout: "{{ rgw_timeout }}"
     msg: "gateway {{ item.id }} does not serve on port {{ item.port }}: journalctl -u ceph-radosgw@rgw.{{ item.id }}"
-  loop: "{{ rgw_daemons | selectattr('port', 'defined') }}"
+  loop: "{{ _rgw_daemons | selectattr('port', 'defined') }}"
   loop_control:
     label: "{{ item.id }}"
   when: rgw_timeout | int > 0 and not ansible_check_mode

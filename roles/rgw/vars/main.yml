@@ -4,6 +4,12 @@ _rgw_by_hand: "{{ dict(_rgw_mon_group | zip(_rgw_mon_group | map('extract', host
 _rgw_mons: "{{ (ceph_mons | default(_rgw_by_hand)) | ceph_orchestrator.ceph.mon_members }}"
 _rgw_admin_host: "{{ ceph_admin_host | default(_rgw_mons[0].host) }}"
 
+# A gateway cannot start without its zone. The role `zones` names the zones that it could not make in this run.
+_rgw_without_zone: >-
+  {{ rgw_daemons | selectattr('settings', 'defined') | selectattr('settings.rgw_zone', 'defined')
+     | selectattr('settings.rgw_zone', 'in', _zones_missing | default([])) | list }}
+_rgw_daemons: "{{ rgw_daemons | reject('in', _rgw_without_zone) | list }}"
+
 # A gateway's caps, and the path of its keyring.
 _rgw_user:
   entity: "client.rgw.{id}"
@@ -24,8 +30,8 @@ _rgw_description:
   type: rgw
   data_dir: /var/lib/ceph/radosgw/ceph-rgw.{id}
   restart_on: "{settings}"
-_rgw_instances: "{{ rgw_daemons | ceph_orchestrator.ceph.daemon_descriptions(_rgw_description) }}"
-_rgw_ports: "{{ rgw_daemons | map(attribute='port', default=0) | select | product(['/tcp']) | map('join') | list }}"
+_rgw_instances: "{{ _rgw_daemons | ceph_orchestrator.ceph.daemon_descriptions(_rgw_description) }}"
+_rgw_ports: "{{ _rgw_daemons | map(attribute='port', default=0) | select | product(['/tcp']) | map('join') | list }}"
 
 _rgw_absent: {type: rgw, data: delete, state: absent, data_dir: "/var/lib/ceph/radosgw/ceph-rgw.{id}"}
 _rgw_former: {entity: "client.rgw.{id}", state: absent}

@@ -191,7 +191,7 @@ def test_gateways_go_to_the_hosts_of_the_inventorys_group():
 @pytest.mark.parametrize(
     ("more", "code"),
     [
-        ({"zone": {"name": "paris"}}, "ObjectStoreNotBuilt"),
+        ({"zone": {"name": "paris"}}, "ZoneWaits"),
         ({"gateway": {"securePort": 443}}, "ObjectStoreNotBuilt"),
         ({"metadataPool": {}}, "ObjectStoreImpossible"),
     ],

@@ -161,7 +161,9 @@ def test_a_deleted_store_goes_with_its_pools_its_gateways_and_their_options():
 def test_a_store_whose_buckets_may_be_elsewhere_stays():
     shared = {"sharedPools": {"metadataPoolName": "meta", "dataPoolName": "data"}}
     for more in (shared, {"zone": {"name": "here"}}):
-        plan = removal.plan(child({**SMALLEST, **more}), pods(users=[USER]))
+        found = pods(users=[USER])
+        found = replace(found, cluster=replace(found.cluster, made={}))
+        plan = removal.plan(child({**SMALLEST, **more}), found)
         assert (plan.changes, codes(plan.blocked)) == ((), ["ObjectStoreNotBuilt"])
 
 

@@ -1,0 +1,90 @@
+"""Says where a zone with `sharedPools` keeps each thing. The names are those that Rook uses.
+
+A location is `POOL:NAMESPACE`. The RADOS namespaces begin with the zone's name, so zones can share
+a pool.
+"""
+
+from typing import Any
+
+from orchestrator.kinds.object_stores.spec import PoolPlacement, SharedPools
+
+DEFAULT = "default-placement"
+STANDARD = "STANDARD"
+_METADATA = {
+    "account_pool": "meta.account",
+    "bucket_logging_pool": "log.bucket-logging",
+    "control_pool": "control",
+    "dedup_pool": "dedup",
+    "domain_root": "meta.root",
+    "gc_pool": "log.gc",
+    "group_pool": "meta.group",
+    "intent_log_pool": "log.intent",
+    "lc_pool": "log.lc",
+    "log_pool": "log",
+    "notif_pool": "log.notif",
+    "otp_pool": "otp",
+    "reshard_pool": "log.reshard",
+    "restore_pool": "log.restore",
+    "roles_pool": "meta.roles",
+    "topics_pool": "meta.topics",
+    "usage_log_pool": "log.usage",
+    "user_email_pool": "meta.users.email",
+    "user_keys_pool": "meta.users.keys",
+    "user_swift_pool": "meta.users.swift",
+    "user_uid_pool": "meta.users.uid",
+}
+
+
+def _default_placement(shared: SharedPools) -> PoolPlacement | None:
+    return next((one for one in shared.pool_placements if one.default), None)
+
+
+def metadata_pool(shared: SharedPools) -> str:
+    """The shared pool for users, buckets and logs. Empty if the zone needs pools of its own."""
+    default = _default_placement(shared)
+    return default.metadata_pool_name if default else shared.metadata_pool_name
+
+
+def pool_names(shared: SharedPools) -> list[str]:
+    """All shared pools that the zone uses."""
+    names = [shared.metadata_pool_name, shared.data_pool_name]
+    for one in shared.pool_placements:
+        names += [one.metadata_pool_name, one.data_pool_name, one.data_non_ec_pool_name]
+        names += [storage.data_pool_name for storage in one.storage_classes]
+    return sorted(set(filter(None, names)))
+
+
+def layout(zone: str, shared: SharedPools) -> dict[str, Any]:
+    """The option `layout` of the Ansible module `ceph_object_zone`. Empty without shared pools."""
+    placements = {one.name: _placement(zone, one) for one in shared.pool_placements}
+    pool, default = metadata_pool(shared), _default_placement(shared)
+    if shared.metadata_pool_name:
+        placements.setdefault(DEFAULT, _plain_placement(zone, shared))
+    elif default:  # Ceph always wants a placement of this name
+        placements.setdefault(DEFAULT, placements[default.name])
+    found = {
+        "pools": {field: f"{pool}:{zone}.{name}" for field, name in _METADATA.items() if pool},
+        "placements": placements,
+        "default": default.name if default else "",
+    }
+    return found if placements else {}
+
+
+def _plain_placement(zone: str, shared: SharedPools) -> dict[str, Any]:
+    return {
+        "index_pool": f"{shared.metadata_pool_name}:{zone}.buckets.index",
+        "data_extra_pool": f"{shared.metadata_pool_name}:{zone}.buckets.non-ec",
+        "classes": {STANDARD: f"{shared.data_pool_name}:{zone}.buckets.data"},
+    }
+
+
+def _placement(zone: str, placement: PoolPlacement) -> dict[str, Any]:
+    own, index = f"{zone}.{placement.name}", placement.metadata_pool_name
+    more = {
+        one.name: f"{one.data_pool_name}:{zone}.{one.name}" for one in placement.storage_classes
+    }
+    return {
+        "index_pool": f"{index}:{own}.index",
+        "data_extra_pool": f"{placement.data_non_ec_pool_name or index}:{own}.data.non-ec",
+        "classes": {STANDARD: f"{placement.data_pool_name}:{own}.data", **more},
+    }

@@ -1,0 +1,136 @@
+"""Says why a realm, a zone group or a zone cannot be made. Each waits for the one before it."""
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from typing import Any
+
+from orchestrator.kinds import sites, takeover, user_secrets
+from orchestrator.kinds.object_stores import found_gateways, shared_pools, zone_pools
+from orchestrator.kinds.pools import planning as pools
+from orchestrator.kinds.pools.planning import WantedPool
+from orchestrator.kinds.sites import GROUP, REALM, ZONE
+from orchestrator.model.facts import Facts
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.plan import Reason
+
+KEYS = ("access-key", "secret-key")
+NOUNS = {REALM: "realm", GROUP: "zone group", ZONE: "zone"}
+UNKNOWN = Reason(
+    code="ZonesUnknown",
+    message="Ceph did not tell which realms and zones there are, so none is made or changed",
+    transient=True,
+)
+
+
+def secret_name(realm: str) -> str:
+    return f"{realm}-keys"
+
+
+def given_keys(realm: Child[Any], facts: Facts) -> Mapping[str, str]:
+    """The digests of the keys that the user chose. A Secret that we wrote does not count."""
+    name = secret_name(realm.key.name)
+    ours = any(one.name == name for one in user_secrets.owned_secrets(realm, facts))
+    found = next((one.secrets[name] for one in facts.hosts.values() if name in one.secrets), {})
+    return {} if ours and not realm.spec.pull.endpoint else found
+
+
+def described_pools(zone: Child[Any]) -> list[WantedPool]:
+    if shared_pools.metadata_pool(zone.spec.shared_pools):
+        return []
+    own = zone_pools.wanted_pools(ZONE, zone.key.name, zone.spec)
+    return [replace(pool, take_over=takeover.is_allowed(zone)) for pool in own]
+
+
+def needed_pools(zone: Child[Any]) -> list[str]:
+    shared = zone.spec.shared_pools
+    own = [] if shared_pools.metadata_pool(shared) else zone_pools.pool_names(zone.key.name)
+    return [*own, *shared_pools.pool_names(shared)]
+
+
+def of_realm(realm: Child[Any], _wanted: Objects, facts: Facts) -> Iterator[Reason]:
+    name, cluster = realm.key.name, facts.cluster
+    if cluster and (cluster.made is None or cluster.pools is None):
+        yield UNKNOWN
+    given = given_keys(realm, facts)
+    if (given or realm.spec.pull.endpoint) and not set(KEYS) <= set(given):
+        where = "the namespace" if facts.in_kubernetes else "ceph_secrets of the inventory"
+        text = (
+            f"realm {name} needs the Secret {secret_name(name)} with {' and '.join(KEYS)} in "
+            f"{where}. Copy it from the cluster of the master zone"
+        )
+        yield Reason(code="SecretMissing", message=text, transient=facts.in_kubernetes)
+    if name not in sites.records(REALM, cluster):
+        yield from found_gateways.new_realm_obstacles(f"{REALM} {name}", facts)
+
+
+def of_group(group: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]:
+    subject = f"zone group {group.key.name}"
+    yield from _moved(group, 1, group.spec.realm, facts)
+    yield from wait_for(subject, REALM, group.spec.realm, wanted, facts)
+
+
+def of_zone(zone: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]:
+    subject, described = f"zone {zone.key.name}", described_pools(zone)
+    yield from _moved(zone, 2, zone.spec.zone_group, facts)
+    yield from wait_for(subject, GROUP, zone.spec.zone_group, wanted, facts)
+    yield from pools.plan_pools(described, facts.cluster).blocked
+    there = (facts.cluster.pools if facts.cluster else None) or ()
+    known = {pool.name for pool in there} | {pool.name for pool in described}
+    known |= set(map(pools.pool_name, wanted.of(pools.KIND)))
+    if missing := [name for name in needed_pools(zone) if name not in known]:
+        shared = bool(set(missing) & set(shared_pools.pool_names(zone.spec.shared_pools)))
+        text = (
+            f"{subject}: the pools {', '.join(missing)} are not there, and no manifest describes "
+            f"them. Add {'CephBlockPools' if shared else 'metadataPool and dataPool'}"
+        )
+        yield Reason(code="ZoneImpossible", message=text, transient=shared and facts.in_kubernetes)
+
+
+def _moved(child: Child[Any], word: int, parent: str, facts: Facts) -> Iterator[Reason]:
+    """Refuse another parent than the one in the record."""
+    record = sites.records(child.key.kind, facts.cluster).get(child.key.name)
+    if record and record.words[word] != parent:
+        text = (
+            f"{NOUNS[child.key.kind]} {child.key.name} belongs to {record.words[word]}, and cannot "
+            f"move to {parent}. Write {record.words[word]} again, or delete it first"
+        )
+        yield Reason(code="ZoneImpossible", message=text)
+
+
+def wait_for(subject: str, kind: str, name: str, wanted: Objects, facts: Facts) -> Iterator[Reason]:
+    """Yield why `subject` must wait for its realm, zone group or zone."""
+    parent = sites.find(kind, name, wanted)
+    if parent is None:
+        text = f"{subject}: no manifest describes its {NOUNS[kind]} {name}. Add a {kind}"
+        yield Reason(code="ZoneWaits", message=text, transient=facts.in_kubernetes)
+        return
+    check = {REALM: of_realm, GROUP: of_group, ZONE: of_zone}[kind]
+    if found := list(check(parent, wanted, facts)):
+        text = f"{subject} waits for its {NOUNS[kind]} {name}"
+        yield Reason(code="ZoneWaits", message=text, transient=all(one.transient for one in found))
+
+
+def of_store(store: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]:
+    """Yield why a store cannot serve the zone that it names, or cannot have a zone of its own."""
+    name, zone, cluster = store.key.name, store.spec.zone.name, facts.cluster
+    subject, record = f"object store {name}", sites.records(ZONE, cluster).get(zone)
+    if (served := _served_zone(name, facts)) and served != (zone or name):
+        text = (
+            f"{subject} serves the zone {served}, and its clients would lose their buckets in "
+            "another one. Undo the change of spec.zone, or delete the store first"
+        )
+        yield Reason(code="ObjectStoreImpossible", message=text)
+    elif not zone and (kind := sites.kind_with_name(name, cluster, wanted)):
+        text = f"{subject} cannot have a realm and a zone of its own, because a {kind} has its "
+        yield Reason(code="ObjectStoreImpossible", message=f"{text}name. Set spec.zone.name")
+    elif zone and not (record and record.finished):
+        yield from wait_for(subject, ZONE, zone, wanted, facts)
+
+
+def _served_zone(store: str, facts: Facts) -> str:
+    """The zone that the store serves now. Empty for a new store."""
+    if site := sites.of_store(store, facts.cluster):
+        return site.zone
+    there = (facts.cluster.pools if facts.cluster else None) or ()
+    own = any(pool.name == f"{store}.rgw.meta" for pool in there)
+    return store if own and store not in sites.records(ZONE, facts.cluster) else ""

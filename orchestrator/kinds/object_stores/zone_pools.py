@@ -1,0 +1,79 @@
+"""The pools of a zone. A CephObjectZone describes them, or a CephObjectStore with its own zone."""
+
+from collections.abc import Iterator
+from typing import Protocol
+
+from orchestrator.kinds.pools import owners
+from orchestrator.kinds.pools.planning import WantedPool
+from orchestrator.kinds.pools.spec import PoolSpec
+from orchestrator.kinds.sites import ROOT
+from orchestrator.model.facts import Facts
+
+METADATA = ("control", "meta", "log", "buckets.index", "buckets.non-ec", "otp")
+DATA = "buckets.data"
+LEAST_PGS = "8"
+APPLICATION = "rgw"
+
+
+class WithPools(Protocol):
+    @property
+    def metadata_pool(self) -> PoolSpec: ...
+    @property
+    def data_pool(self) -> PoolSpec: ...
+    @property
+    def preserve_pools_on_delete(self) -> bool: ...
+
+
+def pools_in_spec(spec: WithPools) -> Iterator[tuple[str, PoolSpec]]:
+    """Yield (field name, pool spec) for `metadataPool` and `dataPool`.
+
+    Pools without settings are left out, because they must exist already.
+    """
+    for name, pool in (("metadataPool", spec.metadata_pool), ("dataPool", spec.data_pool)):
+        if pool.model_fields_set:
+            yield name, pool
+
+
+def pool_names(zone: str) -> list[str]:
+    """The names of the pools that only this zone uses. Ceph expects these names."""
+    return [f"{zone}.rgw.{part}" for part in (*METADATA, DATA)]
+
+
+def wanted_pools(
+    kind: str, zone: str, spec: WithPools, *, root: bool = False
+) -> Iterator[WantedPool]:
+    """The pools that a resource describes. With `root`, `.rgw.root` is one of them."""
+    described = dict(pools_in_spec(spec))
+    note = owners.build_tag(kind, zone, stays=spec.preserve_pools_on_delete)
+    if metadata := described.get("metadataPool"):
+        for name in (*([ROOT] if root else []), *pool_names(zone)[:-1]):
+            yield metadata_pool(name, metadata, note)
+    if data := described.get("dataPool"):
+        yield WantedPool(name=pool_names(zone)[-1], application=APPLICATION, spec=data, owner=note)
+
+
+def metadata_pool(name: str, spec: PoolSpec, owner: str) -> WantedPool:
+    parameters = {"pg_num_min": LEAST_PGS, **spec.parameters}
+    small = spec.model_copy(update={"parameters": parameters})
+    return WantedPool(name=name, application=APPLICATION, spec=small, owner=owner)
+
+
+def missing_pools(zone: str, described: list[WantedPool], facts: Facts) -> list[str]:
+    """The pools that a zone needs, and that are neither in Ceph nor in the manifest."""
+    there = (facts.cluster.pools if facts.cluster else None) or ()
+    known = {pool.name for pool in there} | {pool.name for pool in described}
+    return [name for name in pool_names(zone) if name not in known]
+
+
+def has_root(facts: Facts) -> bool:
+    """Whether the shared pool `.rgw.root` exists.
+
+    If it exists, the plan does not change it, because other stores may use it.
+    """
+    cluster = facts.cluster
+    return cluster is not None and any(
+        pool.name == ROOT
+        and APPLICATION in pool.applications
+        and not owners.interrupted_creation_tag(pool, cluster)
+        for pool in cluster.pools or ()
+    )

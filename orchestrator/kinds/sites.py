@@ -1,0 +1,99 @@
+"""Finds the realm, zone group and zone of an object store that names a CephObjectZone.
+
+The mons cannot list these things. So the role that makes one leaves a record in the mons.
+"""
+
+from dataclasses import dataclass
+from typing import Any
+
+from orchestrator.kinds import takeover
+from orchestrator.model.facts import Cluster
+from orchestrator.model.objects import Child, Objects
+
+REALM, GROUP, ZONE = "CephObjectRealm", "CephObjectZoneGroup", "CephObjectZone"
+STORE = "ZoneStore"
+"""The kind of record that says which zone a store serves."""
+ROOT = ".rgw.root"
+"""The one pool that all stores share: it has the realms and zones."""
+
+
+@dataclass(frozen=True, slots=True)
+class Site:
+    realm: str
+    zonegroup: str
+    zone: str
+
+    @property
+    def as_input(self) -> dict[str, str]:
+        """The three names as options of an Ansible module."""
+        return {"realm": self.realm, "zonegroup": self.zonegroup, "zone": self.zone}
+
+
+@dataclass(frozen=True, slots=True)
+class Record:
+    """What we stored about a realm, a zone group, a zone, or a store in a zone.
+
+    - A realm has one word: a hash of its settings.
+    - A zone group has a hash and its realm.
+    - A zone has a hash, its realm, its zone group, and a hash of its endpoints.
+    - A store has its realm, its zone group and its zone.
+    """
+
+    words: tuple[str, ...]
+    taken: bool = False
+
+    @property
+    def text(self) -> str:
+        return "/".join(self.words)
+
+    @property
+    def finished(self) -> bool:
+        return self.words[0] != takeover.NEW
+
+
+def records(kind: str, cluster: Cluster | None) -> dict[str, Record]:
+    """Our records of one kind, by name. They are void once the pool `.rgw.root` was deleted."""
+    pools = (cluster.pools if cluster else None) or ()
+    root = next((str(pool.id) for pool in pools if pool.name == ROOT), None)
+    found = {}
+    for key, stored in ((cluster.made if cluster and root else None) or {}).items():
+        text, _, pool = stored.rpartition("-")
+        if key.startswith(f"{kind}/") and pool == root:
+            own = text if kind == STORE else text.removeprefix(takeover.TAKEN)
+            found[key.partition("/")[2]] = Record(tuple(own.split("/")), taken=own != text)
+    return found
+
+
+def find(kind: str, name: str, wanted: Objects) -> Child[Any] | None:
+    every = (*wanted.children, *wanted.peers)
+    return next((one for one in every if (one.key.kind, one.key.name) == (kind, name)), None)
+
+
+def of_zone(zone: str, cluster: Cluster | None, wanted: Objects | None = None) -> Site | None:
+    """Where a zone is, or where the manifest puts a new one."""
+    if record := records(ZONE, cluster).get(zone):
+        return Site(record.words[1], record.words[2], zone)
+    child = find(ZONE, zone, wanted) if wanted else None
+    group = find(GROUP, child.spec.zone_group, wanted) if child and wanted else None
+    return Site(group.spec.realm, group.key.name, zone) if group else None
+
+
+def of_store(store: str, cluster: Cluster | None, wanted: Objects | None = None) -> Site | None:
+    """The zone that a store serves. None for a store that has a zone of its own."""
+    if record := records(STORE, cluster).get(store):
+        return Site(*record.words)
+    child = find("CephObjectStore", store, wanted) if wanted else None
+    return of_zone(child.spec.zone.name, cluster, wanted) if child else None
+
+
+def meta_pool(store: str, cluster: Cluster | None) -> str:
+    """A pool without which a store has no users and buckets. A zone may have any pools."""
+    return ROOT if of_store(store, cluster) else f"{store}.rgw.meta"
+
+
+def kind_with_name(name: str, cluster: Cluster | None, wanted: Objects | None = None) -> str:
+    """The kind of the realm, zone group or zone that has this name. Empty if there is none."""
+    for kind in (ZONE, GROUP, REALM):
+        if name in records(kind, cluster) or (wanted and find(kind, name, wanted)):
+            return kind
+    return ""

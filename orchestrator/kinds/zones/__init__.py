@@ -1,0 +1,75 @@
+"""The entries for CephObjectRealm, CephObjectZoneGroup and CephObjectZone in the table of kinds."""
+
+from orchestrator.kinds import field_effects, sites
+from orchestrator.kinds.object_stores import rules as store_rules
+from orchestrator.kinds.object_stores import zone_obstacles
+from orchestrator.kinds.zones import planning, realms, removal, rules
+from orchestrator.kinds.zones.spec import RealmSpec, SiteStatus, ZoneGroupSpec, ZoneSpec
+from orchestrator.model.manifest.kind import Column, Kind
+from orchestrator.model.manifest.support import FieldEffects
+
+_COLUMNS = (
+    Column(name="Phase", type="string", path=".status.phase"),
+    Column(name="Age", type="date", path=".metadata.creationTimestamp"),
+)
+_PHASES = {"Progressing": "Reconciling", "Failure": "ReconcileFailed"}
+
+REALM = Kind(
+    name=sites.REALM,
+    short_names=("cephor",),
+    about="The users and buckets that object stores in several clusters have in common.",
+    spec=RealmSpec,
+    needs_spec=False,
+    status=SiteStatus,
+    columns=_COLUMNS,
+    refusals=rules.REALM_REFUSALS,
+    effects=FieldEffects(everywhere=("defaultRealm", "pull.endpoint")),
+    phases=_PHASES,
+    plan=realms.plan,
+    access=realms.access,
+    secrets=lambda child: (zone_obstacles.secret_name(child.key.name),),
+    remove=removal.plan,
+    has_finalizer=False,
+    made=removal.created_realms,
+    needed_by={sites.GROUP: "realm"},
+)
+
+ZONE_GROUP = Kind(
+    name=sites.GROUP,
+    short_names=("cephozg",),
+    about="The zones of a realm that copy their objects to each other.",
+    spec=ZoneGroupSpec,
+    status=SiteStatus,
+    columns=_COLUMNS,
+    effects=FieldEffects(everywhere=("realm",)),
+    phases=_PHASES,
+    plan=realms.plan_groups,
+    remove=removal.plan,
+    has_finalizer=False,
+    made=removal.created_groups,
+    needed_by={sites.ZONE: "zoneGroup"},
+)
+
+ZONE = Kind(
+    name=sites.ZONE,
+    short_names=("cephoz",),
+    about="This cluster's copy of the objects of a zone group: its pools, and the addresses at "
+    "which other zones reach it.",
+    spec=ZoneSpec,
+    status=SiteStatus,
+    columns=_COLUMNS,
+    opened=frozenset(
+        f"{pool}.{field}"
+        for pool in ("dataPool", "metadataPool")
+        for field in ("parameters", "statusCheck")
+    ),
+    refusals=rules.ZONE_REFUSALS,
+    warnings=rules.ZONE_WARNINGS,
+    fits=store_rules.check_against_cluster,
+    effects=field_effects.OBJECT_ZONE,
+    phases=_PHASES,
+    plan=planning.plan,
+    remove=removal.plan,
+    made=removal.created_zones,
+    needed_by={"CephObjectStore": "zone"},
+)

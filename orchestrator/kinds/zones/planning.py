@@ -1,0 +1,67 @@
+"""Plans the work for CephObjectZones: first the pools, then the zone with its endpoints."""
+
+from typing import Any
+
+from orchestrator.kinds import sites, takeover
+from orchestrator.kinds.object_stores import planning as stores
+from orchestrator.kinds.object_stores import shared_pools, zone_obstacles
+from orchestrator.kinds.pools import planning as pools
+from orchestrator.kinds.sites import GROUP, REALM, ZONE
+from orchestrator.kinds.zones import realms
+from orchestrator.kinds.zones.spec import RealmSpec, ZoneSpec
+from orchestrator.model.facts import Facts
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.plan import ObjectPlan
+from orchestrator.planning.options.records import config_hash
+
+
+def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
+    """The plan for all CephObjectZones. The first zone group is the master, so its zones lead."""
+    groups = {one.key.name: index for index, one in enumerate(wanted.of(GROUP))}
+    children = [one for one in wanted.of(ZONE) if not one.deleting]
+    children.sort(key=lambda one: groups.get(one.spec.zone_group, 0))
+    return realms.join([part for one in children for part in _plan_zone(one, wanted, facts)])
+
+
+def _plan_zone(zone: Child[ZoneSpec], wanted: Objects, facts: Facts) -> list[ObjectPlan]:
+    blocked = tuple(zone_obstacles.of_zone(zone, wanted, facts))
+    site = sites.of_zone(zone.key.name, facts.cluster, wanted)
+    realm = sites.find(REALM, site.realm, wanted) if site else None
+    if blocked or site is None or realm is None:
+        return [ObjectPlan(blocked=blocked)]
+    entry = _module_input(zone, site, realm, wanted, facts)
+    why = f"in zone group {site.zonegroup}"
+    why += f", reached at {' '.join(entry['endpoints'])}" if entry["endpoints"] else ""
+    changes = tuple(realms.changes_for(zone, entry["record"], why, facts))
+    return [
+        pools.plan_pools(zone_obstacles.described_pools(zone), facts.cluster),
+        ObjectPlan(
+            changes=changes, roles={realms.ROLE: {"zones_wanted": [entry] if changes else []}}
+        ),
+    ]
+
+
+def _module_input(
+    zone: Child[ZoneSpec], site: sites.Site, realm: Child[RealmSpec], wanted: Objects, facts: Facts
+) -> dict[str, Any]:
+    """The zone as input for the Ansible module `ceph_object_zone`.
+
+    While no endpoints are known, the zone keeps those that it has, and so does its record.
+    """
+    endpoints = list(zone.spec.custom_endpoints) or stores.zone_endpoints(site.zone, wanted, facts)
+    stored = sites.records(ZONE, facts.cluster).get(site.zone)
+    reached = stored.words[3] if stored and not endpoints else config_hash(urls=sorted(endpoints))
+    layout = shared_pools.layout(site.zone, zone.spec.shared_pools)
+    settings = config_hash(keys=dict(zone_obstacles.given_keys(realm, facts)), layout=layout)
+    return {
+        "name": site.zone,
+        "realm": site.realm,
+        "zonegroup": site.zonegroup,
+        "pools": zone_obstacles.needed_pools(zone),
+        "layout": layout,
+        "endpoints": endpoints,
+        "pull": realm.spec.pull.endpoint,
+        "record": f"{settings}/{site.realm}/{site.zonegroup}/{reached}",
+        **realms.keys_input(realm, facts),
+        **takeover.module_option(zone),
+    }

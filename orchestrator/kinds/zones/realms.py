@@ -1,0 +1,121 @@
+"""Plans the work for CephObjectRealms and CephObjectZoneGroups."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+from orchestrator.kinds import sites, takeover, user_secrets
+from orchestrator.kinds.object_stores import zone_obstacles
+from orchestrator.kinds.pools import planning as pools
+from orchestrator.kinds.sites import GROUP, REALM
+from orchestrator.kinds.user_secrets import Wanted, Work
+from orchestrator.kinds.zones import root_pool
+from orchestrator.kinds.zones.spec import RealmSpec, ZoneGroupSpec
+from orchestrator.model.access import Access
+from orchestrator.model.facts import Facts
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.plan import Action, Change, ObjectPlan
+from orchestrator.planning.options.records import config_hash
+
+ROLE = "zones"
+
+
+def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
+    """The plan for all CephObjectRealms, and for the pool that holds them."""
+    children = [one for one in wanted.of(REALM) if not one.deleting]
+    root = root_pool.plan(wanted, facts)
+    found = [_plan_realm(one, wanted, facts) for one in children if not root.blocked]
+    return join([root, *found])
+
+
+def _plan_realm(realm: Child[RealmSpec], wanted: Objects, facts: Facts) -> ObjectPlan:
+    if blocked := tuple(zone_obstacles.of_realm(realm, wanted, facts)):
+        return ObjectPlan(blocked=blocked)
+    spec, given = realm.spec, zone_obstacles.given_keys(realm, facts)
+    values: dict[str, Any] = {"pull": spec.pull.endpoint, "default": spec.default_realm}
+    record = config_hash(**values, keys=dict(given))
+    entry = {"name": realm.key.name, **values, **keys_input(realm, facts), "record": record}
+    why = f"pulled from {spec.pull.endpoint}" if spec.pull.endpoint else "with keys for its zones"
+    changes = tuple(changes_for(realm, record, why, facts))
+    secret = Work() if given else _plan_secret(realm, facts)
+    variables = {
+        "zones_realms": [entry | takeover.module_option(realm)] if changes else [],
+        "zones_secrets": list(secret.entries),
+    }
+    return ObjectPlan(changes=(*changes, *secret.changes), roles={ROLE: variables})
+
+
+def keys_input(realm: Child[RealmSpec], facts: Facts) -> dict[str, str]:
+    """The module's option that names the Secret, if the user has chosen the realm's keys."""
+    given = zone_obstacles.given_keys(realm, facts)
+    return {"keys_from": zone_obstacles.secret_name(realm.key.name)} if given else {}
+
+
+def _plan_secret(realm: Child[RealmSpec], facts: Facts) -> Work:
+    if not facts.in_kubernetes:
+        return Work()
+    name = realm.key.name
+    keys = {key: f"{name}/{key.replace('-', '_')}" for key in zone_obstacles.KEYS}
+    secret = Wanted(name=zone_obstacles.secret_name(name), texts={}, keys=keys)
+    work = user_secrets.plan_secret(realm, secret, facts)
+    why = "other clusters join the realm with these keys"
+    return replace(work, changes=tuple(replace(one, reason=why) for one in work.changes))
+
+
+def plan_groups(wanted: Objects, facts: Facts) -> ObjectPlan:
+    """The plan for all CephObjectZoneGroups."""
+    return join([_plan_group(one, wanted, facts) for one in wanted.of(GROUP) if not one.deleting])
+
+
+def _plan_group(group: Child[ZoneGroupSpec], wanted: Objects, facts: Facts) -> ObjectPlan:
+    if blocked := tuple(zone_obstacles.of_group(group, wanted, facts)):
+        return ObjectPlan(blocked=blocked)
+    realm = group.spec.realm
+    entry = {"name": group.key.name, "realm": realm, "record": f"made/{realm}"}
+    changes = tuple(changes_for(group, entry["record"], f"in realm {realm}", facts))
+    return ObjectPlan(changes=changes, roles={ROLE: {"zones_groups": [entry] if changes else []}})
+
+
+def changes_for(child: Child[Any], record: str, why_new: str, facts: Facts) -> Iterator[Change]:
+    """Yield the change of a realm, zone group or zone, unless we have stored this record for it."""
+    subject = f"{zone_obstacles.NOUNS[child.key.kind]} {child.key.name}"
+    stored = sites.records(child.key.kind, facts.cluster).get(child.key.name)
+    if stored is None:
+        reason = f"{why_new}; {takeover.if_exists_message(child)}"
+        yield Change(action=Action.CREATE, subject=subject, reason=reason)
+    elif stored.text != record:
+        reason = why_new if stored.finished else "its last change is not finished"
+        yield Change(action=Action.UPDATE, subject=subject, reason=reason)
+
+
+def join(plans: Sequence[ObjectPlan]) -> ObjectPlan:
+    """Join the plans of several resources.
+
+    The role `pools` comes first, also without work. Another kind may add pools to the same run, and
+    `radosgw-admin` would make missing pools with its own settings.
+    """
+    roles: dict[str, dict[str, list[Any]]] = {pools.ROLE: {}, ROLE: {}}
+    changes = tuple(change for one in plans for change in one.changes)
+    for role, variables in (pair for one in plans for pair in one.roles.items()):
+        for name, entries in _with_entries(variables):
+            roles[role].setdefault(name, []).extend(entries)
+    return ObjectPlan(
+        changes=changes,
+        roles={role: own for role, own in roles.items() if own or (roles[ROLE] and changes)},
+        blocked=tuple(dict.fromkeys(reason for one in plans for reason in one.blocked)),
+        notices=tuple(reason for one in plans for reason in one.notices),
+        placement_groups=sum(one.placement_groups for one in plans),
+    )
+
+
+def _with_entries(variables: Mapping[str, Any]) -> Iterator[tuple[str, Any]]:
+    return ((name, entries) for name, entries in variables.items() if entries)
+
+
+def access(realm: Child[RealmSpec], _wanted: Objects, facts: Facts) -> Access:
+    """The realm's keys, which another cluster needs to pull it."""
+    name = realm.key.name
+    record = sites.records(REALM, facts.cluster).get(name)
+    if not (record and record.finished):
+        return Access(problem=f"the cluster has no realm {name} yet; `orchestrator run` makes it")
+    return Access(user=name, realm_secret=zone_obstacles.secret_name(name))

@@ -1,0 +1,77 @@
+"""Plans the removal of zones, zone groups and realms from this cluster.
+
+The Ansible role refuses a master zone that has peers, and the pools of a last zone with buckets.
+"""
+
+from collections.abc import Iterator
+from typing import Any
+
+from orchestrator.kinds import sites
+from orchestrator.kinds.object_stores import shared_pools, zone_obstacles, zone_pools
+from orchestrator.kinds.pools import owners, removal
+from orchestrator.kinds.sites import GROUP, REALM, ZONE
+from orchestrator.kinds.zones.realms import ROLE
+from orchestrator.kinds.zones.spec import RealmSpec, ZoneGroupSpec, ZoneSpec
+from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Child
+from orchestrator.model.plan import Action, Change, ObjectPlan
+
+
+def plan(child: Child[Any], facts: Facts) -> ObjectPlan:
+    """The plan that removes a zone, a zone group or a realm. Without a record, nothing goes."""
+    kind, name, cluster = child.key.kind, child.key.name, facts.cluster
+    if cluster is None or cluster.made is None or cluster.pools is None:
+        return ObjectPlan(blocked=(zone_obstacles.UNKNOWN,))
+    record = sites.records(kind, cluster).get(name)
+    if record is None:
+        return ObjectPlan()
+    names = (*record.words[1:3], name)
+    entry: dict[str, Any] = dict(zip(("realm", "zonegroup", "zone"), names, strict=False))
+    reason = "other clusters keep it"
+    if kind == ZONE:
+        entry["pools"] = pools = _pools_to_delete(child, cluster, taken=facts.in_kubernetes)
+        reason = (
+            removal.data_loss_message(pools, cluster) if pools else "its pools stay with their data"
+        )
+    subject = f"{zone_obstacles.NOUNS[kind]} {name}"
+    change = Change(action=Action.REMOVE, subject=subject, reason=reason)
+    return ObjectPlan(changes=(change,), roles={ROLE: {"zones_removed": [entry]}})
+
+
+def _pools_to_delete(zone: Child[ZoneSpec], cluster: Cluster, *, taken: bool) -> list[str]:
+    """The pools that we created for the zone. With `taken`, also those that it took over.
+
+    A pool that is gone already is included, because its CRUSH rule may remain.
+    """
+    if zone.spec.preserve_pools_on_delete or shared_pools.metadata_pool(zone.spec.shared_pools):
+        return []
+    name, there = zone.key.name, {pool.name for pool in cluster.pools or ()}
+    own = (owners.managed_pools if taken else owners.created_pools)(ZONE, name, cluster)
+    kept = there - {pool.name for pool in own}
+    return [pool for pool in zone_pools.pool_names(name) if pool not in kept]
+
+
+def created_realms(facts: Facts) -> Iterator[Child[RealmSpec]]:
+    for key, _ in _created(REALM, facts):
+        yield Child(key=key, spec=RealmSpec())
+
+
+def created_groups(facts: Facts) -> Iterator[Child[ZoneGroupSpec]]:
+    for key, record in _created(GROUP, facts):
+        yield Child(key=key, spec=ZoneGroupSpec(realm=record.words[1]))
+
+
+def created_zones(facts: Facts) -> Iterator[Child[ZoneSpec]]:
+    for key, record in _created(ZONE, facts):
+        pools = owners.created_pools(ZONE, key.name, facts.cluster) if facts.cluster else ()
+        stay = owners.must_preserve(pools) or not pools
+        yield Child(
+            key=key, spec=ZoneSpec(zone_group=record.words[2], preserve_pools_on_delete=stay)
+        )
+
+
+def _created(kind: str, facts: Facts) -> Iterator[tuple[ObjectKey, sites.Record]]:
+    for name, record in sites.records(kind, facts.cluster).items():
+        if not record.taken:
+            yield ObjectKey(kind, facts.namespace, name), record

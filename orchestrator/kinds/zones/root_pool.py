@@ -1,0 +1,35 @@
+"""Plans the pool `.rgw.root`, which must exist before the first realm."""
+
+from orchestrator.kinds import sites
+from orchestrator.kinds.object_stores import planning as stores
+from orchestrator.kinds.object_stores import zone_pools
+from orchestrator.kinds.pools import owners
+from orchestrator.kinds.pools import planning as pools
+from orchestrator.kinds.pools.spec import PoolSpec, Replicated
+from orchestrator.model.facts import Facts
+from orchestrator.model.objects import Objects
+from orchestrator.model.plan import ObjectPlan
+
+_COPIES = 3
+
+
+def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
+    """Plan the pool, unless it exists or a CephBlockPool describes it."""
+    if zone_pools.has_root(facts) or sites.ROOT in map(pools.pool_name, wanted.of(pools.KIND)):
+        return ObjectPlan()
+    owner = owners.build_tag(sites.REALM, wanted.of(sites.REALM)[0].key.name)
+    pool = zone_pools.metadata_pool(sites.ROOT, _settings(wanted, facts), owner)
+    return pools.plan_pools([pool], facts.cluster)
+
+
+def _settings(wanted: Objects, facts: Facts) -> PoolSpec:
+    """The first `metadataPool` of a zone or store. Without one, as safe as the OSDs allow."""
+    for one in (*wanted.of(sites.ZONE), *wanted.of(stores.KIND)):
+        if described := dict(zone_pools.pools_in_spec(one.spec)).get("metadataPool"):
+            return described
+    if facts.cluster is None:
+        return PoolSpec(replicated=Replicated(size=_COPIES))
+    hosts = [osd.host for osd in facts.cluster.osds if osd.in_]
+    copies = Replicated(size=max(1, min(_COPIES, len(hosts))), require_safe_replica_size=False)
+    domain = "host" if len(set(hosts)) >= copies.size else "osd"
+    return PoolSpec(failure_domain=domain, replicated=copies)

@@ -1,0 +1,70 @@
+"""Runs `radosgw-admin` for a realm, a zone group or a zone.
+
+A document with keys goes to the program through a file in memory, because all users of a host can
+read the arguments of a process.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+from dataclasses import dataclass, field, replace
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import object_stores
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+
+@dataclass(frozen=True)
+class Admin:
+    """The program, with the names that each of its commands gets. Empty names are left out.
+
+    `log` collects the commands that change something. In check mode they are not run.
+    """
+
+    realm: str
+    zonegroup: str = ""
+    zone: str = ""
+    check: bool = False
+    log: list[str] = field(default_factory=list)
+
+    def at(self, zonegroup: str, zone: str = "") -> Admin:
+        return replace(self, zonegroup=zonegroup, zone=zone)
+
+    def query(self, *words: str) -> Any:  # noqa: ANN401 - JSON
+        return object_stores.parse_json(self.run(*words))
+
+    def find(self, *words: str) -> Any:  # noqa: ANN401 - JSON
+        """Like `query`, but return None if Ceph says that the thing does not exist."""
+        try:
+            return self.query(*words)
+        except HostError as error:
+            if ": rc 2: " in str(error):
+                return None
+            raise
+
+    def names(self, noun: str) -> list[str]:
+        """List all realms, zone groups or zones of the cluster."""
+        return [str(name) for name in (self.find(noun, "list") or {}).get(f"{noun}s") or ()]
+
+    def change(self, *words: str, document: Mapping[str, Any] | None = None) -> None:
+        if not self.check:
+            self._run_with(document, words) if document else self.run(*words)
+        self.note(*words)
+
+    def note(self, *words: str) -> None:
+        self.log.append(f"{self.zone or self.zonegroup or self.realm}: {' '.join(words)}")
+
+    def run(self, *words: str) -> str:
+        return object_stores.run_admin(self.zone, words, self.realm, self.zonegroup)
+
+    def _run_with(self, document: Mapping[str, Any], words: tuple[str, ...]) -> str:
+        with os.fdopen(os.memfd_create("document"), "w") as file:
+            json.dump(document, file)
+            file.flush()
+            return self.run(*words, f"--infile=/proc/{os.getpid()}/fd/{file.fileno()}")

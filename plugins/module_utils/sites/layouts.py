@@ -1,0 +1,63 @@
+"""Puts a layout of shared pools into the documents of a zone and of its zone group.
+
+Ceph does not move data when a zone names another pool. So a zone that is in use only gets more
+placements and storage classes, and keeps those that it has. Pure: no command runs here.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    Raw = Mapping[str, Any]
+
+
+def in_zone(zone: Raw, layout: Raw, *, used: bool) -> dict[str, Any]:
+    """Return the zone with the layout. Raise HostError if a used zone would lose its data."""
+    pools = {field: place for field, place in (layout.get("pools") or {}).items() if field in zone}
+    root = str(zone["domain_root"])
+    if used and (pools or root.endswith(f":{zone['name']}.meta.root")):
+        _refuse_move(root, pools.get("domain_root") or "pools of its own")
+    placements = {one["key"]: one["val"] for one in zone["placement_pools"]}
+    for name, wanted in (layout.get("placements") or {}).items():
+        placements[name] = _placement(placements.get(name, {}) if used else {}, wanted)
+    listed = [{"key": name, "val": placements[name]} for name in sorted(placements)]
+    return {**zone, **({} if used else pools), "placement_pools": listed}
+
+
+def _placement(present: Raw, wanted: Raw) -> dict[str, Any]:
+    pools = {field: wanted[field] for field in ("index_pool", "data_extra_pool")}
+    classes = dict(present.get("storage_classes") or {})
+    for field, place in pools.items():
+        _refuse_move(present.get(field, place), place)
+    for name, place in wanted["classes"].items():
+        _refuse_move(classes.setdefault(name, {"data_pool": place}).get("data_pool"), place)
+    # `zone set` would turn inline_data off if the document did not have it.
+    return {**(present or {"inline_data": True}), **pools, "storage_classes": classes}
+
+
+def _refuse_move(present: str, wanted: str) -> None:
+    if present != wanted:
+        raise HostError(
+            f"it has data in {present}, and would not find it in {wanted}. Undo the change of "
+            "spec.sharedPools"
+        )
+
+
+def in_group(group: Raw, layout: Raw, zone: str) -> dict[str, Any]:
+    """Return the zone group with the layout's placements. Its master zone chooses the default."""
+    targets = {one["name"]: one for one in group["placement_targets"]}
+    for name, wanted in (layout.get("placements") or {}).items():
+        target = targets.get(name) or {"name": name, "tags": [], "storage_classes": []}
+        classes = sorted({*target["storage_classes"], *wanted["classes"]})
+        targets[name] = {**target, "storage_classes": classes}
+    leads = any(one["name"] == zone and one["id"] == group["master_zone"] for one in group["zones"])
+    default = (leads and layout.get("default")) or group["default_placement"]
+    listed = [targets[name] for name in sorted(targets)]
+    return {**group, "placement_targets": listed, "default_placement": default}

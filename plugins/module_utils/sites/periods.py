@@ -1,0 +1,57 @@
+"""Reads a period: the zone groups and zones on which all sites of a realm have agreed.
+
+Pure: no command runs here.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    Raw = Mapping[str, Any]
+
+
+def member(group: Raw | None, zone: str) -> Raw | None:
+    """Return the entry of a zone in a zone group."""
+    return next((one for one in (group or {}).get("zones") or () if one["name"] == zone), None)
+
+
+def is_master(group: Raw) -> bool:
+    """Older releases print this flag as text."""
+    return str(group.get("is_master")).lower() == "true"
+
+
+@dataclass(frozen=True)
+class Period:
+    """The output of `radosgw-admin period get`."""
+
+    raw: Raw
+
+    @property
+    def groups(self) -> list[Raw]:
+        return list((self.raw.get("period_map") or {}).get("zonegroups") or ())
+
+    @property
+    def zones(self) -> list[Raw]:
+        return [zone for group in self.groups for zone in group.get("zones") or ()]
+
+    @property
+    def master(self) -> Raw:
+        """The zone that keeps the realm's users and the list of its buckets. Empty if none does."""
+        return next((one for one in self.zones if one["id"] == self.raw.get("master_zone")), {})
+
+    def group(self, name: str) -> Raw:
+        return next((one for one in self.groups if one["name"] == name), {})
+
+    def is_master(self, zone: str) -> bool:
+        return self.master.get("name") == zone
+
+    def followers(self, zone: str) -> list[str]:
+        """The other zones that have this zone as their master, in its zone group or the realm."""
+        group = next((one for one in self.groups if member(one, zone)), {})
+        leads = (member(group, zone) or {}).get("id", "") == group.get("master_zone")
+        zones = self.zones if self.is_master(zone) else group["zones"] if leads else ()
+        return [str(one["name"]) for one in zones if one["name"] != zone]

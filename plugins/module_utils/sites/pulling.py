@@ -1,0 +1,84 @@
+"""Copies a realm and its current period from the master zone into this cluster.
+
+`radosgw-admin realm pull` takes the realm's keys only as arguments, which all users of a host can
+read. So we fetch both documents ourselves. The program then pulls them from a port of this process,
+and needs no real keys for that.
+"""
+
+from __future__ import annotations
+
+import json
+import threading
+from contextlib import contextmanager
+from http import HTTPStatus
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.client import S3Error
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.admin import Admin
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.master_zone import (
+        MasterZone,
+    )
+
+_POLL_SECONDS = 0.05
+
+
+def fetch_realm(master: MasterZone, name: str) -> dict[str, Any]:
+    where = master.gateway.endpoint.url
+    try:
+        found = json.loads(master.request("GET", "realm", {"name": name}))
+        return {key: found[key] for key in (*found, "id", "current_period")}
+    except S3Error as error:
+        if error.status == HTTPStatus.NOT_FOUND:
+            raise HostError(
+                f"{where} has no realm {name}. Use the name that it has there"
+            ) from None
+        raise
+    except (ValueError, KeyError, TypeError):
+        raise HostError(f"{where} does not answer as a gateway of Ceph does") from None
+
+
+def pull(admin: Admin, master: MasterZone) -> None:
+    """Pull the realm. The period of the master zone replaces the local zone groups."""
+    realm = fetch_realm(master, admin.realm)
+    asked = {"realm_id": realm["id"], "period_id": realm["current_period"]}
+    documents = {
+        "/admin/realm": json.dumps(realm).encode(),
+        "/admin/realm/period": master.request("GET", "realm/period", asked),
+    }
+    if not admin.check:
+        with _served_once(documents) as url:
+            admin.run("realm", "pull", f"--url={url}", "--access-key=none", "--secret=none")
+    admin.note("realm", "pull", f"--url={master.gateway.endpoint.url}")
+
+
+@contextmanager
+def _served_once(documents: dict[str, bytes]) -> Iterator[str]:
+    """Serve each document for one request from this host. If another process takes it, we fail."""
+
+    class Handler(BaseHTTPRequestHandler):
+        timeout = 5
+
+        def do_GET(self) -> None:
+            body = documents.pop(self.path.partition("?")[0], b"")
+            self.send_response(HTTPStatus.OK if body else HTTPStatus.GONE)
+            self.send_header("Content-Length", str(len(body)))
+            self.end_headers()
+            self.wfile.write(body)
+
+        def log_message(self, *_arguments: object) -> None:
+            """A module must print nothing but its result."""
+
+    with HTTPServer(("127.0.0.1", 0), Handler) as server:
+        threading.Thread(target=server.serve_forever, args=(_POLL_SECONDS,), daemon=True).start()
+        try:
+            yield f"http://127.0.0.1:{server.server_port}"
+        finally:
+            server.shutdown()

@@ -1,0 +1,110 @@
+"""Keeps the keys with which the zones of a realm identify themselves to each other.
+
+Each zone has them as its system key, and the master zone has a system user with them. A realm can
+exist before its first zone, so the mons' key-value store has them too.
+"""
+
+from __future__ import annotations
+
+import errno
+import secrets
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_keys
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.signing import Keys
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.admin import Admin
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.periods import Period
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+_PREFIX = "ceph-orchestrator/realm-keys/"
+_SECONDS = 60.0
+
+
+def generate() -> Keys:
+    return Keys(secrets.token_hex(10).upper(), secrets.token_hex(20))
+
+
+def parse(document: Mapping[str, Any] | None) -> Keys | None:
+    """Read the fields `access_key` and `secret_key`. Return None if they are empty."""
+    access, secret = ((document or {}).get(name) for name in ("access_key", "secret_key"))
+    return Keys(access, secret) if access and secret else None
+
+
+def as_document(keys: Keys) -> dict[str, str]:
+    return {"access_key": keys.access, "secret_key": keys.secret}
+
+
+def in_use(admin: Admin) -> Keys | None:
+    """Return the system key of the first zone that the realm has in this cluster."""
+    local = admin.names("zone")
+    for group in Period(admin.find("period", "get") or {}).groups if local else ():
+        for name in (one["name"] for one in group["zones"] if one["name"] in local):
+            if keys := parse(admin.at(group["name"], name).query("zone", "get").get("system_key")):
+                return keys
+    return None
+
+
+def stored(client: CephClient, realm: str) -> Keys | None:
+    return parse(config_keys.get(client, f"{_PREFIX}{realm}"))
+
+
+def current(client: CephClient, admin: Admin) -> Keys | None:
+    """The realm's keys. A zone's keys come first, because somebody may have changed them there."""
+    return in_use(admin) or stored(client, admin.realm)
+
+
+def by_realm(client: CephClient, realms: Sequence[str]) -> dict[str, dict[str, str]]:
+    """Map each realm that has keys to its keys. Only realms that we keep are looked at."""
+    try:
+        found = {name: current(client, Admin(name)) for name in realms if stored(client, name)}
+    except HostError as error:
+        raise CephError(errno.EIO, str(error)) from error
+    return {name: as_document(keys) for name, keys in found.items() if keys}
+
+
+def store(client: CephClient, admin: Admin, keys: Keys) -> None:
+    if stored(client, admin.realm) != keys:
+        if not admin.check:
+            config_keys.put(client, f"{_PREFIX}{admin.realm}", as_document(keys))
+        admin.note("config-key set", f"{_PREFIX}{admin.realm}")
+
+
+def forget(client: CephClient, realm: str) -> None:
+    client.command("config-key rm", key=f"{_PREFIX}{realm}")
+
+
+def ensure_system_user(admin: Admin, keys: Keys) -> None:
+    """Give the realm's system user these keys. Its older keys stay, because peers may use them."""
+    uid = f"{admin.realm}-system-user"
+    found = admin.find("metadata", "get", f"user:{uid}")
+    older = list(found["data"]["keys"]) if found else []
+    if keys in map(parse, older) or (not found and _has_owner(admin, keys)):
+        return
+    if not found:
+        admin.change("user", "create", f"--uid={uid}", f"--display-name={uid}", "--system")
+        if admin.check:
+            return
+        found = admin.query("metadata", "get", f"user:{uid}")
+    kept = [one for one in older if one["access_key"] != keys.access]
+    data = {**found["data"], "keys": [*kept, {"user": uid, **as_document(keys)}]}
+    admin.change("metadata", "put", f"user:{uid}", document={**found, "data": data})
+
+
+def _has_owner(admin: Admin, keys: Keys) -> bool:
+    """Whether another user has the access key. Other tools give the system user another name."""
+    pool, _, namespace = admin.query("zone", "get")["user_keys_pool"].partition(":")
+    listed = program.run(["rados", "--pool", pool, "--namespace", namespace, "ls"], _SECONDS)
+    return keys.access in listed.splitlines()

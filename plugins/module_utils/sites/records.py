@@ -1,0 +1,84 @@
+"""Keeps our records of realms, zone groups, zones, and the object stores that serve a zone.
+
+The mons cannot list these things, so a plan knows them only from the records. A record has words
+between slashes. The first is a hash of the settings, or `new` while a change is unfinished.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_keys
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import made_objects
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+REALM, GROUP, ZONE, STORE = "CephObjectRealm", "CephObjectZoneGroup", "CephObjectZone", "ZoneStore"
+
+
+@dataclass(frozen=True)
+class Records:
+    """All records. They end with `root`, the id of the pool `.rgw.root`, and go with that pool."""
+
+    client: CephClient
+    root: int
+    check: bool
+
+    def text(self, kind: str, name: str) -> str:
+        stored = config_keys.get(self.client, f"{made_objects.PREFIX}{kind}/{name}")
+        text, _, root = str(stored or "").strip('"').rpartition("-")
+        return text if root == str(self.root) else ""
+
+    def is_ours(self, kind: str, name: str) -> bool:
+        text = self.text(kind, name)
+        return bool(text) and not text.startswith(made_objects.TAKEN)
+
+    def forget(self, kind: str, name: str) -> None:
+        if not self.check:
+            made_objects.delete_record(self.client, kind, name)
+
+    def stores_of(self, zone: str) -> list[str]:
+        found = made_objects.parse_records(made_objects.dump_records(self.client))
+        return [
+            key.partition("/")[2]
+            for key, text in found.items()
+            if key.startswith(f"{STORE}/") and text.endswith(f"/{zone}-{self.root}")
+        ]
+
+
+class Work:
+    """The record of one thing, while we create or change that thing."""
+
+    def __init__(self, records: Records, kind: str, entry: Mapping[str, Any]) -> None:
+        name, self._entry = entry["name"], entry
+        self._record = made_objects.Record(
+            records.client, kind, name, records.root, check=records.check
+        )
+        word = records.text(kind, name).removeprefix(made_objects.TAKEN).partition("/")[0]
+        self.unfinished = word == made_objects.NEW
+
+    def claim(self, *, exists: bool, differences: Sequence[str] = ()) -> None:
+        """Raise ForeignError if somebody else made the thing, and we would change it."""
+        if not exists:
+            self.begin()
+        elif self._entry["record"]:
+            refused = () if self._entry.get("take_over") else differences
+            self._record.claim(exists=True, differences=refused)
+
+    @property
+    def taken(self) -> bool:
+        return self._record.taken
+
+    def begin(self) -> None:
+        if self._entry["record"]:
+            self._record.write("/".join((made_objects.NEW, *self._entry["record"].split("/")[1:])))
+
+    def finish(self) -> None:
+        if self._entry["record"]:
+            self._record.write(self._entry["record"])

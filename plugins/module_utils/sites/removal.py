@@ -1,0 +1,151 @@
+"""Removes zones, zone groups and realms from this cluster, and refuses where others need them."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    object_store_removal,
+    pool_removal,
+    pools,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import (
+    periods,
+    realm_keys,
+    realms,
+    zones,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.periods import Period
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.records import (
+    GROUP,
+    REALM,
+    ZONE,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.admin import Admin
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.records import (
+        Records,
+    )
+
+    Raw = Mapping[str, Any]
+
+_OUR_OWNERS = (f"{REALM}=", "CephObjectStore=")
+
+
+def read_pools(client: CephClient) -> dict[str, Raw]:
+    rules = client.command("osd crush rule dump")
+    return {one["name"]: one for one in pools.pools(client.command("osd dump"), rules, {})}
+
+
+def refuse_if_needed(admin: Admin, existing_pools: Mapping[str, Raw], *, buckets: bool) -> None:
+    """Raise HostError if other zones follow this zone.
+
+    With `buckets`, also raise it if the zone has buckets, and no other zone has their data.
+    """
+    period = Period(admin.find("period", "get") or {})
+    if others := period.followers(admin.zone):
+        raise HostError(
+            f"zone {admin.zone} is the master of the zones {', '.join(others)}. Promote one of "
+            "them, or delete them first"
+        )
+    members = [one["name"] for one in period.group(admin.zonegroup).get("zones") or ()]
+    alone = members == [admin.zone] or not period.zones
+    if buckets and alone and (left := _buckets(admin, existing_pools)):
+        raise HostError(f"it {pool_removal.NOT_EMPTY}: buckets: [{left}]")
+
+
+def _buckets(admin: Admin, existing_pools: Mapping[str, Raw]) -> str:
+    root = (admin.find("zone", "get") or {}).get("domain_root", f"{admin.zone}.rgw.meta:root")
+    pool, _, namespace = root.partition(":")
+    there = pool in existing_pools
+    return pool_removal.abbreviate_names(
+        object_store_removal.buckets_from_rados(pool, namespace) if there else []
+    )
+
+
+def remove_zone(admin: Admin, records: Records, entry: Raw) -> None:
+    """Take the zone out of the period, delete it, and then delete the given pools."""
+    there = read_pools(records.client)
+    refuse_if_needed(admin, there, buckets=bool(entry["pools"]))
+    if zone := admin.find("zone", "get"):
+        _leave(admin, zone)
+        admin.change("zone", "delete")
+    _remove_pools(admin, records.client, entry["pools"], there)
+    records.forget(ZONE, admin.zone)
+
+
+def _leave(admin: Admin, zone: Raw) -> None:
+    """Tell the other zones that this one leaves. The last zone of a realm has nobody to tell."""
+    period, keys = Period(admin.query("period", "get")), realm_keys.parse(zone.get("system_key"))
+    known = periods.member(period.group(admin.zonegroup), admin.zone)
+    if not known or period.is_master(admin.zone):
+        return
+    if keys:
+        zones.refresh(admin, period, keys)
+        refuse_if_needed(admin, {}, buckets=False)  # it may have been promoted
+    if periods.member(admin.query("zonegroup", "get"), admin.zone):
+        admin.change("zonegroup", "remove")
+    if periods.member(Period(admin.query("period", "get")).group(admin.zonegroup), admin.zone):
+        admin.change("period", "update", "--commit")
+
+
+def _remove_pools(
+    admin: Admin, client: CephClient, names: Collection[str], existing: Mapping[str, Raw]
+) -> None:
+    for command in object_store_removal.pool_commands({"pools": names}, existing, last=False):
+        if not admin.check:
+            client.command(command.prefix, **command.arguments)
+        admin.note(command.shown)
+
+
+def remove_group(admin: Admin, records: Records, leaving: Collection[str]) -> None:
+    """Delete a zone group that has no zones. One with zones of other clusters goes with the realm.
+
+    `leaving` are the zones that the same call removes. In check mode they still exist.
+    """
+    group = admin.find("zonegroup", "get")
+    if group:
+        _refuse_local_zones(admin, [group], leaving)
+        if not {one["name"] for one in group["zones"]} - set(leaving):
+            admin.change("zonegroup", "delete")
+    records.forget(GROUP, admin.zonegroup)
+
+
+def _refuse_local_zones(admin: Admin, groups: Collection[Raw], leaving: Collection[str]) -> None:
+    local = set(admin.names("zone")) - set(leaving)
+    names = [one["name"] for group in groups for one in group["zones"] if one["name"] in local]
+    if names:
+        raise HostError(f"it has the zones {', '.join(names)} in this cluster. Delete them first")
+
+
+def remove_realm(admin: Admin, records: Records, leaving: Collection[str]) -> None:
+    """Delete this cluster's copy of a realm and of its zone groups. Other clusters keep theirs."""
+    if realm := admin.find("realm", "get"):
+        groups = list(realms.groups_of(admin, realm["id"]))
+        _refuse_local_zones(admin, groups, leaving)
+        for group in groups:
+            admin.at(group["name"]).change("zonegroup", "delete")
+        admin.change("realm", "rm")
+    if not admin.check:
+        realm_keys.forget(records.client, admin.realm)
+        _remove_unused_root(admin, records.client)
+    records.forget(REALM, admin.realm)
+
+
+def _remove_unused_root(admin: Admin, client: CephClient) -> None:
+    """Delete the pool `.rgw.root`, if we made it and nothing of any object store is left."""
+    there, root = read_pools(client), object_store_removal.ROOT
+    owner = str(there[root].get("owner") or "")
+    ours = owner.startswith(_OUR_OWNERS) and "taken" not in owner.split("=")[2:]
+    alone = [name for name, pool in there.items() if "rgw" in pool["applications"]] == [root]
+    if ours and alone and not any(map(admin.names, ("realm", "zonegroup", "zone"))):
+        _remove_pools(admin, client, [root], there)

@@ -1,0 +1,94 @@
+"""Runs the `radosgw-admin` commands for a user of an object store, in whichever zone it is.
+
+Only the master zone of a realm may change users. In another zone, each command becomes a request to
+the admin API of the master zone. The user then arrives here with the next sync.
+"""
+
+from __future__ import annotations
+
+from functools import cache
+from http import HTTPStatus
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    object_stores,
+    object_users,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.client import S3Error
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import (
+    master_zone,
+    realm_keys,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.admin import Admin
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.periods import Period
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+
+_REQUESTS: Mapping[tuple[str, ...], tuple[str, str, Mapping[str, str]]] = {
+    ("user", "info"): ("GET", "user", {}),
+    ("user", "create"): ("PUT", "user", {}),
+    ("user", "modify"): ("POST", "user", {}),
+    ("user", "rm"): ("DELETE", "user", {}),
+    ("caps", "add"): ("PUT", "user", {"caps": ""}),
+    ("caps", "rm"): ("DELETE", "user", {"caps": ""}),
+    ("quota", "set"): ("PUT", "user", {"quota": ""}),
+    ("quota", "enable"): ("PUT", "user", {"quota": "", "enabled": "true"}),
+    ("quota", "disable"): ("PUT", "user", {"quota": "", "enabled": "false"}),
+    ("bucket", "list"): ("GET", "bucket", {}),
+}
+_PARAMETERS = {"caps": "user-caps", "quota-scope": "quota-type"}
+"""The options that have another name in the admin API."""
+
+
+def run(user: Mapping[str, Any], words: Sequence[str]) -> str:
+    """Run a command for the user. The output may contain keys."""
+    asked = as_request(words) if user.get("zone") else None
+    master = asked and _other_master(user["realm"], user["zonegroup"], user["zone"])
+    if not asked or not master:
+        return object_stores.run_for_user(user, words)
+    try:
+        return master.request(*asked).decode()
+    except S3Error as error:
+        if error.status == HTTPStatus.NOT_FOUND:
+            raise HostError(f"the master zone has {object_users.UNKNOWN}") from None
+        raise
+
+
+def query(user: Mapping[str, Any], words: Sequence[str]) -> Any:  # noqa: ANN401 - JSON
+    return object_stores.parse_json(run(user, words))
+
+
+def read_user(user: Mapping[str, Any]) -> Any:  # noqa: ANN401 - JSON
+    """Read a user in its own zone. Ask the master zone if the user has not arrived yet."""
+    words = ("user", "info", f"--uid={user['name']}")
+    try:
+        return object_stores.query_for_user(user, words)
+    except HostError:
+        if not user.get("zone"):
+            raise
+    return query(user, words)
+
+
+def as_request(words: Sequence[str]) -> tuple[str, str, dict[str, str]] | None:
+    """Translate a command into (method, resource, query). None if it is not about one user."""
+    options = (word.removeprefix("--").partition("=") for word in words[2:])
+    given = {_PARAMETERS.get(name, name): value for name, _, value in options}
+    known = _REQUESTS.get(tuple(words[:2]))
+    return (known[0], known[1], {**known[2], **given}) if known and "uid" in given else None
+
+
+@cache
+def _other_master(realm: str, zonegroup: str, zone: str) -> master_zone.MasterZone | None:
+    """Reach the realm's master zone. Return None if the given zone is the master."""
+    admin = Admin(realm, zonegroup, zone)
+    period = Period(admin.query("period", "get"))
+    if period.is_master(zone):
+        return None
+    keys = realm_keys.parse(admin.query("zone", "get").get("system_key"))
+    if keys is None:
+        raise HostError(f"zone {zone} has no keys with which it could ask the master zone")
+    return master_zone.reach(period.master.get("endpoints", ()), keys)

@@ -1,0 +1,56 @@
+"""Records which object stores serve a zone. Refuses to remove the last one of a needed zone."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    made_objects,
+    object_store_removal,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import removal
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.admin import Admin
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.records import (
+    STORE,
+    ZONE,
+    Records,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+
+def keep(client: CephClient, parameters: Mapping[str, Any], *, check: bool) -> Iterator[str]:
+    """Do the work of the module `ceph_object_store` for stores in zones. Yield the failures."""
+    for name in () if check else parameters["forgotten"]:
+        made_objects.delete_record(client, STORE, name)
+    wanted, removed = (
+        [one for one in parameters[key] if one["zone"]] for key in ("stores", "removed")
+    )
+    pools = removal.read_pools(client) if wanted or removed else {}
+    if object_store_removal.ROOT not in pools:
+        return
+    records = Records(client, pools[object_store_removal.ROOT]["id"], check)
+    for store in wanted:
+        if records.text(ZONE, store["zone"]):
+            record = made_objects.Record(client, STORE, store["name"], records.root, check=check)
+            record.write("/".join(store[part] for part in ("realm", "zonegroup", "zone")))
+    for store in removed:
+        if set(records.stores_of(store["zone"])) <= {store["name"]}:
+            yield from _refusal(store, pools)
+
+
+def _refusal(store: Mapping[str, Any], pools: Mapping[str, Any]) -> Iterator[str]:
+    """Peers need a gateway in their master zone, and users need one to empty their buckets."""
+    try:
+        admin = Admin(store["realm"], store["zonegroup"], store["zone"])
+        removal.refuse_if_needed(admin, pools, buckets=True)
+    except HostError as error:
+        yield f"object store {store['name']}: {error}"

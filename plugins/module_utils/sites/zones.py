@@ -1,0 +1,165 @@
+"""Creates or changes a zone, and commits the period so that all gateways of the realm know it.
+
+The first zone of a zone group becomes its master. We never change which zone is the master.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import (
+    layouts,
+    master_zone,
+    periods,
+    pulling,
+    realm_keys,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.periods import Period
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.records import ZONE, Work
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping, Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.signing import Keys
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.admin import Admin
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.records import (
+        Records,
+    )
+
+    Raw = Mapping[str, Any]
+
+
+def ensure_zone(admin: Admin, records: Records, entry: Raw, given: Keys | None) -> None:
+    group, zone = admin.find("zonegroup", "get"), admin.find("zone", "get")
+    if admin.check and not (group and zone):
+        return admin.note("zone", "create")
+    work = Work(records, ZONE, entry)
+    if not zone:
+        work.begin()  # its pools are there, and a deletion finds them only with a record
+    if not group:
+        raise HostError(f"its zone group {admin.zonegroup} is not there")
+    if zone and zone.get("realm_id") != group["realm_id"]:
+        raise HostError(f"a zone of this name exists outside the realm {admin.realm}")
+    period = Period(admin.query("period", "get"))
+    _refuse_other_place(admin, period, zone, group)
+    keys = given or realm_keys.parse((zone or {}).get("system_key"))
+    keys = keys or realm_keys.current(records.client, admin)
+    if keys is None:
+        raise HostError(f"its realm {admin.realm} has no keys")
+    differences = list(_differences(entry, zone or {}, period.group(admin.zonegroup), keys))
+    if zone:
+        work.claim(exists=True, differences=differences)
+    if differences or work.unfinished:
+        work.begin()
+        _apply(admin, entry, zone, group, period, keys)
+    return work.finish()
+
+
+def has_joined(admin: Admin) -> bool:
+    """Whether the zone is here and in the realm's period, so that gateways can serve it."""
+    zone = admin.find("zone", "get") or {}
+    return any(
+        one["id"] == zone.get("id") for one in Period(admin.find("period", "get") or {}).zones
+    )
+
+
+def _refuse_other_place(admin: Admin, period: Period, zone: Raw | None, group: Raw) -> None:
+    """Refuse a name that the realm uses for a zone of another cluster or another zone group."""
+    for other in period.groups:
+        known = periods.member(other, admin.zone)
+        if known and other["name"] != admin.zonegroup:
+            raise HostError(f"the realm has it in the zone group {other['name']}, where it stays")
+    known = periods.member(group, admin.zone)
+    if known and known["id"] != (zone or {}).get("id"):
+        raise HostError("another cluster has a zone of this name. Choose another name")
+
+
+def _differences(entry: Raw, zone: Raw, committed_group: Raw, keys: Keys) -> Iterator[str]:
+    known = periods.member(committed_group, entry["name"])
+    if not known or known["id"] != zone.get("id"):
+        yield f"a place in the zone group {entry['zonegroup']}"
+    elif _lacks(known, entry["endpoints"]):
+        yield f"endpoints {' '.join(entry['endpoints'])} instead of {' '.join(known['endpoints'])}"
+    if known and zone and _lacks_layout(entry, zone, committed_group):
+        yield "more placements or storage classes"
+    if realm_keys.parse(zone.get("system_key")) != keys:
+        yield "the keys of the realm"
+
+
+def _lacks_layout(entry: Raw, zone: Raw, group: Raw) -> bool:
+    layout = entry["layout"]
+    changed = (
+        layouts.in_zone(zone, layout, used=True),
+        layouts.in_group(group, layout, zone["name"]),
+    )
+    return changed != (zone, group)
+
+
+def _lacks(thing: Raw, endpoints: Sequence[str]) -> bool:
+    """Whether a zone or zone group has other endpoints. An empty list means: not known."""
+    return bool(endpoints) and set(thing["endpoints"]) != set(endpoints)
+
+
+def _apply(  # noqa: PLR0913, PLR0917 - what was read, so that nothing is read twice
+    admin: Admin, entry: Raw, zone: Raw | None, group: Raw, period: Period, keys: Keys
+) -> None:
+    leads = _leads_realm(admin, group)
+    if period.master and not leads:
+        refresh(admin, period, keys, entry["pull"])
+        group = admin.query("zonegroup", "get")
+        _refuse_other_place(admin, period, zone, group)
+    _join(admin, group, entry["endpoints"], exists=bool(zone))
+    used = any(one["id"] == (zone or {}).get("id") for one in period.zones)
+    _configure(admin, entry["layout"], keys, used=used)
+    # The realm's only zone was deleted. Ceph would wait in vain until we have caught up with it.
+    replaces = leads and len(period.zones) == 1 and len(group["zones"]) <= 1
+    admin.change("period", "update", "--commit", *(["--yes-i-really-mean-it"] if replaces else []))
+    if leads:
+        realm_keys.ensure_system_user(admin, keys)
+
+
+def _configure(admin: Admin, layout: Raw, keys: Keys, *, used: bool) -> None:
+    """Give the zone its keys and pools. The commit would create the default pools without this."""
+    zone = admin.query("zone", "get")
+    wanted = {
+        **layouts.in_zone(zone, layout, used=used),
+        "system_key": realm_keys.as_document(keys),
+    }
+    if wanted != zone:
+        admin.change("zone", "set", document=wanted)
+    group = admin.query("zonegroup", "get") if layout else None
+    if group and (wanted := layouts.in_group(group, layout, admin.zone)) != group:
+        admin.change("zonegroup", "set", document=wanted)
+
+
+def _leads_group(zone: str, group: Raw) -> bool:
+    """Whether the zone is the master of the zone group, or becomes its master."""
+    known = periods.member(group, zone) or {}
+    return not group["zones"] or group["master_zone"] == known.get("id")
+
+
+def _leads_realm(admin: Admin, group: Raw) -> bool:
+    return periods.is_master(group) and _leads_group(admin.zone, group)
+
+
+def refresh(admin: Admin, period: Period, keys: Keys, other_url: str = "") -> None:
+    """Pull the newest period. The master zone refuses a commit that is based on an older one."""
+    if period.master.get("name") not in admin.names("zone"):
+        urls = [*period.master.get("endpoints", ()), *filter(None, [other_url])]
+        pulling.pull(admin, master_zone.reach(urls, keys))
+
+
+def _join(admin: Admin, group: Raw, endpoints: Sequence[str], *, exists: bool) -> None:
+    """Put the zone into its zone group. A zone group has the endpoints of its master zone."""
+    known, leads = periods.member(group, admin.zone), _leads_group(admin.zone, group)
+    told = [f"--endpoints={','.join(endpoints)}"] if endpoints else []
+    if not known:
+        verb = ("zonegroup", "add") if exists else ("zone", "create")
+        admin.change(*verb, *told, *(["--master"] if leads else []))
+    elif _lacks(known, endpoints):
+        admin.change("zone", "modify", *told)
+    if leads and _lacks(group, endpoints):
+        admin.change("zonegroup", "modify", *told)

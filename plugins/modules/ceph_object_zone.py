@@ -1,0 +1,342 @@
+"""Creates, updates and removes realms, zone groups and zones, for stores at several sites."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_object_zone
+short_description: Keep realms, zone groups and zones for several sites
+version_added: 0.2.0
+description:
+  - Creates realms or pulls them from another cluster, then creates zone groups, then zones.
+  - The pool C(.rgw.root) and the pools of the zones must be there.
+  - The first zone group of a realm and the first zone of a zone group become masters. The module
+    never changes which one is the master.
+  - No key is in the result, or in the arguments of a program.
+  - If one thing fails, the others are still made. The module then fails and names each that is not.
+extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
+options:
+  realms:
+    description: The realms that the cluster must have.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      name:
+        description: The realm's name.
+        type: str
+        required: true
+      pull:
+        description: The URL of the master zone in another cluster, from which the realm is copied.
+        type: str
+        default: ""
+      default:
+        description: Whether commands without the name of a realm mean this one.
+        type: bool
+        default: false
+      keys_from:
+        description:
+          - The entry of O(secrets) with the realm's keys. Without it, a new realm gets random keys.
+        type: str
+        default: ""
+      record:
+        description: A text that is stored in the cluster. Later runs compare it to notice changes.
+        type: str
+        default: ""
+      take_over:
+        description: Whether to change a realm that somebody else created. It needs I(record).
+        type: bool
+        default: false
+  zonegroups:
+    description: The zone groups that the cluster must have.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      name:
+        description: The zone group's name.
+        type: str
+        required: true
+      realm:
+        description: Its realm.
+        type: str
+        required: true
+      record:
+        description: A text that is stored in the cluster. Later runs compare it to notice changes.
+        type: str
+        default: ""
+  zones:
+    description: The zones that the cluster must have.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      name:
+        description: The zone's name.
+        type: str
+        required: true
+      realm:
+        description: Its realm.
+        type: str
+        required: true
+      zonegroup:
+        description: Its zone group.
+        type: str
+        required: true
+      pools:
+        description: Pools that must be there before the zone is made.
+        type: list
+        elements: str
+        default: []
+      layout:
+        description:
+          - Where a zone without pools of its own keeps each thing, as C(POOL:NAMESPACE).
+          - C(pools) has fields of the zone, such as C(domain_root). C(placements) has
+            C(index_pool), C(data_extra_pool) and C(classes) for each placement.
+          - C(default) names the default placement.
+        type: dict
+        default: {}
+      endpoints:
+        description: The URLs at which other zones reach it. An empty list changes nothing.
+        type: list
+        elements: str
+        default: []
+      pull:
+        description: A URL of the master zone, for the case that its known endpoints do not answer.
+        type: str
+        default: ""
+      keys_from:
+        description: The entry of O(secrets) with the realm's keys. By default they stay.
+        type: str
+        default: ""
+      record:
+        description: A text that is stored in the cluster. Later runs compare it to notice changes.
+        type: str
+        default: ""
+      take_over:
+        description: Whether to change a zone that somebody else created. It needs I(record).
+        type: bool
+        default: false
+  removed:
+    description:
+      - Zones, zone groups and realms to remove from this cluster. An entry means the smallest thing
+        that it names.
+      - A master zone with peers stays. So does the only zone of a zone group, if it has buckets and
+        its pools would be removed. The module then fails.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      realm:
+        description: The realm.
+        type: str
+        required: true
+      zonegroup:
+        description: The zone group.
+        type: str
+        default: ""
+      zone:
+        description: The zone. Its gateways must be stopped before.
+        type: str
+        default: ""
+      pools:
+        description: Pools that are removed with the zone, with all their data.
+        type: list
+        elements: str
+        default: []
+  secrets:
+    description: Keys of realms. Each entry has C(access-key) and C(secret-key).
+    type: dict
+    default: {}
+attributes:
+  diff_mode:
+    description: It shows the commands.
+    support: full
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Make the first zone of a realm
+  ceph_orchestrator.ceph.ceph_object_zone:
+    realms:
+      - name: world
+    zonegroups:
+      - {name: europe, realm: world}
+    zones:
+      - {name: paris, realm: world, zonegroup: europe, endpoints: ["http://192.0.2.1:80"]}
+"""
+
+RETURN = r"""
+commands:
+  description: What was done, or would be done in check mode.
+  returned: always
+  type: list
+  elements: str
+  sample: ["world: realm create", "paris: period update --commit"]
+missing:
+  description: The zones of O(zones) that are not part of their realm after a failure.
+  returned: failure
+  type: list
+  elements: str
+  sample: [paris]
+"""
+
+
+from contextlib import contextmanager, suppress
+from typing import TYPE_CHECKING, Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    cluster,
+    commands,
+    object_store_removal,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.signing import Keys
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import (
+    realms,
+    removal,
+    zones,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.admin import Admin
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.records import Records
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterator, Mapping
+
+    Entry = Mapping[str, Any]
+
+_NAME: dict[str, Any] = {"type": "str", "required": True}
+_TEXT: dict[str, Any] = {"type": "str", "default": "", "no_log": False}
+_FLAG: dict[str, Any] = {"type": "bool", "default": False}
+_LIST: dict[str, Any] = {"type": "list", "elements": "str", "default": []}
+_SHARED = {"name": _NAME, "pull": _TEXT, "keys_from": _TEXT, "record": _TEXT, "take_over": _FLAG}
+_OPTIONS = {
+    "realms": {**_SHARED, "default": _FLAG},
+    "zonegroups": {"name": _NAME, "realm": _NAME, "record": _TEXT},
+    "zones": {
+        **_SHARED,
+        "realm": _NAME,
+        "zonegroup": _NAME,
+        "pools": _LIST,
+        "endpoints": _LIST,
+        "layout": {"type": "dict", "default": {}},
+    },
+    "removed": {"realm": _NAME, "zonegroup": _TEXT, "zone": _TEXT, "pools": _LIST},
+}
+
+
+class _Task:
+    """Works through the module's entries. A failure is noted, and the other entries go on."""
+
+    def __init__(self, given: Entry, records: Records, pools: Collection[str]) -> None:
+        self._given, self._records, self._pools = given, records, pools
+        self.done: list[str] = []
+        self.failures: list[str] = []
+        self.missing: list[str] = []
+
+    def create(self) -> None:
+        for one in self._given["realms"]:
+            with self._attempt(one["name"]) as admin:
+                realms.ensure_realm(admin, self._records, one, self._keys(one))
+        for one in self._given["zonegroups"]:
+            with self._attempt(one["realm"], one["name"]) as admin:
+                realms.ensure_group(admin, self._records, one)
+        for one in self._given["zones"]:
+            self._create_zone(one)
+
+    def _create_zone(self, zone: Entry) -> None:
+        before, joined = len(self.failures), False
+        with self._attempt(zone["realm"], zone["zonegroup"], zone["name"]) as admin:
+            absent = [name for name in zone["pools"] if name not in self._pools]
+            if absent and not admin.check:
+                raise HostError(f"the pools {', '.join(absent)} are not there")
+            zones.ensure_zone(admin, self._records, zone, self._keys(zone))
+        if len(self.failures) == before:
+            return
+        with suppress(HostError):  # a zone that was there before the failure still serves
+            joined = zones.has_joined(admin)
+        if not joined:
+            self.missing.append(zone["name"])
+
+    def remove(self) -> None:
+        entries = sorted(
+            self._given["removed"], key=lambda one: (not one["zone"], not one["zonegroup"])
+        )
+        gone: list[str] = []
+        for one in entries:
+            with self._attempt(one["realm"], one["zonegroup"], one["zone"]) as admin:
+                if admin.zone:
+                    removal.remove_zone(admin, self._records, one)
+                    gone.append(admin.zone)
+                elif admin.zonegroup:
+                    removal.remove_group(admin, self._records, gone)
+                elif object_store_removal.ROOT in removal.read_pools(self._records.client):
+                    removal.remove_realm(admin, self._records, gone)
+
+    @contextmanager
+    def _attempt(self, realm: str, zonegroup: str = "", zone: str = "") -> Iterator[Admin]:
+        try:
+            yield Admin(realm, zonegroup, zone, check=self._records.check, log=self.done)
+        except (CephError, HostError) as error:
+            noun = "zone" if zone else "zone group" if zonegroup else "realm"
+            self.failures.append(f"{noun} {zone or zonegroup or realm}: {error}")
+
+    def _keys(self, entry: Entry) -> Keys | None:
+        if not entry["keys_from"]:
+            return None
+        found = self._given["secrets"].get(entry["keys_from"]) or {}
+        access, secret = (str(found.get(key) or "").strip() for key in ("access-key", "secret-key"))
+        if not access or not secret:
+            raise HostError(f"the Secret {entry['keys_from']} lacks access-key or secret-key")
+        return Keys(access, secret)
+
+
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
+    given = module.params
+    if module.check_mode and cluster.lacks_connection_files():
+        return _without_root(module)
+    with cluster.connect(given) as client:
+        pools = {str(one["pool_name"]): one["pool"] for one in client.command("osd dump")["pools"]}
+        root = pools.get(object_store_removal.ROOT)
+        if root is None:
+            return _without_root(module)
+        task = _Task(given, Records(client, root, check=module.check_mode), pools)
+        task.create()
+        task.remove()
+    return commands.result_or_fail(module, task.done, task.failures, missing=task.missing)
+
+
+def _without_root(module: AnsibleModule) -> dict[str, Any]:
+    """Nothing exists without `.rgw.root`. `radosgw-admin` would make it with its own settings."""
+    nouns = ("realm", "zonegroup", "zone")
+    new = [f"{one['name']}: {noun} create" for noun in nouns for one in module.params[f"{noun}s"]]
+    if new and not module.check_mode:
+        missing = [one["name"] for one in module.params["zones"]]
+        failure = f"the pool {object_store_removal.ROOT} is not there"
+        return commands.result_or_fail(module, [], [failure], missing=missing)
+    return commands.result(new)
+
+
+def main() -> None:
+    lists = {
+        name: {"type": "list", "elements": "dict", "default": [], "options": options}
+        for name, options in _OPTIONS.items()
+    }
+    module = AnsibleModule(
+        argument_spec={
+            **cluster.ARGUMENTS,
+            **lists,
+            "secrets": {"type": "dict", "default": {}, "no_log": True},
+        },
+        supports_check_mode=True,
+    )
+    cluster.run_and_exit(module, _reconcile)
+
+
+if __name__ == "__main__":
+    main()

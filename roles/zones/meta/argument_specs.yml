@@ -1,0 +1,44 @@
+---
+argument_specs:
+  main:
+    short_description: Keep the realms, zone groups and zones of object stores at several sites
+    description:
+      - Makes or pulls realms, and makes zone groups and zones. Only what is in I(zones_removed) is deleted.
+      - The entries of the lists have the options of the module M(ceph_orchestrator.ceph.ceph_object_zone).
+    options:
+      ceph_fsid:
+        description: The cluster's fsid. By hand it is read from the hosts, or made with a new cluster.
+        type: str
+      ceph_admin_host:
+        description: The inventory host on which the cluster is asked and told, by default the first mon's.
+        type: str
+      ceph_secrets:
+        description: Secrets by name and key, as in Kubernetes. Keep them in an encrypted file (Ansible Vault).
+        type: dict
+      zones_realms:
+        description: Realms that the cluster must have. I(keys_from) names an entry of O(ceph_secrets).
+        type: list
+        elements: dict
+        default: []
+      zones_groups:
+        description: Zone groups that the cluster must have. Each has a I(name) and a I(realm).
+        type: list
+        elements: dict
+        default: []
+      zones_wanted:
+        description: Zones that the cluster must have. Each has a I(name), a I(zonegroup) and a I(realm).
+        type: list
+        elements: dict
+        default: []
+      zones_removed:
+        description: Zones, zone groups and realms that are removed from this cluster.
+        type: list
+        elements: dict
+        default: []
+      zones_secrets:
+        description:
+          - In Kubernetes, Secrets with the keys of realms. Their options are those of the module
+            M(ceph_orchestrator.ceph.ceph_kubernetes_secret). The owner of each is its realm.
+        type: list
+        elements: dict
+        default: []

@@ -1,0 +1,12 @@
+---
+galaxy_info:
+  role_name: zones
+  author: The ceph-orchestrator authors
+  description: Keeps the realms, zone groups and zones of object stores at several sites
+  license: Apache-2.0
+  min_ansible_version: "2.16"
+  platforms:
+    - name: Debian
+      versions: [bookworm, trixie, forky]
+  galaxy_tags: [ceph, storage]
+dependencies: []

@@ -1,0 +1,34 @@
+---
+- name: Keep the realms, zone groups and zones
+  ceph_orchestrator.ceph.ceph_object_zone:
+    fsid: "{{ ceph_fsid | default('') }}"
+    realms: "{{ zones_realms }}"
+    zonegroups: "{{ zones_groups }}"
+    zones: "{{ zones_wanted }}"
+    removed: "{{ zones_removed }}"
+    secrets: "{{ _zones_secrets | items2dict }}"
+  register: _zones_made
+  # What is refused does not hold up the Secrets of the others: it is told at the end.
+  ignore_errors: true
+  delegate_to: "{{ _zones_admin_host }}"
+  run_once: true
+  no_log: "{{ _zones_secrets | length > 0 }}"
+  when: (zones_realms + zones_groups + zones_wanted + zones_removed) | length > 0
+  tags: zones_run
+
+- name: Give other clusters the keys of the realms
+  ansible.builtin.import_tasks: secrets.yml
+  when: zones_secrets | length > 0
+  tags: zones_run
+
+- name: Report what is missing
+  when: _zones_made is failed
+  tags: zones_run
+  block:
+    - name: Note the zones in which no gateway can start
+      ansible.builtin.set_fact:
+        _zones_missing: "{{ _zones_made.missing | default(zones_wanted | map(attribute='name') | list) }}"
+
+    - name: Say why
+      ansible.builtin.fail:
+        msg: "{{ _zones_made.msg }}"

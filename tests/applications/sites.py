@@ -1,0 +1,46 @@
+"""The manifests of the guide for several sites, and an S3 client for one user at one site."""
+
+from collections.abc import Callable
+from typing import Any
+
+import boto3
+from botocore.config import Config
+from botocore.exceptions import BotoCoreError, ClientError
+
+from tests import guides
+from tests.waiting import eventually
+
+PAGE = "sites.md"
+_PER_SITE = 5
+
+
+def first_site() -> list[dict[str, Any]]:
+    return guides.manifests(PAGE)[:_PER_SITE]
+
+
+def second_site(master_url: str) -> list[dict[str, Any]]:
+    found = guides.manifests(PAGE)[_PER_SITE : 2 * _PER_SITE]
+    found[0]["spec"]["pull"]["endpoint"] = master_url
+    return found
+
+
+def s3(url: str, access_key: str, secret_key: str) -> Any:
+    config = Config(
+        read_timeout=20, retries={"total_max_attempts": 1}, s3={"addressing_style": "path"}
+    )
+    keys = {"aws_access_key_id": access_key, "aws_secret_access_key": secret_key}
+    return boto3.client("s3", endpoint_url=url, region_name="us-east-1", config=config, **keys)
+
+
+def once_synced(request: Callable[[], Any], seconds: float = 180) -> Any:
+    """Repeat a request until the gateway accepts it."""
+
+    def attempt() -> Any:
+        try:
+            return request()
+        except (BotoCoreError, ClientError) as error:
+            return error
+
+    return eventually(
+        attempt, seconds, good=lambda found: not isinstance(found, Exception), pause=1
+    )

@@ -1,0 +1,242 @@
+"""One realm in two clusters, from the manifests of docs/sites.md.
+
+The tests follow each other, and the last one deletes all resources.
+"""
+
+import copy
+import json
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass
+from typing import Any
+
+import pytest
+import yaml
+
+from tests.applications import sites
+from tests.contract.paths import ROOT
+from tests.e2e.site import checked
+from tests.e2e.small_clusters import Documents, SmallCluster
+from tests.waiting import eventually
+
+PORT = 8000
+REALM = ("CephObjectZoneGroup/europe", "CephObjectRealm/world")
+PARIS = ("CephObjectStore/paris-s3", "CephObjectZone/paris", *REALM)
+BERLIN = ("CephObjectStore/berlin-s3", "CephObjectZone/berlin", *REALM)
+MARIE, OTTO = "CephObjectStoreUser/marie", "CephObjectStoreUser/otto"
+PLACES = "/var/log /var/lib/ceph-orchestrator /root /tmp"
+SPY = "/usr/local/bin/radosgw-admin"
+"""Notes the arguments of each call in /root, where a test looks for keys."""
+QUICK = {
+    "rgw_data_log_num_shards": "2",
+    "rgw_data_sync_poll_interval": "1",
+    "rgw_md_log_max_shards": "2",
+    "rgw_meta_sync_poll_interval": "1",
+}
+"""With Ceph's defaults, a change takes up to 20 seconds to the other zone."""
+
+
+@dataclass(frozen=True)
+class Zone:
+    name: str
+    cluster: SmallCluster
+    documents: Documents
+
+    @property
+    def url(self) -> str:
+        return f"http://{self.cluster.address}:{PORT}"
+
+    def ask(self, verb: str, *words: str) -> Any:
+        return self.cluster.orchestrator(verb, *words, documents=self.documents)
+
+    def admin(self, command: str) -> Any:
+        names = f"--rgw-realm=world --rgw-zonegroup=europe --rgw-zone={self.name}"
+        return json.loads(self.cluster.ssh(f"radosgw-admin {command} {names}"))
+
+    def endpoints(self) -> dict[str, list[str]]:
+        (group,) = self.admin("period get")["period_map"]["zonegroups"]
+        return {one["name"]: one["endpoints"] for one in group["zones"]}
+
+    def pools(self) -> list[str]:
+        return [one for one in self.cluster.ceph("osd", "pool", "ls") if one.startswith(self.name)]
+
+    def s3(self, keys: dict[str, str]) -> Any:
+        return sites.s3(self.url, keys["access_key"], keys["secret_key"])
+
+
+@pytest.fixture(scope="module", autouse=True)
+def prepared(east: SmallCluster, west: SmallCluster) -> Iterator[None]:
+    script = r'#!/bin/sh\necho "$@" >> /root/arguments\nexec /usr/bin/radosgw-admin "$@"\n'
+    quick = "; ".join(f"ceph config set client {name} {value}" for name, value in QUICK.items())
+    for cluster in (east, west):
+        cluster.ssh(f"set -e; printf '{script}' > {SPY}; chmod +x {SPY}; {quick}")
+    yield
+    west.write_inventory()
+    for cluster in (east, west):
+        cluster.ssh(f"rm {SPY}", *(f"; ceph config rm client {name}" for name in QUICK))
+
+
+@pytest.fixture(scope="module")
+def paris(east: SmallCluster) -> Zone:
+    east.run(sites.first_site())
+    return Zone("paris", east, sites.first_site())
+
+
+@pytest.fixture(scope="module")
+def realm_keys(paris: Zone) -> dict[str, str]:
+    path = paris.cluster.folder / "realm.yml"
+    checked(paris.ask("credentials", "CephObjectRealm/world", "--file", str(path)))
+    return dict(yaml.load(path.read_text(), yaml.BaseLoader)["ceph_secrets"]["world-keys"])  # noqa: S506 - it makes only strings
+
+
+@pytest.fixture(scope="module")
+def berlin(west: SmallCluster, paris: Zone, realm_keys: dict[str, str]) -> Zone:
+    documents = sites.second_site(paris.url)
+    documents[2]["spec"]["preservePoolsOnDelete"] = False
+    west.write_inventory(ceph_secrets={"world-keys": realm_keys})
+    (west.folder / "sites.out").write_text(west.run(documents))
+    return Zone("berlin", west, documents)
+
+
+@pytest.fixture(scope="module")
+def marie(paris: Zone) -> dict[str, str]:
+    return dict(paris.admin("user info --uid=marie")["keys"][0])
+
+
+def text_of(client: Any, key: str) -> bytes:
+    found = sites.once_synced(lambda: client.get_object(Bucket="photos", Key=key))
+    return bytes(found["Body"].read())
+
+
+def test_both_zones_know_each_other_and_a_second_run_has_nothing_to_do(
+    paris: Zone, berlin: Zone
+) -> None:
+    assert paris.endpoints() == berlin.endpoints() == {"paris": [paris.url], "berlin": [berlin.url]}
+    for zone in (paris, berlin):
+        assert checked(zone.ask("plan")).strip() == f"rook-ceph/{zone.cluster.name}: nothing to do"
+
+
+def test_users_and_objects_arrive_on_the_other_side(
+    paris: Zone, berlin: Zone, marie: dict[str, str]
+) -> None:
+    here, there = paris.s3(marie), berlin.s3(marie)
+    sites.once_synced(lambda: here.create_bucket(Bucket="photos"))
+    here.put_object(Bucket="photos", Key="tower", Body=b"from paris")
+    assert text_of(there, "tower") == b"from paris"
+    there.put_object(Bucket="photos", Key="gate", Body=b"from berlin")
+    assert text_of(here, "gate") == b"from berlin"
+
+
+def test_a_user_of_the_second_site_is_made_by_the_master_zone(paris: Zone, berlin: Zone) -> None:
+    found = paris.admin("user info --uid=otto")
+    assert found["caps"] == [{"type": "usage", "perm": "read"}]
+    assert (found["user_quota"]["enabled"], found["user_quota"]["max_objects"]) == (True, 100000)
+    keys = json.loads(checked(berlin.ask("credentials", OTTO, "-o", "json")))
+    assert keys["endpoint"] == berlin.url
+    for zone in (paris, berlin):
+        assert sites.once_synced(zone.s3(keys).list_buckets)["Owner"]["ID"] == "otto"
+
+
+def test_the_keys_of_the_realm_are_in_no_log_and_no_argument(
+    paris: Zone, berlin: Zone, realm_keys: dict[str, str]
+) -> None:
+    key = realm_keys["secret-key"]
+    assert "realm pull" in berlin.cluster.ssh("cat /root/arguments")
+    assert key not in (berlin.cluster.folder / "sites.out").read_text()
+    for cluster in (paris.cluster, berlin.cluster):
+        stored = [path for path in cluster.state.rglob("*") if path.is_file()]
+        assert stored
+        assert not [path for path in stored if key.encode() in path.read_bytes()]
+        search = f"grep -rlF {key} {PLACES}; journalctl | grep -cF {key}; true"
+        assert cluster.ssh(search).split() == ["0"]
+
+
+def test_a_master_zone_with_peers_is_not_deleted(paris: Zone, berlin: Zone) -> None:
+    refused = paris.ask("delete", MARIE, *PARIS, "--yes")
+    assert refused.code == 3
+    assert "zone paris: zone paris is the master of the zones berlin" in " ".join(
+        refused.out.split()
+    )
+    assert sorted(paris.endpoints()) == [berlin.name, paris.name]
+
+
+@pytest.mark.long
+def test_wrong_keys_are_named_and_change_nothing(
+    paris: Zone, berlin: Zone, realm_keys: dict[str, str]
+) -> None:
+    west = berlin.cluster
+    west.write_inventory(ceph_secrets={"world-keys": {**realm_keys, "secret-key": "mistaken"}})
+    refused = berlin.ask("run", "--output", "plain")
+    west.write_inventory(ceph_secrets={"world-keys": realm_keys})
+    assert refused.code != 0
+    assert f"the master zone at {paris.url} refuses the keys" in " ".join(refused.text.split())
+    assert berlin.admin("zone get")["system_key"]["secret_key"] == realm_keys["secret-key"]
+    west.run(berlin.documents)
+
+
+@pytest.mark.long
+def test_a_run_that_was_cut_off_before_its_commit_is_finished(paris: Zone, berlin: Zone) -> None:
+    documents = copy.deepcopy(list(berlin.documents))
+    documents[2]["spec"]["customEndpoints"] = wanted = [berlin.url, f"{berlin.url}/"]
+    documents[4]["spec"] |= {"displayName": "Otto L.", "quotas": {}, "capabilities": {}}
+    west = berlin.cluster
+    west.ssh(f"""sed -i '2i case "$*" in *--commit*) kill -9 $PPID; exit 1;; esac' {SPY}""")
+    cut = west.orchestrator("run", documents=documents)
+    west.ssh(f"sed -i 2d {SPY}")
+    assert (cut.code != 0, paris.endpoints()["berlin"]) == (True, [berlin.url])
+
+    west.run(documents)
+    assert paris.endpoints()["berlin"] == wanted
+    otto = paris.admin("user info --uid=otto")
+    assert (otto["display_name"], otto["caps"], otto["user_quota"]["enabled"]) == (
+        "Otto L.",
+        [],
+        False,
+    )
+    west.run(berlin.documents)
+
+
+def promote(zone: Zone) -> None:
+    """Run the commands of the guide for this zone."""
+    page = (ROOT / "docs" / sites.PAGE).read_text()
+    script = "\n".join(re.findall(r"^radosgw-admin .*", page, re.MULTILINE))
+    script = script.replace("http://berlin.example.com:8000", zone.url)
+    zone.cluster.ssh(f"set -e\n{script.replace('berlin', zone.name)}")
+
+
+@pytest.mark.long
+def test_another_zone_is_promoted_as_the_guide_says(
+    paris: Zone, berlin: Zone, marie: dict[str, str]
+) -> None:
+    for new, old in ((berlin, paris), (paris, berlin)):
+        status = f"radosgw-admin sync status --rgw-realm=world --rgw-zone={new.name}"
+        eventually(lambda: "metadata is caught up" in new.cluster.ssh(status), 300, pause=3)  # noqa: B023
+        promote(new)
+        master = new.admin("zone get")["id"]
+        eventually(lambda: old.admin("period get")["master_zone"] == master, pause=2)  # noqa: B023
+        sites.once_synced(lambda: new.s3(marie).create_bucket(Bucket=f"of-{new.name}"))  # noqa: B023
+        sites.once_synced(lambda: old.s3(marie).head_bucket(Bucket=f"of-{new.name}"))  # noqa: B023
+        assert "nothing to do" in checked(old.ask("plan"))
+
+
+def test_a_secondary_zone_is_deleted_and_then_the_master(
+    paris: Zone, berlin: Zone, marie: dict[str, str]
+) -> None:
+    checked(berlin.ask("delete", OTTO, *BERLIN, "--yes"))
+    assert (paris.endpoints(), berlin.pools()) == ({"paris": [paris.url]}, [])
+    assert sorted(paris.admin("user list")) == ["marie", "world-system-user"]
+
+    client = paris.s3(marie)
+    assert text_of(client, "gate") == b"from berlin"
+    for bucket in (one["Name"] for one in client.list_buckets()["Buckets"]):
+        for one in client.list_objects_v2(Bucket=bucket).get("Contents", ()):
+            client.delete_object(Bucket=bucket, Key=one["Key"])
+        client.delete_bucket(Bucket=bucket)
+    checked(paris.ask("delete", MARIE, *PARIS, "--yes"))
+    kept = paris.pools()
+    assert len(kept) == 7
+    for zone in (paris, berlin):
+        left = zone.cluster.ssh("ceph config-key ls; ceph auth ls; systemctl list-units")
+        assert re.findall("world|europe|paris|berlin", left) == []
+    sure = "--yes-i-really-really-mean-it"
+    paris.cluster.ssh("; ".join(f"ceph osd pool rm {name} {name} {sure}" for name in kept))

@@ -1,0 +1,100 @@
+"""The first site of docs/sites.md in Kubernetes: created, used, and deleted.
+
+The tests follow each other, and the last one deletes all resources.
+"""
+
+import base64
+import json
+from collections.abc import Iterator
+from typing import Any
+
+import pytest
+import yaml
+
+from lab import podman
+from lab.kubernetes.cluster import Cluster
+from tests.applications import sites, use
+from tests.kubernetes.site import Site, until
+from tests.waiting import eventually
+
+pytestmark = [pytest.mark.kubernetes, pytest.mark.usefixtures("created")]
+
+SERVICE = "rook-ceph-rgw-paris-s3"
+ADMIN = ("radosgw-admin", "--rgw-realm=world", "--rgw-zonegroup=europe", "--rgw-zone=paris")
+CLEANUP = """set -e
+for key in $(ceph config-key ls | grep -oE 'ceph-orchestrator/[^"]*/(world|europe)'); do
+  ceph config-key rm $key
+done
+if ! ceph osd pool ls | grep -q '[^.]\\.rgw\\.'; then
+  ceph osd pool rm .rgw.root .rgw.root --yes-i-really-really-mean-it
+  ceph osd crush rule rm .rgw.root
+fi"""
+
+
+def manifests() -> str:
+    documents = sites.first_site()
+    documents[2]["spec"]["preservePoolsOnDelete"] = False
+    return yaml.safe_dump_all(documents)
+
+
+def statuses(site: Site) -> dict[str, Any]:
+    listed = site.kubectl(
+        "get", "--filename=-", "--ignore-not-found", "--output=json", stdin=manifests()
+    )
+    found = json.loads(listed or '{"items": []}')
+    return {one["metadata"]["name"]: one.get("status", {}) for one in found.get("items", [found])}
+
+
+def secret(site: Site, name: str) -> dict[str, str]:
+    data = site.get(f"secret/{name}")["data"]
+    return {key: base64.b64decode(value).decode() for key, value in data.items()}
+
+
+@pytest.fixture(scope="module")
+def created(built: Site) -> Iterator[None]:
+    built.kubectl("apply", "--filename=-", stdin=manifests())
+    try:
+        eventually(
+            lambda: statuses(built),
+            360,
+            good=lambda found: {one.get("phase") for one in found.values()} == {"Ready"},
+            pause=2,
+        )
+        yield
+    finally:
+        built.kubectl(
+            "delete", "--filename=-", "--ignore-not-found", stdin=manifests(), timeout=300
+        )
+        built.toolbox("bash", "-c", CLEANUP)
+
+
+def test_the_zone_has_its_service_as_endpoint_and_the_keys_of_the_secret(built: Site) -> None:
+    (group,) = json.loads(built.toolbox(*ADMIN, "period", "get"))["period_map"]["zonegroups"]
+    assert group["zones"][0]["endpoints"] == [f"http://{SERVICE}.rook-ceph.svc:8000"]
+    used = json.loads(built.toolbox(*ADMIN, "zone", "get"))["system_key"]
+    keys = {"access-key": used["access_key"], "secret-key": used["secret_key"]}
+    assert secret(built, "world-keys") == keys
+
+    built.kubectl("delete", "secret/world-keys")
+    until(lambda: "world-keys" in built.names("secrets"), 60, "the Secret is back")
+    assert secret(built, "world-keys") == keys
+
+
+def test_the_store_serves_its_user(built: Site, lab: Cluster) -> None:
+    found = secret(built, "rook-ceph-object-user-paris-s3-marie")
+    keys = {"AWS_ACCESS_KEY_ID": found["AccessKey"], "AWS_SECRET_ACCESS_KEY": found["SecretKey"]}
+    address = built.get(f"service/{SERVICE}")["spec"]["clusterIP"]
+    pid = podman.run("inspect", "--format", "{{.State.Pid}}", lab.lab.container(lab.nodes[0]))
+    s3 = use.S3(f"http://{address}:8000", keys, ("nsenter", "--target", pid.strip(), "--net"))
+    with s3.writing():
+        assert "photos" in built.toolbox(*ADMIN, "bucket", "list")
+    s3.delete_bucket()
+
+
+def test_a_zone_waits_for_its_store_and_then_goes_with_its_pools(built: Site) -> None:
+    built.kubectl("delete", "cephobjectzone/paris", "--wait=false")
+    until(lambda: "CephObjectStores: [paris-s3]" in str(statuses(built)["paris"]), 60, "it waits")
+    built.kubectl("delete", "--filename=-", "--wait=false", stdin=manifests())
+    eventually(lambda: statuses(built), 300, good=lambda found: not found, pause=2)
+    assert [name for name in built.ceph("osd", "pool", "ls") if name.startswith("paris")] == []
+    assert "world" in built.toolbox("radosgw-admin", "realm", "list")

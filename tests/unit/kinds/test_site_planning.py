@@ -1,0 +1,206 @@
+"""What is planned for realms, zone groups, zones, and the stores and users in them."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.kinds import leaving, planning, sites, zones
+from orchestrator.kinds.object_stores import OBJECT_STORE
+from orchestrator.kinds.table import CHILDREN
+from orchestrator.model.facts import AuthEntity, Pool
+from orchestrator.model.manifest import rule
+from orchestrator.model.names import HostName, ObjectKey
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.plan import Plan
+from tests.applications import sites as guide
+from tests.fakes.clusters import cluster
+from tests.unit.kinds.object_stores.test_object_store_planning import POOLS, SMALLEST, room
+
+KINDS = {kind.name: kind for kind in CHILDREN}
+CLUSTER_PLAN = Plan(admin_host=HostName("store-a"))
+KEYS = {"world-keys": {"access-key": "sha256:1", "secret-key": "sha256:2"}}
+PARIS = {"realm": "world", "zonegroup": "europe", "zone": "paris"}
+ZONE_POOLS = tuple(
+    replace(pool, name=name, rule=name, owner="CephObjectZone=paris=stays")
+    for pool in POOLS
+    for name in [pool.name.replace("objects", "paris")]
+)
+
+
+def objects(documents):
+    children = (
+        Child(
+            key=ObjectKey(one["kind"], "rook-ceph", one["metadata"]["name"]),
+            spec=KINDS[one["kind"]].spec.model_validate(one.get("spec", {})),
+        )
+        for one in documents
+    )
+    return Objects(cluster=cluster(), children=tuple(children))
+
+
+def seen(*pools: Pool, made=(), secrets=(), **more):
+    found = room(*pools)
+    hosts = {name: replace(one, secrets=dict(secrets)) for name, one in found.hosts.items()}
+    return replace(found, hosts=hosts, cluster=replace(found.cluster, made=dict(made), **more))
+
+
+def planned(documents, facts):
+    return planning.plan(objects(documents), facts, CLUSTER_PLAN)
+
+
+def recorded(documents, **given):
+    """The records that the first run leaves."""
+    roles = planned(documents, seen(**given)).steps[0].roles["zones"]
+    lists = {sites.REALM: "zones_realms", sites.GROUP: "zones_groups", sites.ZONE: "zones_wanted"}
+    made = {
+        f"{kind}/{one['name']}": f"{one['record']}-1"
+        for kind, key in lists.items()
+        for one in roles[key]
+    }
+    return {**made, "ZoneStore/paris-s3": "world/europe/paris-1"}
+
+
+def subjects(plan):
+    found = (one.subject for step in plan.steps for one in step.changes)
+    return [one for one in found if one.startswith(("realm", "zone"))]
+
+
+def test_one_run_makes_pools_then_the_zone_then_gateways_and_users():
+    (step,) = planned(guide.first_site(), seen()).steps
+    assert list(step.roles) == ["pools", "zones", "object_stores", "rgw", "object_users"]
+    assert [one["name"] for one in step.roles["pools"]["pools_wanted"]] == [
+        one.name for one in ZONE_POOLS
+    ]
+    ((host, variables),) = step.hosts.items()
+    (zone,) = step.roles["zones"]["zones_wanted"]
+    assert zone["endpoints"] == [f"http://{host}:8000"]
+    settings = variables["rgw_daemons"][0]["settings"]
+    assert {name: settings[f"rgw_{name}"] for name in PARIS} == PARIS
+    assert step.roles["object_users"]["object_users_wanted"][0].items() >= PARIS.items()
+
+
+def test_an_ordinary_store_beside_a_realm_does_not_make_the_root_pool_again():
+    other = {"kind": "CephObjectStore", "metadata": {"name": "objects"}, "spec": SMALLEST}
+    (step,) = planned([*guide.first_site(), other], seen()).steps
+    assert [one["name"] for one in step.roles["pools"]["pools_wanted"]].count(".rgw.root") == 1
+
+
+def test_a_realm_alone_gets_a_root_pool_with_three_copies():
+    (step,) = planned(guide.first_site()[:1], seen()).steps
+    (pool,) = step.roles["pools"]["pools_wanted"]
+    assert (pool["name"], pool["size"], pool["failure_domain"]) == (".rgw.root", 3, "host")
+
+
+def test_only_what_differs_from_its_record_is_changed():
+    documents = guide.first_site()
+    facts = seen(*ZONE_POOLS, made=recorded(documents))
+    assert subjects(planned(documents, facts)) == []
+    assert subjects(planned(documents[:3], facts)) == []  # without a store, endpoints are unknown
+    documents[2]["spec"]["customEndpoints"] = ("https://paris.example.com",)
+    assert subjects(planned(documents, facts)) == ["zone paris"]
+
+
+def test_an_unfinished_zone_and_new_keys_need_a_run():
+    documents = guide.first_site()
+    made = recorded(documents)
+    cut = {**made, "CephObjectZone/paris": "new/world/europe/x-1"}
+    assert subjects(planned(documents, seen(*ZONE_POOLS, made=cut))) == ["zone paris"]
+    plan = planned(documents, seen(*ZONE_POOLS, made=made, secrets=KEYS))
+    assert subjects(plan) == ["realm world", "zone paris"]
+    assert plan.steps[0].roles["zones"]["zones_wanted"][0]["keys_from"] == "world-keys"
+
+
+def test_a_gateway_on_a_silent_host_stays_an_endpoint():
+    documents = guide.first_site()
+    documents[3]["spec"]["gateway"]["instances"] = 3
+    auth = (AuthEntity(entity="client.rgw.paris-s3.c", caps={}),)
+    facts = seen(*ZONE_POOLS, made=recorded(documents), auth=auth)
+    silent = replace(facts.hosts["store-c"], reachable=False)
+    assert (
+        subjects(planned(documents, replace(facts, hosts={**facts.hosts, "store-c": silent}))) == []
+    )
+
+
+def test_a_store_without_sync_traffic_is_no_endpoint():
+    documents = guide.first_site()
+    documents[3]["spec"]["gateway"]["disableMultisiteSyncTraffic"] = True
+    (step,) = planned(documents, seen()).steps
+    assert step.roles["zones"]["zones_wanted"][0]["endpoints"] == []
+    (variables,) = step.hosts.values()
+    assert variables["rgw_daemons"][0]["settings"]["rgw_run_sync_thread"] == "false"
+
+
+def test_nothing_is_pulled_or_started_without_the_keys():
+    plan = planned(guide.second_site("http://192.0.2.1:80"), seen())
+    assert [one.code for one in plan.blocked][:4] == ["SecretMissing", *["ZoneWaits"] * 3]
+    assert [one.subject for step in plan.steps for one in step.changes] == ["pool .rgw.root"]
+
+
+@pytest.mark.parametrize(
+    ("index", "change", "words"),
+    [
+        (1, {"realm": "moon"}, "belongs to world, and cannot move to moon"),
+        (2, {"zoneGroup": "asia"}, "belongs to europe, and cannot move to asia"),
+        (3, {"zone": {"name": "rome"}}, "serves the zone paris"),
+        (3, {"zone": {"name": ""}}, "serves the zone paris"),
+    ],
+)
+def test_nothing_moves_to_another_parent(index, change, words):
+    documents = guide.first_site()
+    facts = seen(*ZONE_POOLS, made=recorded(documents))
+    documents[index]["spec"] |= change
+    assert words in planned(documents, facts).blocked[0].message
+
+
+def test_an_ordinary_store_neither_takes_nor_deletes_a_zone_of_its_name():
+    store = {"kind": "CephObjectStore", "metadata": {"name": "paris"}, "spec": SMALLEST}
+    pools = [replace(one, owner="CephObjectStore=paris") for one in ZONE_POOLS]
+    facts = seen(*pools, made=recorded(guide.first_site()))
+    assert "a CephObjectZone has its name" in planned([store], facts).blocked[0].message
+    assert OBJECT_STORE.remove(objects([store]).children[0], facts).changes == ()
+
+
+def test_what_left_the_manifest_is_deleted_from_its_records_and_in_order():
+    facts = seen(*ZONE_POOLS, made=recorded(guide.first_site()))
+    created = leaving.created_resources(facts)
+    (step,) = leaving.plan_deletion(created, objects([]), facts, CLUSTER_PLAN).steps
+    assert step.roles == {
+        "object_stores": {
+            "object_stores_removed": [{"name": "paris-s3", "pools": [], "gateways": [], **PARIS}]
+        },
+        "zones": {
+            "zones_removed": [
+                {**PARIS, "pools": []},
+                {"realm": "world", "zonegroup": "europe"},
+                {"realm": "world"},
+            ]
+        },
+    }
+    assert list(step.roles) == ["object_stores", "zones"]
+
+
+def test_a_zone_is_needed_by_its_store():
+    facts = seen(*ZONE_POOLS, made=recorded(guide.first_site()))
+    zone = [one for one in leaving.created_resources(facts) if one.key.kind == sites.ZONE]
+    (reason,) = leaving.plan_deletion(zone, objects([]), facts, CLUSTER_PLAN).blocked
+    assert "is needed by CephObjectStore/paris-s3" in reason.message
+
+
+def test_pools_of_others_stay_when_a_zone_goes():
+    documents = guide.first_site()
+    documents[2]["spec"]["preservePoolsOnDelete"] = False
+    pools = [*ZONE_POOLS[:-1], replace(ZONE_POOLS[-1], owner="")]
+    plan = zones.ZONE.remove(objects(documents).children[2], seen(*pools, made=recorded(documents)))
+    assert plan.roles["zones"]["zones_removed"][0]["pools"] == [
+        one.name for one in ZONE_POOLS[1:-1]
+    ]
+
+
+@pytest.mark.parametrize(
+    "url", ["<endpoint>", "ftp://a", "http://a,b", "http://a:99999", "http://u:hush@a"]
+)
+def test_an_endpoint_must_be_a_plain_url(url):
+    spec = zones.REALM.spec.model_validate({"pull": {"endpoint": url}})
+    (finding,) = rule.apply(zones.REALM.refusals, spec, ())
+    assert finding.path == ("pull", "endpoint")
+    assert "hush" not in finding.value
