@@ -64,6 +64,7 @@ nav:
       - Options, secrets, mgr modules: configuration.md
       - Services and limits: services.md
       - Object stores: object-stores.md
+      - Several sites: sites.md
       - Daemons for mirroring: mirror-daemons.md
       - Access for applications: applications.md
   - Running it:

@@ -11,6 +11,9 @@ resources:
   - crds/cephfilesystems.ceph.rook.io.yaml
   - crds/cephfilesystemsubvolumegroups.ceph.rook.io.yaml
   - crds/cephfilesystemmirrors.ceph.rook.io.yaml
+  - crds/cephobjectrealms.ceph.rook.io.yaml
+  - crds/cephobjectzonegroups.ceph.rook.io.yaml
+  - crds/cephobjectzones.ceph.rook.io.yaml
   - crds/cephobjectstores.ceph.rook.io.yaml
   - crds/cephobjectstoreusers.ceph.rook.io.yaml
   - crds/objectbucketclaims.objectbucket.io.yaml

@@ -13,5 +13,6 @@
         fsid: "{{ ceph_fsid | default('') }}"
         users: "{{ credentials_users | default([]) }}"
         object_users: "{{ credentials_object_users | default([]) }}"
+        realms: "{{ credentials_realms | default([]) }}"
         pipe: "{{ credentials_pipe }}"
       no_log: true

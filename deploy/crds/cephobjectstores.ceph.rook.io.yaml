@@ -394,8 +394,7 @@ spec:
                     disableMultisiteSyncTraffic:
                       type: boolean
                       nullable: true
-                      description: Asks that these gateways do not replicate to other zones. This release
-                        does not act on it.
+                      description: Asks that these gateways do not replicate to other zones.
                     externalRgwEndpoints:
                       type: array
                       items:
@@ -1882,10 +1881,9 @@ spec:
                   properties:
                     name:
                       type: string
-                      description: The name of a CephObjectZone. This release does not act on it.
+                      description: The name of a CephObjectZone.
                   nullable: true
-                  description: The multisite zone that the store belongs to. This release does not act
-                    on it.
+                  description: The multisite zone that the store belongs to.
             status:
               type: object
               properties:

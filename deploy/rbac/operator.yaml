@@ -35,8 +35,11 @@ rules:
       - cephfilesystemmirrors
       - cephfilesystems
       - cephfilesystemsubvolumegroups
+      - cephobjectrealms
       - cephobjectstores
       - cephobjectstoreusers
+      - cephobjectzonegroups
+      - cephobjectzones
       - cephrbdmirrors
     verbs: [get, list, update, watch]
   # The operator makes what such objects describe, and sets their finalizers.
@@ -53,8 +56,11 @@ rules:
       - cephfilesystemmirrors/status
       - cephfilesystems/status
       - cephfilesystemsubvolumegroups/status
+      - cephobjectrealms/status
       - cephobjectstores/status
       - cephobjectstoreusers/status
+      - cephobjectzonegroups/status
+      - cephobjectzones/status
       - cephrbdmirrors/status
     verbs: [update]
   # It writes their status.
@@ -71,8 +77,11 @@ rules:
       - cephfilesystemmirrors/finalizers
       - cephfilesystems/finalizers
       - cephfilesystemsubvolumegroups/finalizers
+      - cephobjectrealms/finalizers
       - cephobjectstores/finalizers
       - cephobjectstoreusers/finalizers
+      - cephobjectzonegroups/finalizers
+      - cephobjectzones/finalizers
       - cephrbdmirrors/finalizers
     verbs: [update]
   # Some API servers ask for this right before such an object may own others.
@@ -86,9 +95,6 @@ rules:
       - cephbucketnotifications
       - cephbuckettopics
       - cephnfses
-      - cephobjectrealms
-      - cephobjectzonegroups
-      - cephobjectzones
     verbs: [list]
   # Made by `make crds`: end.
   # Identity, keys and mon endpoints of the clusters.

@@ -16,6 +16,8 @@ def as_text(credentials: Credentials) -> str:
     access = credentials.access
     if access.variables:
         return as_environment(credentials)
+    if access.realm_secret:
+        return _inventory_variables(credentials)
     if access.store:
         return _s3_config_file(credentials)
     more = (f"# {name}: {value}" for name, value in access.values.items())
@@ -31,6 +33,13 @@ def as_text(credentials: Credentials) -> str:
             *(f"{name} = {value}" for name, value in credentials.secrets.items()),
         )
     )
+
+
+def _inventory_variables(credentials: Credentials) -> str:
+    """Return the keys of a realm as YAML, for the inventory of the cluster that pulls the realm."""
+    keys = credentials.secrets.items()
+    lines = (f"    {name.replace('_', '-')}: !unsafe {json.dumps(key)}" for name, key in keys)
+    return "\n".join(("ceph_secrets:", f"  {credentials.access.realm_secret}:", *lines))
 
 
 def _s3_config_file(credentials: Credentials) -> str:
@@ -61,6 +70,9 @@ def as_environment(credentials: Credentials) -> str:
 
     Ceph's programs read the variable CEPH_ARGS, so they need no ceph.conf.
     """
+    if credentials.access.realm_secret:
+        keys = credentials.secrets.items()
+        return _shell_assignments({f"REALM_{name.upper()}": key for name, key in keys})
     if credentials.access.store:
         return _shell_assignments(_aws_variables(credentials))
     values = _credential_fields(credentials)
@@ -83,6 +95,8 @@ def _shell_assignments(lines: Mapping[str, str]) -> str:
 def _credential_fields(credentials: Credentials) -> dict[str, str]:
     if credentials.access.variables:
         return _aws_variables(credentials)
+    if credentials.access.realm_secret:
+        return {"realm": credentials.access.user, **credentials.secrets}
     if credentials.access.store:
         own = {"user": credentials.access.user, "store": credentials.access.store}
         return {**own, **credentials.secrets, **credentials.access.values}

@@ -85,13 +85,14 @@ OBJECT_STORE = FieldEffects(
         *_field_paths("dataPool", *_POOL),
         *_field_paths("metadataPool", *_POOL),
         *_field_paths("gateway", "instances", "placement", "port", "resources"),
-        *_field_paths("gateway", "rgwCommandFlags", "rgwConfig"),
+        *_field_paths("gateway", "disableMultisiteSyncTraffic", "rgwCommandFlags", "rgwConfig"),
         *_field_paths("hosting.advertiseEndpoint", "dnsName", "port", "useTls"),
         *_field_paths("protocols.swift", "accountInUrl", "urlPrefix", "versioningEnabled"),
         "defaultRealm",
         "hosting.dnsNames",
         "preservePoolsOnDelete",
         "protocols.enableAPIs",
+        "zone.name",
     ),
     in_pods=(
         *_field_paths("gateway", *_POD, "hostNetwork", "securePort", "sslCertificateRef"),
@@ -101,9 +102,7 @@ OBJECT_STORE = FieldEffects(
         *_field_paths("healthCheck.startupProbe", *_PROBE),
     ),
     in_plan=(
-        *_field_paths(
-            "gateway", "caBundleRef", "disableMultisiteSyncTraffic", "externalRgwEndpoints"
-        ),
+        *_field_paths("gateway", "caBundleRef", "externalRgwEndpoints"),
         *_field_paths(
             "gateway", "opsLogSidecar", "readAffinity", "rgwConfigFromSecret", "securePort"
         ),
@@ -112,7 +111,6 @@ OBJECT_STORE = FieldEffects(
         "auth.keystone",
         *_field_paths("dataPool", *_MIRRORING),
         *_field_paths("metadataPool", *_MIRRORING),
-        "zone",
     ),
     given={
         "dataPool.application": "rgw",
@@ -120,6 +118,25 @@ OBJECT_STORE = FieldEffects(
         "metadataPool.application": "rgw",
         "protocols.s3.authUseKeystone": False,
         "protocols.s3.enabled": True,
+    },
+)
+OBJECT_ZONE = FieldEffects(
+    everywhere=(
+        *_field_paths("dataPool", *_POOL),
+        *_field_paths("metadataPool", *_POOL),
+        *_field_paths("sharedPools", "dataPoolName", "metadataPoolName", "poolPlacements"),
+        "customEndpoints",
+        "preservePoolsOnDelete",
+        "zoneGroup",
+    ),
+    in_plan=(
+        *_field_paths("dataPool", *_MIRRORING),
+        *_field_paths("metadataPool", *_MIRRORING),
+    ),
+    given={
+        "dataPool.application": "rgw",
+        "metadataPool.application": "rgw",
+        "sharedPools.preserveRadosNamespaceDataOnDelete": True,
     },
 )
 OBJECT_STORE_USER = FieldEffects(

@@ -5,7 +5,15 @@ the operator's RBAC rules and watches, the pages of the manual, the command line
 resources that block the deletion of a cluster.
 """
 
-from orchestrator.kinds import buckets, clients, filesystems, mirror_daemons, object_stores, pools
+from orchestrator.kinds import (
+    buckets,
+    clients,
+    filesystems,
+    mirror_daemons,
+    object_stores,
+    pools,
+    zones,
+)
 from orchestrator.model.crd.cluster import CEPH_CLUSTER
 from orchestrator.model.manifest.kind import Kind
 
@@ -23,13 +31,13 @@ KINDS = (
     mirror_daemons.FILESYSTEM_MIRROR,
     Kind(name="CephNFS", plural_ending="es"),
     Kind(name="CephNVMeOFGateway", blocks_deletion=False),
-    Kind(name="CephObjectRealm"),
+    zones.REALM,
+    zones.ZONE_GROUP,
+    zones.ZONE,
     object_stores.OBJECT_STORE,
     Kind(name="CephObjectStoreAccount", blocks_deletion=False),
     object_stores.OBJECT_STORE_USER,
     buckets.CLAIM,
-    Kind(name="CephObjectZone"),
-    Kind(name="CephObjectZoneGroup"),
     mirror_daemons.RBD_MIRROR,
 )
 

@@ -21,6 +21,7 @@ class Access:
     - `user`: the user whose key is read, such as `client.app`
     - `store`: the object store, if `user` is a user of an object store; empty for a user of Ceph
     - `realm`: the `realm` and `zonegroup` of an adopted object store
+    - `realm_secret`: the name of the Secret with the keys, if `user` is a realm
     - `values`: other values that the application needs, such as the name of a `pool`
     - `variables`: for a bucket claim, the environment variables that go with the two keys
     - `example`: a command that works with these credentials
@@ -31,6 +32,7 @@ class Access:
     user: str = ""
     store: str = ""
     realm: Mapping[str, str] = field(default_factory=dict)
+    realm_secret: str = ""
     values: Mapping[str, str] = field(default_factory=dict)
     variables: Mapping[str, str] = field(default_factory=dict)
     example: str = ""
@@ -39,6 +41,8 @@ class Access:
     @property
     def asked(self) -> dict[str, Any]:
         """The Ansible variable that asks the playbook `credentials.yml` for this user's keys."""
+        if self.realm_secret:
+            return {"credentials_realms": [self.user]}
         if self.store:
             return {
                 "credentials_object_users": [{"name": self.user, "store": self.store, **self.realm}]
@@ -69,6 +73,8 @@ def check_user_exists(access: Access, cluster: Cluster) -> Access:
     Otherwise return an `Access` that has only an error message. The message says that `orchestrator
     run` creates the user.
     """
+    if access.realm_secret:
+        return access
     if access.problem or access.store or access.user in {one.entity for one in cluster.auth}:
         return access
     text = f"the cluster has no user {access.user} yet; `orchestrator run` makes it"

@@ -36,6 +36,14 @@ options:
       zonegroup:
         description: The zone group, if it is not named after the store. Empty for Ceph's default.
         type: str
+      zone:
+        description: The zone, if the store serves a zone of a realm with several sites.
+        type: str
+  realms:
+    description: Realms of object stores. Other clusters need their keys to join them.
+    type: list
+    elements: str
+    default: []
   lenient:
     description: Whether to leave out users of object stores that have no key, and not to fail.
     type: bool
@@ -75,10 +83,13 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
     cluster,
-    object_stores,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import (
+    realm_keys,
+    user_commands,
 )
 
 if TYPE_CHECKING:
@@ -96,9 +107,7 @@ def read_cephx_keys(client: CephClient, users: Sequence[str]) -> dict[str, dict[
 def read_s3_keys(user: Mapping[str, str]) -> dict[str, str]:
     """Return the first S3 access key and secret key of an object store user."""
     try:
-        found = object_stores.query_for_user(user, ("user", "info", f"--uid={user['name']}"))[
-            "keys"
-        ]
+        found = user_commands.read_user(user)["keys"]
     except HostError as error:
         raise CephError(errno.ENOENT, str(error)) from error
     if not found:
@@ -118,6 +127,7 @@ def _s3_keys_by_user(user: Mapping[str, str], *, lenient: bool) -> dict[str, dic
 def _read(module: AnsibleModule) -> dict[str, Any]:
     with cluster.connect(module.params) as client:
         found = read_cephx_keys(client, module.params["users"])
+        found.update(realm_keys.by_realm(client, module.params["realms"]))
     for one in module.params["object_users"]:
         found.update(_s3_keys_by_user(one, lenient=module.params["lenient"]))
     return {"changed": False, "credentials": found}
@@ -137,8 +147,10 @@ def main() -> None:
                     "store": {"type": "str", "required": True},
                     "realm": {"type": "str"},
                     "zonegroup": {"type": "str"},
+                    "zone": {"type": "str"},
                 },
             },
+            "realms": {"type": "list", "elements": "str", "default": []},
             "lenient": {"type": "bool", "default": False},
             "pipe": {"type": "str", "default": ""},
         },

@@ -125,6 +125,6 @@ def _schema(kind: Kind) -> dict[str, Any]:
     return {
         "description": kind.about,
         "type": "object",
-        "required": ["metadata", "spec"],
+        "required": ["metadata", "spec"] if kind.needs_spec else ["metadata"],
         "properties": properties,
     }

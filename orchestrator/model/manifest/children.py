@@ -189,7 +189,9 @@ def _parse_resource(
     child = _child(one, meta.model, spec.model)
     errors = texts.merge_findings(
         (
-            *frame.check_required_fields(raw, kind.api_version, kind.name),
+            *frame.check_required_fields(
+                raw if kind.needs_spec else {"spec": {}, **raw}, kind.api_version, kind.name
+            ),
             *_metadata_errors(meta, one.platform),
             *spec.refused,
             *_cross_field_errors(kind, spec, cluster),

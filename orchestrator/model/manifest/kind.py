@@ -55,6 +55,7 @@ class Kind:
     - `opened`, `opened_status`: paths below spec and status where the API server keeps unknown
       fields
     - `effects`: the fields that have an effect; a warning names all others that are set
+    - `needs_spec`: False if an object may come without a `spec`
     - `immutable`: top-level string fields of the spec; the operator refuses changes to them
     - `phases`: this kind's own names for values of `status.phase`
     - `first_status`: default status fields, which are added when an object is ready
@@ -102,6 +103,7 @@ class Kind:
     refusals: tuple[Rule[Any], ...] = ()
     warnings: tuple[Rule[Any], ...] = ()
     effects: FieldEffects = field(default_factory=FieldEffects)
+    needs_spec: bool = True
     immutable: tuple[str, ...] = ()
     phases: Mapping[str, str] = field(default_factory=dict)
     first_status: Mapping[str, Any] = field(default_factory=dict)
@@ -114,6 +116,8 @@ class Kind:
     called: Callable[[Child[Any]], str] = lambda child: child.key.name
     needed_by: Mapping[str, str] = field(default_factory=dict)
     contents: str = ""
+    secrets: Callable[[Child[Any]], tuple[str, ...]] = lambda _child: ()
+    has_finalizer: bool = True
     replicas: str = ""
     is_external: Callable[[Any], bool] = lambda _spec: False
     reported: Reported = lambda _child, _facts: {}
