@@ -31,6 +31,7 @@ def _kind(daemons: DaemonType) -> Kind:
         refusals=(Rule(lambda spec: check_resources(spec.resources), ("resources.**",)),),
         effects=_EFFECTS,
         first_status={"cephx": {"daemon": {"keyGeneration": 1}}},
+        has_finalizer=False,
         plan=partial(planning.plan, daemons),
         remove=partial(planning.plan_removal, daemons),
         made=partial(planning.created, daemons),

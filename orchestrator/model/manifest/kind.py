@@ -117,7 +117,6 @@ class Kind:
     needed_by: Mapping[str, str] = field(default_factory=dict)
     contents: str = ""
     secrets: Callable[[Child[Any]], tuple[str, ...]] = lambda _child: ()
-    has_finalizer: bool = True
     replicas: str = ""
     is_external: Callable[[Any], bool] = lambda _spec: False
     reported: Reported = lambda _child, _facts: {}
