@@ -27,8 +27,11 @@ kinds.filesystems.spec.MetadataServer:
   resources: Requests and limits of CPU and memory for each MDS.
   startupProbe: The startup probe of the pods.
 
+kinds.filesystems.spec.DirectorySchedule:
+  interval: The time between two snapshots, such as `1h`, `7d`, `1w` or `1M`.
+
 kinds.filesystems.spec.FilesystemMirroring:
-  enabled: Asks to mirror the filesystem.
+  enabled: Turns mirroring on. The annotation `ceph-orchestrator/mirrored-directories` says which directories are copied.
   peers: The clusters to mirror to.
   snapshotRetention: How long scheduled snapshots are kept.
   snapshotSchedules: When snapshots are taken.

@@ -45,7 +45,7 @@ kinds.pools.spec.Quotas:
   maxSize: The limit as a size, such as `10Gi`, or `"0"` for none.
 
 kinds.pools.spec.Mirroring:
-  enabled: Asks to mirror the pool.
+  enabled: Turns mirroring on. `false` turns it off, unless images are still mirrored.
   mode: Whether all images are mirrored, or only chosen ones.
   peers: The clusters to mirror with.
   snapshotSchedules: When mirror snapshots are taken.

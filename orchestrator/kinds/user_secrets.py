@@ -21,6 +21,7 @@ class Wanted:
     - `keys`: maps a field of the Secret to the name of a secret key; the Ansible role uses
       this name to look up the real key
     - `digests`: maps the name of a secret key to its digest, if Ceph reported that key
+    - `others_stay`: whether the resource owns more Secrets, such as the keyrings of its daemons
     """
 
     name: str
@@ -28,6 +29,8 @@ class Wanted:
     keys: Mapping[str, str]
     digests: Mapping[str, str] = field(default_factory=dict)
     labels: Mapping[str, str] = field(default_factory=dict)
+    purpose: str = "applications read their key there"
+    others_stay: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -55,11 +58,11 @@ def plan_secret(child: Child[Any], wanted: Wanted, facts: Facts, *, renewed: boo
     """
     there = {one.name: one for one in owned_secrets(child, facts)}
     found = there.pop(wanted.name, None)
-    more = _plan_secret_removals(child, there)
+    more = _plan_secret_removals(child, () if wanted.others_stay else there)
     right = found is not None and _is_up_to_date(found, wanted)
     if right and not renewed:
         return more
-    action, reason = Action.CREATE, "applications read their key there"
+    action, reason = Action.CREATE, wanted.purpose
     if found:
         action, reason = Action.UPDATE, "it has other values than its user"
     entry = {
@@ -73,9 +76,10 @@ def plan_secret(child: Child[Any], wanted: Wanted, facts: Facts, *, renewed: boo
     return Work(changes=(*changes, *more.changes), entries=(entry, *more.entries))
 
 
-def plan_removal(child: Child[Any], facts: Facts) -> Work:
-    """Plan to remove all Secrets of the resource."""
-    return _plan_secret_removals(child, [one.name for one in owned_secrets(child, facts)])
+def plan_removal(child: Child[Any], facts: Facts, *, only: str = "") -> Work:
+    """Plan to remove all Secrets of the resource, or `only` the one with this name."""
+    names = (one.name for one in owned_secrets(child, facts))
+    return _plan_secret_removals(child, [name for name in names if only in {"", name}])
 
 
 def _plan_secret_removals(child: Child[Any], names: Iterable[str]) -> Work:

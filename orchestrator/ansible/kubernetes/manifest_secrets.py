@@ -7,7 +7,7 @@ values.
 import base64
 import binascii
 import hashlib
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
 DASHBOARD = "rook-ceph-dashboard-password"
@@ -24,12 +24,14 @@ def names(spec: Raw) -> tuple[str, ...]:
     return tuple(dict.fromkeys((*found, *dashboard)))
 
 
-def read(spec: Raw, secret: Callable[[str], Raw | None]) -> Values:
-    """Read the values of the Secrets that a spec names.
+def read(spec: Raw, secret: Callable[[str], Raw | None], more: Iterable[str] = ()) -> Values:
+    """Read the values of the Secrets that a spec names, and of those in `more`.
 
     Missing Secrets and values that aren't text are left out.
     """
-    stored = {name: (secret(name) or {}).get("data") or {} for name in names(spec)}
+    stored = {
+        name: (secret(name) or {}).get("data") or {} for name in (*names(spec), *sorted(more))
+    }
     return {
         name: {
             str(key): text for key, raw in data.items() if (text := _decode_text(raw)) is not None

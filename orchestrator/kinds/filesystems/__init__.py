@@ -5,12 +5,14 @@ from orchestrator.kinds.filesystems import (
     group_removal,
     group_spec,
     groups,
+    mirroring,
     planning,
     removal,
     rules,
 )
 from orchestrator.kinds.filesystems.spec import FilesystemSpec
 from orchestrator.kinds.filesystems.status import FilesystemStatus
+from orchestrator.kinds.mirroring import peers, reported
 from orchestrator.model import key_generations
 from orchestrator.model.manifest.kind import Column, Kind
 
@@ -37,7 +39,14 @@ FILESYSTEM = Kind(
     effects=field_effects.FILESYSTEM,
     first_status={"cephx": {"daemon": {"keyGeneration": 1}}},
     plan=planning.plan,
-    reported=lambda _child, facts: key_generations.daemon_status(facts, "mds"),
+    reported=lambda child, facts: {
+        **key_generations.daemon_status(facts, "mds"),
+        **mirroring.status_fields(child, facts),
+    },
+    secrets=peers.secret_names,
+    peer_access=mirroring.peer_access,
+    polled=(*reported.FIELDS, "info"),
+    poll_seconds=mirroring.poll_seconds,
     remove=removal.plan,
     made=removal.created_filesystems,
     needed_by={"CephFilesystemSubVolumeGroup": "filesystemName"},

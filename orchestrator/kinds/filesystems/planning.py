@@ -7,10 +7,12 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from orchestrator.kinds import takeover
+from orchestrator.kinds.filesystems import mirroring
 from orchestrator.kinds.filesystems.mds import Daemons, Work
 from orchestrator.kinds.filesystems.mds_pods import PodDaemons
 from orchestrator.kinds.filesystems.pool_names import Renamed, refuse_if_reordered
 from orchestrator.kinds.filesystems.spec import FilesystemSpec, NamedPool
+from orchestrator.kinds.mirroring.changes import join
 from orchestrator.kinds.pools import owners
 from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.pools.planning import WantedPool
@@ -39,7 +41,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         return ObjectPlan(blocked=(UNKNOWN,))
     found = [_Judged(child, wanted, facts) for child in children]
     due = [one for one in found if one.is_ours or not one.held]
-    return ObjectPlan(
+    own = ObjectPlan(
         changes=(
             *(change for one in due for change in one.stored.changes),
             *(change for one in due for change in one.changes),
@@ -52,6 +54,8 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         ),
         notices=tuple(reason for one in found for reason in one.notices),
     )
+    usable = (child for child, one in zip(children, found, strict=True) if not one.held)
+    return join((own, *(mirroring.plan(child, wanted, facts) for child in usable)))
 
 
 def usable_filesystem_names(wanted: Objects, facts: Facts) -> frozenset[str]:
@@ -265,9 +269,6 @@ class _Judged:
         yield from self.stored.notices
         yield from self.mds.notices()
         yield from _metadata_pool_notices(self.name, self.pools, self.found)
-        if self.spec.mirroring and self.spec.mirroring.enabled:
-            text = f"filesystem {self.name} is made without spec.mirroring, which has no effect yet"
-            yield Reason(code="FilesystemIncomplete", message=text)
 
 
 def _metadata_pool_notices(

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from orchestrator.kinds import takeover
-from orchestrator.kinds.filesystems import mds, planning
+from orchestrator.kinds.filesystems import mds, mirroring, planning
 from orchestrator.kinds.filesystems.spec import FilesystemSpec, MetadataServer, NamedPool
 from orchestrator.kinds.pools import owners
 from orchestrator.kinds.pools.removal import data_loss_message
@@ -46,6 +46,7 @@ def plan(child: Child[FilesystemSpec], facts: Facts) -> ObjectPlan:
         "name": name if data or there else "",
         "preserve": stays,
         "pools": [one.removeprefix(_POOL) for one in data if one.startswith(_POOL)],
+        **({"mirrored": True} if data and mirroring.target_of(child).record(facts) else {}),
         **_mds_leftovers(name, facts, cluster),
     }
     options = (one["section"] for one in entry["settings"])

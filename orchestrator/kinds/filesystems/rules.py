@@ -6,7 +6,8 @@ Rook refuses such manifests too.
 from collections import Counter
 from collections.abc import Iterator
 
-from orchestrator.kinds.filesystems.spec import FilesystemSpec, NamedPool
+from orchestrator.kinds.filesystems import snapshots
+from orchestrator.kinds.filesystems.spec import FilesystemMirroring, FilesystemSpec, NamedPool
 from orchestrator.kinds.pools import rules as pools
 from orchestrator.model.daemon_types import DaemonType
 from orchestrator.model.manifest import resource_rules
@@ -93,14 +94,35 @@ def _pool_warnings(spec: FilesystemSpec) -> Iterator[Finding]:
             yield from (_prefix_path(path, found) for found in rule.check(pool))
 
 
+def _check_schedules(spec: FilesystemSpec) -> Iterator[Finding]:
+    return pools.check_schedules(spec.mirroring.snapshot_schedules if spec.mirroring else ())
+
+
+def _warn_mirroring(spec: FilesystemSpec) -> Iterator[Finding]:
+    section = spec.mirroring or FilesystemMirroring()
+    named = section.peers and section.peers.secret_names
+    if not section.enabled and (named or section.snapshot_schedules):
+        yield Finding(("mirroring",), "has no effect, as it is not enabled", "add enabled: true")
+    if not section.enabled and spec.status_check.mirror.model_fields_set:
+        yield Finding(("statusCheck",), "has no effect, as mirroring is not enabled", "remove it")
+    scheduled = {one["path"] for one in snapshots.schedules(section)}
+    for index, one in enumerate(section.snapshot_retention):
+        if snapshots.normal_path(one.path) not in scheduled:
+            path = ("mirroring", "snapshotRetention", index)
+            message = "has no effect, as no schedule has this path"
+            yield Finding(path, message, "add one to snapshotSchedules", one.path or "/")
+
+
 _POOLS = ("metadataPool.**", "dataPools.**")
 REFUSALS: tuple[Rule[FilesystemSpec], ...] = (
     Rule(_check_pools, _POOLS),
     Rule(_check_replicated_pools, _POOLS),
     Rule(_check_resources, ("metadataServer.resources.**",)),
     Rule(_check_pool_names, (*_POOLS, "preservePoolNames")),
+    Rule(_check_schedules, ("mirroring.**",)),
 )
 WARNINGS: tuple[Rule[FilesystemSpec], ...] = (
     Rule(_warn_unnamed_pools),
+    Rule(_warn_mirroring),
     Rule(_pool_warnings, _POOLS),
 )

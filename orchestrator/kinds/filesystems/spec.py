@@ -1,11 +1,12 @@
 """The fields of a CephFilesystem: its pools, and the daemons (MDS) that serve it."""
 
+import re
 from typing import Annotated
 
-from pydantic import Field
+from pydantic import AfterValidator, Field
 
 from orchestrator.kinds.pools.spec import Peers, PoolSpec, SnapshotSchedule, StatusCheck
-from orchestrator.model.spec.base import Section, StringMap
+from orchestrator.model.spec.base import Section, StringMap, refuse
 from orchestrator.model.spec.health import ProbeSpec
 from orchestrator.model.spec.kube import Placement, Resources
 
@@ -46,8 +47,26 @@ class MetadataServer(Section):
         return self.active_count * (2 if self.active_standby else 1)
 
 
+def _check_interval(value: str) -> str:
+    if value and not re.fullmatch("[1-9][0-9]*[mhdwMy]", value):
+        raise refuse(
+            "must be a number of hours, days, weeks, months or years", "write 1h, 7d or 1M"
+        )
+    return value
+
+
+def _check_duration(value: str) -> str:
+    if value and not re.fullmatch("[nmhdwMy] +[1-9][0-9]*|([1-9][0-9]*[nmhdwMy])+", value):
+        raise refuse("must say how many snapshots of a period stay", "write 'h 24' or 24h4w")
+    return value
+
+
+class DirectorySchedule(SnapshotSchedule):
+    interval: Annotated[str, AfterValidator(_check_interval)] = ""
+
+
 class Retention(Section):
-    duration: str = ""
+    duration: Annotated[str, AfterValidator(_check_duration)] = ""
     path: str = ""
 
 
@@ -55,7 +74,7 @@ class FilesystemMirroring(Section):
     enabled: bool = False
     peers: Peers | None = None
     snapshot_retention: tuple[Retention, ...] = ()
-    snapshot_schedules: tuple[SnapshotSchedule, ...] = ()
+    snapshot_schedules: tuple[DirectorySchedule, ...] = ()
 
 
 class FilesystemSpec(Section):

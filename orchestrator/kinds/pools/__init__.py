@@ -2,7 +2,8 @@
 
 from orchestrator.kinds import field_effects
 from orchestrator.kinds.clients import access
-from orchestrator.kinds.pools import namespace_spec, namespaces, planning, removal, rules
+from orchestrator.kinds.mirroring import peers, reported
+from orchestrator.kinds.pools import mirroring, namespace_spec, namespaces, planning, removal, rules
 from orchestrator.kinds.pools.spec import BlockPoolSpec
 from orchestrator.kinds.pools.status import BlockPoolStatus
 from orchestrator.model.manifest.kind import Column, Kind
@@ -47,6 +48,10 @@ BLOCK_POOL = Kind(
     },
     contents="Pool",
     reported=removal.status_fields,
+    secrets=peers.secret_names,
+    peer_access=mirroring.peer_access,
+    polled=reported.FIELDS,
+    poll_seconds=mirroring.pool_poll_seconds,
 )
 
 RADOS_NAMESPACE = Kind(
@@ -66,6 +71,7 @@ RADOS_NAMESPACE = Kind(
         Column(name="Age", type="date", path=".metadata.creationTimestamp"),
     ),
     refusals=namespace_spec.REFUSALS,
+    warnings=namespace_spec.WARNINGS,
     effects=field_effects.RADOS_NAMESPACE,
     immutable=("blockPoolName", "clusterID", "name"),
     plan=namespaces.plan,
@@ -74,4 +80,7 @@ RADOS_NAMESPACE = Kind(
     called=namespaces.qualified_name,
     contents="RadosNamespace",
     profile=namespaces.client_profile,
+    reported=mirroring.namespace_status,
+    polled=reported.FIELDS,
+    poll_seconds=mirroring.namespace_poll_seconds,
 )

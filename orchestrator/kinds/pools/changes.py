@@ -212,7 +212,7 @@ def _difference_notice(name: str, why: str) -> Reason:
 
 
 def ignored_field_notices(name: str, spec: PoolSpec) -> Iterator[Reason]:
-    """Yield a notice if `spec` enables mirroring, which is not implemented yet and is ignored."""
+    """Yield a notice if a pool of a filesystem or an object store asks for mirroring."""
     if spec.mirroring.enabled:
-        text = f"pool {name} is made without spec.mirroring, which has no effect yet"
+        text = f"pool {name} is made without its section mirroring, which is only for RBD images"
         yield Reason(code="PoolIncomplete", message=text)

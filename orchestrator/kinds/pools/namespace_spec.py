@@ -5,6 +5,7 @@ from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
+from orchestrator.kinds.pools import rules
 from orchestrator.kinds.pools.spec import SnapshotSchedule
 from orchestrator.kinds.pools.status import MirroringInfo, MirroringStatus, Schedules
 from orchestrator.model.client_profiles import IMPLICIT
@@ -50,4 +51,20 @@ def _check_name(spec: NamespaceSpec) -> Iterator[Finding]:
         yield Finding(("name",), "must not have / or @", "use another name", spec.name)
 
 
-REFUSALS: tuple[Rule[Any], ...] = (Rule(_check_name, ("name",)),)
+def _check_mirroring(spec: NamespaceSpec) -> Iterator[Finding]:
+    section = spec.mirroring or Mirroring()
+    if set(section.remote_namespace or "") & set("/@"):
+        path = ("mirroring", "remoteNamespace")
+        yield Finding(path, "must not have / or @", "use another name", section.remote_namespace)
+    yield from rules.check_schedules(section.snapshot_schedules)
+
+
+def _warn_schedules(spec: NamespaceSpec) -> Iterator[Finding]:
+    return rules.warn_rbd_schedules((spec.mirroring or Mirroring()).snapshot_schedules)
+
+
+REFUSALS: tuple[Rule[Any], ...] = (
+    Rule(_check_name, ("name",)),
+    Rule(_check_mirroring, ("mirroring.**",)),
+)
+WARNINGS: tuple[Rule[Any], ...] = (Rule(_warn_schedules),)

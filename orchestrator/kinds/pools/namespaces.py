@@ -8,7 +8,8 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from orchestrator.kinds import takeover
-from orchestrator.kinds.pools import planning
+from orchestrator.kinds.mirroring.changes import after_deletion, join
+from orchestrator.kinds.pools import mirroring, planning
 from orchestrator.kinds.pools.namespace_spec import NamespaceSpec
 from orchestrator.kinds.pools.removal import is_forced
 from orchestrator.kinds.pools.spec import BlockPoolSpec
@@ -43,12 +44,13 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         if not blocked[child.key] and _is_named(child) and pool_and_namespace(child) not in there
     }
     entries = [{"pool": pool, "name": name} for pool, name in due]
-    return ObjectPlan(
+    stored = ObjectPlan(
         changes=tuple(_change(pool, name) for pool, name in due),
         roles={ROLE: {"rados_namespaces_wanted": entries}} if due else {},
         blocked=tuple(reason for reasons in blocked.values() for reason in reasons),
-        notices=tuple(reason for child in children for reason in _ignored_field_notices(child)),
     )
+    usable = [child for child in children if not blocked[child.key]]
+    return join((stored, *mirroring.plan_namespaces(usable, wanted, facts)))
 
 
 def plan_removal(child: Child[NamespaceSpec], facts: Facts) -> ObjectPlan:
@@ -67,7 +69,10 @@ def plan_removal(child: Child[NamespaceSpec], facts: Facts) -> ObjectPlan:
     emptied = {"emptied": True} if is_forced(child, facts) else {}
     return ObjectPlan(
         changes=(Change(action=Action.REMOVE, subject=subject, reason=reason),),
-        roles={ROLE: {"rados_namespaces_removed": [{"pool": pool, "name": name, **emptied}]}},
+        roles={
+            ROLE: {"rados_namespaces_removed": [{"pool": pool, "name": name, **emptied}]},
+            **after_deletion(mirroring.namespace_target(child), facts),
+        },
     )
 
 
@@ -147,7 +152,7 @@ def _blocking_reasons(
 
 def _is_pool_blocked(parent: Child[BlockPoolSpec], wanted: Objects, facts: Facts) -> bool:
     """Whether something blocks the creation of the RADOS namespace's pool."""
-    return bool(planning.plan(replace(wanted, children=(parent,)), facts).blocked)
+    return bool(planning.plan_without_mirroring(replace(wanted, children=(parent,)), facts).blocked)
 
 
 def _subject(pool: str, name: str) -> str:
@@ -157,12 +162,3 @@ def _subject(pool: str, name: str) -> str:
 def _change(pool: str, name: str) -> Change:
     reason = "it separates the images of one tenant from others"
     return Change(action=Action.CREATE, subject=_subject(pool, name), reason=reason)
-
-
-def _ignored_field_notices(child: Child[NamespaceSpec]) -> Iterator[Reason]:
-    if child.spec.mirroring:
-        text = (
-            f"{_subject(*pool_and_namespace(child))} is not mirrored: "
-            "spec.mirroring has no effect yet"
-        )
-        yield Reason(code="RadosNamespaceIncomplete", message=text)

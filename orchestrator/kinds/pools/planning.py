@@ -7,7 +7,8 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from orchestrator.kinds import takeover
-from orchestrator.kinds.pools import changes, crush_steps, feasible, owners, statistics
+from orchestrator.kinds.mirroring.changes import join
+from orchestrator.kinds.pools import changes, crush_steps, feasible, mirroring, owners, statistics
 from orchestrator.kinds.pools.placement_groups import Budget
 from orchestrator.kinds.pools.spec import BlockPoolSpec, PoolSpec
 from orchestrator.model import quantities
@@ -50,6 +51,16 @@ class WantedPool:
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     """The plan for all CephBlockPools."""
+    stored, cluster = plan_without_mirroring(wanted, facts), facts.cluster
+    names = {one["name"] for one in stored.roles.get(ROLE, {}).get(VARIABLE, ())}
+    for pool in (cluster.pools or ()) if cluster else ():
+        if cluster and not owners.is_foreign(owners.build_tag(KIND, pool.name), pool, cluster):
+            names.add(pool.name)
+    usable = [child for child in wanted.of(KIND) if pool_name(child) in names]
+    return join((stored, *mirroring.plan_pools(usable, wanted, facts)))
+
+
+def plan_without_mirroring(wanted: Objects, facts: Facts) -> ObjectPlan:
     return plan_pools(
         [_wanted_pool(child, facts.cluster) for child in wanted.of(KIND)], facts.cluster
     )
@@ -122,7 +133,11 @@ class _Judged:
             changes.pool_changes(name, wanted.application, spec, existing, cluster)
         )
         self.blocked, late = feasible.check_pool(name, spec, cluster) if cluster else ((), ())
-        self.notices = (*late, *changes.ignored_field_notices(name, spec))
+        is_block_pool = wanted.owner.startswith(f"{KIND}=")
+        self.notices = (
+            *late,
+            *(() if is_block_pool else changes.ignored_field_notices(name, spec)),
+        )
         if existing and cluster:
             self._compare(existing, cluster)
 

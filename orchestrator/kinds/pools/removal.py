@@ -7,7 +7,9 @@ from collections.abc import Collection, Iterator, Mapping
 from typing import Any
 
 from orchestrator.kinds import takeover
-from orchestrator.kinds.pools import owners, planning
+from orchestrator.kinds.mirroring import tokens
+from orchestrator.kinds.mirroring.changes import after_deletion
+from orchestrator.kinds.pools import mirroring, owners, planning
 from orchestrator.kinds.pools.spec import BlockPoolSpec
 from orchestrator.model import wording
 from orchestrator.model.facts import Cluster, Facts
@@ -49,7 +51,10 @@ def plan(child: Child[BlockPoolSpec], facts: Facts) -> ObjectPlan:
         reason=data_loss_message([name], facts.cluster),
     )
     emptied = {"pools_emptied": [name]} if is_forced(child, facts) else {}
-    return ObjectPlan(changes=(change,), roles={planning.ROLE: {VARIABLE: [name], **emptied}})
+    after = after_deletion(mirroring.pool_target(child), facts)
+    return ObjectPlan(
+        changes=(change,), roles={planning.ROLE: {VARIABLE: [name], **emptied}, **after}
+    )
 
 
 def is_forced(child: Child[Any], facts: Facts) -> bool:
@@ -93,4 +98,7 @@ def status_fields(child: Child[BlockPoolSpec], facts: Facts) -> Mapping[str, Any
     known = next((pool.id for pool in pools if pool.name == name), None)
     kind = "Erasure Coded" if spec.is_erasure_coded else "Replicated"
     info = {"type": kind, "failureDomain": spec.failure_domain}
-    return {"info": info} if known is None else {"info": info, "poolID": known}
+    if tokens.has_secret(child, facts):
+        info["rbdMirrorBootstrapPeerSecretName"] = tokens.secret_name(child)
+    own = {"info": info, **mirroring.pool_status(child, facts)}
+    return own if known is None else {**own, "poolID": known}

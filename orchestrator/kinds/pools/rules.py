@@ -4,10 +4,16 @@ Rook refuses such manifests too. The failure domains and roots in a manifest are
 the CRUSH map here.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Any
 
-from orchestrator.kinds.pools.spec import COMPRESSION, BlockPoolSpec, PoolSpec, StatusCheck
+from orchestrator.kinds.pools.spec import (
+    COMPRESSION,
+    BlockPoolSpec,
+    PoolSpec,
+    SnapshotSchedule,
+    StatusCheck,
+)
 from orchestrator.model.manifest.problems import Finding
 from orchestrator.model.manifest.rule import Rule
 from orchestrator.model.spec import CephClusterSpec
@@ -108,7 +114,11 @@ def _check_mirroring(spec: PoolSpec) -> Iterator[Finding]:
     if mirroring.enabled and mirroring.mode is None:
         path = ("mirroring", "mode")
         yield Finding(path, "is required when mirroring is enabled", "add mode: image")
-    for index, schedule in enumerate(mirroring.snapshot_schedules):
+    yield from check_schedules(mirroring.snapshot_schedules)
+
+
+def check_schedules(schedules: Sequence[SnapshotSchedule]) -> Iterator[Finding]:
+    for index, schedule in enumerate(schedules):
         if schedule.start_time and not schedule.interval:
             yield Finding(
                 ("mirroring", "snapshotSchedules", index, "interval"),
@@ -164,10 +174,17 @@ def _warn_ineffective_fields(spec: PoolSpec) -> Iterator[Finding]:
     if mirroring.snapshot_schedules and not mirroring.enabled:
         message = "has no effect, as mirroring is not enabled"
         yield Finding(("mirroring", "snapshotSchedules"), message, "add enabled: true")
-    if len(mirroring.peers.secret_names) > 1:
-        message = "names several peers, and a pool is mirrored to one"
+    if mirroring.peers.secret_names and not mirroring.enabled:
+        message = "has no effect, as mirroring is not enabled"
+        yield Finding(("mirroring", "peers"), message, "add enabled: true")
+    elif len(mirroring.peers.secret_names) > 1:
+        message = "names several peers, and a pool is mirrored only to the first"
         yield Finding(("mirroring", "peers", "secretNames"), message, "keep one")
-    for index, schedule in enumerate(mirroring.snapshot_schedules):
+    yield from warn_rbd_schedules(mirroring.snapshot_schedules)
+
+
+def warn_rbd_schedules(schedules: Sequence[SnapshotSchedule]) -> Iterator[Finding]:
+    for index, schedule in enumerate(schedules):
         if schedule.path:
             path = ("mirroring", "snapshotSchedules", index, "path")
             message = "has no effect: only a CephFilesystem has paths"

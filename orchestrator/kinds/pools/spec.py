@@ -13,7 +13,7 @@ from orchestrator.model.spec.health import DaemonCheck
 HOST = "host"
 STRIPE_UNITS = ("4Ki", "16Ki", "64Ki", "256Ki", "1Mi")
 COMPRESSION = ("none", "passive", "aggressive", "force")
-_INTERVAL = re.compile("[0-9]+[dhm]?")
+_INTERVAL = re.compile("0*[1-9][0-9]*[dhm]?")
 
 
 def _empty_means(default: str) -> AfterValidator:

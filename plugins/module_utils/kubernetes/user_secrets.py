@@ -67,11 +67,13 @@ def differs(live: Mapping[str, Any], wanted: Mapping[str, Any]) -> bool:
 def owner_uid(live: Mapping[str, Any]) -> str:
     """Return the uid of the CephClient or other Ceph resource that owns the Secret.
 
-    Return "" if no Ceph resource owns it, or if the owner is a CephCluster.
+    Return "" if no Ceph resource owns it, or if the owner is a CephCluster. The
+    exception is the CephCluster's token for peers.
     """
     listed = live["metadata"].get("ownerReferences") or ()
     ours = (one for one in listed if one.get("apiVersion") == _VERSION and one.get("controller"))
-    return next((str(one["uid"]) for one in ours if one["kind"] != "CephCluster"), "")
+    is_token = str(live["metadata"].get("name")).startswith("cluster-peer-token-")
+    return next((str(one["uid"]) for one in ours if is_token or one["kind"] != "CephCluster"), "")
 
 
 def report_secrets(secrets: Iterable[Mapping[str, Any]]) -> list[Object]:

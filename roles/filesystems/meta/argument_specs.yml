@@ -46,6 +46,9 @@ argument_specs:
             description: The pools to delete after it.
             type: list
             elements: str
+          mirrored:
+            description: Whether its mirroring is turned off first.
+            type: bool
           preserve:
             description: Delete only its MDS, and only if it has no subvolumes. The filesystem and its pools stay.
             type: bool

@@ -2,6 +2,16 @@
 # Each filesystem is removed on its own: if one must stay, with its MDS, the others still go.
 - name: Remove a filesystem
   block:
+    # Otherwise its peers would accept no other source.
+    - name: End its mirroring
+      ceph_orchestrator.ceph.ceph_mirroring:
+        fsid: "{{ ceph_fsid | default('') }}"
+        mirrored:
+          - {name: "filesystem/{{ filesystem_removed.name }}", state: deleting}
+      delegate_to: "{{ _filesystems_admin_host }}"
+      run_once: true
+      when: filesystem_removed.mirrored | default(false)
+
     - name: Delete the filesystem and its pools
       ceph_orchestrator.ceph.ceph_filesystem:
         fsid: "{{ ceph_fsid | default('') }}"

@@ -1,0 +1,141 @@
+"""Plans the section `mirroring` of CephFilesystems."""
+
+from collections.abc import Iterator, Sequence
+from itertools import permutations
+from pathlib import PurePosixPath
+from typing import Any
+
+from orchestrator.kinds import takeover
+from orchestrator.kinds.filesystems import snapshots
+from orchestrator.kinds.filesystems.spec import FilesystemMirroring, FilesystemSpec
+from orchestrator.kinds.mirroring import changes, peers, reported, tokens
+from orchestrator.kinds.mirroring.target import FILESYSTEM, Target
+from orchestrator.model.access import Access
+from orchestrator.model.facts import Facts, MgrModules
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.planning.mgrs import modules as mgr_modules
+
+DIRECTORIES = "ceph-orchestrator/mirrored-directories"
+"""Rook has no field for them. With an annotation, the manifest stays valid for Rook."""
+
+Filesystem = Child[FilesystemSpec]
+
+
+def target_of(child: Filesystem) -> Target:
+    return Target(FILESYSTEM, child.key.name)
+
+
+def plan(child: Filesystem, wanted: Objects, facts: Facts) -> ObjectPlan:
+    """The plan for a filesystem that exists after this run."""
+    section, target = child.spec.mirroring, target_of(child)
+    if section and section.enabled:
+        return _turn_on(child, section, wanted, facts)
+    asked = section is not None and "enabled" in section.model_fields_set
+    text = f"{child.key}: {DIRECTORIES} has no effect without spec.mirroring.enabled"
+    unused = (Reason(code="FilesystemIncomplete", message=text),) if _directories(child) else ()
+    return changes.join(
+        (
+            changes.turn_off(target, facts, asked=asked),
+            tokens.plan_secret_removal(child, facts),
+            ObjectPlan(notices=unused),
+        )
+    )
+
+
+def _turn_on(
+    child: Filesystem, section: FilesystemMirroring, wanted: Objects, facts: Facts
+) -> ObjectPlan:
+    target, schedules = target_of(child), snapshots.schedules(section)
+    modules = ("mirroring", "snap_schedule") if schedules else ("mirroring",)
+    if obstacles := (*_directory_problems(child), *_module_problems(modules, wanted, facts)):
+        texts = (f"the {target.subject} is not changed: {one}" for one in obstacles)
+        return ObjectPlan(
+            blocked=tuple(Reason(code="MirroringImpossible", message=one) for one in texts)
+        )
+    entry = {
+        "directories": list(dict.fromkeys(map(snapshots.normal_path, _directories(child)))),
+        "schedules": schedules,
+        "retention": snapshots.retention(section),
+        "peers": peers.entries(peers.secret_names(child), facts),
+        **takeover.module_option(child),
+    }
+    found = changes.turn_on(target, entry, facts)
+    secret = tokens.plan_secret(child, target, facts, renewed=bool(found.changes))
+    notices = ObjectPlan(notices=(*reported.notices(target, facts), *_idle_notices(child, facts)))
+    return changes.join((_plan_modules(modules, facts), found, secret, notices))
+
+
+def _directories(child: Filesystem) -> list[str]:
+    listed = child.annotations.get(DIRECTORIES, "").replace("\n", ",").split(",")
+    return [one.strip() for one in listed if one.strip()]
+
+
+def _directory_problems(child: Filesystem) -> Iterator[str]:
+    listed = _directories(child)
+    if relative := [one for one in listed if not one.startswith("/")]:
+        yield f"{DIRECTORIES} has {relative[0]}. Begin each path with /"
+    paths = dict.fromkeys(PurePosixPath(snapshots.normal_path(one)) for one in listed)
+    for inner, outer in permutations(paths, 2):
+        if outer in inner.parents:
+            yield f"{DIRECTORIES} has {inner}, which is inside {outer}. Remove one of them"
+
+
+def _idle_notices(child: Filesystem, facts: Facts) -> Iterator[Reason]:
+    target = target_of(child)
+    daemons = target.state(facts).daemons
+    own = (
+        one for each in daemons for one in each.get("filesystems", ()) if one["name"] == target.name
+    )
+    by_hand = any(one.get("directory_count") for one in own)
+    if peers.secret_names(child) and not _directories(child) and not by_hand:
+        text = f"the {target.subject} has no directory to copy. Name them in the annotation {DIRECTORIES}"
+        yield Reason(code="FilesystemIncomplete", message=text)
+
+
+def _known_modules(facts: Facts) -> MgrModules:
+    return facts.cluster.mgr_modules if facts.cluster else MgrModules()
+
+
+def _module_problems(names: Sequence[str], wanted: Objects, facts: Facts) -> Iterator[str]:
+    available, states = (
+        _known_modules(facts).available,
+        mgr_modules.desired_states(wanted.cluster.spec),
+    )
+    for name in names:
+        if states.get(name) is False:
+            yield f"it needs the mgr module {name}, and spec.mgr.modules of the CephCluster has it off"
+        elif available and name not in available:
+            yield f"it needs the mgr module {name}, which is not installed"
+
+
+def _plan_modules(names: Sequence[str], facts: Facts) -> ObjectPlan:
+    known = _known_modules(facts)
+    unknown = facts.cluster is not None and "mgr_modules" in facts.cluster.unanswered
+    off = [] if unknown else [one for one in names if one not in (*known.enabled, *known.always_on)]
+    reason = f"the mirroring of filesystems needs it{mgr_modules.RESTARTING}"
+    return ObjectPlan(
+        changes=tuple(
+            Change(action=Action.ENABLE, subject=f"mgr module {one}", reason=reason) for one in off
+        ),
+        roles={changes.ROLE: {"mirroring_modules": [{"name": one} for one in off]}} if off else {},
+    )
+
+
+def peer_access(child: Filesystem, wanted: Objects, facts: Facts) -> Access:
+    del wanted
+    return tokens.access(child, target_of(child), facts)
+
+
+def poll_seconds(child: Filesystem) -> float | None:
+    on = child.spec.mirroring and child.spec.mirroring.enabled
+    return reported.poll_seconds(child.spec.status_check.mirror) if on else None
+
+
+def status_fields(child: Filesystem, facts: Facts) -> dict[str, Any]:
+    disabled = child.spec.status_check.mirror.disabled
+    name = {"fsMirrorBootstrapPeerSecretName": tokens.secret_name(child)}
+    return {
+        **({} if disabled else reported.of_filesystem(target_of(child), facts)),
+        **({"info": name} if tokens.has_secret(child, facts) else {}),
+    }

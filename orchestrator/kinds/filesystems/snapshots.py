@@ -1,0 +1,55 @@
+"""Turns the paths, schedules and retention in a CephFilesystem into the form that Ceph takes."""
+
+import posixpath
+import re
+from datetime import UTC, date, datetime, time
+from typing import Any
+
+from orchestrator.kinds.filesystems.spec import FilesystemMirroring
+
+_ANY_DAY = date(2024, 1, 1)
+"""Ceph needs a date in a start time. This day is a Monday."""
+
+
+def normal_path(path: str) -> str:
+    return posixpath.normpath(f"/{path.lstrip('/')}")
+
+
+def schedules(section: FilesystemMirroring) -> list[dict[str, str]]:
+    found = dict.fromkeys(
+        (normal_path(one.path), one.interval, _start(one.start_time))
+        for one in section.snapshot_schedules
+        if one.interval
+    )
+    return [{"path": path, "interval": every, "start": start} for path, every, start in found]
+
+
+def retention(section: FilesystemMirroring) -> list[dict[str, Any]]:
+    """One rule for each path and period. Ceph has no retention for a path without a schedule."""
+    paths = {one["path"] for one in schedules(section)}
+    counts = {
+        (normal_path(one.path), period): count
+        for one in section.snapshot_retention
+        for period, count in periods(one.duration).items()
+    }
+    return [
+        {"path": path, "period": period, "count": count}
+        for (path, period), count in counts.items()
+        if path in paths
+    ]
+
+
+def periods(duration: str) -> dict[str, int]:
+    """Read `h 24` or `24h4w`."""
+    text = "".join(reversed(duration.split()))
+    return {period: int(count) for count, period in re.findall(r"(\d+)(\D)", text)}
+
+
+def _start(text: str) -> str:
+    if not text:
+        return ""
+    try:
+        moment = datetime.combine(_ANY_DAY, time.fromisoformat(text))
+    except ValueError:
+        moment = datetime.fromisoformat(text)
+    return (moment.astimezone(UTC) if moment.tzinfo else moment).strftime("%Y-%m-%dT%H:%M:%S")

@@ -1,0 +1,170 @@
+"""Compares the mirroring in a manifest with our record of it, and with what Ceph says."""
+
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from dataclasses import replace
+from itertools import chain
+from typing import Any
+
+from orchestrator.kinds.mirroring import peers
+from orchestrator.kinds.mirroring.target import POOL, Target
+from orchestrator.model.facts import Facts
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+
+ROLE, VARIABLE = "mirroring", "mirroring_wanted"
+UNKNOWN = Reason(
+    code="MirroringUnknown",
+    message="Ceph did not tell which mirroring is set up, so none is changed",
+    transient=True,
+)
+
+Entry = Mapping[str, Any]
+
+_ITEMS: Mapping[str, tuple[Callable[[Any], str], str]] = {
+    "directories": (lambda path: f"directory {path}", "its files and snapshots stay"),
+    "schedules": (
+        lambda one: " ".join(
+            filter(None, ("schedule", one["interval"], one["start"], one["path"]))
+        ),
+        "its snapshots stay",
+    ),
+    "retention": (
+        lambda one: f"retention {one['count']}{one['period']} {one['path']}",
+        "it no longer keeps any snapshot",
+    ),
+}
+"""For each list of an entry: the name of an item in the plan, and what its removal means."""
+
+
+def turn_on(target: Target, entry: Entry, facts: Facts) -> ObjectPlan:
+    """Plan the mirroring that `entry` describes. It is an input for the module `ceph_mirroring`."""
+    if facts.cluster and facts.cluster.intents is None:
+        return ObjectPlan(blocked=(UNKNOWN,))
+    if _interrupts(target.record(facts), entry) and (refusal := _images_refusal(target, facts)):
+        return ObjectPlan(blocked=refusal)
+    changes = (
+        *_setting_changes(target, entry, facts),
+        *_item_changes(target, entry, facts),
+        *_peer_changes(target, entry.get("peers", ()), facts),
+    )
+    return replace(
+        _run(target, entry, changes),
+        blocked=tuple(peers.missing_tokens(target, entry.get("peers", ()), facts)),
+    )
+
+
+def turn_off(target: Target, facts: Facts, *, asked: bool) -> ObjectPlan:
+    """Plan for a manifest without mirroring. `asked` means that it says `enabled: false`."""
+    record = target.record(facts)
+    if not record:
+        return ObjectPlan()
+    if record.get("taken") and not asked:
+        reason = "somebody else turned it on, so it stays as it is"
+        change = Change(action=Action.RELEASE, subject=target.subject, reason=reason)
+        return _run(target, {"state": "released"}, (change,))
+    if refusal := _images_refusal(target, facts):
+        return ObjectPlan(blocked=refusal)
+    reason = (
+        "the manifest no longer asks for it; its peers and schedules go too, and all data stays"
+    )
+    change = Change(action=Action.DISABLE, subject=target.subject, reason=reason)
+    return _run(target, {"state": "absent"}, (change,))
+
+
+def after_deletion(target: Target, facts: Facts) -> dict[str, dict[str, Any]]:
+    """The role that removes our record, if the same run deletes the pool or namespace."""
+    entry = {"name": target.key, "state": "deleted"}
+    return {ROLE: {VARIABLE: [entry]}} if target.record(facts) else {}
+
+
+def join(plans: Iterable[ObjectPlan]) -> ObjectPlan:
+    """Join plans into one. Only the first may have `hosts`, or other roles than `mirroring`."""
+    first, *others = every = list(plans)
+    variables: dict[str, Any] = {}
+    for name, value in chain.from_iterable(one.roles.get(ROLE, {}).items() for one in every):
+        variables[name] = [*variables.get(name, ()), *value] if isinstance(value, list) else value
+    return replace(
+        first,
+        changes=tuple(dict.fromkeys(change for one in every for change in one.changes)),
+        roles={**first.roles, **({ROLE: variables} if variables else {})},
+        blocked=(*first.blocked, *dict.fromkeys(each for one in others for each in one.blocked)),
+        notices=tuple(reason for one in every for reason in one.notices),
+    )
+
+
+def _run(target: Target, entry: Entry, changes: tuple[Change, ...]) -> ObjectPlan:
+    roles = {ROLE: {VARIABLE: [{"name": target.key, **entry}]}}
+    return ObjectPlan(changes=changes, roles=roles) if changes else ObjectPlan()
+
+
+def _interrupts(record: Entry, entry: Entry) -> bool:
+    """Whether Ceph must stop mirroring the images for this change."""
+    if record.get("mode") in {None, "init-only"} or "mode" not in entry:
+        return False
+    return bool(
+        entry["mode"] == "init-only" or entry["remote_namespace"] != record["remote_namespace"]
+    )
+
+
+def _images_refusal(target: Target, facts: Facts) -> tuple[Reason, ...]:
+    count = target.state(facts).images
+    text = (
+        f"the {target.subject} stays as it is: {count} images are mirrored, and the peer would "
+        "delete its copies. Keep it on with mode: image, and run `rbd mirror image disable` for "
+        "each image first"
+    )
+    return (Reason(code="ImagesStillMirrored", message=text),) if count else ()
+
+
+def _setting_changes(target: Target, entry: Entry, facts: Facts) -> Iterator[Change]:
+    record, state, subject = target.record(facts), target.state(facts), target.subject
+    if not record:
+        how = f"in mode {entry['mode']}" if target.kind == POOL else "for snapshots of directories"
+        taken = "and changed" if entry.get("take_over") else "only if its settings agree"
+        reason = f"{how}; if it is on already, it is taken over {taken}"
+        yield Change(action=Action.ENABLE, subject=subject, reason=reason)
+        return
+    lost = ("the user of its token is missing",) if state.checked and not state.token else ()
+    unfinished = ("the last run did not finish it",) if record.get("unfinished") else ()
+    if problems := unfinished or (*state.drifted, *lost):
+        yield Change(action=Action.REPAIR, subject=subject, reason=", ".join(problems))
+    for name in ("mode", "remote_namespace"):
+        if name in entry and record.get(name, entry[name]) != entry[name]:
+            reason = f"'{entry[name]}' instead of '{record[name]}'"
+            yield Change(action=Action.SET, subject=f"{name} in the {subject}", reason=reason)
+
+
+def _item_changes(target: Target, entry: Entry, facts: Facts) -> Iterator[Change]:
+    for part, (name, consequence) in _ITEMS.items():
+        old, new = target.record(facts).get(part, ()), entry.get(part, ())
+        for action, items, reason in (
+            (
+                Action.REMOVE,
+                [one for one in old if one not in new],
+                f"it has left the manifest; {consequence}",
+            ),
+            (Action.CREATE, [one for one in new if one not in old], "the manifest names it"),
+        ):
+            subjects = (f"{name(one)} in the {target.subject}" for one in items)
+            yield from (Change(action=action, subject=one, reason=reason) for one in subjects)
+
+
+def _peer_changes(target: Target, wanted: list[Entry], facts: Facts) -> Iterator[Change]:
+    old = {one["secret"]: one for one in target.record(facts).get("peers", ())}
+    lost = target.state(facts).lost_peers
+
+    def change(action: Action, secret: str, reason: str) -> Change:
+        return Change(
+            action=action, subject=f"peer {secret} in the {target.subject}", reason=reason
+        )
+
+    for one in wanted:
+        before = old.pop(one["secret"], None)
+        if one["digest"] and (before is None or one["secret"] in lost):
+            yield change(Action.CREATE, one["secret"], "its token is imported")
+        elif one["digest"] and before and any(before[key] != one[key] for key in one):
+            yield change(Action.UPDATE, one["secret"], "its token is imported again")
+    for secret, before in old.items() if all(one["digest"] for one in wanted) else ():
+        if before["kept"]:
+            yield change(Action.RELEASE, secret, "no CephRBDMirror names it; it stays in Ceph")
+        else:
+            yield change(Action.REMOVE, secret, "it has left the manifest; its copies stay")

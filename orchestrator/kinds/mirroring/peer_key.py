@@ -1,0 +1,30 @@
+"""Plans the key in the token of all pools: `spec.security.cephx.rbdMirrorPeer`."""
+
+from orchestrator.kinds.mirroring.changes import ROLE
+from orchestrator.model import key_generations
+from orchestrator.model.facts import Facts
+from orchestrator.model.key_generations import PEER_USER
+from orchestrator.model.objects import Objects
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.planning.keys import releases
+
+
+def plan(wanted: Objects, facts: Facts, *, needed: bool) -> ObjectPlan:
+    """Plan a rotation. `needed` means that this run mirrors a pool, which may create the user."""
+    policy, cluster = wanted.cluster.spec.security.cephx.rbd_mirror_peer, facts.cluster
+    generation = key_generations.wanted_generation(policy)
+    typed = {"mirroring_peer_key_type": policy.key_type or ""}
+    roles = {ROLE: {"mirroring_peer_key_generation": generation, **typed}}
+    if cluster and (cluster.intents is None or not cluster.auth):
+        return ObjectPlan(roles={ROLE: typed} if needed else {})
+    if cluster is None or all(one.entity != PEER_USER for one in cluster.auth):
+        first = generation == key_generations.FIRST
+        return ObjectPlan(roles=({ROLE: typed} if first else roles) if needed else {})
+    if generation <= key_generations.generation(key_generations.peer_status(facts)):
+        return ObjectPlan()
+    if why := releases.why_too_old(cluster):
+        text = f"{PEER_USER} keeps its key despite rbdMirrorPeer.keyGeneration: {why}"
+        return ObjectPlan(blocked=(Reason(code="ClientKeepsKey", message=text),))
+    reason = f"to generation {generation}; each peer needs the new token to connect again"
+    change = Change(action=Action.ROTATE, subject=f"key of {PEER_USER}", reason=reason)
+    return ObjectPlan(changes=(change,), roles=roles)

@@ -1,0 +1,85 @@
+"""Finds the peers that a manifest names. Their tokens are in Secrets; plans know only digests."""
+
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any
+
+from orchestrator.kinds.mirroring.target import Target
+from orchestrator.model.facts import Facts
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.plan import Reason
+from orchestrator.planning.options import option_values, records
+
+DAEMON_KIND = "CephRBDMirror"
+
+
+def secret_names(child: Child[Any]) -> tuple[str, ...]:
+    """The Secrets that a CephBlockPool or CephFilesystem names."""
+    section = child.spec.mirroring
+    named = section.peers.secret_names if section and section.enabled and section.peers else ()
+    return tuple(dict.fromkeys(named))
+
+
+def daemon_secrets(child: Child[Any]) -> tuple[str, ...]:
+    """The Secrets that a CephRBDMirror names. Each of them says to which pool it belongs."""
+    return tuple(child.spec.peers.secret_names) if child.spec.peers else ()
+
+
+def entries(names: Iterable[str], facts: Facts, *, kept: bool = False) -> list[dict[str, Any]]:
+    """The peers for the module `ceph_mirroring`. The digest is empty if the token is missing."""
+    return [{"secret": name, "digest": _digest(name, facts), "kept": kept} for name in names]
+
+
+def from_daemons(pool: str, wanted: Objects, facts: Facts) -> list[str]:
+    """The Secrets for this pool that CephRBDMirrors name."""
+    named = (name for child in wanted.of(DAEMON_KIND) for name in daemon_secrets(child))
+    return [name for name in dict.fromkeys(named) if _is_for_pool(name, pool, facts)]
+
+
+def daemon_reasons(child: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]:
+    """Say which Secrets of a CephRBDMirror no pool imports."""
+    pools = [
+        one.spec.name or one.key.name
+        for one in wanted.of("CephBlockPool")
+        if one.spec.mirroring.enabled
+    ]
+    for name in daemon_secrets(child):
+        if not _digest(name, facts):
+            yield _missing(f"{DAEMON_KIND} {child.key.name}", name, facts)
+        elif not any(_is_for_pool(name, pool, facts) for pool in pools):
+            text = (
+                f"{DAEMON_KIND} {child.key.name}: the key `pool` of the Secret {name} must name a "
+                "CephBlockPool with mirroring.enabled"
+            )
+            yield Reason(code="PeerWithoutPool", message=text)
+
+
+def missing_tokens(
+    target: Target, peers: Iterable[Mapping[str, Any]], facts: Facts
+) -> Iterator[Reason]:
+    """A peer that Ceph has already needs its Secret no longer."""
+    imported = {one["secret"] for one in target.record(facts).get("peers", ())}
+    working = imported - set(target.state(facts).lost_peers)
+    for one in peers:
+        if not one["digest"] and one["secret"] not in working:
+            yield _missing(target.subject, one["secret"], facts)
+
+
+def _missing(subject: str, name: str, facts: Facts) -> Reason:
+    where = "the cluster's namespace" if facts.in_kubernetes else "ceph_secrets of the inventory"
+    text = f"{subject}: {where} has no Secret {name} with the key `token`. Copy it from the peer"
+    return Reason(code="PeerTokenMissing", message=text, transient=facts.in_kubernetes)
+
+
+def _values(name: str, facts: Facts) -> Mapping[str, str]:
+    return next((host.secrets[name] for host in facts.hosts.values() if name in host.secrets), {})
+
+
+def _digest(name: str, facts: Facts) -> str:
+    values = _values(name, facts)
+    token, direction = values.get("token"), values.get("direction")
+    return records.config_hash(token=token, direction=direction) if token else ""
+
+
+def _is_for_pool(name: str, pool: str, facts: Facts) -> bool:
+    found = _values(name, facts).get("pool")
+    return bool(found) and option_values.are_equivalent(str(found), pool)

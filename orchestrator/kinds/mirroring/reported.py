@@ -1,0 +1,102 @@
+"""Turns what Ceph says about a mirroring into Rook's fields of the status, and into notices."""
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from orchestrator.kinds.mirroring.target import POOL, Target
+from orchestrator.model import durations
+from orchestrator.model.facts import Facts
+from orchestrator.model.mirroring import Mirrored
+from orchestrator.model.plan import Reason
+from orchestrator.model.spec.health import DaemonCheck
+
+FIELDS = ("mirroringInfo", "mirroringStatus", "snapshotScheduleStatus")
+_SHORTEST_SECONDS = 10.0
+_USUAL = DaemonCheck()
+
+
+def poll_seconds(check: DaemonCheck = _USUAL) -> float | None:
+    seconds = float(durations.seconds(check.interval) or durations.seconds(_USUAL.interval))
+    return None if check.disabled else max(_SHORTEST_SECONDS, seconds)
+
+
+def of_images(target: Target, facts: Facts) -> dict[str, Any]:
+    """The fields of a pool or RADOS namespace."""
+    state = target.state(facts)
+    info = _only(state.info, "mode", "site_name")
+    names = ("uuid", "direction", "site_name", "client_name", "mirror_uuid")
+    peers = [_only(one, *names) for one in state.info.get("peers") or ()]
+    items = [_only(one, "interval", "start_time") for one in state.schedules]
+    scheduled = {"pool": target.name, "namespace": target.namespace or "-", "image": "-"}
+    summary = _only(state.summary, "health", "daemon_health", "image_health", "states")
+    return _checked(
+        target,
+        facts,
+        mirroringInfo={**info, "peers": peers},
+        mirroringStatus={"summary": summary},
+        snapshotScheduleStatus={
+            "snapshotSchedules": [{**scheduled, "items": items}] if items else []
+        },
+    )
+
+
+def of_filesystem(target: Target, facts: Facts) -> dict[str, Any]:
+    state = target.state(facts)
+    daemons = [
+        {"daemon_id": one.get("daemon_id"), "filesystems": list(_own_filesystems(one, target))}
+        for one in state.daemons
+    ]
+    names = ("fs", "path", "rel_path", "schedule", "retention")
+    return _checked(
+        target,
+        facts,
+        mirroringStatus={"daemonsStatus": daemons},
+        snapshotScheduleStatus={
+            "snapshotSchedules": [_only(one, *names) for one in state.schedules]
+        },
+    )
+
+
+def notices(target: Target, facts: Facts) -> Iterator[Reason]:
+    """Say why no data arrives, although everything is set up."""
+    state, peers = target.state(facts), target.record(facts).get("peers")
+    kind = "CephRBDMirror" if target.kind == POOL else "CephFilesystemMirror"
+    if peers and not state.error and not _has_daemon(target, state, facts):
+        text = f"the {target.subject} has a peer, and no daemon runs for it here yet: it needs a {kind}"
+        yield Reason(code="MirrorDaemonMissing", message=text)
+    if broken := (state.summary.get("states") or {}).get("error"):
+        place = target.key.partition("/")[2]
+        text = f"the {target.subject} fails for {broken} images: see `rbd mirror pool status {place} --verbose`"
+        yield Reason(code="MirroringFails", message=text)
+
+
+def _has_daemon(target: Target, state: Mirrored, facts: Facts) -> bool:
+    if target.kind != POOL:
+        return bool(state.daemons)
+    return bool(facts.cluster and facts.cluster.versions.get("rbd-mirror"))
+
+
+def _own_filesystems(daemon: Mapping[str, Any], target: Target) -> Iterator[dict[str, Any]]:
+    for one in daemon.get("filesystems") or ():
+        if one.get("name") == target.name:
+            peers = [_peer(peer) for peer in one.get("peers") or ()]
+            yield {**_only(one, "filesystem_id", "name", "directory_count"), "peers": peers}
+
+
+def _peer(peer: Mapping[str, Any]) -> dict[str, Any]:
+    remote = _only(peer.get("remote") or {}, "client_name", "cluster_name", "fs_name")
+    return {**_only(peer, "uuid", "stats"), "remote": remote}
+
+
+def _checked(target: Target, facts: Facts, **fields: Mapping[str, Any]) -> dict[str, Any]:
+    """Add the time to each field. If Ceph did not answer, a field has only the reason."""
+    if not target.record(facts):
+        return {}
+    state = target.state(facts)
+    time = {"lastChecked": state.checked} if state.checked else {}
+    problem = {"details": state.error} if state.error else None
+    return {name: {**(problem or values), **time} for name, values in fields.items()}
+
+
+def _only(values: Mapping[str, Any], *names: str) -> dict[str, Any]:
+    return {name: values[name] for name in names if values.get(name) is not None}

@@ -1,0 +1,44 @@
+"""Names a pool, RADOS namespace or filesystem that can be mirrored, and finds its facts."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from orchestrator.model.facts import Facts
+from orchestrator.model.mirroring import Mirrored
+
+POOL, FILESYSTEM = "pool", "filesystem"
+
+
+@dataclass(frozen=True, slots=True)
+class Target:
+    kind: str
+    name: str
+    namespace: str = ""
+
+    @property
+    def key(self) -> str:
+        """The name for the module `ceph_mirroring`, such as `pool/images/team`."""
+        return "/".join(filter(None, (self.kind, self.name, self.namespace)))
+
+    @property
+    def subject(self) -> str:
+        within = f"namespace {self.namespace} of " if self.namespace else ""
+        return f"mirroring of {within}{self.kind} {self.name}"
+
+    def record(self, facts: Facts) -> Mapping[str, Any]:
+        """What we have set up. Empty if nothing, or if that was for an earlier pool of this name."""
+        intents = facts.cluster.intents if facts.cluster else None
+        found = (intents or {}).get(f"mirroring/{self.key}", {})
+        return found if found and found.get("id") == self.parent_id(facts) else {}
+
+    def parent_id(self, facts: Facts) -> int | None:
+        """The id of the pool or filesystem. None if it does not exist."""
+        if facts.cluster is None:
+            return None
+        listed = facts.cluster.pools if self.kind == POOL else facts.cluster.filesystems
+        return next((one.id for one in listed or () if one.name == self.name), None)
+
+    def state(self, facts: Facts) -> Mirrored:
+        found = facts.cluster.mirroring.get(self.key) if facts.cluster else None
+        return found or Mirrored(error="Ceph did not tell")

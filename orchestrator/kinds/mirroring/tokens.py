@@ -1,0 +1,73 @@
+"""Hands out this cluster's tokens: in Rook's Secrets, or by `orchestrator credentials`."""
+
+from typing import Any
+
+from orchestrator.kinds import user_secrets
+from orchestrator.kinds.mirroring.changes import ROLE
+from orchestrator.kinds.mirroring.target import POOL, Target
+from orchestrator.model.access import Access
+from orchestrator.model.facts import Facts
+from orchestrator.model.key_generations import PEER_USER
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.plan import ObjectPlan
+
+FILESYSTEM_USER = "client.mirror"
+_SHORT = {"CephBlockPool": "pool", "CephFilesystem": "fs", "CephCluster": "cluster"}
+
+
+def secret_name(child: Child[Any]) -> str:
+    return f"{_SHORT[child.key.kind]}-peer-token-{child.key.name}"
+
+
+def has_secret(child: Child[Any], facts: Facts) -> bool:
+    return any(one.name == secret_name(child) for one in user_secrets.owned_secrets(child, facts))
+
+
+def cluster_as_owner(wanted: Objects) -> Child[None]:
+    key = ObjectKey("CephCluster", wanted.cluster.key.namespace, wanted.cluster.key.name)
+    return Child(key=key, spec=None, uid=wanted.cluster.uid)
+
+
+def plan_secret(child: Child[Any], target: Target, facts: Facts, *, renewed: bool) -> ObjectPlan:
+    """Plan the Secret with the token of `target`. `renewed` means that this run changes the key."""
+    if not facts.in_kubernetes:
+        return ObjectPlan()
+    source = f"{target.key}/token"
+    wanted = user_secrets.Wanted(
+        name=secret_name(child),
+        texts={_SHORT[child.key.kind]: child.key.name},
+        keys={"token": source},
+        digests={source: target.state(facts).token},
+        purpose="a peer needs its token",
+        others_stay=True,
+    )
+    work = user_secrets.plan_secret(child, wanted, facts, renewed=renewed)
+    asked = [{"name": target.key, **_request(target, child)}]
+    variables = {"mirroring_secrets": list(work.entries), "mirroring_tokens": asked}
+    return ObjectPlan(changes=work.changes, roles={ROLE: variables} if work.entries else {})
+
+
+def plan_secret_removal(child: Child[Any], facts: Facts) -> ObjectPlan:
+    if not has_secret(child, facts):
+        return ObjectPlan()
+    work = user_secrets.plan_removal(child, facts, only=secret_name(child))
+    return ObjectPlan(changes=work.changes, roles={ROLE: {"mirroring_secrets": list(work.entries)}})
+
+
+def access(child: Child[Any], target: Target, facts: Facts) -> Access:
+    if not target.record(facts):
+        text = "it is not mirrored yet; set spec.mirroring.enabled, and run `orchestrator run`"
+        return Access(problem=text)
+    return Access(
+        user=PEER_USER if target.kind == POOL else FILESYSTEM_USER,
+        values={_SHORT[child.key.kind]: target.name},
+        peer=_request(target, child),
+    )
+
+
+def _request(target: Target, child: Child[Any]) -> dict[str, str]:
+    """Which token the module `ceph_credentials_info` must build."""
+    return (
+        {"namespace": child.key.namespace} if target.kind == POOL else {"filesystem": target.name}
+    )

@@ -1,0 +1,180 @@
+"""Plans the section `mirroring` of CephBlockPools and CephBlockPoolRadosNamespaces."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Any
+
+from orchestrator.kinds import takeover
+from orchestrator.kinds.mirroring import changes, peer_key, peers, reported, tokens
+from orchestrator.kinds.mirroring.target import POOL, Target
+from orchestrator.kinds.pools.namespace_spec import NamespaceSpec
+from orchestrator.kinds.pools.spec import BlockPoolSpec, SnapshotSchedule
+from orchestrator.model import key_generations
+from orchestrator.model.access import Access
+from orchestrator.model.client_profiles import IMPLICIT
+from orchestrator.model.facts import Facts
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.plan import ObjectPlan, Reason
+
+Pool, Namespace = Child[BlockPoolSpec], Child[NamespaceSpec]
+_POOLS, _NAMESPACES = "CephBlockPool", "CephBlockPoolRadosNamespace"
+_INIT_ONLY = "init-only"
+
+
+def pool_target(child: Pool) -> Target:
+    return Target(POOL, child.spec.name or child.key.name)
+
+
+def namespace_target(child: Namespace) -> Target:
+    """The unnamed namespace is mirrored as a part of its pool."""
+    name = child.spec.name or child.key.name
+    return Target(POOL, child.spec.block_pool_name, "" if name == IMPLICIT else name)
+
+
+def is_mirrored(child: Pool) -> bool:
+    return child.spec.mirroring.enabled and not child.spec.is_erasure_coded
+
+
+def plan_pools(children: Sequence[Pool], wanted: Objects, facts: Facts) -> Iterator[ObjectPlan]:
+    """`children` are the pools that exist after this run."""
+    on = [child for child in children if is_mirrored(child)]
+    found = [_turn_on(child, wanted, facts) for child in on]
+    key = peer_key.plan(wanted, facts, needed=any(one.changes for one in found))
+    yield from (key, *found)
+    for child, own in zip(on, found, strict=True):
+        renewed = bool(own.changes or key.changes)
+        yield tokens.plan_secret(child, pool_target(child), facts, renewed=renewed)
+        yield ObjectPlan(notices=tuple(reported.notices(pool_target(child), facts)))
+    if on:
+        owner, renewed = tokens.cluster_as_owner(wanted), any(one.changes for one in (key, *found))
+        yield tokens.plan_secret(owner, pool_target(on[0]), facts, renewed=renewed)
+    shared = {pool_target(one) for one in _with_peers(wanted, _POOLS) if is_mirrored(one)}
+    for child in children:
+        if pool_target(child) not in shared:
+            yield _turn_off(child, wanted, facts)
+
+
+def _turn_on(child: Pool, wanted: Objects, facts: Facts) -> ObjectPlan:
+    target, section = pool_target(child), child.spec.mirroring
+    own = peers.secret_names(child)[:1]
+    older = () if own else peers.from_daemons(target.name, wanted, facts)[:1]
+    entry = {
+        "mode": section.mode,
+        "remote_namespace": "",
+        "cluster_namespace": child.key.namespace,
+        "schedules": _schedules(section.snapshot_schedules),
+        "peers": [*peers.entries(own, facts), *peers.entries(older, facts, kept=True)],
+        **takeover.module_option(child),
+    }
+    for one in wanted.of(_NAMESPACES):
+        if namespace_target(one) == target and one.spec.mirroring and _fits(one, child):
+            unnamed = _namespace_entry(one)
+            more = [each for each in unnamed["schedules"] if each not in entry["schedules"]]
+            entry |= {**unnamed, "schedules": [*entry["schedules"], *more]}
+    return changes.turn_on(target, entry, facts)
+
+
+def _turn_off(child: Pool, wanted: Objects, facts: Facts) -> ObjectPlan:
+    target = pool_target(child)
+    found = changes.turn_off(
+        target, facts, asked="enabled" in child.spec.mirroring.model_fields_set
+    )
+    mirrored = (
+        [one for one in wanted.of(_NAMESPACES) if one.spec.mirroring] if found.changes else []
+    )
+    if names := [one.key.name for one in mirrored if one.spec.block_pool_name == target.name]:
+        text = f"the {target.subject} stays: its namespaces {', '.join(names)} ask for mirroring"
+        return ObjectPlan(blocked=(Reason(code="MirroringImpossible", message=text),))
+    return (
+        found if found.blocked else changes.join((found, tokens.plan_secret_removal(child, facts)))
+    )
+
+
+def plan_namespaces(
+    children: Sequence[Namespace], wanted: Objects, facts: Facts
+) -> Iterator[ObjectPlan]:
+    """`children` are the namespaces that exist after this run."""
+    every = _with_peers(wanted, _NAMESPACES)
+    first = {
+        namespace_target(one): one
+        for one in sorted(every, key=lambda one: one.key.name, reverse=True)
+        if one.spec.mirroring
+    }
+    pools = {one.key.name: one for one in wanted.of(_POOLS)}
+    for child in children:
+        target = namespace_target(child)
+        if not child.spec.mirroring:
+            if target.namespace and target not in first:
+                yield changes.turn_off(target, facts, asked=False)
+        elif why := _obstacle(child, first[target], pools[child.spec.block_pool_name]):
+            text = f"{child.key} is not mirrored as it asks: {why}"
+            yield ObjectPlan(blocked=(Reason(code="MirroringImpossible", message=text),))
+        elif target.namespace and first[target].key == child.key:
+            yield changes.turn_on(target, _namespace_entry(child), facts)
+            yield ObjectPlan(notices=tuple(reported.notices(target, facts)))
+
+
+def _obstacle(child: Namespace, first: Namespace, pool: Pool) -> str:
+    if not is_mirrored(pool):
+        return f"its pool is not mirrored. Set mirroring.enabled in {pool.key}"
+    if first.spec.mirroring != child.spec.mirroring:
+        return f"{first.key} names the same namespace with other settings. Make them agree"
+    if not namespace_target(child).namespace and not _fits(child, pool):
+        return f"{pool.key} has another mode for the same images. Give it the mode {_INIT_ONLY}"
+    return ""
+
+
+def _fits(unnamed: Namespace, pool: Pool) -> bool:
+    return pool.spec.mirroring.mode in {_INIT_ONLY, _namespace_entry(unnamed)["mode"]}
+
+
+def _namespace_entry(child: Namespace) -> dict[str, Any]:
+    section = child.spec.mirroring
+    if section is None:
+        raise AssertionError(f"{child.key} is not mirrored")
+    remote = section.remote_namespace
+    remote = namespace_target(child).namespace if remote is None else remote
+    return {
+        "mode": section.mode or "image",
+        "remote_namespace": "" if remote == IMPLICIT else remote,
+        "schedules": _schedules(section.snapshot_schedules),
+        **takeover.module_option(child),
+    }
+
+
+def _schedules(listed: Iterable[SnapshotSchedule]) -> list[dict[str, str]]:
+    pairs = dict.fromkeys((one.interval, one.start_time) for one in listed if one.interval)
+    return [{"path": "", "interval": interval, "start": start} for interval, start in pairs]
+
+
+def _with_peers(wanted: Objects, kind: str) -> list[Child[Any]]:
+    """Several resources may name the same pool or namespace."""
+    return [
+        one
+        for one in (*wanted.children, *wanted.peers)
+        if one.key.kind == kind and not one.deleting
+    ]
+
+
+def peer_access(child: Pool, wanted: Objects, facts: Facts) -> Access:
+    del wanted
+    return tokens.access(child, pool_target(child), facts)
+
+
+def pool_poll_seconds(child: Pool) -> float | None:
+    return reported.poll_seconds(child.spec.status_check.mirror) if is_mirrored(child) else None
+
+
+def namespace_poll_seconds(child: Namespace) -> float | None:
+    return reported.poll_seconds() if child.spec.mirroring else None
+
+
+def pool_status(child: Pool, facts: Facts) -> dict[str, Any]:
+    target = pool_target(child)
+    if not target.record(facts):
+        return {}
+    polled = {} if child.spec.status_check.mirror.disabled else reported.of_images(target, facts)
+    return {**polled, "cephx": {"peerToken": dict(key_generations.peer_status(facts))}}
+
+
+def namespace_status(child: Namespace, facts: Facts) -> dict[str, Any]:
+    return reported.of_images(namespace_target(child), facts) if child.spec.mirroring else {}

@@ -1,0 +1,152 @@
+"""Turns the mirroring of a filesystem on and off, with its peers, directories and schedules."""
+
+from __future__ import annotations
+
+import errno
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_keys
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    mirror_steps,
+    mirror_tokens,
+    snapshot_schedules,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping, Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirror_records import (
+        Record,
+    )
+
+    Entry = Mapping[str, Any]
+
+MIRROR = "fs snapshot mirror"
+PEER_KEYS = "cephfs/mirror/peer"
+"""Below this config key, Ceph stores the key and the mons of each peer."""
+
+
+def peers_in(fs_dump: Entry, name: str) -> dict[str, Entry] | None:
+    """Map the uuid of each peer to its description. Return None if mirroring is off."""
+    own = next(one for one in fs_dump["filesystems"] if one["mdsmap"]["fs_name"] == name)
+    if "mirror_info" not in own:
+        return None
+    return {uuid: one["remote"] for uuid, one in own["mirror_info"].get("peers", {}).items()}
+
+
+def is_directory_mirrored(ask_mgr: Callable[..., Any], name: str, path: str) -> bool:
+    try:
+        ask_mgr(f"{MIRROR} dirmap", fs_name=name, path=path)
+    except CephError as error:
+        if error.errno == errno.ENOENT:
+            return False
+        raise
+    return True
+
+
+class Mirroring:
+    """The mirroring of one filesystem."""
+
+    def __init__(self, session: mirror_steps.Session, name: str, record: Record) -> None:
+        self._session, self._name, self._record = session, name, record
+        self._peers = _Peers(session, name, record)
+        self._schedules = snapshot_schedules.Schedules(session, name)
+
+    def turn_on(self, wanted: Entry, filesystem_id: int) -> None:
+        session, record = self._session, self._record
+        enabled = self._is_enabled()
+        lacks_caps = mirror_tokens.lacks_filesystem_caps(session.client, self._name)
+        if not wanted["take_over"] and not session.check:
+            self._schedules.refuse_other_retention(wanted["retention"], record.listed("retention"))
+        record.begin(wanted, filesystem_id, enabled=enabled)
+        if lacks_caps:
+            session.do(
+                f"fs authorize {self._name} {mirror_tokens.FILESYSTEM_USER}", self._authorize
+            )
+        if not enabled:
+            session.tell_mgr(f"{MIRROR} enable", fs_name=self._name)
+            if session.check:
+                return
+        self._keep_directories(wanted["directories"])
+        self._schedules.keep(wanted, record.values)
+        record.finish(wanted)
+        self._peers.keep(wanted["peers"])
+
+    def turn_off(self) -> None:
+        """All files and snapshots stay, here and at the peers."""
+        if self._is_enabled():
+            self._peers.remove_all()  # or else they accept no other source
+            self._keep_directories(())
+            self._session.tell_mgr(f"{MIRROR} disable", fs_name=self._name)
+        self._schedules.keep({"schedules": (), "retention": ()}, self._record.values)
+        self._record.delete()
+
+    def _is_enabled(self) -> bool:
+        return peers_in(self._session.client.command("fs dump"), self._name) is not None
+
+    def _authorize(self) -> None:
+        user = mirror_tokens.FILESYSTEM_USER
+        client = self._session.client
+        client.command("fs authorize", filesystem=self._name, entity=user, caps=["/", "rwps"])
+
+    def _keep_directories(self, wanted: Sequence[str]) -> None:
+        # Those that leave come first, because Ceph refuses a directory inside a mirrored one.
+        for path in sorted(self._record.listed("directories"), key=lambda one: one in wanted):
+            if is_directory_mirrored(self._session.ask_mgr, self._name, path) != (path in wanted):
+                verb = "add" if path in wanted else "remove"
+                self._session.tell_mgr(f"{MIRROR} {verb}", fs_name=self._name, path=path)
+
+
+class _Peers(mirror_steps.Peers):
+    def parse(self, wanted: Entry) -> dict[str, str]:
+        token = mirror_tokens.parse(
+            wanted["secret"], wanted["token"], mirror_tokens.FILESYSTEM_FIELDS
+        )
+        return {**token, "site": f"{token['user']}@{token['site_name']}/{token['filesystem']}"}
+
+    def uuids(self) -> list[str]:
+        return list(self._by_site().values())
+
+    def _by_site(self) -> dict[str, str]:
+        listed = peers_in(self.session.client.command("fs dump"), self.name) or {}
+        return {
+            f"{one['client_name']}@{one['cluster_name']}/{one['fs_name']}": uuid
+            for uuid, one in listed.items()
+        }
+
+    def remove(self, uuid: str) -> None:
+        stored = config_keys.get(self.session.client, f"{PEER_KEYS}/{self.name}/{uuid}") or {}
+        remedy = f"If it is lost for good, run `ceph fs mirror peer_remove {self.name} {uuid}`"
+        mirror_tokens.require_reachable(stored.get("mon_host", ""), remedy)
+        self.session.tell_mgr(f"{MIRROR} peer_remove", fs_name=self.name, peer_uuid=uuid)
+
+    def add(self, wanted: Entry, token: Mapping[str, str]) -> str:
+        uuid = self._by_site().get(token["site"])
+        if uuid:
+            # Ceph ignores a new token for a peer that it knows.
+            key = f"{PEER_KEYS}/{self.name}/{uuid}"
+            access = {name: token[name] for name in ("fsid", "key", "mon_host")}
+            self.session.do(
+                f"config-key set {key}", lambda: config_keys.put(self.session.client, key, access)
+            )
+            return uuid
+        mirror_tokens.require_reachable(token["mon_host"], "Check the network and the token")
+        self.session.do(f"{MIRROR} peer_bootstrap import {self.name}", lambda: self._import(wanted))
+        return self._by_site().get(token["site"], "")
+
+    def _import(self, wanted: Entry) -> None:
+        token = wanted["token"].strip()
+        try:
+            self.session.ask_mgr(f"{MIRROR} peer_bootstrap import", fs_name=self.name, token=token)
+        except CephError as error:
+            turned = "active peer" in error.message or "mirrorred by" in error.message
+            remedy = ". A filesystem has one source: remove the peer there first" if turned else ""
+            raise HostError(
+                f"the token of the Secret {wanted['secret']} was not imported: {error}{remedy}"
+            ) from error

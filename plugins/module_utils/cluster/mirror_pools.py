@@ -1,0 +1,224 @@
+"""Turns the mirroring of a pool or RADOS namespace on and off, with its schedules and peers.
+
+A "place" is `images` for a pool, or `images/team` for one of its namespaces.
+"""
+
+from __future__ import annotations
+
+import json
+import subprocess
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    cluster,
+    mirror_steps,
+    mirror_tokens,
+    pool_removal,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping, Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirror_records import (
+        Record,
+    )
+
+    Entry = Mapping[str, Any]
+
+DISABLED, INIT_ONLY = "disabled", "init-only"
+SCHEDULE = "rbd mirror snapshot schedule"
+_SECONDS = 60.0
+_MINUTES = {"d": 24 * 60, "h": 60, "m": 1}
+
+
+def query(place: str, what: str, seconds: float = _SECONDS) -> dict[str, Any]:
+    """Return the `info` or the `status` of a place. Neither has keys."""
+    words = ["rbd", "mirror", "pool", what, "--format", "json", "--", place]
+    return dict(json.loads(program.run(words, seconds)))
+
+
+def differences(place: str, wanted: Entry, info: Entry) -> Iterator[str]:
+    if info["mode"] != wanted["mode"]:
+        yield f"its mode is {info['mode']}"
+    elif _has_other_remote(place, wanted, info):
+        yield f"its remote namespace is '{info['remote_namespace']}'"
+
+
+def _has_other_remote(place: str, wanted: Entry, info: Entry) -> bool:
+    found = info.get("remote_namespace", place.partition("/")[2])
+    return info["mode"] not in (DISABLED, INIT_ONLY) and found != wanted["remote_namespace"]
+
+
+def own_schedules(place: str, listing: Entry) -> list[Entry]:
+    """Select the schedules of the place itself from the mgr's list, which has images too."""
+    own = (one for one in listing.values() if one["name"] == f"{place}/")
+    return [item for one in own for item in one["schedule"]]
+
+
+def missing_schedules(wanted: Sequence[Entry], listed: Sequence[Entry]) -> list[Entry]:
+    """Start times are not compared, because each release of Ceph prints them in its own way."""
+    there = {(_minutes(one["interval"]), bool(one.get("start_time"))) for one in listed}
+    return [one for one in wanted if (_minutes(one["interval"]), bool(one["start"])) not in there]
+
+
+def _minutes(interval: str) -> int:
+    return int(interval.rstrip("dhm")) * _MINUTES.get(interval[-1], 1)
+
+
+class Mirroring:
+    """The mirroring of one place."""
+
+    def __init__(self, session: mirror_steps.Session, place: str, record: Record) -> None:
+        self._session, self._place, self._record = session, place, record
+        self._peers = _Peers(session, place, record)
+        self._is_pool = "/" not in place
+
+    def turn_on(self, wanted: Entry, pool_id: int) -> None:
+        info = query(self._place, "info")
+        enabled, differing = info["mode"] != DISABLED, list(differences(self._place, wanted, info))
+        if enabled and differing and not (self._record.values or wanted["take_over"]):
+            raise HostError(
+                f"somebody else has set it up, and {differing[0]}. Make the manifest agree, or "
+                "add the annotation `ceph-orchestrator/take-over: yes-change-its-settings`"
+            )
+        interrupts = _has_other_remote(self._place, wanted, info) or (
+            enabled and bool(differing) and wanted["mode"] == INIT_ONLY
+        )
+        if interrupts:
+            self._refuse_if_images_are_mirrored()
+        before = self._record.listed("schedules")
+        sure = [] if self._record.values.get("unfinished") else before
+        self._record.begin(wanted, pool_id, enabled=enabled)
+        if differing:
+            self._set_mode(wanted, stop_first=interrupts)
+        self._remove_schedules([one for one in before if one not in wanted["schedules"]])
+        self._add_schedules(wanted["schedules"], sure)
+        self._record.finish(wanted)
+        self._peers.keep(wanted["peers"])
+
+    def turn_off(self) -> None:
+        if query(self._place, "info")["mode"] != DISABLED:
+            self._refuse_if_images_are_mirrored()
+            self._refuse_if_namespaces_are_mirrored()
+            self._remove_schedules(self._record.listed("schedules"))
+            if self._is_pool:
+                self._peers.remove_all()  # Ceph demands it
+            _run(self._session, "disable", self._place)
+        self._record.delete()
+
+    def _set_mode(self, wanted: Entry, *, stop_first: bool) -> None:
+        place, mode, remote = self._place, wanted["mode"], wanted["remote_namespace"]
+        if stop_first and mode != INIT_ONLY:  # a remote namespace cannot change while it is used
+            words = ("enable", place, INIT_ONLY) if self._is_pool else ("disable", place)
+            _run(self._session, *words)
+        other = ("--remote-namespace", remote) if remote != place.partition("/")[2] else ()
+        _run(self._session, "enable", place, mode, *other)
+
+    def _refuse_if_images_are_mirrored(self) -> None:
+        if count := sum(query(self._place, "status")["summary"].get("states", {}).values()):
+            raise HostError(
+                f"{count} images are still mirrored, and the peer would delete its copies. Set "
+                "mode: image, and run `rbd mirror image disable` for each image"
+            )
+
+    def _refuse_if_namespaces_are_mirrored(self) -> None:
+        names = pool_removal.namespaces(self._place) if self._is_pool else ()
+        mirrored = [
+            one for one in names if query(f"{self._place}/{one}", "info")["mode"] != DISABLED
+        ]
+        if mirrored and not self._session.check:
+            raise HostError(
+                f"its namespaces {', '.join(mirrored)} are still mirrored. End that first"
+            )
+
+    def _remove_schedules(self, schedules: Sequence[Entry]) -> None:
+        for one in schedules:
+            self._tell("remove", one)
+
+    def _add_schedules(self, wanted: Sequence[Entry], added_before: Sequence[Entry]) -> None:
+        listing = self._session.ask_mgr(f"{SCHEDULE} list", level_spec="") if wanted else {}
+        missing = missing_schedules(wanted, own_schedules(self._place, listing))
+        for one in wanted:
+            if one in missing or one not in added_before:
+                self._tell("add", one)
+
+    def _tell(self, verb: str, schedule: Entry) -> None:
+        self._session.tell_mgr(
+            f"{SCHEDULE} {verb}",
+            level_spec=f"{self._place}/",
+            interval=schedule["interval"],
+            start_time=schedule["start"],
+        )
+
+
+def _run(session: mirror_steps.Session, *words: str) -> None:
+    argv = ["rbd", "mirror", "pool", *words]
+    session.do(" ".join(argv), lambda: program.run(argv, _SECONDS))
+
+
+class _Peers(mirror_steps.Peers):
+    def parse(self, wanted: Entry) -> dict[str, str]:
+        secret = wanted["secret"]
+        token = mirror_tokens.parse(secret, wanted["token"], mirror_tokens.POOL_FIELDS)
+        if token["fsid"] == cluster.fsid_of(self.session.client):
+            raise HostError(f"the Secret {secret} has this cluster's own token. Use the peer's")
+        if wanted["direction"] not in ("", "rx-only", "rx-tx"):
+            raise HostError(f"the direction in the Secret {secret} must be rx-only or rx-tx")
+        return {**token, "site": token["fsid"]}
+
+    def uuids(self) -> list[str]:
+        return [str(one["uuid"]) for one in self._listed()]
+
+    def _listed(self) -> list[Entry]:
+        return list(query(self.name, "info").get("peers") or ())
+
+    def remove(self, uuid: str) -> None:
+        _run(self.session, "peer", "remove", self.name, uuid)
+
+    def add(self, wanted: Entry, token: Mapping[str, str]) -> str:
+        direction = wanted["direction"] or "rx-tx"
+        argv = ["rbd", "mirror", "pool", "peer", "bootstrap", "import", self.name, "-"]
+        argv += ["--direction", direction]
+        mirror_tokens.require_reachable(token["mon_host"], "Check the network and the token")
+        self.session.do(" ".join(argv), lambda: _import(argv, wanted))
+        if self.session.check:
+            return ""
+        peer = self._listed()[0]  # an import works only with the first peer
+        # The peer's daemon may have registered itself before. The import leaves that entry as it is.
+        if peer["client_name"] != f"client.{token['client_id']}":
+            _run(
+                self.session,
+                "peer",
+                "set",
+                self.name,
+                peer["uuid"],
+                "client",
+                f"client.{token['client_id']}",
+            )
+        if peer["direction"] not in (direction, "rx-tx"):
+            _run(self.session, "peer", "set", self.name, peer["uuid"], "direction", "rx-tx")
+        return str(peer["uuid"])
+
+
+def _import(argv: Sequence[str], wanted: Entry) -> None:
+    """Give the token to `rbd` on its input, where no process list shows it."""
+    failed = f"the token of the Secret {wanted['secret']} was not imported"
+    try:
+        done = subprocess.run(
+            argv,
+            input=wanted["token"].strip(),
+            text=True,
+            capture_output=True,
+            timeout=_SECONDS,
+            check=False,
+            env=program.environment_with({}),
+        )
+    except subprocess.TimeoutExpired:
+        raise HostError(f"{failed}: the peer's mons or OSDs do not answer") from None
+    if done.returncode:
+        said = " ".join(program.last_output_lines(done.stderr).splitlines()[-2:])
+        raise HostError(f"{failed}. The peer needs a pool with the same name. Ceph says: {said}")

@@ -1,0 +1,81 @@
+"""Records which mirroring we have set up, so that we undo nothing else.
+
+Each pool, RADOS namespace and filesystem has one record in the mons. It lists the schedules,
+directories and peers that the manifest named. It has no keys.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import intents
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+TOPIC = "mirroring/"
+POOL, FILESYSTEM = "pool", "filesystem"
+LISTS = ("schedules", "retention", "directories")
+_SETTINGS = ("mode", "remote_namespace", "cluster_namespace")
+
+
+def ids(osd_dump: Mapping[str, Any], fs_dump: Mapping[str, Any]) -> dict[str, int]:
+    """Map names such as `pool/images` and `filesystem/files` to their ids."""
+    pools = {f"{POOL}/{one['pool_name']}": int(one["pool"]) for one in osd_dump["pools"]}
+    return pools | {
+        f"{FILESYSTEM}/{one['mdsmap']['fs_name']}": int(one["id"]) for one in fs_dump["filesystems"]
+    }
+
+
+def parent(name: str) -> str:
+    """Return `pool/images` for the namespace `pool/images/team`. Other names stay the same."""
+    return "/".join(name.split("/")[:2])
+
+
+def among(stored: Mapping[str, Mapping[str, Any]]) -> dict[str, Mapping[str, Any]]:
+    """Select the records from all intents."""
+    return {key[len(TOPIC) :]: one for key, one in stored.items() if key.startswith(TOPIC)}
+
+
+def is_current(name: str, record: Mapping[str, Any], known_ids: Mapping[str, int]) -> bool:
+    """A record does not count for a later pool or filesystem with the same name."""
+    return parent(name) in known_ids and record.get("id") == known_ids[parent(name)]
+
+
+class Record:
+    """One record. It is empty if we have not set up this mirroring."""
+
+    def __init__(
+        self, client: CephClient, name: str, values: Mapping[str, Any], *, check: bool
+    ) -> None:
+        self._client, self._key, self._check = client, f"{TOPIC}{name}", check
+        self.values = dict(values)
+
+    def listed(self, part: str) -> list[Any]:
+        return list(self.values.get(part) or ())
+
+    def write(self, **values: object) -> None:
+        self.values.update(values)
+        if not self._check:
+            intents.put(self._client, self._key, self.values)
+
+    def begin(self, wanted: Mapping[str, Any], parent_id: int, *, enabled: bool) -> None:
+        """Claim what the run will add, so that a later run can undo an interrupted one."""
+        both = {
+            part: [*old, *(one for one in wanted.get(part, ()) if one not in old)]
+            for part in LISTS
+            for old in [self.listed(part)]
+        }
+        self.write(id=parent_id, taken=self.values.get("taken", enabled), unfinished=True, **both)
+
+    def finish(self, wanted: Mapping[str, Any]) -> None:
+        lists = {part: list(wanted.get(part, ())) for part in LISTS}
+        self.write(unfinished=False, **lists, **{one: wanted.get(one, "") for one in _SETTINGS})
+
+    def delete(self) -> None:
+        if not self._check:
+            intents.remove(self._client, self._key)

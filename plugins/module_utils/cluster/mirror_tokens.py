@@ -1,0 +1,117 @@
+"""Builds and reads the tokens with which another cluster becomes a peer.
+
+Ceph's own commands can build them too. But they take the mons from a ceph.conf, which may be old.
+"""
+
+from __future__ import annotations
+
+import base64
+import errno
+import json
+import re
+import socket
+from contextlib import suppress
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import cephx_keys
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+POOL_USER, FILESYSTEM_USER = "client.rbd-mirror-peer", "client.mirror"
+POOL_FIELDS = ("fsid", "client_id", "key", "mon_host")
+FILESYSTEM_FIELDS = ("fsid", "filesystem", "user", "site_name", "key", "mon_host")
+_POOL_CAPS = ["mon", "profile rbd-mirror-peer", "osd", "profile rbd"]
+_ADDRESS = re.compile(r"(?:\[([0-9a-fA-F:.]+)\]|(\d+\.\d+\.\d+\.\d+)):(\d+)")
+_CONNECT_SECONDS = 3.0
+
+
+def build(mon_dump: Mapping[str, Any], key: str, filesystem: str = "", namespace: str = "") -> str:
+    """Build the token of a filesystem, or else the one that all pools share.
+
+    Rook expects the `namespace` of the CephCluster in the token of a pool.
+    """
+    fsid = str(mon_dump["fsid"])
+    mons = ",".join(sorted(_addresses(mon) for mon in mon_dump["mons"]))
+    own = (
+        {"filesystem": filesystem, "user": FILESYSTEM_USER, "site_name": fsid}
+        if filesystem
+        else {"client_id": POOL_USER.partition(".")[2], "namespace": namespace}
+    )
+    text = json.dumps({"fsid": fsid, "key": key, "mon_host": mons, **own}, sort_keys=True)
+    return base64.b64encode(text.encode()).decode()
+
+
+def _addresses(mon: Mapping[str, Any]) -> str:
+    listed = (f"{one['type']}:{one['addr']}" for one in mon["public_addrs"]["addrvec"])
+    return f"[{','.join(listed)}]"
+
+
+def read_own(client: CephClient, filesystem: str = "", namespace: str = "") -> str:
+    """Return this cluster's token, or "" if its user does not exist."""
+    user = _find_user(client, FILESYSTEM_USER if filesystem else POOL_USER)
+    return build(client.command("mon dump"), user["key"], filesystem, namespace) if user else ""
+
+
+def parse(secret: str, token: str, fields: Sequence[str]) -> dict[str, str]:
+    """Return the content of a peer's token. The error does not show the token."""
+    with suppress(ValueError, TypeError, KeyError):
+        found = json.loads(base64.b64decode(token))
+        if all(found[name] and isinstance(found[name], str) for name in fields):
+            return {name: found[name] for name in fields}
+    what = "filesystem" if "filesystem" in fields else "pool"
+    raise HostError(f"the Secret {secret} has no token of a {what}. Copy it again from the peer")
+
+
+def require_reachable(mon_host: str, remedy: str) -> None:
+    """Fail early if no mon of a peer answers. Ceph itself would wait for five minutes."""
+    places = [(six or four, int(port)) for six, four, port in _ADDRESS.findall(mon_host)]
+    for place in places:
+        with suppress(OSError, OverflowError), socket.create_connection(place, _CONNECT_SECONDS):
+            return
+    if places:
+        raise HostError(f"no mon of the peer answers at {mon_host}. {remedy}")
+
+
+def lacks_pool_user(client: CephClient) -> bool:
+    return _find_user(client, POOL_USER) is None
+
+
+def create_pool_user(client: CephClient, key_type: str) -> None:
+    has_types = key_type and cephx_keys.accepted_types(client.command("quorum_status")["monmap"])
+    typed: dict[str, Any] = {"key_type": key_type} if has_types else {}
+    client.command("auth get-or-create", entity=POOL_USER, caps=_POOL_CAPS, **typed)
+
+
+def lacks_filesystem_caps(client: CephClient, filesystem: str) -> bool:
+    """Whether the peers' user may not write to the filesystem yet.
+
+    Raise HostError if the user has another purpose, because the token would give its key away.
+    """
+    user = _find_user(client, FILESYSTEM_USER)
+    caps = [one.strip() for one in user["caps"].get("mds", "").split(",")] if user else []
+    if not all(re.fullmatch(r"allow rwps fsname=\S+", one) for one in caps):
+        raise HostError(
+            f"the user {FILESYSTEM_USER} exists for another purpose, and the token would give its "
+            "key to peers. Let its application use another user, and remove this one"
+        )
+    return f"allow rwps fsname={filesystem}" not in caps
+
+
+def _find_user(client: CephClient, entity: str) -> dict[str, Any] | None:
+    try:
+        return dict(client.command("auth get", entity=entity)[0])
+    except CephError as error:
+        if error.errno == errno.ENOENT:
+            return None
+        raise

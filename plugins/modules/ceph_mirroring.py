@@ -1,0 +1,323 @@
+"""Mirrors pools, RADOS namespaces and filesystems to other clusters."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_mirroring
+short_description: Mirror pools, their namespaces and filesystems to other clusters
+version_added: 0.2.0
+description:
+  - Turns mirroring on and off, imports the tokens of peers, and keeps schedules of snapshots.
+  - It records in the mons what it was told. It removes only schedules, directories and peers that an
+    earlier call has named.
+  - It never turns mirroring off while images are mirrored, because the peer would delete its copies.
+  - Filesystems need the mgr module C(mirroring), and their schedules need C(snap_schedule).
+  - If one entry fails, the others go on. The module then fails and names each that has failed.
+extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
+options:
+  mirrored:
+    description: The pools, namespaces and filesystems.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      name:
+        description: C(pool/POOL), C(pool/POOL/NAMESPACE) or C(filesystem/FILESYSTEM).
+        type: str
+        required: true
+      state:
+        description:
+          - V(absent) turns mirroring off, if an earlier call has named it.
+          - V(released) leaves it as it is, and only removes the record.
+          - V(deleting) is V(absent) for a filesystem that is deleted next. It is refused if the
+            filesystem has subvolumes.
+          - V(deleted) removes the record and the peers' keys if the pool or namespace is gone.
+        type: str
+        choices: [present, absent, released, deleting, deleted]
+        default: present
+      mode:
+        description: Which images are mirrored.
+        type: str
+        choices: [image, pool, init-only]
+        default: image
+      remote_namespace:
+        description: The namespace at the peer. By default it has the same name.
+        type: str
+      cluster_namespace:
+        description: The namespace of the CephCluster, for the token of a pool.
+        type: str
+        default: ""
+      take_over:
+        description: Whether to change a mode or a retention that somebody else has set.
+        type: bool
+        default: false
+      directories:
+        description: The directories of a filesystem whose snapshots are mirrored.
+        type: list
+        elements: str
+        default: []
+      schedules:
+        description: When snapshots are made. Each has C(interval), C(start) and C(path), which may be empty.
+        type: list
+        elements: dict
+        default: []
+      retention:
+        description: How many snapshots of a filesystem stay. Each has C(path), C(period) and C(count).
+        type: list
+        elements: dict
+        default: []
+      peers:
+        description: The peers.
+        type: list
+        elements: dict
+        default: []
+        suboptions:
+          secret:
+            description: The name of the peer's entry in O(tokens). Without that entry the peer stays as it is.
+            type: str
+            required: true
+          digest:
+            description: Any text that changes with the token. The token is then imported again.
+            type: str
+            default: ""
+          kept:
+            description: Whether the peer stays when a later call does not name it.
+            type: bool
+            default: false
+  tokens:
+    description: The tokens of the peers.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      secret:
+        description: The name of the Secret that has the token.
+        type: str
+        required: true
+      token:
+        description: The token.
+        type: str
+        required: true
+      direction:
+        description: C(rx-tx) or C(rx-only), for a pool. Empty means C(rx-tx).
+        type: str
+        default: ""
+  peer_key_generation:
+    description: The generation of the key in the pools' token. A higher one replaces the key.
+    type: int
+    default: 0
+  peer_key_type:
+    description: The type of that key. Empty means Ceph's default.
+    type: str
+    default: ""
+attributes:
+  diff_mode:
+    description: It shows the commands, without tokens.
+    support: full
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Mirror the images of a pool to another cluster
+  ceph_orchestrator.ceph.ceph_mirroring:
+    mirrored:
+      - name: pool/images
+        schedules: [{interval: 1h, start: "", path: ""}]
+        peers: [{secret: west}]
+    tokens:
+      - {secret: west, token: "{{ token_of_west }}"}
+  no_log: true
+"""
+
+RETURN = r"""
+commands:
+  description: What was done, or would be done in check mode.
+  returned: always
+  type: list
+  elements: str
+  sample: [rbd mirror pool enable images image]
+"""
+
+
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    cluster,
+    commands,
+    filesystem_removal,
+    intents,
+    key_rotation,
+    mirror_filesystems,
+    mirror_pools,
+    mirror_records,
+    mirror_steps,
+    mirror_tokens,
+    pool_removal,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterator, Mapping
+
+    Entry = Mapping[str, Any]
+
+
+class Work:
+    """Applies the entries, one at a time."""
+
+    def __init__(self, session: mirror_steps.Session, parameters: Entry) -> None:
+        self._session, self._client, self._parameters = session, session.client, parameters
+        self._ids = mirror_records.ids(
+            self._client.command("osd dump"), self._client.command("fs dump")
+        )
+        self._records = mirror_records.among(intents.read_all(self._client))
+
+    def keep_peer_key(self) -> None:
+        """Create the user of the pools' token, or give it a new key."""
+        client, user = self._client, mirror_tokens.POOL_USER
+        generation, key_type = (
+            self._parameters[f"peer_key_{one}"] for one in ("generation", "type")
+        )
+        needed = any(
+            _is_pool(one) and one["state"] == "present" for one in self._parameters["mirrored"]
+        )
+        if needed and mirror_tokens.lacks_pool_user(client):
+            self._session.do(
+                f"auth get-or-create {user}",
+                partial(mirror_tokens.create_pool_user, client, key_type),
+            )
+        elif generation and key_rotation.is_client_behind(client, user, generation):
+            self._session.do(
+                f"auth rotate {user}", partial(key_rotation.rotate_client, client, user, key_type)
+            )
+        else:
+            return
+        if generation and not self._session.check:
+            key_rotation.record_client(client, user, generation)
+
+    def apply(self, entry: Entry) -> None:
+        name, state = entry["name"], entry["state"]
+        stored = self._records.get(name, {})
+        current = stored if mirror_records.is_current(name, stored, self._ids) else {}
+        record = mirror_records.Record(self._client, name, current, check=self._session.check)
+        place = name.partition("/")[2]
+        kind = mirror_pools.Mirroring if _is_pool(entry) else mirror_filesystems.Mirroring
+        mirroring = kind(self._session, place, record)
+        if state == "present" and self._exists(name):
+            mirroring.turn_on(self._completed(entry), self._ids[mirror_records.parent(name)])
+        elif state == "present":
+            self._session.do(f"turn on the mirroring of {name}", _refuse_missing)
+        elif stored and (state == "released" or not current or not self._exists(name)):
+            self._session.do(f"forget the mirroring of {name}", partial(self._forget, name, record))
+        elif stored and state != "deleted":
+            if state == "deleting" and (
+                left := filesystem_removal.describe_contents(self._client, place)
+            ):
+                raise HostError(f"the filesystem {pool_removal.NOT_EMPTY}: {left}")
+            mirroring.turn_off()
+
+    def _exists(self, name: str) -> bool:
+        _, pool, *namespace = name.split("/")
+        there = mirror_records.parent(name) in self._ids
+        return there and (not namespace or namespace[0] in pool_removal.namespaces(pool))
+
+    def _completed(self, entry: Entry) -> Entry:
+        tokens = {one["secret"]: one for one in self._parameters["tokens"]}
+        peers = [{"token": "", **one, **tokens.get(one["secret"], {})} for one in entry["peers"]]
+        remote = entry["remote_namespace"]
+        own = "".join(entry["name"].split("/")[2:])
+        return {**entry, "peers": peers, "remote_namespace": own if remote is None else remote}
+
+    def _forget(self, name: str, record: mirror_records.Record) -> None:
+        """Ceph keeps the keys of a pool's peers after the pool is deleted."""
+        pool_id = self._records[name].get("id")
+        pools = {number for other, number in self._ids.items() if _is_pool({"name": other})}
+        if _is_pool({"name": name}) and pool_id not in pools:
+            for key in self._client.command("config-key dump", key=f"rbd/mirror/peer/{pool_id}/"):
+                self._client.command("config-key rm", key=key)
+        record.delete()
+
+
+def _refuse_missing() -> None:
+    raise HostError("it does not exist yet")
+
+
+def _is_pool(entry: Entry) -> bool:
+    return bool(entry["name"].startswith(f"{mirror_records.POOL}/"))
+
+
+def _turn(entry: Entry) -> tuple[bool, int]:
+    """A pool is mirrored before its namespaces, and its mirroring ends after theirs."""
+    present, depth = entry["state"] == "present", entry["name"].count("/")
+    return present, depth if present else -depth
+
+
+def _subject(name: str) -> str:
+    kind, own, *namespace = name.split("/")
+    return f"mirroring of {''.join(f'namespace {one} of ' for one in namespace)}{kind} {own}"
+
+
+def _attempt(subject: str, action: Callable[[], None]) -> Iterator[str]:
+    try:
+        action()
+    except (CephError, HostError) as error:
+        yield f"{subject}: {error}"
+
+
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
+    entries = sorted(module.params["mirrored"], key=_turn)
+    for name in (one["name"] for one in entries):
+        if not name.startswith((f"{mirror_records.POOL}/", f"{mirror_records.FILESYSTEM}/")):
+            module.fail_json(msg=f"the name {name} must begin with pool/ or filesystem/")
+    if module.check_mode and cluster.lacks_connection_files():
+        return commands.result([f"turn on the mirroring of {one['name']}" for one in entries])
+    with cluster.connect(module.params) as client:
+        session = mirror_steps.Session(client, check=module.check_mode)
+        work = Work(session, module.params)
+        failures = list(_attempt(f"key of {mirror_tokens.POOL_USER}", work.keep_peer_key))
+        for one in entries:
+            failures += _attempt(_subject(one["name"]), partial(work.apply, one))
+    return commands.result_or_fail(module, session.done, failures)
+
+
+def main() -> None:
+    entries = {"type": "list", "elements": "dict", "default": []}
+    text = {"type": "str", "default": ""}
+    secret = {"type": "str", "required": True, "no_log": False}
+    peer = {"secret": secret, "digest": text, "kept": {"type": "bool", "default": False}}
+    token = {"secret": secret, "token": {**secret, "no_log": True}, "direction": text}
+    states = ["present", "absent", "released", "deleting", "deleted"]
+    mirrored = {
+        "name": {"type": "str", "required": True},
+        "state": {"type": "str", "choices": states, "default": "present"},
+        "mode": {"type": "str", "choices": ["image", "pool", "init-only"], "default": "image"},
+        "remote_namespace": {"type": "str"},
+        "cluster_namespace": text,
+        "take_over": {"type": "bool", "default": False},
+        "directories": {**entries, "elements": "str"},
+        "schedules": entries,
+        "retention": entries,
+        "peers": {**entries, "options": peer},
+    }
+    module = AnsibleModule(
+        argument_spec={
+            **cluster.ARGUMENTS,
+            "mirrored": {**entries, "options": mirrored},
+            "tokens": {**entries, "options": token, "no_log": False},
+            "peer_key_generation": {"type": "int", "default": 0, "no_log": False},
+            "peer_key_type": {**text, "no_log": False},
+        },
+        supports_check_mode=True,
+    )
+    cluster.run_and_exit(module, _reconcile)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,34 @@
+---
+- name: Turn on the mgr modules for mirroring
+  ceph_orchestrator.ceph.ceph_mgr_module:
+    fsid: "{{ ceph_fsid | default('') }}"
+    modules: "{{ mirroring_modules | unique }}"
+  delegate_to: "{{ _mirroring_admin_host }}"
+  run_once: true
+  when: mirroring_modules | length > 0
+  tags: mirroring_run
+
+- name: Keep the mirroring
+  tags: mirroring_run
+  block:
+    - name: Set mirroring, schedules and peers
+      ceph_orchestrator.ceph.ceph_mirroring:
+        fsid: "{{ ceph_fsid | default('') }}"
+        mirrored: "{{ mirroring_wanted }}"
+        tokens: "{{ mirroring_wanted | ceph_orchestrator.ceph.peer_tokens(ceph_secrets | default({})) }}"
+        peer_key_generation: "{{ mirroring_peer_key_generation }}"
+        peer_key_type: "{{ mirroring_peer_key_type }}"
+      delegate_to: "{{ _mirroring_admin_host }}"
+      run_once: true
+      no_log: true
+      when: mirroring_wanted | length > 0 or mirroring_peer_key_generation > 0
+  rescue:
+    - name: Report what is not mirrored
+      ansible.builtin.fail:
+        msg: "{{ ansible_failed_result.msg }}"
+      when: ansible_failed_result is defined  # after run_once, only one host has the error
+  always:
+    # A peer may need this cluster's token before its own token works here.
+    - name: Give peers this cluster's tokens
+      ansible.builtin.import_tasks: secrets.yml
+      when: mirroring_secrets | length > 0

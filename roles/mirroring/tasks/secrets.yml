@@ -1,0 +1,17 @@
+---
+- name: Read this cluster's tokens
+  ceph_orchestrator.ceph.ceph_credentials_info:
+    fsid: "{{ ceph_fsid | default('') }}"
+    peer_tokens: "{{ mirroring_tokens }}"
+  register: _mirroring_read
+  delegate_to: "{{ _mirroring_admin_host }}"
+  run_once: true
+  no_log: true
+
+- name: Write the Secrets
+  ansible.builtin.import_role:
+    name: ceph_orchestrator.ceph.daemon
+    tasks_from: secrets
+    rolespec_validate: false
+  vars:
+    daemon_secrets: "{{ mirroring_secrets | ceph_orchestrator.ceph.for_users(_mirroring_read.credentials) }}"

@@ -1,0 +1,98 @@
+"""The manifests of docs/mirroring.md, and an application that writes to what they mirror."""
+
+import json
+import shlex
+import time
+from collections.abc import Callable
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import Any
+
+from tests import guides
+from tests.contract.paths import ROOT
+from tests.e2e.site import checked
+from tests.e2e.small_clusters import Documents, SmallCluster
+
+POOL, FILESYSTEM, SENDING_POOL, SENDING_FILESYSTEM, NAMESPACE = guides.manifests("mirroring.md")
+DISK, DIRECTORY = "vms/disk", "/work"
+
+_WITH_DISK = """
+import rados, rbd
+cluster = rados.Rados(conffile=""); cluster.connect()
+disk = rbd.Image(cluster.open_ioctx("vms"), "disk", read_only=not writes)
+"""
+_WITH_FILES = """
+import cephfs
+fs = cephfs.LibCephFS(conffile=""); fs.mount(filesystem_name="projects")
+def names(path):
+    folder = fs.opendir(path)
+    found = [one.d_name.decode() for one in iter(lambda: fs.readdir(folder), None)]
+    return [one for one in found if not one.startswith(".")]
+"""
+
+
+def from_guide(command: str) -> str:
+    assert command in (ROOT / "docs/mirroring.md").read_text(encoding="utf-8")
+    return command
+
+
+def peer_token(cluster: SmallCluster, name: str, documents: Documents) -> str:
+    return checked(
+        cluster.orchestrator("credentials", name, "--peer-token", documents=documents)
+    ).strip()
+
+
+def until(condition: Callable[[], object], seconds: float = 180) -> None:
+    """Wait for a condition. A command that fails counts as "not yet"."""
+    end = time.monotonic() + seconds
+    while time.monotonic() < end:
+        with suppress(AssertionError):
+            if condition():
+                return
+        time.sleep(1)
+    assert condition()
+
+
+@dataclass(frozen=True, slots=True)
+class Data:
+    """The image and the directory in one cluster. A write returns when Ceph has acknowledged it."""
+
+    cluster: SmallCluster
+
+    def write_disk(self, block: int, text: str) -> None:
+        self._disk(f"disk.write({text.encode()!r}, {block << 20}); disk.flush()", writes=True)
+
+    def read_disk(self, block: int) -> str:
+        return str(self._disk(f"answer = disk.read({block << 20}, 64).rstrip(bytes(1)).decode()"))
+
+    def write_file(self, name: str, text: str) -> None:
+        self._files(
+            f"{DIRECTORY[1:]!r} in names('/') or fs.mkdir({DIRECTORY!r}, 0o755)\n"
+            f"file = fs.open('{DIRECTORY}/{name}', 'w', 0o644)\n"
+            f"fs.write(file, {text.encode()!r}, 0); fs.fsync(file, False); fs.close(file)"
+        )
+
+    def files(self) -> dict[str, str]:
+        read = f"fs.read(fs.open('{DIRECTORY}/' + one, 'r'), 0, 64).decode()"
+        return dict(self._files(f"answer = {{one: {read} for one in names({DIRECTORY!r})}}"))
+
+    def snapshot(self, name: str) -> None:
+        self._files(f"fs.mkdir('{DIRECTORY}/.snap/{name}', 0o755)")
+
+    def snapshots(self) -> list[str]:
+        return list(self._files(f"answer = names('{DIRECTORY}/.snap')"))
+
+    def remove_snapshots(self) -> None:
+        self._files(f"for one in names('{DIRECTORY}/.snap'): fs.rmdir('{DIRECTORY}/.snap/' + one)")
+
+    def _disk(self, code: str, *, writes: bool = False) -> Any:
+        return self._python(f"writes = {writes}{_WITH_DISK}{code}\ndisk.close()")
+
+    def _files(self, code: str) -> Any:
+        # A client that ends without `shutdown` blocks others for a minute.
+        body = "".join(f"    {line}\n" for line in code.splitlines())
+        return self._python(f"{_WITH_FILES}try:\n{body}finally:\n    fs.shutdown()")
+
+    def _python(self, code: str) -> Any:
+        program = f"import json\nanswer = None\n{code}\nprint(json.dumps(answer))"
+        return json.loads(self.cluster.ssh("python3", "-c", shlex.quote(program)))

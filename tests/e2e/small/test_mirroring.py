@@ -1,0 +1,145 @@
+"""Follows docs/mirroring.md on two real clusters. Each test goes on where the last one ended."""
+
+import json
+import shlex
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from copy import deepcopy
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from tests import guides
+from tests.applications.mirroring import (
+    DIRECTORY,
+    DISK,
+    FILESYSTEM,
+    NAMESPACE,
+    POOL,
+    SENDING_FILESYSTEM,
+    SENDING_POOL,
+    Data,
+    from_guide,
+    peer_token,
+    until,
+)
+from tests.e2e.site import checked
+from tests.e2e.small_clusters import SmallCluster
+
+DAEMONS = guides.manifests("mirror-daemons.md")
+RECEIVING = [*DAEMONS, POOL, NAMESPACE, FILESYSTEM]
+SENDING = [*DAEMONS, SENDING_POOL, NAMESPACE, SENDING_FILESYSTEM]
+DELETED = (
+    "CephRBDMirror/rbd-mirror",
+    "CephFilesystemMirror/cephfs-mirror",
+    "CephBlockPoolRadosNamespace/tenant",
+    "CephBlockPool/vms",
+)
+QUICK = {
+    "rbd_mirror_pool_replayers_refresh_interval": "2",
+    "rbd_mirror_image_state_check_interval": "2",
+    "cephfs_mirror_directory_scan_interval": "1",
+}
+
+
+@pytest.fixture(scope="module")
+def tokens(east: SmallCluster, west: SmallCluster) -> Iterator[dict[str, dict[str, str]]]:
+    """Steps 1 to 3 of the guide. Gives the Secrets of `east`."""
+    with ThreadPoolExecutor() as threads:
+        list(threads.map(_turn_on, (east, west)))
+        names = ("CephBlockPool/vms", "CephFilesystem/projects")
+        pool, filesystem = (peer_token(west, name, RECEIVING) for name in names)
+        secrets = {"west-vms": {"token": pool}, "west-projects": {"token": filesystem}}
+        east.write_inventory(ceph_secrets=secrets)
+        Data(east).write_file("first", "one")
+        east.run(SENDING)
+        yield secrets
+        _remove(west, east)
+
+
+def _turn_on(cluster: SmallCluster) -> None:
+    lines = ["[client]", *(f"{name} = {value}" for name, value in QUICK.items())]
+    cluster.ssh(f"printf '%s\\n' {shlex.join(lines)} | ceph config assimilate-conf -i -")
+    cluster.run(RECEIVING)
+
+
+def _remove(*clusters: SmallCluster) -> None:
+    """The filesystem that has a peer goes first."""
+    for one in clusters:
+        one.write_inventory()
+        one.ssh(f"rbd mirror image disable --force {DISK}; rbd rm --no-progress {DISK} || true")
+    for one in clusters:
+        checked(one.orchestrator("delete", *DELETED, "CephFilesystem/projects", "--yes"))
+        left = one.ssh("ceph config-key ls")
+        assert "intents/mirroring" not in left
+        assert "mirror/peer/" not in left
+
+
+def _schedules(cluster: SmallCluster) -> dict[str, list[str]]:
+    listed = json.loads(cluster.ssh("rbd mirror snapshot schedule ls -p vms -R --format json"))
+    return {one["namespace"]: sorted(each["interval"] for each in one["items"]) for one in listed}
+
+
+def _directory_schedules(cluster: SmallCluster) -> list[tuple[str, Any]]:
+    listed = cluster.ceph("fs", "snap-schedule", "status", DIRECTORY, "--fs", "projects")
+    return [(one["schedule"], one["retention"]) for one in listed]
+
+
+@pytest.mark.usefixtures("tokens")
+def test_an_image_and_a_directory_arrive(east: SmallCluster, west: SmallCluster) -> None:
+    east.ssh(f"rbd create --size 8M {DISK}")
+    Data(east).write_disk(0, "first")
+    east.ssh(from_guide("rbd mirror image enable vms/disk snapshot"))
+    Data(east).snapshot("early")
+
+    until(lambda: Data(west).read_disk(0) == "first")
+    until(lambda: "early" in Data(west).snapshots())
+
+    assert Data(west).files() == {"first": "one"}
+    assert _schedules(east) == {"-": ["1h"], "tenant": ["30m"]}
+    assert _directory_schedules(east) == [("1h", {"h": 24})]
+
+
+def test_nothing_is_left_to_do_and_no_token_is_stored(
+    east: SmallCluster, tokens: dict[str, dict[str, str]]
+) -> None:
+    planned = east.orchestrator("plan", "--output", "json", documents=SENDING)
+
+    assert (planned.code, json.loads(planned.out)["steps"]) == (0, [])
+    stored = [one.read_bytes() for one in Path(east.state).rglob("*") if one.is_file()]
+    assert not any(one["token"].encode() in text for one in tokens.values() for text in stored)
+
+
+@pytest.mark.usefixtures("tokens")
+def test_the_direction_is_turned_round_and_nothing_is_lost(
+    east: SmallCluster, west: SmallCluster
+) -> None:
+    Data(east).write_disk(1, "last")
+    Data(east).write_file("last", "two")
+
+    east.ssh(from_guide("rbd mirror image demote vms/disk"))
+    Data(east).snapshot("switch")
+    until(lambda: "switch" in Data(west).snapshots())
+    east.run([*DAEMONS, SENDING_POOL, NAMESPACE, FILESYSTEM])
+    Data(east).remove_snapshots()
+    token = peer_token(east, "CephFilesystem/projects", RECEIVING)
+    west.write_inventory(ceph_secrets={"east-projects": {"token": token}})
+    sending = deepcopy(SENDING_FILESYSTEM)
+    sending["spec"]["mirroring"]["peers"]["secretNames"] = ["east-projects"]
+    west.run([*DAEMONS, POOL, NAMESPACE, sending])
+    until(lambda: west.ssh(from_guide("rbd mirror image promote vms/disk")))
+
+    assert [Data(west).read_disk(0), Data(west).read_disk(1)] == ["first", "last"]
+    assert Data(west).files() == {"first": "one", "last": "two"}
+    assert _directory_schedules(east) == []
+
+    Data(west).write_disk(2, "back")
+    west.ssh(f"rbd mirror image snapshot {DISK}")
+    Data(west).write_file("back", "three")
+    Data(west).snapshot("back")
+    until(lambda: "back" in Data(east).snapshots())
+    until(lambda: Data(east).read_disk(2) == "back")
+
+    assert Data(east).files() == {"first": "one", "last": "two", "back": "three"}
+    assert {"early", "switch"} <= set(Data(east).snapshots())
