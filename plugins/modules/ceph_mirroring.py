@@ -8,9 +8,9 @@ short_description: Mirror pools, their namespaces and filesystems to other clust
 version_added: 0.2.0
 description:
   - Turns mirroring on and off, imports the tokens of peers, and keeps schedules of snapshots.
-  - It records in the mons what it was told. It removes only schedules, directories and peers that an
+  - It keeps a record in the mons. It removes only schedules, directories and peers that an
     earlier call has named.
-  - It never turns mirroring off while images are mirrored, because the peer would delete its copies.
+  - It never turns mirroring off while images are mirrored: the peer would delete its copies.
   - Filesystems need the mgr module C(mirroring), and their schedules need C(snap_schedule).
   - If one entry fails, the others go on. The module then fails and names each that has failed.
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
@@ -57,12 +57,12 @@ options:
         elements: str
         default: []
       schedules:
-        description: When snapshots are made. Each has C(interval), C(start) and C(path), which may be empty.
+        description: When snapshots are made. Each has C(interval), C(start) and C(path).
         type: list
         elements: dict
         default: []
       retention:
-        description: How many snapshots of a filesystem stay. Each has C(path), C(period) and C(count).
+        description: How many snapshots stay. Each has C(path), C(period) and C(count).
         type: list
         elements: dict
         default: []
@@ -73,7 +73,7 @@ options:
         default: []
         suboptions:
           secret:
-            description: The name of the peer's entry in O(tokens). Without that entry the peer stays as it is.
+            description: Its entry in O(tokens). Without that entry the peer stays as it is.
             type: str
             required: true
           digest:

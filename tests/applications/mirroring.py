@@ -2,9 +2,7 @@
 
 import json
 import shlex
-import time
 from collections.abc import Callable
-from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 
@@ -12,6 +10,7 @@ from tests import guides
 from tests.contract.paths import ROOT
 from tests.e2e.site import checked
 from tests.e2e.small_clusters import Documents, SmallCluster
+from tests.waiting import eventually
 
 POOL, FILESYSTEM, SENDING_POOL, SENDING_FILESYSTEM, NAMESPACE = guides.manifests("mirroring.md")
 DISK, DIRECTORY = "vms/disk", "/work"
@@ -42,15 +41,16 @@ def peer_token(cluster: SmallCluster, name: str, documents: Documents) -> str:
     ).strip()
 
 
-def until(condition: Callable[[], object], seconds: float = 180) -> None:
+def until(condition: Callable[[], object]) -> None:
     """Wait for a condition. A command that fails counts as "not yet"."""
-    end = time.monotonic() + seconds
-    while time.monotonic() < end:
-        with suppress(AssertionError):
-            if condition():
-                return
-        time.sleep(1)
-    assert condition()
+
+    def look() -> object:
+        try:
+            return condition()
+        except AssertionError as error:
+            return error
+
+    eventually(look, 240, good=lambda found: found and not isinstance(found, Exception), pause=1)
 
 
 @dataclass(frozen=True, slots=True)

@@ -89,7 +89,7 @@ def _idle_notices(child: Filesystem, facts: Facts) -> Iterator[Reason]:
     )
     by_hand = any(one.get("directory_count") for one in own)
     if peers.secret_names(child) and not _directories(child) and not by_hand:
-        text = f"the {target.subject} has no directory to copy. Name them in the annotation {DIRECTORIES}"
+        text = f"the {target.subject} has no directory to copy. Name them in {DIRECTORIES}"
         yield Reason(code="FilesystemIncomplete", message=text)
 
 
@@ -104,7 +104,7 @@ def _module_problems(names: Sequence[str], wanted: Objects, facts: Facts) -> Ite
     )
     for name in names:
         if states.get(name) is False:
-            yield f"it needs the mgr module {name}, and spec.mgr.modules of the CephCluster has it off"
+            yield f"it needs the mgr module {name}, which spec.mgr.modules turns off"
         elif available and name not in available:
             yield f"it needs the mgr module {name}, which is not installed"
 

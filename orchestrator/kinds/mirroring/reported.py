@@ -62,11 +62,12 @@ def notices(target: Target, facts: Facts) -> Iterator[Reason]:
     state, peers = target.state(facts), target.record(facts).get("peers")
     kind = "CephRBDMirror" if target.kind == POOL else "CephFilesystemMirror"
     if peers and not state.error and not _has_daemon(target, state, facts):
-        text = f"the {target.subject} has a peer, and no daemon runs for it here yet: it needs a {kind}"
+        text = f"the {target.subject} has a peer, and no daemon of a {kind} runs here yet"
         yield Reason(code="MirrorDaemonMissing", message=text)
     if broken := (state.summary.get("states") or {}).get("error"):
         place = target.key.partition("/")[2]
-        text = f"the {target.subject} fails for {broken} images: see `rbd mirror pool status {place} --verbose`"
+        command = f"rbd mirror pool status {place} --verbose"
+        text = f"the {target.subject} fails for {broken} images: see `{command}`"
         yield Reason(code="MirroringFails", message=text)
 
 

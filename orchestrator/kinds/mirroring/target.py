@@ -27,7 +27,7 @@ class Target:
         return f"mirroring of {within}{self.kind} {self.name}"
 
     def record(self, facts: Facts) -> Mapping[str, Any]:
-        """What we have set up. Empty if nothing, or if that was for an earlier pool of this name."""
+        """What we have set up. A record for an earlier pool of the same name does not count."""
         intents = facts.cluster.intents if facts.cluster else None
         found = (intents or {}).get(f"mirroring/{self.key}", {})
         return found if found and found.get("id") == self.parent_id(facts) else {}

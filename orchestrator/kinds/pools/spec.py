@@ -112,8 +112,14 @@ class ErasureCoded(Section):
     stripe_unit: StripeUnit | None = None
 
 
+def _check_secret_name(value: str) -> str:
+    if not re.fullmatch("[a-z0-9]([-.a-z0-9]*[a-z0-9])?", value):
+        raise refuse("must be the name of a Secret", "use small letters, digits, - and .")
+    return value
+
+
 class Peers(Section):
-    secret_names: tuple[str, ...] = ()
+    secret_names: tuple[Annotated[str, AfterValidator(_check_secret_name)], ...] = ()
 
 
 class SnapshotSchedule(Section):

@@ -21,8 +21,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.mana
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirror_records import (
-        Record,
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+        mirror_records,
     )
 
     Entry = Mapping[str, Any]
@@ -53,7 +53,9 @@ def is_directory_mirrored(ask_mgr: Callable[..., Any], name: str, path: str) -> 
 class Mirroring:
     """The mirroring of one filesystem."""
 
-    def __init__(self, session: mirror_steps.Session, name: str, record: Record) -> None:
+    def __init__(
+        self, session: mirror_steps.Session, name: str, record: mirror_records.Record
+    ) -> None:
         self._session, self._name, self._record = session, name, record
         self._peers = _Peers(session, name, record)
         self._schedules = snapshot_schedules.Schedules(session, name)

@@ -23,8 +23,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.mana
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirror_records import (
-        Record,
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+        mirror_records,
     )
 
     Entry = Mapping[str, Any]
@@ -72,7 +72,9 @@ def _minutes(interval: str) -> int:
 class Mirroring:
     """The mirroring of one place."""
 
-    def __init__(self, session: mirror_steps.Session, place: str, record: Record) -> None:
+    def __init__(
+        self, session: mirror_steps.Session, place: str, record: mirror_records.Record
+    ) -> None:
         self._session, self._place, self._record = session, place, record
         self._peers = _Peers(session, place, record)
         self._is_pool = "/" not in place
@@ -188,7 +190,7 @@ class _Peers(mirror_steps.Peers):
         if self.session.check:
             return ""
         peer = self._listed()[0]  # an import works only with the first peer
-        # The peer's daemon may have registered itself before. The import leaves that entry as it is.
+        # The peer's daemon may have registered itself before. The import keeps that entry.
         if peer["client_name"] != f"client.{token['client_id']}":
             _run(
                 self.session,

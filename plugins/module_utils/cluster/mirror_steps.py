@@ -18,8 +18,8 @@ if TYPE_CHECKING:
     from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
         CephClient,
     )
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirror_records import (
-        Record,
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+        mirror_records,
     )
 
     Entry = Mapping[str, Any]
@@ -72,7 +72,7 @@ class Peers(ABC):
     `site` to which the token leads, and its `uuid` in Ceph.
     """
 
-    def __init__(self, session: Session, name: str, record: Record) -> None:
+    def __init__(self, session: Session, name: str, record: mirror_records.Record) -> None:
         self.session, self.name, self.record = session, name, record
 
     @abstractmethod

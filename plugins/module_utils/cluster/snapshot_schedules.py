@@ -15,9 +15,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.mana
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirror_steps import (
-        Session,
-    )
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import mirror_steps
 
     Entry = Mapping[str, Any]
 
@@ -54,7 +52,7 @@ def drift(record: Entry, listed: Mapping[str, Sequence[Entry]]) -> Iterator[str]
     for one in record.get("schedules") or ():
         found = matching(one, listed[one["path"]])
         if not any(each["active"] for each in found):
-            state = "stopped; does the directory exist?" if found else "missing"
+            state = "stopped (Ceph does that if the directory is missing)" if found else "missing"
             yield f"the schedule {one['interval']} of {one['path']} is {state}"
     for one in record.get("retention") or ():
         if count_of(one, listed[one["path"]]) != one["count"]:
@@ -64,7 +62,7 @@ def drift(record: Entry, listed: Mapping[str, Sequence[Entry]]) -> Iterator[str]
 class Schedules:
     """Changes the schedules of one filesystem. Those that no manifest has named stay."""
 
-    def __init__(self, session: Session, filesystem: str) -> None:
+    def __init__(self, session: mirror_steps.Session, filesystem: str) -> None:
         self._session, self._filesystem = session, filesystem
 
     def refuse_other_retention(self, wanted: Sequence[Entry], ours: Sequence[Entry]) -> None:

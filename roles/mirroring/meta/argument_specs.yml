@@ -11,6 +11,9 @@ argument_specs:
       ceph_admin_host:
         description: The inventory host on which the cluster is asked and told, by default the first mon's.
         type: str
+      ceph_secrets:
+        description: Secrets by their name. That of a peer has the key C(token), and perhaps C(direction).
+        type: dict
       mirroring_wanted:
         description:
           - Pools, namespaces and filesystems, as for the option I(mirrored) of the module C(ceph_mirroring).

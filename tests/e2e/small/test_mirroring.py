@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+import yaml
 
 from tests import guides
 from tests.applications.mirroring import (
@@ -143,3 +144,88 @@ def test_the_direction_is_turned_round_and_nothing_is_lost(
 
     assert Data(east).files() == {"first": "one", "last": "two", "back": "three"}
     assert {"early", "switch"} <= set(Data(east).snapshots())
+
+
+def _with(document: dict[str, Any], **section: Any) -> dict[str, Any]:
+    """A copy with other fields in `mirroring`. Without fields, it has no such section."""
+    spec = {name: value for name, value in document["spec"].items() if name != "mirroring"}
+    more = {"mirroring": document["spec"]["mirroring"] | section} if section else {}
+    return {**document, "spec": spec | more}
+
+
+def _info(cluster: SmallCluster, place: str) -> dict[str, Any]:
+    return dict(json.loads(cluster.ssh(f"rbd mirror pool info {place} --format json")))
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("tokens")
+def test_only_our_schedules_leave_and_what_is_lost_comes_back(east: SmallCluster) -> None:
+    east.ssh("rbd mirror snapshot schedule add -p vms 5h")
+    east.ssh("rbd mirror snapshot schedule rm -p vms --namespace tenant 30m")
+    east.ssh(f"rbd mirror pool peer remove vms {_info(east, 'vms')['peers'][0]['uuid']}")
+    east.ssh("ceph fs snap-schedule add /work 3d --fs projects")
+    daily = [{"interval": "24h", "startTime": "14:00:00-05:00"}]
+    own = {"snapshotSchedules": [{"path": "/work", "interval": "1w", "startTime": "11:55"}]}
+    pool = _with(SENDING_POOL, snapshotSchedules=daily)
+
+    for count in (4, 6):
+        kept = [{"path": "/work", "duration": f"{count}w"}]
+        east.run([*DAEMONS, pool, NAMESPACE, _with(FILESYSTEM, **own, snapshotRetention=kept)])
+        assert sorted(_directory_schedules(east)) == [("1w", {"w": count}), ("3d", {"w": count})]
+    east.run([*DAEMONS, pool, NAMESPACE, FILESYSTEM])
+
+    assert _schedules(east) == {"-": ["1d", "5h"], "tenant": ["30m"]}
+    assert _directory_schedules(east) == [("3d", {})]
+    assert [one["direction"] for one in _info(east, "vms")["peers"]] == ["rx-tx"]
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("tokens")
+def test_mirroring_does_not_end_while_an_image_is_mirrored(west: SmallCluster) -> None:
+    done = west.orchestrator("run", documents=[*DAEMONS, _with(POOL)])
+
+    assert (done.code != 0, "1 images are" in " ".join(done.text.split())) == (True, True)
+    assert _info(west, "vms")["mode"] == "image"
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("tokens")
+def test_mirroring_by_hand_is_not_changed_without_words(east: SmallCluster) -> None:
+    pool = {**POOL, "metadata": {**POOL["metadata"], "name": "by-hand"}}
+    east.run([_with(pool)])
+    east.ssh("rbd mirror pool enable by-hand pool")
+
+    refused = east.orchestrator("run", documents=[pool])
+    east.run([_with(pool, mode="pool")])
+    east.run([_with(pool)])
+    after_silence = _info(east, "by-hand")["mode"]
+    east.run([_with(pool, mode="pool")])
+    east.run([_with(pool, enabled=False, snapshotSchedules=[])])
+    at_the_end = _info(east, "by-hand")["mode"]
+    checked(east.orchestrator("delete", "CephBlockPool/by-hand", "--yes"))
+
+    assert "somebody else has set it up" in " ".join(refused.text.split())
+    assert (after_silence, at_the_end) == ("pool", "disabled")
+
+
+@pytest.mark.long
+def test_a_new_key_reaches_the_peer_with_a_new_token(
+    east: SmallCluster, west: SmallCluster, tokens: dict[str, dict[str, str]]
+) -> None:
+    manifest = west.write_manifest([POOL])
+    cluster, *others = yaml.safe_load_all(manifest.read_text())
+    policy = {"keyRotationPolicy": "KeyGeneration", "keyGeneration": 2}
+    cluster["spec"]["security"] = {"cephx": {"rbdMirrorPeer": policy}}
+    rotating = manifest.with_name("rotating.yaml")
+    rotating.write_text(yaml.safe_dump_all([cluster, *others]))
+    checked(west.orchestrator("run", "-f", str(rotating)))
+    token = peer_token(west, "CephBlockPool/vms", [POOL])
+    east.write_inventory(ceph_secrets={"west-vms": {"token": "broken"}})
+    refused = east.orchestrator("run", documents=[SENDING_POOL])
+    east.write_inventory(ceph_secrets={"west-vms": {"token": token}})
+    east.run([SENDING_POOL])
+
+    (peer,) = _info(east, "vms --all")["peers"]
+    assert "has no token of a pool" in " ".join(refused.text.split())
+    assert token != tokens["west-vms"]["token"]
+    assert peer["key"] == west.ssh("ceph auth get-key client.rbd-mirror-peer")

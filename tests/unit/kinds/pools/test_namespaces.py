@@ -85,11 +85,6 @@ def test_one_without_a_usable_pool_is_not_made(parents, code, transient):
     assert [(one.code, one.transient) for one in plan.blocked] == [(code, transient)]
 
 
-def test_mirroring_is_named_as_not_done():
-    plan = planned(known(IMAGES), pool(), namespace(mirroring={"mode": "image"}))
-    assert [one.code for one in plan.notices] == ["RadosNamespaceIncomplete"]
-
-
 def test_a_deleted_namespace_goes_unless_the_records_are_unknown():
     plan = namespaces.plan_removal(namespace(), known(IMAGES, made=MADE))
     assert plan.roles == {"rados_namespaces": {"rados_namespaces_removed": [PLACE]}}

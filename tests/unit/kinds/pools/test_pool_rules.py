@@ -191,7 +191,10 @@ WARNED = [
         "spec.mirroring.snapshotSchedules: has no effect, as mirroring is not enabled",
     ),
     (
-        "{replicated: {size: 3}, mirroring: {peers: {secretNames: [a, b]}}}",
+        (
+            "{replicated: {size: 3}, "
+            "mirroring: {enabled: true, mode: pool, peers: {secretNames: [a, b]}}}"
+        ),
         "spec.mirroring.peers.secretNames: names several peers",
     ),
     (

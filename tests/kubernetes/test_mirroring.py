@@ -1,0 +1,108 @@
+"""The objects of docs/mirroring.md in Kubernetes. The tests follow each other."""
+
+import base64
+import json
+from collections.abc import Iterator
+from copy import deepcopy
+from typing import Any
+
+import pytest
+
+from tests.applications.mirroring import FILESYSTEM, NAMESPACE, POOL, SENDING_FILESYSTEM
+from tests.kubernetes.deletion import apply
+from tests.kubernetes.site import Site, until
+from tests.kubernetes.test_resources import assert_hidden, secret
+
+pytestmark = [pytest.mark.kubernetes, pytest.mark.usefixtures("mirrored")]
+
+VMS, TENANT = "cephblockpool/vms", "cephblockpoolradosnamespace/tenant"
+PROJECTS, ARCHIVE = "cephfilesystem/projects", "cephfilesystem/archive"
+
+
+@pytest.fixture(scope="module")
+def mirrored(built: Site) -> Iterator[None]:
+    apply(built, POOL, NAMESPACE, FILESYSTEM)
+    try:
+        until_ready(built, VMS, TENANT, PROJECTS)
+        yield
+    finally:
+        built.kubectl("delete", "--ignore-not-found", TENANT, VMS, PROJECTS, timeout=300)
+        built.kubectl("delete", "--ignore-not-found", ARCHIVE, timeout=300)
+        built.kubectl("delete", "--ignore-not-found", "secret/cluster-peer-token-rook-ceph")
+    assert not [one for one in built.ceph("config-key", "ls") if "intents/mirroring" in one]
+    built.toolbox("sh", "-c", "ceph auth rm client.mirror; ceph auth rm client.rbd-mirror-peer")
+
+
+def status(site: Site, name: str) -> dict[str, Any]:
+    return dict(site.get(name).get("status") or {})
+
+
+def until_ready(site: Site, *names: str) -> None:
+    def is_ready(name: str) -> bool:
+        found = site.get(name)
+        now, generation = found.get("status") or {}, found["metadata"]["generation"]
+        return (now.get("phase"), now.get("observedGeneration", generation)) == (
+            "Ready",
+            generation,
+        )
+
+    until(lambda: all(map(is_ready, names)), 120, f"{', '.join(names)} are Ready")
+
+
+def test_rooks_secrets_have_tokens_that_open_the_cluster(built: Site) -> None:
+    pool = secret(built, status(built, VMS)["info"]["rbdMirrorBootstrapPeerSecretName"])
+    files = secret(built, status(built, PROJECTS)["info"]["fsMirrorBootstrapPeerSecretName"])
+    token = json.loads(base64.b64decode(pool["token"]))
+    words = ("--id", token["client_id"], "--key", token["key"], "--mon-host", token["mon_host"])
+
+    assert (pool["pool"], files["fs"], token["namespace"]) == ("vms", "projects", "rook-ceph")
+    assert json.loads(base64.b64decode(files["token"]))["filesystem"] == "projects"
+    whole = {"cluster": "rook-ceph", "token": pool["token"]}
+    assert secret(built, "cluster-peer-token-rook-ceph") == whole
+    assert "image" in built.toolbox(
+        "rbd", "--conf=/dev/null", *words, "mirror", "pool", "info", "vms"
+    )
+    assert "rook-ceph-mds-projects-a-keyring" in built.names("secrets")
+    assert_hidden(built, pool["token"])
+    assert_hidden(built, token["key"])
+
+
+def test_the_status_has_rooks_fields(built: Site) -> None:
+    until(lambda: "mode" in status(built, VMS)["mirroringInfo"], 90, "Ceph has answered")
+    pool, tenant = status(built, VMS), status(built, TENANT)
+
+    assert pool["mirroringInfo"]["mode"] == "image"
+    assert pool["mirroringStatus"]["summary"]["image_health"] == "OK"
+    assert pool["snapshotScheduleStatus"]["snapshotSchedules"][0]["items"] == [{"interval": "1h"}]
+    assert tenant["snapshotScheduleStatus"]["snapshotSchedules"][0]["namespace"] == "tenant"
+    assert pool["cephx"]["peerToken"]["keyGeneration"] == 1
+    assert status(built, PROJECTS)["mirroringStatus"]["lastChecked"]
+
+
+@pytest.mark.long
+def test_a_peer_waits_for_its_secret_and_is_then_imported(built: Site) -> None:
+    """A filesystem can be the peer of another one in the same cluster."""
+    sending = deepcopy(SENDING_FILESYSTEM)
+    sending["spec"]["mirroring"]["peers"]["secretNames"] = ["fs-peer-token-archive"]
+    apply(built, sending)
+    until(lambda: "has no Secret" in str(status(built, PROJECTS)), 60, "the peer waits")
+
+    apply(built, {**FILESYSTEM, "metadata": {**FILESYSTEM["metadata"], "name": "archive"}})
+    until_ready(built, ARCHIVE, PROJECTS)
+
+    peers = built.ceph("fs", "snapshot", "mirror", "peer_list", "projects")
+    (schedule,) = status(built, PROJECTS)["snapshotScheduleStatus"]["snapshotSchedules"]
+    assert [one["fs_name"] for one in peers.values()] == ["archive"]
+    assert (schedule["path"], schedule["retention"]) == ("/work", {"h": 24})
+    assert_hidden(built, secret(built, "fs-peer-token-archive")["token"])
+
+
+@pytest.mark.long
+def test_mirroring_ends_with_its_secret_and_its_status(built: Site) -> None:
+    for name in (TENANT, VMS):
+        built.kubectl("patch", name, "--type", "merge", "--patch", '{"spec": {"mirroring": null}}')
+    until_ready(built, TENANT, VMS)
+
+    assert "disabled" in built.toolbox("rbd", "mirror", "pool", "info", "vms")
+    assert "pool-peer-token-vms" not in built.names("secrets")
+    assert "mirroringInfo" not in status(built, VMS)

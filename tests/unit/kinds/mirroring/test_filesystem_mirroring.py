@@ -1,0 +1,97 @@
+"""What is planned for the mirroring of a filesystem."""
+
+from dataclasses import replace
+
+import pytest
+from pydantic import ValidationError
+
+from orchestrator.kinds.filesystems import mirroring, removal
+from orchestrator.model.facts import MgrModules, UserSecret
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Child, Objects
+from tests.fakes.clusters import cluster
+from tests.unit.kinds.filesystems.test_filesystem_planning import FILES, POOLS, SPEC, read, room
+from tests.unit.kinds.mirroring.test_pool_mirroring import FINE, codes, entries, lines
+
+MODULES = MgrModules(enabled=("mirroring", "snap_schedule"))
+
+
+def filesystem(directories="", **section):
+    return Child(
+        key=ObjectKey("CephFilesystem", "rook-ceph", "files"),
+        spec=read({**SPEC, "mirroring": {"enabled": True, **section}}),
+        annotations={mirroring.DIRECTORIES: directories},
+        uid="uid",
+    )
+
+
+def known(record=None, modules=MODULES):
+    intents = {} if record is None else {"mirroring/filesystem/files": {"id": FILES.id, **record}}
+    view = {"intents": intents, "mirroring": {"filesystem/files": FINE}, "mgr_modules": modules}
+    return room(pools=POOLS, filesystems=(FILES,), **view)
+
+
+def planned(child, found, **spec):
+    return mirroring.plan(child, Objects(cluster=cluster(**spec), children=(child,)), found)
+
+
+def test_paths_times_and_retention_get_cephs_form():
+    child = filesystem(
+        "/a/, //b",
+        snapshotSchedules=[{"interval": "1w", "startTime": "14:00:00-05:00"}],
+        snapshotRetention=[{"duration": "h 24"}, {"path": "/", "duration": "4w6M"}],
+    )
+    (entry,) = entries(planned(child, known()))
+
+    assert entry["directories"] == ["/a", "/b"]
+    assert entry["schedules"] == [{"path": "/", "interval": "1w", "start": "2024-01-01T19:00:00"}]
+    assert [f"{one['count']}{one['period']}" for one in entry["retention"]] == ["24h", "4w", "6M"]
+
+
+def test_only_the_needed_mgr_modules_are_turned_on():
+    assert lines(planned(filesystem(), known({}, MgrModules()))) == ["enable mgr module mirroring"]
+
+
+def test_a_module_that_the_cluster_turns_off_is_not_turned_on():
+    off = {"modules": [{"name": "mirroring", "enabled": False}]}
+    plan = planned(filesystem(), known({}, MgrModules()), mgr=off)
+    assert (plan.changes, codes(plan)) == ((), ["MirroringImpossible"])
+
+
+@pytest.mark.parametrize("directories", ["work", "/a,/a/b", "/,/a"])
+def test_impossible_directories_change_nothing(directories):
+    plan = planned(filesystem(directories), known({"directories": ["/a"]}))
+    assert (plan.changes, codes(plan)) == ((), ["MirroringImpossible"])
+
+
+def test_a_directory_that_leaves_is_removed():
+    plan = planned(filesystem("/b"), known({"directories": ["/a", "/b"]}))
+    assert lines(plan) == ["remove directory /a in the mirroring of filesystem files"]
+
+
+@pytest.mark.parametrize("enabled", [True, False])
+def test_the_keyrings_of_its_mds_are_not_removed_with_other_secrets(enabled):
+    names = ("rook-ceph-mds-files-a-keyring", "fs-peer-token-files")
+    secrets, found = tuple(UserSecret(name=one, owner="uid") for one in names), known({})
+    hosts = {
+        name: replace(one, pods=True, user_secrets=secrets) for name, one in found.hosts.items()
+    }
+    plan = planned(filesystem(enabled=enabled), replace(found, hosts=hosts))
+    assert {one["name"] for one in plan.roles["mirroring"]["mirroring_secrets"]} == {names[1]}
+
+
+def test_its_mirroring_ends_before_a_filesystem_is_deleted():
+    (entry,) = removal.plan(filesystem(), known({})).roles["filesystems"]["filesystems_removed"]
+    assert entry["mirrored"]
+
+
+@pytest.mark.parametrize(
+    "section",
+    [
+        {"snapshotSchedules": [{"interval": "24"}]},
+        {"snapshotRetention": [{"duration": "24 hours"}]},
+    ],
+)
+def test_bad_values_are_refused(section):
+    with pytest.raises(ValidationError):
+        filesystem(**section)

@@ -1,0 +1,227 @@
+"""When the mirroring of pools and namespaces is turned on, changed, left alone and turned off."""
+
+import json
+from dataclasses import replace
+
+import pytest
+from pydantic import ValidationError
+
+from orchestrator.kinds import planning as every_kind
+from orchestrator.kinds.mirror_daemons.spec import RbdMirrorSpec
+from orchestrator.kinds.mirroring import peers
+from orchestrator.kinds.pools import mirroring, namespaces, planning, removal
+from orchestrator.kinds.pools.namespace_spec import NamespaceSpec
+from orchestrator.kinds.pools.spec import BlockPoolSpec
+from orchestrator.model.facts import AuthEntity, Pool, UserSecret
+from orchestrator.model.mirroring import Mirrored
+from orchestrator.model.names import HostName, ObjectKey
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.plan import Plan
+from tests.fakes.clusters import cluster
+from tests.unit.kinds.pools.test_pool_planning import room
+
+IMAGES = Pool(
+    id=7, name="images", rule="images", applications=("rbd",), owner="CephBlockPool=images"
+)
+ON = {"enabled": True, "mode": "image"}
+WITH_PEER = {**ON, "peers": {"secretNames": ["west"]}}
+HOURLY = {"path": "", "interval": "1h", "start": ""}
+RECORD = {"id": 7, "taken": False, "mode": "image", "remote_namespace": "", "schedules": []}
+DIGEST = "sha256:t"
+FINE = Mirrored(checked="2026-01-01T00:00:00Z", token=DIGEST)
+BUSY = replace(FINE, summary={"states": {"replaying": 2}})
+WEST = {"west": {"token": "sha256:a"}}
+USER = AuthEntity(entity="client.rbd-mirror-peer", caps={})
+
+
+def child(kind, model, name, spec):
+    given = model.model_validate_json(json.dumps(spec))
+    return Child(key=ObjectKey(kind, "rook-ceph", name), spec=given, uid=f"uid-{name}")
+
+
+def pool(section=None):
+    more = {} if section is None else {"mirroring": section}
+    return child("CephBlockPool", BlockPoolSpec, "images", {"replicated": {"size": 3}, **more})
+
+
+def namespace(section, called="team", **spec):
+    spec = {"blockPoolName": "images", "mirroring": section, **spec}
+    return child(namespaces.KIND, NamespaceSpec, called, spec)
+
+
+def known(record=None, state=FINE, **host):
+    intents = {"mirroring/pool/images": {**RECORD, **record}} if record is not None else {}
+    view = {"intents": intents, "mirroring": {"pool/images": state}, "made": {}, "auth": (USER,)}
+    found = room(IMAGES, **view, versions={"rbd-mirror": {"20": 1}})
+    return replace(found, hosts={name: replace(one, **host) for name, one in found.hosts.items()})
+
+
+def imported(**more):
+    (entry,) = peers.entries(["west"], known(secrets=WEST))
+    return {"peers": [{**entry, "site": "fsid", "uuid": "u", **more}]}
+
+
+def objects(*children):
+    return Objects(cluster=cluster(), children=children)
+
+
+def planned(found, *children):
+    return planning.plan(objects(*children), found)
+
+
+def lines(plan):
+    return [f"{one.action} {one.subject}" for one in plan.changes]
+
+
+def codes(plan):
+    return [one.code for one in plan.blocked]
+
+
+def entries(plan):
+    return plan.roles["mirroring"]["mirroring_wanted"]
+
+
+def test_a_new_pool_its_namespace_and_their_mirroring_are_one_run_in_this_order():
+    found = room(intents={}, made={})
+    plans = every_kind.plan_each_kind(objects(pool(ON), namespace({})), found)
+    step = every_kind.merge_into_step(plans, Plan(admin_host=HostName("store-a")))
+
+    assert list(step.roles) == ["pools", "rados_namespaces", "mirroring"]
+    assert [one["name"] for one in entries(step)] == ["pool/images", "pool/images/team"]
+
+
+def test_what_is_set_up_needs_nothing():
+    plan = planned(known(imported(), secrets=WEST), pool(WITH_PEER))
+    assert (plan.changes, plan.roles, plan.blocked, plan.notices) == ((), {}, (), ())
+
+
+@pytest.mark.parametrize("section", [None, {"enabled": False}])
+@pytest.mark.parametrize("record", [None, {"id": 6}])
+def test_mirroring_without_our_record_is_left_alone(section, record):
+    assert planned(known(record, BUSY), pool(section)).roles == {}
+
+
+@pytest.mark.parametrize(
+    ("taken", "section", "state"),
+    [(False, None, "absent"), (True, None, "released"), (True, {"enabled": False}, "absent")],
+)
+def test_a_silent_manifest_ends_only_what_we_have_turned_on(taken, section, state):
+    plan = planned(known({"taken": taken}), pool(section))
+    assert entries(plan) == [{"name": "pool/images", "state": state}]
+
+
+@pytest.mark.parametrize("section", [None, {**ON, "mode": "init-only"}])
+def test_mirroring_stays_while_images_are_mirrored(section):
+    plan = planned(known({}, BUSY), pool(section))
+    assert (plan.changes, codes(plan)) == ((), ["ImagesStillMirrored"])
+
+
+def test_nothing_changes_while_the_records_are_unknown():
+    found = known()
+    plan = planned(replace(found, cluster=replace(found.cluster, intents=None)), pool(ON))
+    assert (plan.changes, codes(plan)) == ((), ["MirroringUnknown"])
+
+
+def test_a_pool_of_somebody_else_that_is_refused_is_not_mirrored():
+    plan = planned(room(replace(IMAGES, owner="", size=2), intents={}), pool(ON))
+    assert (plan.roles, codes(plan)) == ({}, ["TakeoverRefused"])
+
+
+def test_a_schedule_that_leaves_is_removed():
+    section = {**ON, "snapshotSchedules": [{"interval": "2h"}]}
+    assert lines(planned(known({"schedules": [HOURLY]}), pool(section))) == [
+        "remove schedule 1h in the mirroring of pool images",
+        "create schedule 2h in the mirroring of pool images",
+    ]
+
+
+@pytest.mark.parametrize(
+    ("record", "state"),
+    [({"unfinished": True}, FINE), ({}, replace(FINE, drifted=("its mode is disabled",)))],
+)
+def test_what_was_cut_off_or_undone_is_repaired(record, state):
+    assert lines(planned(known(record, state), pool(ON))) == ["repair mirroring of pool images"]
+
+
+def test_a_missing_token_does_not_hold_up_the_rest():
+    plan = planned(known(), pool(WITH_PEER))
+    assert (lines(plan), codes(plan)) == (["enable mirroring of pool images"], ["PeerTokenMissing"])
+
+
+def test_a_peer_stays_if_its_secret_is_lost_or_the_next_one_is_missing():
+    assert planned(known(imported()), pool(WITH_PEER)) == planned(known({}), pool(ON))
+    renamed = {**ON, "peers": {"secretNames": ["north"]}}
+    assert not planned(known(imported()), pool(renamed)).changes
+
+
+@pytest.mark.parametrize(
+    ("record", "section", "action"),
+    [({"digest": "old"}, WITH_PEER, "update"), ({}, ON, "remove"), ({"kept": True}, ON, "release")],
+)
+def test_a_peer_follows_the_manifest(record, section, action):
+    plan = planned(known(imported(**record), secrets=WEST), pool(section))
+    assert lines(plan) == [f"{action} peer west in the mirroring of pool images"]
+
+
+def test_the_secret_of_a_mirror_daemon_goes_to_the_pool_that_it_names():
+    spec = {"count": 1, "peers": {"secretNames": ["west", "north"]}}
+    daemon = child("CephRBDMirror", RbdMirrorSpec, "mirror", spec)
+    secrets = {"west": {"token": "a", "pool": "images"}, "north": {"token": "b", "pool": "other"}}
+    found = known({}, secrets=secrets)
+
+    (entry,) = entries(planned(found, pool(ON), daemon))
+    (reason,) = peers.daemon_reasons(daemon, objects(pool(ON), daemon), found)
+
+    assert [(one["secret"], one["kept"]) for one in entry["peers"]] == [("west", True)]
+    assert (reason.code, "north" in reason.message) == ("PeerWithoutPool", True)
+
+
+def test_a_namespace_and_its_pool_must_agree():
+    children = (pool(), namespace({"mode": "image"}))
+    assert codes(namespaces.plan(objects(*children), known())) == ["MirroringImpossible"]
+    assert codes(planned(known({}), *children)) == ["MirroringImpossible"]
+
+
+def test_the_unnamed_namespace_is_mirrored_as_a_part_of_its_pool():
+    unnamed = namespace({"mode": "image", "remoteNamespace": "far"}, name="<implicit>")
+    (entry,) = entries(planned(known(), pool({**ON, "mode": "init-only"}), unnamed))
+    other = objects(pool({**ON, "mode": "pool"}), unnamed)
+
+    assert (entry["mode"], entry["remote_namespace"]) == ("image", "far")
+    assert codes(namespaces.plan(other, known())) == ["MirroringImpossible"]
+
+
+def test_a_higher_generation_replaces_the_key_of_the_token_once():
+    policy = {"keyRotationPolicy": "KeyGeneration", "keyGeneration": 2}
+    wanted = Objects(
+        cluster=cluster(security={"cephx": {"rbdMirrorPeer": policy}}), children=(pool(ON),)
+    )
+    rotated_by_rook = replace(known({}), cephx_status={"rbdMirrorPeer": {"keyGeneration": 2}})
+
+    assert lines(planning.plan(wanted, known({}))) == ["rotate key of client.rbd-mirror-peer"]
+    assert lines(planning.plan(wanted, rotated_by_rook)) == []
+
+
+def test_a_secret_with_an_old_token_is_written_again():
+    values = {"pool": "images", "token": "sha256:old"}
+    old = UserSecret(name="pool-peer-token-images", owner="uid-images", values=values, intact=True)
+    plan = planned(known({}, pods=True, user_secrets=(old,)), pool(ON))
+    assert lines(plan)[0] == "update Secret pool-peer-token-images"
+
+
+def test_the_record_is_removed_after_its_pool():
+    assert list(removal.plan(pool(ON), known({})).roles) == ["pools", "mirroring"]
+    assert list(removal.plan(pool(), known()).roles) == ["pools"]
+
+
+def test_the_status_says_why_ceph_did_not_answer():
+    status = mirroring.pool_status(pool(ON), known({}, replace(FINE, error="too slow")))
+    assert status["mirroringStatus"] == {"details": "too slow", "lastChecked": FINE.checked}
+
+
+@pytest.mark.parametrize(
+    "section", [{"peers": {"secretNames": ["../x"]}}, {"snapshotSchedules": [{"interval": "0h"}]}]
+)
+def test_bad_values_are_refused(section):
+    with pytest.raises(ValidationError):
+        pool({**ON, **section})

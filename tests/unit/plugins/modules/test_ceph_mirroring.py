@@ -1,0 +1,157 @@
+"""The guards of the module for mirroring. tests/e2e/small/test_mirroring.py shows that it works."""
+
+import base64
+import errno
+import json
+import socket
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    intents,
+    mirror_tokens,
+    mirror_view,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_mirroring
+
+from tests.unit.plugins.modules.conftest import FSID, refusal
+
+IMAGES, FILES = "pool/images", "filesystem/files"
+OURS = {"id": 7, "taken": False, "mode": "image", "remote_namespace": ""}
+PEER = {"secret": "west", "digest": "", "kept": False, "site": "west", "uuid": "u"}
+
+
+class Rbd:
+    """The program `rbd` with one pool."""
+
+    def __init__(self) -> None:
+        self.info = {"mode": "image", "peers": [{"uuid": "u"}]}
+        self.states: dict[str, int] = {}
+        self.changes: list[str] = []
+
+    def run(self, argv, _seconds):
+        words = " ".join(argv[1:])
+        answers = {
+            "mirror pool info": self.info,
+            "mirror pool status": {"summary": {"states": self.states}},
+            "namespace ls": [],
+        }
+        for prefix, answer in answers.items():
+            if words.startswith(prefix):
+                return json.dumps(answer)
+        self.changes.append(words)
+        return ""
+
+
+@pytest.fixture(autouse=True)
+def rbd(ceph, monkeypatch):
+    ceph.answers |= {
+        "osd dump": {"pools": [{"pool_name": "images", "pool": 7}]},
+        "fs dump": {"filesystems": [{"id": 1, "mdsmap": {"fs_name": "files"}, "mirror_info": {}}]},
+        "auth get": [{"key": "k", "caps": {"mds": "allow rwps fsname=files"}}],
+    }
+    found = Rbd()
+    monkeypatch.setattr(program, "run", found.run)
+    return found
+
+
+@pytest.fixture(autouse=True)
+def records(monkeypatch):
+    stored = {}
+    monkeypatch.setattr(intents, "read_all", lambda _client: dict(stored))
+    monkeypatch.setattr(intents, "put", lambda _client, key, one: stored.update({key: dict(one)}))
+    monkeypatch.setattr(intents, "remove", lambda _client, key: stored.pop(key))
+    return stored
+
+
+def token(**fields):
+    usual = {"fsid": "west", "client_id": "peer", "key": "k", "mon_host": "mon.example"}
+    return base64.b64encode(json.dumps(usual | fields).encode()).decode()
+
+
+def with_peer(run, **given):
+    entry = {"name": IMAGES, "peers": [{"secret": "west", "digest": "new"}]}
+    return run(ceph_mirroring, mirrored=[entry], tokens=[{"secret": "west", **given}])
+
+
+def test_nothing_is_turned_off_without_a_record(run, rbd):
+    assert not run(ceph_mirroring, mirrored=[{"name": IMAGES, "state": "absent"}])["changed"]
+    assert rbd.changes == []
+
+
+@pytest.mark.parametrize("entry", [{"state": "absent"}, {"mode": "init-only"}])
+def test_mirrored_images_keep_the_mirroring_and_its_peer(run, rbd, records, entry):
+    records[f"mirroring/{IMAGES}"], rbd.states = OURS, {"replaying": 1}
+    result = run(ceph_mirroring, mirrored=[{"name": IMAGES, **entry}])
+    assert result["msg"].startswith("mirroring of pool images: 1 images are still mirrored")
+    assert (rbd.changes, records) == ([], {f"mirroring/{IMAGES}": OURS})
+
+
+@pytest.mark.parametrize("check", [False, True])
+def test_without_images_the_peers_go_first_and_the_record_last(run, rbd, records, check):
+    records[f"mirroring/{IMAGES}"] = OURS
+    result = run(ceph_mirroring, check=check, mirrored=[{"name": IMAGES, "state": "absent"}])
+    words = ["mirror pool peer remove images u", "mirror pool disable images"]
+    assert result["commands"] == [f"rbd {one}" for one in words]
+    assert (rbd.changes, bool(records)) == ([] if check else words, check)
+
+
+def test_a_run_that_is_cut_off_has_claimed_its_schedules(run, ceph, rbd, records):
+    rbd.info, hourly = {"mode": "disabled"}, {"interval": "1h", "start": "", "path": ""}
+    ceph.answers["rbd mirror snapshot schedule list"] = refusal(errno.EPIPE, "gone")
+    assert run(ceph_mirroring, mirrored=[{"name": IMAGES, "schedules": [hourly]}])["failed"]
+    found = records[f"mirroring/{IMAGES}"]
+    assert (found["unfinished"], found["taken"], found["schedules"]) == (True, False, [hourly])
+
+
+def test_no_peer_is_removed_while_a_token_is_missing(run, rbd, records):
+    records[f"mirroring/{IMAGES}"] = {**OURS, "peers": [PEER]}
+    run(ceph_mirroring, mirrored=[{"name": IMAGES, "peers": [{"secret": "renamed"}]}])
+    assert (rbd.changes, records[f"mirroring/{IMAGES}"]["peers"]) == ([], [PEER])
+
+
+@pytest.mark.parametrize(("kept", "removed"), [(False, 1), (True, 0)])
+def test_a_peer_that_leaves_is_removed_unless_it_is_kept(run, rbd, records, kept, removed):
+    records[f"mirroring/{IMAGES}"] = {**OURS, "peers": [{**PEER, "kept": kept}]}
+    run(ceph_mirroring, mirrored=[{"name": IMAGES}])
+    assert (len(rbd.changes), records[f"mirroring/{IMAGES}"]["peers"]) == (removed, [])
+
+
+@pytest.mark.parametrize(
+    ("given", "words"),
+    [
+        ({"token": "not base64!"}, "has no token of a pool"),
+        ({"token": token(key="")}, "has no token of a pool"),
+        ({"token": token(fsid=FSID)}, "this cluster's own token"),
+        ({"token": token(), "direction": "up"}, "must be rx-only or rx-tx"),
+    ],
+)
+def test_a_bad_token_is_named_by_its_secret_and_removes_no_peer(run, rbd, records, given, words):
+    records[f"mirroring/{IMAGES}"] = {**OURS, "peers": [PEER]}
+    message = with_peer(run, **given)["msg"]
+    assert (words in message, given["token"] in message, rbd.changes) == (True, False, [])
+
+
+def test_a_peer_that_does_not_answer_fails_at_once(run):
+    with socket.socket() as silent:
+        silent.bind(("127.0.0.1", 0))
+        mons = f"[v2:127.0.0.1:{silent.getsockname()[1]}]"
+        message = with_peer(run, token=token(mon_host=mons))["msg"]
+    assert f"no mon of the peer answers at {mons}" in message
+
+
+def test_the_key_of_another_user_with_the_same_name_is_not_given_away(run, ceph, records):
+    ceph.answers["auth get"] = [{"key": "k", "caps": {"mds": "allow *"}}]
+    message = run(ceph_mirroring, mirrored=[{"name": FILES}])["msg"]
+    assert (f"{mirror_tokens.FILESYSTEM_USER} exists for another" in message, records) == (True, {})
+
+
+def test_a_retention_of_somebody_else_is_not_shortened(run, ceph, records):
+    ceph.answers["fs snap-schedule status"] = [{"retention": {"h": 48}}]
+    entry = {"name": FILES, "retention": [{"path": "/", "period": "h", "count": 24}]}
+    message = run(ceph_mirroring, mirrored=[entry])["msg"]
+    assert ("the retention 48h" in message, records) == (True, {})
+
+
+def test_a_look_at_a_cluster_without_records_asks_nothing(ceph):
+    assert (mirror_view.query(ceph, {"intents": {}}, 10), ceph.sent) == ({}, [])
