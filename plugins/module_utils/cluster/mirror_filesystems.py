@@ -4,18 +4,17 @@ from __future__ import annotations
 
 import errno
 from typing import TYPE_CHECKING, Any
+from uuid import NAMESPACE_URL, uuid5
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_keys
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephError,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    mirror_source,
     mirror_steps,
     mirror_tokens,
     snapshot_schedules,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
 )
 
 if TYPE_CHECKING:
@@ -129,26 +128,24 @@ class _Peers(mirror_steps.Peers):
         self.session.tell_mgr(f"{MIRROR} peer_remove", fs_name=self.name, peer_uuid=uuid)
 
     def add(self, wanted: Entry, token: Mapping[str, str]) -> str:
-        uuid = self._by_site().get(token["site"])
-        if uuid:
-            # Ceph ignores a new token for a peer that it knows.
-            key = f"{PEER_KEYS}/{self.name}/{uuid}"
-            access = {name: token[name] for name in ("fsid", "key", "mon_host")}
-            self.session.do(
-                f"config-key set {key}", lambda: config_keys.put(self.session.client, key, access)
-            )
-            return uuid
-        mirror_tokens.require_reachable(token["mon_host"], "Check the network and the token")
-        self.session.do(f"{MIRROR} peer_bootstrap import {self.name}", lambda: self._import(wanted))
-        return self._by_site().get(token["site"], "")
+        """For a peer that Ceph has already, only its key and its mons are renewed."""
+        known = self._by_site().get(token["site"])
+        uuid = known or str(uuid5(NAMESPACE_URL, f"{self.name} {token['site']}"))
+        text = f"import the token of the Secret {wanted['secret']} into {self.name}"
+        self.session.do(text, lambda: self._store(uuid, token, is_new=not known))
+        return uuid
 
-    def _import(self, wanted: Entry) -> None:
-        token = wanted["token"].strip()
-        try:
-            self.session.ask_mgr(f"{MIRROR} peer_bootstrap import", fs_name=self.name, token=token)
-        except CephError as error:
-            turned = "active peer" in error.message or "mirrorred by" in error.message
-            remedy = ". A filesystem has one source: remove the peer there first" if turned else ""
-            raise HostError(
-                f"the token of the Secret {wanted['secret']} was not imported: {error}{remedy}"
-            ) from error
+    def _store(self, uuid: str, token: Mapping[str, str], *, is_new: bool) -> None:
+        client = self.session.client
+        mirror_tokens.require_reachable(token["mon_host"], "Check the network and the token")
+        mirror_source.mark(self.name, token)
+        access = {name: token[name] for name in ("fsid", "key", "mon_host")}
+        config_keys.put(client, f"{PEER_KEYS}/{self.name}/{uuid}", access)
+        if is_new:
+            client.command(
+                "fs mirror peer_add",
+                fs_name=self.name,
+                uuid=uuid,
+                remote_cluster_spec=f"{token['user']}@{token['site_name']}",
+                remote_fs_name=token["filesystem"],
+            )

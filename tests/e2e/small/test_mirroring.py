@@ -1,5 +1,6 @@
 """Follows docs/mirroring.md on two real clusters. Each test goes on where the last one ended."""
 
+import base64
 import json
 import shlex
 from collections.abc import Iterator
@@ -109,7 +110,10 @@ def test_nothing_is_left_to_do_and_no_token_is_stored(
 
     assert (planned.code, json.loads(planned.out)["steps"]) == (0, [])
     stored = [one.read_bytes() for one in Path(east.state).rglob("*") if one.is_file()]
-    assert not any(one["token"].encode() in text for one in tokens.values() for text in stored)
+    stored.append(east.ssh("cat /var/log/ceph/*.log").encode())
+    secrets = [one["token"] for one in tokens.values()]
+    secrets += [json.loads(base64.b64decode(one))["key"] for one in secrets]
+    assert not any(one.encode() in text for one in secrets for text in stored)
 
 
 @pytest.mark.usefixtures("tokens")
