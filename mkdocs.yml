@@ -65,6 +65,7 @@ nav:
       - Services and limits: services.md
       - Object stores: object-stores.md
       - Several sites: sites.md
+      - Mirroring: mirroring.md
       - Daemons for mirroring: mirror-daemons.md
       - Access for applications: applications.md
   - Running it:

@@ -20,6 +20,7 @@ from orchestrator.controller.object_passes import ObjectPasses
 from orchestrator.controller.passes import Passes
 from orchestrator.controller.tokens import CanceledError, Token
 from orchestrator.controller.verdict import Ending, Verdict
+from orchestrator.kinds.planning import secret_names
 from orchestrator.model import operator_settings
 from orchestrator.model.manifest import parse_object
 from orchestrator.model.names import ClusterKey
@@ -219,6 +220,7 @@ def build_station(
     if selection.preview:
         managed.world.specs = files.OneSpec(cluster)
         managed.world.children = _merged_children_lister(managed.world.children, selection.children)
+    managed.beside.inner.use_secrets(secret_names(managed.world.children(cluster)))
     managed.world.on_wait = view.on_wait
     return Station(
         cluster=cluster,

@@ -14,5 +14,6 @@
         users: "{{ credentials_users | default([]) }}"
         object_users: "{{ credentials_object_users | default([]) }}"
         realms: "{{ credentials_realms | default([]) }}"
+        peer_tokens: "{{ credentials_peer_tokens | default([]) }}"
         pipe: "{{ credentials_pipe }}"
       no_log: true

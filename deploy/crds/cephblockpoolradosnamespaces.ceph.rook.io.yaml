@@ -72,12 +72,11 @@ spec:
                         - pool
                         - image
                       nullable: true
-                      description: Whether all images are mirrored, or only chosen ones. This release
-                        does not act on it.
+                      description: Whether all images are mirrored, or only chosen ones.
                     remoteNamespace:
                       type: string
                       nullable: true
-                      description: The namespace in the other cluster. This release does not act on it.
+                      description: The namespace in the other cluster.
                     snapshotSchedules:
                       type: array
                       items:
@@ -87,22 +86,18 @@ spec:
                             type: string
                             nullable: true
                             description: The time between two snapshots, such as `30m`, `24h` or `7d`.
-                              This release does not act on it.
                           path:
                             type: string
                             nullable: true
-                            description: The directory to take snapshots of, in a filesystem. This release
-                              does not act on it.
+                            description: The directory to take snapshots of, in a filesystem.
                           startTime:
                             type: string
                             nullable: true
-                            description: When the schedule begins, in ISO 8601. This release does not
-                              act on it.
+                            description: When the schedule begins, in ISO 8601.
                       nullable: true
-                      description: When mirror snapshots are taken. This release does not act on it.
+                      description: When mirror snapshots are taken.
                   nullable: true
-                  description: Mirroring of the namespace's images to another cluster. This release does
-                    not act on it.
+                  description: Mirroring of the namespace's images to another cluster.
                 name:
                   type: string
                   nullable: true

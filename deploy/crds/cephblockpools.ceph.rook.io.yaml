@@ -153,7 +153,7 @@ spec:
                     enabled:
                       type: boolean
                       nullable: true
-                      description: Asks to mirror the pool. This release does not act on it.
+                      description: Turns mirroring on. `false` turns it off, unless images are still mirrored.
                     mode:
                       type: string
                       enum:
@@ -161,8 +161,7 @@ spec:
                         - image
                         - init-only
                       nullable: true
-                      description: Whether all images are mirrored, or only chosen ones. This release
-                        does not act on it.
+                      description: Whether all images are mirrored, or only chosen ones.
                     peers:
                       type: object
                       properties:
@@ -171,10 +170,9 @@ spec:
                           items:
                             type: string
                           nullable: true
-                          description: The Secrets with the bootstrap tokens of the peers. This release
-                            does not act on it.
+                          description: The Secrets with the bootstrap tokens of the peers.
                       nullable: true
-                      description: The clusters to mirror with. This release does not act on it.
+                      description: The clusters to mirror with.
                     snapshotSchedules:
                       type: array
                       items:
@@ -184,22 +182,18 @@ spec:
                             type: string
                             nullable: true
                             description: The time between two snapshots, such as `30m`, `24h` or `7d`.
-                              This release does not act on it.
                           path:
                             type: string
                             nullable: true
-                            description: The directory to take snapshots of, in a filesystem. This release
-                              does not act on it.
+                            description: The directory to take snapshots of, in a filesystem.
                           startTime:
                             type: string
                             nullable: true
-                            description: When the schedule begins, in ISO 8601. This release does not
-                              act on it.
+                            description: When the schedule begins, in ISO 8601.
                       nullable: true
-                      description: When mirror snapshots are taken. This release does not act on it.
+                      description: When mirror snapshots are taken.
                   nullable: true
-                  description: Mirroring of RBD images to another cluster. This release does not act on
-                    it.
+                  description: Mirroring of RBD images to another cluster.
                 name:
                   type: string
                   enum:
@@ -292,20 +286,20 @@ spec:
                         disabled:
                           type: boolean
                           nullable: true
-                          description: Turns this check off. This release does not act on it.
+                          description: Turns this check off.
                         interval:
                           type: string
                           nullable: true
-                          description: The time between two checks. This release does not act on it.
+                          description: The time between two checks. The default is 60s.
                         timeout:
                           type: string
                           nullable: true
                           description: A time limit for this check. This release does not act on it.
                       nullable: true
-                      description: The check of the mirroring status. This release does not act on it.
+                      description: The check of the mirroring status.
                   x-kubernetes-preserve-unknown-fields: true
                   nullable: true
-                  description: Periodic checks of the pool. This release does not act on it.
+                  description: Periodic checks of the pool.
             status:
               type: object
               properties:

@@ -2136,7 +2136,7 @@ spec:
                               format: int64
                               nullable: true
                               description: Raise this number to rotate the keys. Keys that were never
-                                rotated have generation 1. This release does not act on it.
+                                rotated have generation 1.
                               x-kubernetes-validations:
                                 - rule: self >= oldSelf
                                   message: 'cannot be lowered: keep the present number, or raise it to
@@ -2149,7 +2149,7 @@ spec:
                                 - KeyGeneration
                               nullable: true
                               description: With `KeyGeneration`, keys are rotated when `keyGeneration`
-                                rises. Otherwise they stay. This release does not act on it.
+                                rises. Otherwise they stay.
                             keyType:
                               type: string
                               enum:
@@ -2157,10 +2157,8 @@ spec:
                                 - aes256k
                               nullable: true
                               description: The type of new keys. Kernel clients need Linux 7.0 for `aes256k`.
-                                This release does not act on it.
                           nullable: true
-                          description: The key that peers use for RBD mirroring. This release does not
-                            act on it.
+                          description: The key that peers use for RBD mirroring.
                           x-kubernetes-validations:
                             - rule: has(self.keyGeneration) || !has(oldSelf.keyGeneration)
                               message: 'must keep its keyGeneration: to stop rotating keys, set keyRotationPolicy

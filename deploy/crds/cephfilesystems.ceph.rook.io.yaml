@@ -149,7 +149,8 @@ spec:
                           enabled:
                             type: boolean
                             nullable: true
-                            description: Asks to mirror the pool. This release does not act on it.
+                            description: Turns mirroring on. `false` turns it off, unless images are still
+                              mirrored. This release does not act on it.
                           mode:
                             type: string
                             enum:
@@ -399,7 +400,8 @@ spec:
                         enabled:
                           type: boolean
                           nullable: true
-                          description: Asks to mirror the pool. This release does not act on it.
+                          description: Turns mirroring on. `false` turns it off, unless images are still
+                            mirrored. This release does not act on it.
                         mode:
                           type: string
                           enum:
@@ -1380,7 +1382,8 @@ spec:
                     enabled:
                       type: boolean
                       nullable: true
-                      description: Asks to mirror the filesystem. This release does not act on it.
+                      description: Turns mirroring on. The annotation `ceph-orchestrator/mirrored-directories`
+                        says which directories are copied.
                     peers:
                       type: object
                       properties:
@@ -1389,10 +1392,9 @@ spec:
                           items:
                             type: string
                           nullable: true
-                          description: The Secrets with the bootstrap tokens of the peers. This release
-                            does not act on it.
+                          description: The Secrets with the bootstrap tokens of the peers.
                       nullable: true
-                      description: The clusters to mirror to. This release does not act on it.
+                      description: The clusters to mirror to.
                     snapshotRetention:
                       type: array
                       items:
@@ -1401,16 +1403,13 @@ spec:
                           duration:
                             type: string
                             nullable: true
-                            description: How long the snapshots are kept. This release does not act on
-                              it.
+                            description: How long the snapshots are kept.
                           path:
                             type: string
                             nullable: true
-                            description: The directory whose snapshots are meant. This release does not
-                              act on it.
+                            description: The directory whose snapshots are meant.
                       nullable: true
-                      description: How long scheduled snapshots are kept. This release does not act on
-                        it.
+                      description: How long scheduled snapshots are kept.
                     snapshotSchedules:
                       type: array
                       items:
@@ -1419,23 +1418,19 @@ spec:
                           interval:
                             type: string
                             nullable: true
-                            description: The time between two snapshots, such as `30m`, `24h` or `7d`.
-                              This release does not act on it.
+                            description: The time between two snapshots, such as `1h`, `7d`, `1w` or `1M`.
                           path:
                             type: string
                             nullable: true
-                            description: The directory to take snapshots of, in a filesystem. This release
-                              does not act on it.
+                            description: The directory to take snapshots of, in a filesystem.
                           startTime:
                             type: string
                             nullable: true
-                            description: When the schedule begins, in ISO 8601. This release does not
-                              act on it.
+                            description: When the schedule begins, in ISO 8601.
                       nullable: true
-                      description: When snapshots are taken. This release does not act on it.
+                      description: When snapshots are taken.
                   nullable: true
-                  description: Mirroring of snapshots to another cluster. This release does not act on
-                    it.
+                  description: Mirroring of snapshots to another cluster.
                 preserveFilesystemOnDelete:
                   type: boolean
                   nullable: true
@@ -1459,19 +1454,19 @@ spec:
                         disabled:
                           type: boolean
                           nullable: true
-                          description: Turns this check off. This release does not act on it.
+                          description: Turns this check off.
                         interval:
                           type: string
                           nullable: true
-                          description: The time between two checks. This release does not act on it.
+                          description: The time between two checks. The default is 60s.
                         timeout:
                           type: string
                           nullable: true
                           description: A time limit for this check. This release does not act on it.
                       nullable: true
-                      description: The check of the mirroring status. This release does not act on it.
+                      description: The check of the mirroring status.
                   nullable: true
-                  description: Periodic checks of the filesystem. This release does not act on it.
+                  description: Periodic checks of the filesystem.
             status:
               type: object
               properties:

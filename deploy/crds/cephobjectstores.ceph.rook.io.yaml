@@ -202,7 +202,8 @@ spec:
                         enabled:
                           type: boolean
                           nullable: true
-                          description: Asks to mirror the pool. This release does not act on it.
+                          description: Turns mirroring on. `false` turns it off, unless images are still
+                            mirrored. This release does not act on it.
                         mode:
                           type: string
                           enum:
@@ -1470,7 +1471,8 @@ spec:
                         enabled:
                           type: boolean
                           nullable: true
-                          description: Asks to mirror the pool. This release does not act on it.
+                          description: Turns mirroring on. `false` turns it off, unless images are still
+                            mirrored. This release does not act on it.
                         mode:
                           type: string
                           enum:

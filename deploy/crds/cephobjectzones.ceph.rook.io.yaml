@@ -149,7 +149,8 @@ spec:
                         enabled:
                           type: boolean
                           nullable: true
-                          description: Asks to mirror the pool. This release does not act on it.
+                          description: Turns mirroring on. `false` turns it off, unless images are still
+                            mirrored. This release does not act on it.
                         mode:
                           type: string
                           enum:
@@ -392,7 +393,8 @@ spec:
                         enabled:
                           type: boolean
                           nullable: true
-                          description: Asks to mirror the pool. This release does not act on it.
+                          description: Turns mirroring on. `false` turns it off, unless images are still
+                            mirrored. This release does not act on it.
                         mode:
                           type: string
                           enum:

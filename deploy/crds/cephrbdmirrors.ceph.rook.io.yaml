@@ -73,11 +73,10 @@ spec:
                       items:
                         type: string
                       nullable: true
-                      description: The Secrets with the bootstrap tokens of the peers. This release does
-                        not act on it.
+                      description: The Secrets with the bootstrap tokens of the peers.
                   nullable: true
                   description: Secrets with tokens of other clusters. Each names its pool. Prefer `mirroring.peers`
-                    of the CephBlockPool. This release does not act on it.
+                    of the CephBlockPool.
                 placement:
                   type: object
                   properties:

@@ -19,6 +19,8 @@ from orchestrator.model.objects import Child, Children
 GRANTING = tuple((kind, kind.access) for kind in CHILDREN if kind.access)
 """The kinds that have credentials, each with the function that describes its credentials."""
 
+MIRRORED = tuple((kind, kind.peer_access) for kind in CHILDREN if kind.peer_access)
+
 
 @click.command()
 @click.argument("wanted", metavar="KIND/NAME")
@@ -39,6 +41,11 @@ GRANTING = tuple((kind, kind.access) for kind in CHILDREN if kind.access)
     type=click.Path(dir_okay=False, path_type=Path),
     help="Write the credentials to this file, with mode 0600, instead of printing them.",
 )
+@click.option(
+    "--peer-token",
+    is_flag=True,
+    help="Give the token with which another cluster mirrors this pool or filesystem.",
+)
 @passwords.password_options
 @ending.report_user_errors
 def credentials(  # noqa: PLR0913, PLR0917 - one for each option
@@ -49,6 +56,8 @@ def credentials(  # noqa: PLR0913, PLR0917 - one for each option
     output: str,
     target: Path | None,
     asked: passwords.Asked,
+    *,
+    peer_token: bool,
 ) -> NoReturn:
     """Print what an application needs to reach an object of the manifest, with its key.
 
@@ -57,7 +66,7 @@ def credentials(  # noqa: PLR0913, PLR0917 - one for each option
     The key is only printed, or written to --file. It is in no log or report of this program. In
     Kubernetes an application reads the Secret of the object instead.
     """
-    kind, grant, called = _parse_kind_and_name(wanted)
+    kind, grant, called = _parse_kind_and_name(wanted, MIRRORED if peer_token else GRANTING)
     if target:
         _check_output_path(target, (manifest, *inventories))
     found = reading.manifest(manifest, name, warn=False)
@@ -110,17 +119,19 @@ def _write(target: Path, text: str) -> None:
         raise click.FileError(str(target), error.strerror) from error
 
 
-def _parse_kind_and_name(argument: str) -> tuple[Kind, Granting, str]:
+def _parse_kind_and_name(
+    argument: str, kinds: tuple[tuple[Kind, Granting], ...]
+) -> tuple[Kind, Granting, str]:
     """Parse an argument such as `CephClient/app` into (kind, access function, name).
 
     The kind may have any name that kubectl accepts. The access function describes the credentials
     of this kind.
     """
     word, _, name = argument.partition("/")
-    for kind, grant in GRANTING:
+    for kind, grant in kinds:
         if name and kind.answers_to(word):
             return kind, grant, name
-    known = ", ".join(f"{kind.name}/NAME" for kind, _ in GRANTING)
+    known = ", ".join(f"{kind.name}/NAME" for kind, _ in kinds)
     raise click.UsageError(f"{argument!r} has no credentials; use {known}")
 
 

@@ -18,6 +18,8 @@ def as_text(credentials: Credentials) -> str:
         return as_environment(credentials)
     if access.realm_secret:
         return _inventory_variables(credentials)
+    if access.peer:
+        return credentials.secrets["token"]
     if access.store:
         return _s3_config_file(credentials)
     more = (f"# {name}: {value}" for name, value in access.values.items())
@@ -73,6 +75,8 @@ def as_environment(credentials: Credentials) -> str:
     if credentials.access.realm_secret:
         keys = credentials.secrets.items()
         return _shell_assignments({f"REALM_{name.upper()}": key for name, key in keys})
+    if credentials.access.peer:
+        return _shell_assignments({"CEPH_PEER_TOKEN": credentials.secrets["token"]})
     if credentials.access.store:
         return _shell_assignments(_aws_variables(credentials))
     values = _credential_fields(credentials)
@@ -97,6 +101,8 @@ def _credential_fields(credentials: Credentials) -> dict[str, str]:
         return _aws_variables(credentials)
     if credentials.access.realm_secret:
         return {"realm": credentials.access.user, **credentials.secrets}
+    if credentials.access.peer:
+        return {**credentials.secrets, **credentials.access.values}
     if credentials.access.store:
         own = {"user": credentials.access.user, "store": credentials.access.store}
         return {**own, **credentials.secrets, **credentials.access.values}

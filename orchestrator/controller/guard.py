@@ -37,6 +37,9 @@ class ClusterAnsible(Ansible, Protocol):
         The outcome has no reports about hosts.
         """
 
+    def use_secrets(self, names: frozenset[str]) -> None:
+        """From now on, facts and runs also get these Secrets, which child resources name."""
+
     def health(self) -> Mapping[str, Any] | None:
         """Ask Ceph for its state. Returns None if there is no cluster yet.
 

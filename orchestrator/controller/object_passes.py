@@ -164,6 +164,7 @@ class ObjectPasses:
             if one.phase != Phase.DELETING:
                 self._write_status(one, states.deleting_state(one.kind, one.child))
         wanted = Objects(cluster=cluster, children=tuple(one.child for one in valid))
+        managed.beside.inner.use_secrets(beside.secret_names(wanted.children))
         facts = turns.mark_daemons_for_upgrade(
             cluster.spec, managed.beside.facts(), cluster.annotations
         )
@@ -197,7 +198,9 @@ class ObjectPasses:
             return WAITING_SECONDS
         if key_generations.is_rotating(facts, "mds", "rgw"):  # no event tells of its end
             return WAITING_SECONDS
-        return RESYNC_SECONDS if phases <= {Phase.READY} and gone == [True] * deleted else None
+        polls = (one.kind.poll_seconds(one.child) or RESYNC_SECONDS for one in (*valid, *free))
+        again = min(polls, default=RESYNC_SECONDS)
+        return again if phases <= {Phase.READY} and gone == [True] * deleted else None
 
     def _with_fresh_context(
         self, cluster: CephCluster, *groups: Sequence[Found]

@@ -27,17 +27,19 @@ _POOL = (
 )
 _MIRRORING = ("mirroring.enabled", "mirroring.mode")
 """The mode only matters if mirroring is enabled, and then the plan names the whole section."""
+_SCHEDULE = _field_paths("mirroring.snapshotSchedules[]", "interval", "path", "startTime")
+_MIRRORED = ("mirroring.enabled", "mirroring.peers.secretNames", *_SCHEDULE)
+_MIRROR_CHECK = _field_paths("statusCheck.mirror", "disabled", "interval")
 _POD = ("annotations", "labels", "priorityClassName")
 _PROBE = ("disabled", "probe")
 
 BLOCK_POOL = FieldEffects(
-    everywhere=(*_POOL, "application", "enableRBDStats", "name"),
-    in_plan=_MIRRORING,
+    everywhere=(*_POOL, "application", "enableRBDStats", "name", *_MIRRORED, "mirroring.mode"),
+    in_pods=_MIRROR_CHECK,
 )
 RADOS_NAMESPACE = FieldEffects(
-    everywhere=("blockPoolName", "name"),
+    everywhere=("blockPoolName", "name", "mirroring.mode", "mirroring.remoteNamespace", *_SCHEDULE),
     in_pods=("clusterID",),
-    in_plan=("mirroring",),
 )
 CLIENT = FieldEffects(
     everywhere=(
@@ -53,11 +55,14 @@ FILESYSTEM = FieldEffects(
         *_field_paths("metadataPool", *_POOL, "name"),
         *_field_paths("metadataServer", "activeCount", "activeStandby", "placement", "resources"),
         *_field_paths("metadataServer", "cacheMemoryLimitFactor", "cacheMemoryRequestFactor"),
+        *_MIRRORED,
+        *_field_paths("mirroring.snapshotRetention[]", "duration", "path"),
         "preserveFilesystemOnDelete",
         "preservePoolNames",
         "preservePoolsOnDelete",
     ),
     in_pods=(
+        *_MIRROR_CHECK,
         *_field_paths("metadataServer", *_POD),
         *_field_paths("metadataServer.livenessProbe", *_PROBE),
         *_field_paths("metadataServer.startupProbe", *_PROBE),
@@ -65,7 +70,6 @@ FILESYSTEM = FieldEffects(
     in_plan=(
         *_field_paths("dataPools[]", *_MIRRORING),
         *_field_paths("metadataPool", *_MIRRORING),
-        "mirroring.enabled",
     ),
     given={"dataPools[].application": "cephfs", "metadataPool.application": "cephfs"},
 )

@@ -5,11 +5,12 @@ from dataclasses import replace
 from itertools import chain
 from typing import Any, TypeVar
 
+from orchestrator.kinds.mirroring import changes as mirroring
 from orchestrator.kinds.pools.placement_groups import Budget
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.facts import Facts
 from orchestrator.model.manifest.kind import Kind
-from orchestrator.model.objects import Objects
+from orchestrator.model.objects import Children, Objects
 from orchestrator.model.plan import ObjectPlan, ObjectStep, OsdStep, Plan, Reason, Step
 
 Name = TypeVar("Name", bound=str)
@@ -61,6 +62,12 @@ def _insert_step(object_step: ObjectStep, steps: tuple[Step, ...]) -> tuple[Step
     return (*steps[:place], object_step, *steps[place:])
 
 
+def secret_names(children: Children) -> frozenset[str]:
+    """The Secrets whose values the roles need for these resources."""
+    kinds = {kind.name: kind for kind in CHILDREN}
+    return frozenset(name for one in children for name in kinds[one.key.kind].secrets(one))
+
+
 def plan_each_kind(wanted: Objects, facts: Facts) -> list[ObjectPlan]:
     """One plan for each kind that occurs in the manifests, ordered as in the table of kinds."""
     return [_plan_kind(kind, wanted, facts) for kind in CHILDREN if wanted.of(kind.name)]
@@ -74,12 +81,15 @@ def merge_into_step(kind_plans: Sequence[ObjectPlan], cluster_plan: Plan) -> Obj
     changes = tuple(chain.from_iterable(one.changes for one in kind_plans))
     if not changes or cluster_plan.admin_host is None:
         return None
+    roles = _merge_variables(one.roles for one in kind_plans)
+    if mirroring.ROLE in roles:  # it needs what the roles of several kinds make, so it comes last
+        roles[mirroring.ROLE] = roles.pop(mirroring.ROLE)
     return ObjectStep(
         changes=changes,
         fsid=cluster_plan.fsid,
         mons=cluster_plan.mons,
         admin_host=cluster_plan.admin_host,
-        roles=_merge_variables(one.roles for one in kind_plans),
+        roles=roles,
         hosts=_merge_variables(one.hosts for one in kind_plans),
     )
 

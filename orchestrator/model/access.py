@@ -24,6 +24,7 @@ class Access:
     - `realm_secret`: the name of the Secret with the keys, if `user` is a realm
     - `values`: other values that the application needs, such as the name of a `pool`
     - `variables`: for a bucket claim, the environment variables that go with the two keys
+    - `peer`: which token for a mirror peer is read instead of the user's key
     - `example`: a command that works with these credentials
     - `problem`: why the resource is not usable yet, and how to fix that; if set, all other fields
       are empty
@@ -35,6 +36,7 @@ class Access:
     realm_secret: str = ""
     values: Mapping[str, str] = field(default_factory=dict)
     variables: Mapping[str, str] = field(default_factory=dict)
+    peer: Mapping[str, str] = field(default_factory=dict)
     example: str = ""
     problem: str = ""
 
@@ -43,6 +45,8 @@ class Access:
         """The Ansible variable that asks the playbook `credentials.yml` for this user's keys."""
         if self.realm_secret:
             return {"credentials_realms": [self.user]}
+        if self.peer:
+            return {"credentials_peer_tokens": [{"name": self.user, **self.peer}]}
         if self.store:
             return {
                 "credentials_object_users": [{"name": self.user, "store": self.store, **self.realm}]

@@ -18,6 +18,7 @@ from orchestrator.model.adoption import HostAdoption, RunningOption
 from orchestrator.model.daemon_types import (
     DaemonType as DaemonType,  # noqa: PLC0414 - who reads facts has it from here
 )
+from orchestrator.model.mirroring import Mirrored
 from orchestrator.model.names import DaemonName, Fsid, HostName, OsdId
 from orchestrator.model.packages import Packages, Policy
 from orchestrator.model.upgrade import Upgrade
@@ -665,6 +666,7 @@ class Cluster:
     - `intents`: records of work that takes longer than one run, by "topic/name"; None if unknown
     - `made`: our records of RGW users and other created resources that the mons cannot list; maps
       kind and name to a hash of the settings; None if unknown
+    - `mirroring`: the state of each mirroring that we have set up, by names such as `pool/images`
     """
 
     fsid: Fsid
@@ -693,6 +695,7 @@ class Cluster:
     locks: tuple[Lock, ...] = ()
     intents: Mapping[str, Mapping[str, Any]] | None = None
     made: Mapping[str, str] | None = None
+    mirroring: Mapping[str, Mirrored] = field(default_factory=dict)
     status: Mapping[str, Any] = field(default_factory=dict)
     versions: Mapping[str, Any] = field(default_factory=dict)
     df: Mapping[str, Any] = field(default_factory=dict)

@@ -26,6 +26,9 @@ STATUS_FIELDS = {
 CSI_USER = "client.csi-rbd-node"
 """All CSI users are rotated together, so one of them stands for all."""
 
+PEER_USER = "client.rbd-mirror-peer"
+"""The user in the token with which other clusters mirror pools."""
+
 
 def wanted_generation(policy: KeyPolicy) -> int:
     asked = policy.key_generation if policy.key_rotation_policy == "KeyGeneration" else FIRST
@@ -70,6 +73,12 @@ def group_status(facts: Facts, group: str) -> Mapping[str, Any]:
     return record(facts, group) or inherited or {"keyGeneration": FIRST}
 
 
+def peer_status(facts: Facts) -> Mapping[str, Any]:
+    """Return the `status.cephx` entry for the key of mirror peers, which Rook may have rotated."""
+    inherited = facts.cephx_status.get("rbdMirrorPeer")
+    return record(facts, f"client/{PEER_USER}") or inherited or {"keyGeneration": FIRST}
+
+
 def csi_users(entities: Iterable[str], base: str) -> dict[int, str]:
     """Map each key generation to its Ceph user `<base>.<generation>`, oldest first.
 
@@ -85,6 +94,8 @@ def cluster_status(facts: Facts) -> dict[str, Any]:
         return {}
     groups = {field: dict(group_status(facts, group)) for group, field in STATUS_FIELDS.items()}
     types = {one.entity: one.key_type for one in facts.cluster.auth}
+    if PEER_USER in types:
+        groups["rbdMirrorPeer"] = dict(peer_status(facts))
     return {"cephx": {**facts.cephx_status, **groups, **_csi_status(facts, types)}}
 
 

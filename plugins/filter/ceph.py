@@ -229,6 +229,19 @@ def with_secrets(
     return [{**one, "value": _value(one, secrets), "secret": True} for one in settings]
 
 
+def peer_tokens(
+    mirrored: Iterable[Mapping[str, Any]], secrets: Mapping[str, Mapping[str, Any]]
+) -> list[dict[str, str]]:
+    """Return the `tokens` argument of `ceph_mirroring`. A secret without a token is left out."""
+    names = {peer["secret"] for one in mirrored for peer in one.get("peers") or ()}
+    return [
+        {"secret": name, "token": str(one["token"]), "direction": str(one.get("direction", ""))}
+        for name in sorted(names)
+        for one in [secrets.get(name) or {}]
+        if one.get("token")
+    ]
+
+
 def secret_value(secret: Mapping[str, str] | None, secrets: Mapping[str, Mapping[str, Any]]) -> str:
     """Return the value for a secret reference (`{name, key}`), or "" if the reference is None."""
     return _text(secrets[secret["name"]][secret["key"]]) if secret else ""
@@ -340,6 +353,7 @@ class FilterModule:
             "lowest_rank_last": lowest_rank_last,
             "mon_host": mon_host,
             "mon_members": mon_members,
+            "peer_tokens": peer_tokens,
             "present_mons": present_mons,
             "monmap_arguments": monmap_arguments,
             "owned_by_nobody": owned_by_nobody,

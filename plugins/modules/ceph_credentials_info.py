@@ -44,6 +44,24 @@ options:
     type: list
     elements: str
     default: []
+  peer_tokens:
+    description: Tokens for peers that mirror with this cluster. One without its user is left out.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      name:
+        description: The name of the token in the result.
+        type: str
+        required: true
+      filesystem:
+        description: The filesystem. Without it, the token is the one for all pools.
+        type: str
+        default: ""
+      namespace:
+        description: The namespace of the CephCluster, which Rook expects in the token for pools.
+        type: str
+        default: ""
   lenient:
     description: Whether to leave out users of object stores that have no key, and not to fail.
     type: bool
@@ -83,6 +101,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
     cluster,
+    mirror_tokens,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
@@ -128,6 +147,9 @@ def _read(module: AnsibleModule) -> dict[str, Any]:
     with cluster.connect(module.params) as client:
         found = read_cephx_keys(client, module.params["users"])
         found.update(realm_keys.by_realm(client, module.params["realms"]))
+        for one in module.params["peer_tokens"]:
+            if token := mirror_tokens.read_own(client, one["filesystem"], one["namespace"]):
+                found[one["name"]] = {"token": token}
     for one in module.params["object_users"]:
         found.update(_s3_keys_by_user(one, lenient=module.params["lenient"]))
     return {"changed": False, "credentials": found}
@@ -151,6 +173,17 @@ def main() -> None:
                 },
             },
             "realms": {"type": "list", "elements": "str", "default": []},
+            "peer_tokens": {
+                "type": "list",
+                "elements": "dict",
+                "default": [],
+                "no_log": False,
+                "options": {
+                    "name": {"type": "str", "required": True},
+                    "filesystem": {"type": "str", "default": ""},
+                    "namespace": {"type": "str", "default": ""},
+                },
+            },
             "lenient": {"type": "bool", "default": False},
             "pipe": {"type": "str", "default": ""},
         },

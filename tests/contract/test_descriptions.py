@@ -53,9 +53,9 @@ def test_explain_has_the_text_of_the_manual_and_the_default():
         (CEPH_CLUSTER, "spec.healthCheck.livenessProbe", True),
         (CEPH_CLUSTER, "spec.mon.floatingMon", False),
         (CEPH_CLUSTER, "spec.security.cephx.daemon.keyType", True),
-        (CEPH_CLUSTER, "spec.security.cephx.rbdMirrorPeer.keyType", False),
+        (CEPH_CLUSTER, "spec.security.cephx.rbdMirrorPeer.keyType", True),
         (BLOCK_POOL, "spec.replicated", True),
-        (BLOCK_POOL, "spec.statusCheck", False),
+        (BLOCK_POOL, "spec.statusCheck.mirror.timeout", False),
     ],
 )
 def test_explain_says_if_a_field_has_no_effect(kind, path, has_effect):

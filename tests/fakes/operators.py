@@ -76,6 +76,9 @@ class Scripted:
         extra = {**variables.extra, **lock, "lock_release_hosts": ["all"]}
         return self.machines.apply(replace(variables, extra=extra))
 
+    def use_secrets(self, names: frozenset[str]) -> None:
+        del names
+
     def release(self, variables: Variables) -> Outcome:
         return self.machines.release(variables)
 

@@ -117,6 +117,7 @@ class ClusterRunner:
             environment=environment,
         )
         self._soon: list[HostName] = []
+        self._more_secrets: frozenset[str] = frozenset()
         self._disks = Disks(
             lambda: self._api, self._cluster_object, canceled, settings, lambda: self._discovery_api
         )
@@ -187,6 +188,10 @@ class ClusterRunner:
             return replace(
                 reports.failed_outcome(variables.playbook, str(error)), canceled=canceled()
             )
+
+    def use_secrets(self, names: frozenset[str]) -> None:
+        """From now on, facts and runs also get these Secrets, which child resources name."""
+        self._more_secrets = names
 
     def at_work(self) -> AbstractContextManager[None]:
         """Within this block, steps share the pods that give access to the disks."""
@@ -420,7 +425,8 @@ class ClusterRunner:
         )
 
     def _secrets(self) -> manifest_secrets.Values:
-        return manifest_secrets.read(self._cluster_object()["spec"], self._api.secret)
+        spec = self._cluster_object()["spec"]
+        return manifest_secrets.read(spec, self._api.secret, self._more_secrets)
 
     def _nodes(self) -> tuple[nodes.Node, ...]:
         return nodes.read(self._api.nodes(), self._settings)

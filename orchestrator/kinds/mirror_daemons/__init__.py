@@ -5,6 +5,7 @@ from functools import partial
 
 from orchestrator.kinds.mirror_daemons import planning
 from orchestrator.kinds.mirror_daemons.spec import MirrorSpec, MirrorStatus, RbdMirrorSpec
+from orchestrator.kinds.mirroring import peers
 from orchestrator.model import key_generations
 from orchestrator.model.daemon_types import DaemonType
 from orchestrator.model.manifest import resource_rules
@@ -45,7 +46,8 @@ RBD_MIRROR = replace(
     short_names=("cephrbdm",),
     about="The daemons that copy images from another cluster into this one (rbd-mirror).",
     spec=RbdMirrorSpec,
-    effects=replace(_EFFECTS, everywhere=(*_EFFECTS.everywhere, "count")),
+    effects=replace(_EFFECTS, everywhere=(*_EFFECTS.everywhere, "count", "peers.secretNames")),
+    secrets=peers.daemon_secrets,
     phases={"Failure": "Failed"},
 )
 

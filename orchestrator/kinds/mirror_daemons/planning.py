@@ -8,6 +8,7 @@ from orchestrator.kinds import pod_daemons
 from orchestrator.kinds.mirror_daemons import on_hosts
 from orchestrator.kinds.mirror_daemons.on_hosts import HostDaemons, Work
 from orchestrator.kinds.mirror_daemons.spec import MirrorSpec, RbdMirrorSpec
+from orchestrator.kinds.mirroring.peers import daemon_reasons
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.names import HostName, ObjectKey
 from orchestrator.model.objects import Child, Objects
@@ -31,7 +32,8 @@ def plan(kind: DaemonType, wanted: Objects, facts: Facts) -> ObjectPlan:
     else:
         daemons = HostDaemons(kind=kind, spec=child.spec, cluster=wanted.cluster.spec, facts=facts)
         found = _plan_hosts(daemons)
-    return replace(found, blocked=(*refused, *found.blocked))
+    unused = daemon_reasons(child, wanted, facts) if kind is DaemonType.RBD_MIRROR else ()
+    return replace(found, blocked=(*refused, *found.blocked, *unused))
 
 
 def _refusal(child: Child[MirrorSpec], first: str) -> Reason:

@@ -63,6 +63,10 @@ class Kind:
     - `plan`: plans what the objects need; without it, they are read and checked, but have no effect
     - `on_hosts_alone`: objects have an effect on hosts, but not yet in Kubernetes
     - `access`: how an application reaches an object, for `orchestrator credentials`
+    - `peer_access`: the same for `--peer-token`: how another cluster mirrors an object
+    - `secrets`: the Secrets in the cluster's namespace whose values the roles need for an object
+    - `polled`: fields of the status that only a fresh look gives; a change of them makes no Event
+    - `poll_seconds`: how often the operator looks again for these fields; None for never
     - `remove`: plans what must be removed from Ceph when an object is deleted; without it, nothing
       is removed, and objects get no finalizer
     - `made`: lists objects that we created; on hosts, only these can be deleted
@@ -111,6 +115,10 @@ class Kind:
     plan: Planning | None = None
     on_hosts_alone: bool = False
     access: Granting | None = None
+    peer_access: Granting | None = None
+    secrets: Callable[[Child[Any]], tuple[str, ...]] = lambda _child: ()
+    polled: tuple[str, ...] = ()
+    poll_seconds: Callable[[Child[Any]], float | None] = lambda _child: None
     remove: Removing | None = None
     made: Made | None = None
     called: Callable[[Child[Any]], str] = lambda child: child.key.name

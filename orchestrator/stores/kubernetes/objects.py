@@ -216,7 +216,7 @@ class Objects:
         )
 
     def put(self, found: Found, state: State) -> bool:
-        """Write the state into the object's status. Returns whether this changed the status.
+        """Write the state into the object's status. Returns whether it has news.
 
         Nothing is written if the object was edited since it was read, because the state belongs to
         the old spec.
@@ -235,7 +235,7 @@ class Objects:
             after = self._status(found, state, before)
             if after == before:
                 return current
-            written = True
+            written = _without(after, found.kind.polled) != _without(before, found.kind.polled)
             whole = {**current, "status": after}
             return self.connection.replace(found.asked, whole, subresource="status")
 
@@ -250,6 +250,7 @@ class Objects:
             )
             if not resource.kind.is_external(resource.child.spec):
                 before = {**resource.kind.first_status, **before}
+        before = _without(before, resource.kind.polled)
         status = states.build_status(state, before, resource.generation, self.now())
         status["phase"] = resource.kind.phases.get(status["phase"], status["phase"])
         if before.get("phase") == resource.kind.lasting_phase and not resource.deleting:
@@ -335,3 +336,7 @@ def _parse_resource(raw: Object, prepared: children.Object, cluster: CephCluster
         warnings="; ".join(map(str, warnings)),
         cluster_namespace=cluster.key.namespace,
     )
+
+
+def _without(status: Mapping[str, Any], names: tuple[str, ...]) -> dict[str, Any]:
+    return {name: value for name, value in status.items() if name not in names}

@@ -29,6 +29,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     intents,
     locks,
     made_objects,
+    mirror_view,
     pools,
     retirement_checks,
     spare_osds,
@@ -61,6 +62,7 @@ REQUESTS = "request states"
 GROWN = "grown osds"
 MADE = "made objects"
 INTENTS = "intents"
+MIRRORING = "mirroring"
 OWNED = f"config-key get {owned.KEY}"
 _REFUSED = (errno.EACCES, errno.EPERM, errno.ENOENT)
 _LOST = (errno.ETIMEDOUT, errno.EPIPE, errno.ENOTCONN)
@@ -151,6 +153,7 @@ def run_queries(
     )
     if grown:
         questions[GROWN] = lambda: grown_osds.query(client, answers.get("mgr dump"))
+    questions[MIRRORING] = lambda: mirror_view.query(client, answers, timeout)
     for command, question in questions.items():
         if time.monotonic() > until:
             errors.append(f"{command}: not asked, the cluster is too slow")
@@ -418,5 +421,6 @@ _SECTIONS: Mapping[str, tuple[tuple[str, ...], Any]] = {
     "auth": (("auth ls",), describe_users),
     "locks": ((_LOCKS,), lock_holders),
     "intents": ((INTENTS,), intents.parse),
+    "mirroring": ((MIRRORING,), pass_through),
     "made": ((MADE,), made_objects.parse_records),
 }
