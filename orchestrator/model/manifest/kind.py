@@ -124,7 +124,6 @@ class Kind:
     called: Callable[[Child[Any]], str] = lambda child: child.key.name
     needed_by: Mapping[str, str] = field(default_factory=dict)
     contents: str = ""
-    secrets: Callable[[Child[Any]], tuple[str, ...]] = lambda _child: ()
     replicas: str = ""
     is_external: Callable[[Any], bool] = lambda _spec: False
     reported: Reported = lambda _child, _facts: {}
