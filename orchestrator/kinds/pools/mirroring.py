@@ -15,7 +15,8 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import ObjectPlan, Reason
 
-Pool, Namespace = Child[BlockPoolSpec], Child[NamespaceSpec]
+Pool = Child[BlockPoolSpec]
+Namespace = Child[NamespaceSpec]
 _POOLS, _NAMESPACES = "CephBlockPool", "CephBlockPoolRadosNamespace"
 _INIT_ONLY = "init-only"
 
