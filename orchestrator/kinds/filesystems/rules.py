@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from orchestrator.kinds.filesystems import snapshots
 from orchestrator.kinds.filesystems.spec import FilesystemMirroring, FilesystemSpec, NamedPool
 from orchestrator.kinds.pools import rules as pools
+from orchestrator.kinds.pools.spec import StatusCheck
 from orchestrator.model.daemon_types import DaemonType
 from orchestrator.model.manifest import resource_rules
 from orchestrator.model.manifest.problems import Finding, Path
@@ -103,7 +104,7 @@ def _warn_mirroring(spec: FilesystemSpec) -> Iterator[Finding]:
     named = section.peers and section.peers.secret_names
     if not section.enabled and (named or section.snapshot_schedules):
         yield Finding(("mirroring",), "has no effect, as it is not enabled", "add enabled: true")
-    if not section.enabled and spec.status_check.mirror.model_fields_set:
+    if not section.enabled and spec.status_check != StatusCheck():
         yield Finding(("statusCheck",), "has no effect, as mirroring is not enabled", "remove it")
     scheduled = {one["path"] for one in snapshots.schedules(section)}
     for index, one in enumerate(section.snapshot_retention):

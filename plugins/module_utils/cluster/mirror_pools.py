@@ -172,6 +172,18 @@ class _Peers(mirror_steps.Peers):
             raise HostError(f"the direction in the Secret {secret} must be rx-only or rx-tx")
         return {**token, "site": token["fsid"]}
 
+    def check_sites(self, sites: set[str]) -> None:
+        """rbd-mirror deletes each copy whose image the peer lacks, such as a rebuilt cluster."""
+        ours = self.record.listed("peers")
+        known = {self.record.values.get("last_site"), *(one["site"] for one in ours)}
+        if sites <= known or set(self.uuids()) - {one["uuid"] for one in ours}:
+            return  # beside a peer of somebody else, Ceph imports only that peer's token
+        if copy := next(_copies(self.name), None):
+            raise HostError(
+                f"the token is from a new peer, and Ceph would delete copies such as {copy} that "
+                "this peer lacks. Run `rbd mirror image promote --force` for each copy first"
+            )
+
     def uuids(self) -> list[str]:
         return [str(one["uuid"]) for one in self._listed()]
 
@@ -204,6 +216,16 @@ class _Peers(mirror_steps.Peers):
         if peer["direction"] not in (direction, "rx-tx"):
             _run(self.session, "peer", "set", self.name, peer["uuid"], "direction", "rx-tx")
         return str(peer["uuid"])
+
+
+def _copies(pool: str) -> Iterator[str]:
+    """Yield the images of a pool and its namespaces that are mirrored and not primary."""
+    for place in (pool, *(f"{pool}/{one}" for one in pool_removal.namespaces(pool))):
+        if query(place, "info")["mode"] not in (DISABLED, INIT_ONLY):
+            listed = pool_removal.rbd("mirror", "pool", "status", "--verbose", place)["images"]
+            for image in (f"{place}/{one['name']}" for one in listed):
+                if not pool_removal.rbd("info", image)["mirroring"]["primary"]:
+                    yield image
 
 
 def _import(argv: Sequence[str], wanted: Entry) -> None:

@@ -53,6 +53,8 @@ class Session:
             try:
                 answer = self.client.command(prefix, target="mgr", **arguments)
             except CephError as error:  # noqa: PERF203 - it is tried again
+                if self.check and _is_not_ready(error):
+                    return {}  # the real run turns the module on first
                 self._until = self._until or time.monotonic() + _PATIENCE_SECONDS
                 if not _is_not_ready(error) or time.monotonic() > self._until:
                     raise
@@ -91,11 +93,16 @@ class Peers(ABC):
     def remove(self, uuid: str) -> None:
         """Remove a peer from Ceph."""
 
+    def check_sites(self, sites: set[str]) -> None:  # noqa: B027 - not each kind needs it
+        """Raise HostError if peers at these sites would do harm."""
+
     def keep(self, wanted: Sequence[Entry]) -> None:
         """A peer without a token stays as it is. No peer is removed then: it may be that one."""
         tokens = {one["secret"]: self.parse(one) for one in wanted if one["token"]}
+        sites = {token["site"] for token in tokens.values()}
+        self.check_sites(sites)
         if len(tokens) == len(wanted):
-            self._remove_others({token["site"] for token in tokens.values()})
+            self._remove_others(sites)
         for one in wanted:
             if one["token"]:
                 self._import(one, tokens[one["secret"]])
@@ -119,4 +126,5 @@ class Peers(ABC):
         if any({**noted, "uuid": uuid} in listed for uuid in self.uuids()):
             return
         others = [one for one in listed if one["secret"] != wanted["secret"]]
-        self.record.write(peers=[*others, {**noted, "uuid": self.add(wanted, token)}])
+        peers = [*others, {**noted, "uuid": self.add(wanted, token)}]
+        self.record.write(peers=peers, last_site=token["site"])

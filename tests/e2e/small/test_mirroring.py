@@ -213,7 +213,7 @@ def test_mirroring_by_hand_is_not_changed_without_words(east: SmallCluster) -> N
 
 
 @pytest.mark.long
-def test_a_new_key_reaches_the_peer_with_a_new_token(
+def test_a_token_with_a_new_key_is_imported_but_not_that_of_another_cluster(
     east: SmallCluster, west: SmallCluster, tokens: dict[str, dict[str, str]]
 ) -> None:
     manifest = west.write_manifest([POOL])
@@ -224,12 +224,13 @@ def test_a_new_key_reaches_the_peer_with_a_new_token(
     rotating.write_text(yaml.safe_dump_all([cluster, *others]))
     checked(west.orchestrator("run", "-f", str(rotating)))
     token = peer_token(west, "CephBlockPool/vms", [POOL])
-    east.write_inventory(ceph_secrets={"west-vms": {"token": "broken"}})
+    rebuilt = json.dumps(json.loads(base64.b64decode(token)) | {"fsid": "rebuilt"}).encode()
+    east.write_inventory(ceph_secrets={"west-vms": {"token": base64.b64encode(rebuilt).decode()}})
     refused = east.orchestrator("run", documents=[SENDING_POOL])
     east.write_inventory(ceph_secrets={"west-vms": {"token": token}})
     east.run([SENDING_POOL])
 
     (peer,) = _info(east, "vms --all")["peers"]
-    assert "has no token of a pool" in " ".join(refused.text.split())
+    assert "would delete copies such as vms/disk" in " ".join(refused.text.split())
     assert token != tokens["west-vms"]["token"]
     assert peer["key"] == west.ssh("ceph auth get-key client.rbd-mirror-peer")

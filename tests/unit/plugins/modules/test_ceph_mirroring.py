@@ -27,13 +27,15 @@ class Rbd:
     def __init__(self) -> None:
         self.info = {"mode": "image", "peers": [{"uuid": "u"}]}
         self.states: dict[str, int] = {}
+        self.images: list[dict[str, str]] = []
         self.changes: list[str] = []
 
     def run(self, argv, _seconds):
         words = " ".join(argv[1:])
         answers = {
             "mirror pool info": self.info,
-            "mirror pool status": {"summary": {"states": self.states}},
+            "mirror pool status": {"summary": {"states": self.states}, "images": self.images},
+            "info": {"mirroring": {"primary": False}},
             "namespace ls": [],
         }
         for prefix, answer in answers.items():
@@ -130,6 +132,12 @@ def test_a_bad_token_is_named_by_its_secret_and_removes_no_peer(run, rbd, record
     records[f"mirroring/{IMAGES}"] = {**OURS, "peers": [PEER]}
     message = with_peer(run, **given)["msg"]
     assert (words in message, given["token"] in message, rbd.changes) == (True, False, [])
+
+
+def test_copies_are_not_given_to_another_peer(run, rbd, records):
+    records[f"mirroring/{IMAGES}"], rbd.images = {**OURS, "peers": [PEER]}, [{"name": "disk"}]
+    message = with_peer(run, token=token(fsid="rebuilt"))["msg"]
+    assert ("would delete copies such as images/disk" in message, rbd.changes) == (True, [])
 
 
 def test_a_peer_that_does_not_answer_fails_at_once(run):
