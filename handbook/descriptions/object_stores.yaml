@@ -172,3 +172,13 @@ kinds.object_stores.user_spec.Capabilities:
   userInfoWithoutKeys: Admin access to users, without their keys.
   users: Admin access to users, including their keys.
   zone: Admin access to the zone's settings.
+
+kinds.object_stores.account_spec.AccountSpec:
+  accountID: The account's id, which is `RGW` and 17 digits. Without it the account gets one. It cannot change.
+  name: The account's name in Ceph. By default it is `metadata.name`.
+  rootUser: The user who may do everything in the account.
+  store: The name of a CephObjectStore. It cannot change.
+
+kinds.object_stores.account_spec.RootUser:
+  displayName: The root user's name for people and in policies. By default it is `root-NAME`.
+  skipCreate: The account gets no root user. If it already has the one that was made for it, that user is deleted.

@@ -40,6 +40,10 @@ options:
         description: The user's name for people. By default it is the id.
         type: str
         default: ""
+      account_id:
+        description: The account of a new user. A user never moves into an account or out of it.
+        type: str
+        default: ""
       caps:
         description: Rights to administer the store, such as C(buckets=read).
         type: dict
@@ -93,6 +97,84 @@ options:
       zone:
         description: The zone, if the store serves a zone of a realm with several sites.
         type: str
+  accounts:
+    description: The accounts that the object stores must have. They need Ceph 19 or newer.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      name:
+        description: Our name for the account.
+        type: str
+        required: true
+      store:
+        description: The object store.
+        type: str
+        required: true
+      realm:
+        description: The realm, if it is not named after the store. Empty for Ceph's default.
+        type: str
+      zonegroup:
+        description: The zone group, if it is not named after the store. Empty for Ceph's default.
+        type: str
+      zone:
+        description: The zone, if the store serves a zone of a realm with several sites.
+        type: str
+      id:
+        description: The account's id, which is C(RGW) and 17 digits.
+        type: str
+        required: true
+      root_user:
+        description: The id of its root user.
+        type: str
+        required: true
+      display_name:
+        description: The account's name in Ceph. By default it is I(name).
+        type: str
+        default: ""
+      root_display_name:
+        description: The root user's name for people. Without it, the account has no root user.
+        type: str
+        default: ""
+      record:
+        description: A text that is stored in the cluster. Later runs compare it to notice changes.
+        type: str
+        default: ""
+      take_over:
+        description: Whether to change an account that somebody else created.
+        type: bool
+        default: false
+  removed_accounts:
+    description: Accounts that are deleted. One with buckets or users stays, and the module fails.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      name:
+        description: Our name for the account.
+        type: str
+        required: true
+      store:
+        description: The object store.
+        type: str
+        required: true
+      realm:
+        description: The realm, if it is not named after the store. Empty for Ceph's default.
+        type: str
+      zonegroup:
+        description: The zone group, if it is not named after the store. Empty for Ceph's default.
+        type: str
+      zone:
+        description: The zone, if the store serves a zone of a realm with several sites.
+        type: str
+      id:
+        description: The account's id, which is C(RGW) and 17 digits.
+        type: str
+        required: true
+      root_user:
+        description: The id of its root user.
+        type: str
+        required: true
 attributes:
   diff_mode:
     description: It shows the commands.
@@ -140,7 +222,10 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import user_commands
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import (
+    accounts,
+    user_commands,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping
@@ -157,6 +242,7 @@ _USER: dict[str, dict[str, Any]] = {
     "zonegroup": {"type": "str"},
     "zone": {"type": "str"},
     "display_name": {"type": "str", "default": ""},
+    "account_id": {"type": "str", "default": ""},
     "caps": {"type": "dict", "default": {}},
     "operations": {"type": "str", "default": object_users.EVERY},
     "max_buckets": {"type": "int", "default": 1000},
@@ -166,6 +252,12 @@ _USER: dict[str, dict[str, Any]] = {
     "take_over": {"type": "bool", "default": False},
 }
 _REMOVED = {name: _USER[name] for name in ("name", "store", "realm", "zonegroup", "zone")}
+_REMOVED_ACCOUNT = {**_REMOVED, "id": _USER["name"], "root_user": _USER["name"]}
+_ACCOUNT = {
+    **_REMOVED_ACCOUNT,
+    **{name: _USER[name] for name in ("display_name", "record", "take_over")},
+    "root_display_name": _USER["display_name"],
+}
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
@@ -184,6 +276,10 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         pools = {
             str(pool["pool_name"]): pool["pool"] for pool in client.command("osd dump")["pools"]
         }
+        for account in module.params["accounts"]:
+            if problems := list(_keep_account(module, client, account, pools, done)):
+                failures += problems
+                foreign.append({"name": account["root_user"], "store": account["store"]})
         for user in wanted:
             try:
                 failures += _ensure_user(client, user, pools, done, check=module.check_mode)
@@ -196,7 +292,43 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             for user in module.params["removed"]
             for failure in _remove_user(client, user, pools, done, check=module.check_mode)
         ]
+        for account in module.params["removed_accounts"]:
+            failures += _keep_account(module, client, {**account, "absent": True}, pools, done)
     return commands.result_or_fail(module, done, failures, foreign=foreign)
+
+
+def _keep_account(
+    module: AnsibleModule,
+    client: CephClient,
+    account: Mapping[str, Any],
+    pools: Mapping[str, int],
+    command_log: list[str],
+) -> Iterator[str]:
+    """Create, update or remove one account. Yield a message if that fails."""
+    key, there = (
+        f"{account['store']}/{account['name']}",
+        pools.get(object_stores.meta_pool(account)),
+    )
+    subject = f"account {account['name']} of object store {account['store']}"
+    check, absent = module.check_mode, account.get("absent")
+    if there is None:
+        yield from () if check or absent else [f"{subject}: there is no such object store"]
+        return
+    record = made_objects.Record(client, accounts.KIND, key, there, check=check)
+    leaving = [one["name"] for one in module.params["removed"] if check]
+    try:
+        for words in (
+            accounts.removal(account, leaving) if absent else accounts.plan(account, record)
+        ):
+            if not check:
+                user_commands.run(account, words)
+            command_log.append(_format_command(account, words))
+        if absent and not check:
+            made_objects.delete_record(client, accounts.KIND, key)
+        elif account.get("record"):
+            record.write(account["record"])
+    except (CephError, HostError) as error:
+        yield f"{subject}: {error}"
 
 
 def _ensure_user(
@@ -218,6 +350,11 @@ def _ensure_user(
         yield f"user {name}: there is no object store {store}"
         return
     found = None if there is None else _read_user(user)
+    if found and user["account_id"] not in {"", found.get("account_id")}:
+        raise made_objects.ForeignError(
+            "it exists outside this account. A move into an account cannot be undone, so do it "
+            "with radosgw-admin, or choose another name"
+        )
     record = made_objects.Record(client, KIND, f"{store}/{name}", there or 0, check=check)
     if user["record"]:
         differing = object_users.differences(user, found) if found and not user["take_over"] else []
@@ -245,8 +382,8 @@ def _remove_user(
     """
     name, store = user["name"], user["store"]
     try:
-        if object_stores.meta_pool(user) in pools and _read_user(user) is not None:
-            if buckets := _buckets(user):
+        if object_stores.meta_pool(user) in pools and (found := _read_user(user)) is not None:
+            if not found.get("account_id") and (buckets := _buckets(user)):  # else the account's
                 left = f"buckets: {pool_removal.abbreviate_names(buckets)}"
                 yield f"user {name} of object store {store}: it {pool_removal.NOT_EMPTY}: {left}"
                 return
@@ -295,6 +432,13 @@ def main() -> None:
             **cluster.ARGUMENTS,
             "users": {"type": "list", "elements": "dict", "default": [], "options": _USER},
             "removed": {"type": "list", "elements": "dict", "default": [], "options": _REMOVED},
+            "accounts": {"type": "list", "elements": "dict", "default": [], "options": _ACCOUNT},
+            "removed_accounts": {
+                "type": "list",
+                "elements": "dict",
+                "default": [],
+                "options": _REMOVED_ACCOUNT,
+            },
         },
         supports_check_mode=True,
     )

@@ -24,6 +24,14 @@ def second_site(master_url: str) -> list[dict[str, Any]]:
     return found
 
 
+def account(store: str) -> list[dict[str, Any]]:
+    """The account and its user from the guide for object stores."""
+    found = guides.manifests("object-stores.md")[2:4]
+    for one in found:
+        one["spec"]["store"] = store
+    return found
+
+
 def s3(url: str, access_key: str, secret_key: str) -> Any:
     config = Config(
         read_timeout=20, retries={"total_max_attempts": 1}, s3={"addressing_style": "path"}

@@ -32,7 +32,7 @@ fi"""
 
 
 def manifests() -> str:
-    documents = sites.first_site()
+    documents = [*sites.first_site(), *sites.account("paris-s3")]
     documents[2]["spec"]["preservePoolsOnDelete"] = False
     return yaml.safe_dump_all(documents)
 
@@ -89,6 +89,17 @@ def test_the_store_serves_its_user(built: Site, lab: Cluster) -> None:
     with s3.writing():
         assert "photos" in built.toolbox(*ADMIN, "bucket", "list")
     s3.delete_bucket()
+
+
+def test_an_account_has_the_id_and_the_secret_that_rook_gives_it(built: Site) -> None:
+    account = built.get("cephobjectstoreaccount/sales")
+    uid, status = account["metadata"]["uid"], account["status"]
+    root = json.loads(built.toolbox(*ADMIN, "user", "info", f"--uid={uid}"))
+    assert root["account_id"] == status["accountID"] == f"RGW{int(uid[-12:] + uid[:2], 16):017d}"
+    assert status["rootAccountSecretName"] == "rook-ceph-object-root-user-sales"
+    assert (
+        secret(built, status["rootAccountSecretName"])["SecretKey"] == root["keys"][0]["secret_key"]
+    )
 
 
 def test_a_zone_waits_for_its_store_and_then_goes_with_its_pools(built: Site) -> None:

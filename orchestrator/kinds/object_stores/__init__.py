@@ -1,8 +1,11 @@
-"""The entries for CephObjectStore and CephObjectStoreUser in the table of kinds."""
+"""The entries for CephObjectStore, its users and its accounts in the table of kinds."""
+
+from typing import Any
 
 from orchestrator.kinds import field_effects
 from orchestrator.kinds.object_stores import (
     access,
+    accounts,
     host_removal,
     planning,
     removal,
@@ -12,10 +15,20 @@ from orchestrator.kinds.object_stores import (
     user_removal,
     users,
 )
+from orchestrator.kinds.object_stores.account_spec import AccountSpec, AccountStatus
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.status import ObjectStoreStatus, ObjectStoreUserStatus
 from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
 from orchestrator.model.manifest.kind import Column, Kind
+from orchestrator.model.manifest.support import FieldEffects
+from orchestrator.model.objects import Child
+
+
+def _referred_name(child: Child[Any], field: str) -> object:
+    """The name in a field such as `store`, or in a section such as `zone`."""
+    value = child.spec.model_dump(by_alias=True)[field]
+    return value.get("name") if isinstance(value, dict) else value
+
 
 OBJECT_STORE = Kind(
     name="CephObjectStore",
@@ -56,7 +69,12 @@ OBJECT_STORE = Kind(
     plan=planning.plan,
     remove=removal.plan,
     made=host_removal.created_stores,
-    needed_by={"CephObjectStoreUser": "store", "ObjectBucketClaim": "objectStoreName"},
+    needed_by={
+        "CephObjectStoreAccount": "store",
+        "CephObjectStoreUser": "store",
+        "ObjectBucketClaim": "objectStoreName",
+    },
+    refers_to=_referred_name,
     replicas=".spec.gateway.instances",
     reported=reported.status_fields,
     is_external=reported.is_external,
@@ -78,6 +96,29 @@ OBJECT_STORE_USER = Kind(
     remove=user_removal.plan,
     made=user_removal.created_users,
     called=user_removal.qualified_name,
+    refers_to=_referred_name,
     access=access.user_access,
     reported=secrets.status_fields,
+)
+
+OBJECT_STORE_ACCOUNT = Kind(
+    name=accounts.KIND,
+    blocks_deletion=False,
+    about="An account in an object store: its users own their buckets together, and its root "
+    "user manages them with the IAM API.",
+    spec=AccountSpec,
+    status=AccountStatus,
+    columns=OBJECT_STORE_USER.columns,
+    effects=FieldEffects(
+        everywhere=("accountID", "name", "rootUser.displayName", "rootUser.skipCreate", "store")
+    ),
+    immutable=("store",),
+    phases=OBJECT_STORE_USER.phases,
+    plan=accounts.plan,
+    remove=accounts.plan_removal,
+    made=accounts.created_accounts,
+    called=accounts.qualified_name,
+    needed_by={"CephObjectStoreUser": "accountRef"},
+    access=access.account_access,
+    reported=accounts.status_fields,
 )

@@ -1,6 +1,13 @@
 """How applications reach an object store: with the keys of one of its users."""
 
-from orchestrator.kinds.object_stores import addresses, found_gateways, gateways, planning, users
+from orchestrator.kinds.object_stores import (
+    accounts,
+    addresses,
+    found_gateways,
+    gateways,
+    planning,
+    users,
+)
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
 from orchestrator.model.access import Access
@@ -13,6 +20,20 @@ def user_access(child: Child[ObjectStoreUserSpec], wanted: Objects, facts: Facts
     if not facts.cluster or users.record_key(child) not in users.stored_records(facts.cluster):
         text = f"object store {store} has no user {name} yet; `orchestrator run` makes it"
         return Access(problem=text)
+    return _access(name, store, wanted, facts)
+
+
+def account_access(child: accounts.Account, wanted: Objects, facts: Facts) -> Access:
+    """The access of an account's root user."""
+    record = accounts.records(facts.cluster).get(accounts.qualified_name(child))
+    if child.spec.root_user.skip_create:
+        return Access(problem="it has no root user; remove rootUser.skipCreate")
+    if not (record and record.finished):
+        return Access(problem="the account is not there yet; `orchestrator run` makes it")
+    return _access(record.words[2], child.spec.store, wanted, facts)
+
+
+def _access(name: str, store: str, wanted: Objects, facts: Facts) -> Access:
     found = (one.spec for one in wanted.of(planning.KIND) if one.key.name == store)
     endpoint = next((_endpoint(store, spec, facts) for spec in found), "")
     if not endpoint:

@@ -26,13 +26,10 @@ def plan_secret(
     """
     if not facts.in_kubernetes:
         return Work()
-    name, certificate = user.key.name, options.certificate_secret_name(store.spec)
+    name = user.key.name
     secret = Wanted(
         name=secret_name(user),
-        texts={
-            "Endpoint": endpoint(store),
-            **({"SSLCertSecretName": certificate} if certificate else {}),
-        },
+        texts=public_values(store),
         keys={"AccessKey": f"{name}/access_key", "SecretKey": f"{name}/secret_key"},
         labels={
             "app": "rook-ceph-rgw",
@@ -41,6 +38,15 @@ def plan_secret(
         },
     )
     return user_secrets.plan_secret(user, secret, facts, renewed=renewed)
+
+
+def public_values(store: Child[ObjectStoreSpec]) -> dict[str, str]:
+    """What the Secret of each user says about the store."""
+    certificate = options.certificate_secret_name(store.spec)
+    return {
+        "Endpoint": endpoint(store),
+        **({"SSLCertSecretName": certificate} if certificate else {}),
+    }
 
 
 def endpoint(store: Child[ObjectStoreSpec]) -> str:

@@ -1,11 +1,13 @@
 """Plans the work for CephObjectStoreUsers. Each user waits for its object store."""
 
+import re
 from collections.abc import Iterator, Mapping
 from functools import cache, partial
 from typing import Any
 
 from orchestrator.kinds import sites, takeover
-from orchestrator.kinds.object_stores import found_gateways, planning, secrets
+from orchestrator.kinds.object_stores import accounts, found_gateways, planning, secrets
+from orchestrator.kinds.object_stores.account_spec import IAM_NAME
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
 from orchestrator.kinds.user_secrets import Work
@@ -39,11 +41,16 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     usable = planning.usability_by_store(wanted, facts)
     stores = {one.key.name: one for one in wanted.of(planning.KIND) if one.key.name in usable}
     blocked = {
-        one.key.name: tuple(_blocking_reasons(one, stores.get(one.spec.store), usable, facts))
+        one.key.name: (
+            *_blocking_reasons(one, stores.get(one.spec.store), usable, facts),
+            *_account_obstacles(one, wanted, usable, facts),
+        )
         for one in children
     }
     free = [one for one in children if not blocked[one.key.name]]
-    due = [one for one in free if known.get(record_key(one)) != module_input(one)["record"]]
+    due = [
+        one for one in free if known.get(record_key(one)) != _entry(one, wanted, facts)["record"]
+    ]
     work = [
         (one, secrets.plan_secret(one, stores[one.spec.store], facts, renewed=one in due))
         for one in free
@@ -74,7 +81,7 @@ def _variables(
         if one.entries
     ]
     wanted = [
-        module_input(one)
+        _entry(one, objects, facts)
         | takeover.module_option(one)
         | found_gateways.realm_input(one.spec.store, facts, objects)
         for one in changed_users
@@ -143,7 +150,6 @@ def _blocking_reasons(
         text += f"{child.key.namespace}; add it to allowUsersInNamespaces of the store"
         yield Reason(code="ObjectUserImpossible", message=text)
     fields = {
-        "accountRef": spec.account_ref,
         "keys": spec.keys,
         "opMask: []": spec.op_mask == (),
     }
@@ -153,13 +159,40 @@ def _blocking_reasons(
             yield Reason(code="ObjectUserNotBuilt", message=text)
 
 
+def _account_of(child: Child[ObjectStoreUserSpec], wanted: Objects) -> accounts.Account | None:
+    named = child.spec.account_ref
+    return sites.find(accounts.KIND, named.name, wanted) if named else None
+
+
+def _account_obstacles(
+    child: Child[ObjectStoreUserSpec], wanted: Objects, usable: Mapping[str, bool], facts: Facts
+) -> Iterator[Reason]:
+    spec, user, account = child.spec, f"user {child.key.name}", _account_of(child, wanted)
+    if spec.account_ref is None:
+        return
+    if account is None or account.spec.store != spec.store:
+        text = f"{user}: no manifest describes the account {spec.account_ref.name} of its store"
+        yield Reason(code="ObjectUserImpossible", message=f"{text}; correct spec.accountRef")
+    elif not re.fullmatch(IAM_NAME, spec.display_name or child.key.name, re.ASCII):
+        text = f"{user}: in an account, displayName may only have letters, digits and _ + = , . @ -"
+        yield Reason(code="ObjectUserImpossible", message=text)
+    elif found := list(accounts.blocking_reasons(account, usable, facts)):
+        text = f"{user} waits for its account {account.key.name}"
+        yield Reason(code="ObjectUserWaits", message=text, transient=found[0].transient)
+
+
+def _entry(child: Child[ObjectStoreUserSpec], wanted: Objects, facts: Facts) -> dict[str, Any]:
+    account = _account_of(child, wanted)
+    return module_input(child, accounts.ids(account, facts)[0] if account else "")
+
+
 def _is_namespace_allowed(child: Child[ObjectStoreUserSpec], store: Child[ObjectStoreSpec]) -> bool:
     allowed = store.spec.allow_users_in_namespaces
     own = child.key.namespace
     return own == store.key.namespace or own in allowed or ANY_NAMESPACE in allowed
 
 
-def module_input(child: Child[ObjectStoreUserSpec]) -> dict[str, Any]:
+def module_input(child: Child[ObjectStoreUserSpec], account_id: str = "") -> dict[str, Any]:
     """The user as input for the Ansible module `ceph_object_user`."""
     spec, quotas = child.spec, child.spec.quotas
     caps = spec.capabilities.model_dump(by_alias=True, exclude_none=True)
@@ -177,5 +210,6 @@ def module_input(child: Child[ObjectStoreUserSpec]) -> dict[str, Any]:
         "max_buckets": MOST_BUCKETS if quotas.max_buckets is None else quotas.max_buckets,
         "max_size": NO_LIMIT if size is None else quantities.whole(size),
         "max_objects": NO_LIMIT if objects is None else objects,
+        **({"account_id": account_id} if account_id else {}),
     }
     return {**values, "record": config_hash(**values)}

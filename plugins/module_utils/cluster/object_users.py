@@ -27,7 +27,8 @@ def commands(wanted: Mapping[str, Any], existing: Mapping[str, Any] | None) -> I
     plain = _basic_options(wanted)
     if existing is None:
         values = (f"--{name}={value}" for name, value in plain.items())
-        yield ("user", "create", uid, *values)
+        account = [f"--account-id={wanted['account_id']}"] if wanted.get("account_id") else []
+        yield ("user", "create", uid, *values, *account)
     elif changed := {
         name: value for name, value in plain.items() if _current_value(existing, name) != value
     }:

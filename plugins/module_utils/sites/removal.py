@@ -54,7 +54,7 @@ def refuse_if_needed(admin: Admin, existing_pools: Mapping[str, Raw], *, buckets
     period = Period(admin.find("period", "get") or {})
     if others := period.followers(admin.zone):
         raise HostError(
-            f"zone {admin.zone} is the master of the zones {', '.join(others)}. Promote one of "
+            f"{admin.zone} is the master of the zones {', '.join(others)}. Promote one of "
             "them, or delete them first"
         )
     members = [one["name"] for one in period.group(admin.zonegroup).get("zones") or ()]
@@ -92,10 +92,21 @@ def _leave(admin: Admin, zone: Raw) -> None:
     if keys:
         zones.refresh(admin, period, keys)
         refuse_if_needed(admin, {}, buckets=False)  # it may have been promoted
+    if periods.member(Period(admin.query("period", "get")).group(admin.zonegroup), admin.zone):
+        _commit_without_zone(admin)
+
+
+def _commit_without_zone(admin: Admin) -> None:
+    """Commit a period that lacks this zone.
+
+    For a commit, `radosgw-admin` needs its own zone in the local zone group. So the zone is out of
+    that group only while the new period is drafted.
+    """
     if periods.member(admin.query("zonegroup", "get"), admin.zone):
         admin.change("zonegroup", "remove")
-    if periods.member(Period(admin.query("period", "get")).group(admin.zonegroup), admin.zone):
-        admin.change("period", "update", "--commit")
+    admin.change("period", "update")
+    admin.change("zonegroup", "add")
+    admin.change("period", "commit")
 
 
 def _remove_pools(
@@ -121,9 +132,11 @@ def remove_group(admin: Admin, records: Records, leaving: Collection[str]) -> No
 
 
 def _refuse_local_zones(admin: Admin, groups: Collection[Raw], leaving: Collection[str]) -> None:
-    local = set(admin.names("zone")) - set(leaving)
-    names = [one["name"] for group in groups for one in group["zones"] if one["name"] in local]
-    if names:
+    """A zone whose removal was cut off may be missing in its zone group, but not in the period."""
+    period, local = Period(admin.find("period", "get") or {}), set(admin.names("zone"))
+    both = (*groups, *(period.group(one["name"]) for one in groups))
+    members = {one["name"] for group in both for one in group.get("zones") or ()}
+    if names := sorted((members & local) - set(leaving)):
         raise HostError(f"it has the zones {', '.join(names)} in this cluster. Delete them first")
 
 

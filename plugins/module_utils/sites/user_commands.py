@@ -39,6 +39,10 @@ _REQUESTS: Mapping[tuple[str, ...], tuple[str, str, Mapping[str, str]]] = {
     ("quota", "enable"): ("PUT", "user", {"quota": "", "enabled": "true"}),
     ("quota", "disable"): ("PUT", "user", {"quota": "", "enabled": "false"}),
     ("bucket", "list"): ("GET", "bucket", {}),
+    ("account", "get"): ("GET", "account", {}),
+    ("account", "create"): ("POST", "account", {}),
+    ("account", "modify"): ("PUT", "account", {}),
+    ("account", "rm"): ("DELETE", "account", {}),
 }
 _PARAMETERS = {"caps": "user-caps", "quota-scope": "quota-type"}
 """The options that have another name in the admin API."""
@@ -74,11 +78,17 @@ def read_user(user: Mapping[str, Any]) -> Any:  # noqa: ANN401 - JSON
 
 
 def as_request(words: Sequence[str]) -> tuple[str, str, dict[str, str]] | None:
-    """Translate a command into (method, resource, query). None if it is not about one user."""
+    """Return (method, resource, query) for a command about a user or account, or else None."""
     options = (word.removeprefix("--").partition("=") for word in words[2:])
-    given = {_PARAMETERS.get(name, name): value for name, _, value in options}
+    given = {_PARAMETERS.get(name, name): value if has else "true" for name, has, value in options}
+    if words[0] == "account":
+        given = {name.removeprefix("account-"): value for name, value in given.items()}
     known = _REQUESTS.get(tuple(words[:2]))
-    return (known[0], known[1], {**known[2], **given}) if known and "uid" in given else None
+    return (
+        (known[0], known[1], {**known[2], **given})
+        if known and {"uid", "id"} & set(given)
+        else None
+    )
 
 
 @cache

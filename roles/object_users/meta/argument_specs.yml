@@ -23,6 +23,16 @@ argument_specs:
         type: list
         elements: dict
         default: []
+      object_users_accounts:
+        description: Accounts that object stores must have, with the options of the same module.
+        type: list
+        elements: dict
+        default: []
+      object_users_removed_accounts:
+        description: Accounts that are deleted. One with buckets or users is refused.
+        type: list
+        elements: dict
+        default: []
       object_users_secrets:
         description:
           - In Kubernetes, Secrets from which applications read their keys. Their options are those of the module

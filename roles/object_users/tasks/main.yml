@@ -4,12 +4,14 @@
     fsid: "{{ ceph_fsid | default('') }}"
     users: "{{ object_users_wanted }}"
     removed: "{{ object_users_removed }}"
+    accounts: "{{ object_users_accounts }}"
+    removed_accounts: "{{ object_users_removed_accounts }}"
   register: _object_users_made
   # A user that is refused does not hold up the Secrets of the others: it is told at the end.
   ignore_errors: "{{ object_users_secrets | length > 0 }}"
   delegate_to: "{{ ceph_admin_host | default((groups['mons'] | default([inventory_hostname]))[0]) }}"
   run_once: true
-  when: (object_users_wanted + object_users_removed) | length > 0
+  when: (object_users_wanted + object_users_removed + object_users_accounts + object_users_removed_accounts) | length > 0
   tags: object_users_run
 
 - name: Give applications the keys of their users

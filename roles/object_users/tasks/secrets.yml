@@ -4,7 +4,8 @@
     fsid: "{{ ceph_fsid | default('') }}"
     # A user of somebody else that was not taken over gets no Secret.
     object_users: >-
-      {{ object_users_shown | rejectattr('name', 'in', _object_users_made.foreign | default([]) | map(attribute='name') | list) | list }}
+      {{ object_users_shown
+         | rejectattr('name', 'in', _object_users_made.foreign | default([]) | map(attribute='name') | list) | list }}
     lenient: true
   register: _object_users_keys
   delegate_to: "{{ ceph_admin_host | default((groups['mons'] | default([inventory_hostname]))[0]) }}"

@@ -7,12 +7,13 @@ import copy
 import json
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 import pytest
 import yaml
 
+from tests import guides
 from tests.applications import sites
 from tests.contract.paths import ROOT
 from tests.e2e.site import checked
@@ -24,6 +25,7 @@ REALM = ("CephObjectZoneGroup/europe", "CephObjectRealm/world")
 PARIS = ("CephObjectStore/paris-s3", "CephObjectZone/paris", *REALM)
 BERLIN = ("CephObjectStore/berlin-s3", "CephObjectZone/berlin", *REALM)
 MARIE, OTTO = "CephObjectStoreUser/marie", "CephObjectStoreUser/otto"
+SALES = ("CephObjectStoreAccount/sales", "CephObjectStoreUser/bob")
 PLACES = "/var/log /var/lib/ceph-orchestrator /root /tmp"
 SPY = "/usr/local/bin/radosgw-admin"
 """Notes the arguments of each call in /root, where a test looks for keys."""
@@ -78,8 +80,9 @@ def prepared(east: SmallCluster, west: SmallCluster) -> Iterator[None]:
 
 @pytest.fixture(scope="module")
 def paris(east: SmallCluster) -> Zone:
-    east.run(sites.first_site())
-    return Zone("paris", east, sites.first_site())
+    documents = [*sites.first_site(), *sites.account("paris-s3")]
+    east.run(documents)
+    return Zone("paris", east, documents)
 
 
 @pytest.fixture(scope="module")
@@ -137,6 +140,12 @@ def test_a_user_of_the_second_site_is_made_by_the_master_zone(paris: Zone, berli
         assert sites.once_synced(zone.s3(keys).list_buckets)["Owner"]["ID"] == "otto"
 
 
+def test_an_account_has_its_root_user_and_its_user(paris: Zone) -> None:
+    keys = json.loads(checked(paris.ask("credentials", SALES[0], "-o", "json")))
+    number = paris.admin("user info --uid=bob")["account_id"]
+    assert paris.s3(keys).list_buckets()["Owner"] == {"ID": number, "DisplayName": "sales"}
+
+
 def test_the_keys_of_the_realm_are_in_no_log_and_no_argument(
     paris: Zone, berlin: Zone, realm_keys: dict[str, str]
 ) -> None:
@@ -152,11 +161,9 @@ def test_the_keys_of_the_realm_are_in_no_log_and_no_argument(
 
 
 def test_a_master_zone_with_peers_is_not_deleted(paris: Zone, berlin: Zone) -> None:
-    refused = paris.ask("delete", MARIE, *PARIS, "--yes")
+    refused = paris.ask("delete", MARIE, *SALES, *PARIS, "--yes")
     assert refused.code == 3
-    assert "zone paris: zone paris is the master of the zones berlin" in " ".join(
-        refused.out.split()
-    )
+    assert "zone paris: paris is the master of the zones berlin" in " ".join(refused.out.split())
     assert sorted(paris.endpoints()) == [berlin.name, paris.name]
 
 
@@ -219,12 +226,30 @@ def test_another_zone_is_promoted_as_the_guide_says(
         assert "nothing to do" in checked(old.ask("plan"))
 
 
+@pytest.mark.long
+def test_an_account_of_the_second_site_stays_while_it_has_buckets(
+    paris: Zone, berlin: Zone
+) -> None:
+    account = sites.account("berlin-s3")[0]
+    account["metadata"]["name"], name = "support", "CephObjectStoreAccount/support"
+    site = replace(berlin, documents=[*berlin.documents, account])
+    site.cluster.run(site.documents)
+    client = paris.s3(json.loads(checked(site.ask("credentials", name, "-o", "json"))))
+    client.create_bucket(Bucket="tickets")
+    eventually(lambda: "tickets" in site.admin("bucket list"), pause=2)
+    assert "buckets: [tickets]" in " ".join(site.ask("delete", name, "--yes").out.split())
+    client.delete_bucket(Bucket="tickets")
+    eventually(lambda: "tickets" not in site.admin("bucket list"), pause=2)
+    checked(site.ask("delete", name, "--yes"))
+    assert len(paris.admin("account list")) == 1
+
+
 def test_a_secondary_zone_is_deleted_and_then_the_master(
     paris: Zone, berlin: Zone, marie: dict[str, str]
 ) -> None:
     checked(berlin.ask("delete", OTTO, *BERLIN, "--yes"))
     assert (paris.endpoints(), berlin.pools()) == ({"paris": [paris.url]}, [])
-    assert sorted(paris.admin("user list")) == ["marie", "world-system-user"]
+    assert sorted(paris.admin("user list")) == ["bob", "marie", "root-sales", "world-system-user"]
 
     client = paris.s3(marie)
     assert text_of(client, "gate") == b"from berlin"
@@ -232,7 +257,7 @@ def test_a_secondary_zone_is_deleted_and_then_the_master(
         for one in client.list_objects_v2(Bucket=bucket).get("Contents", ()):
             client.delete_object(Bucket=bucket, Key=one["Key"])
         client.delete_bucket(Bucket=bucket)
-    checked(paris.ask("delete", MARIE, *PARIS, "--yes"))
+    checked(paris.ask("delete", MARIE, *SALES, *PARIS, "--yes"))
     kept = paris.pools()
     assert len(kept) == 7
     for zone in (paris, berlin):
@@ -240,3 +265,31 @@ def test_a_secondary_zone_is_deleted_and_then_the_master(
         assert re.findall("world|europe|paris|berlin", left) == []
     sure = "--yes-i-really-really-mean-it"
     paris.cluster.ssh("; ".join(f"ceph osd pool rm {name} {name} {sure}" for name in kept))
+
+
+@pytest.mark.long
+def test_a_deleted_zone_comes_back_in_shared_pools(east: SmallCluster) -> None:
+    """The realm's period still names the deleted zone as its master."""
+    first, shared = sites.first_site(), guides.manifests(sites.PAGE)[10:13]
+    first[2]["spec"]["preservePoolsOnDelete"] = False
+    east.run(first[:3])
+    checked(east.orchestrator("delete", PARIS[1], "--yes", documents=first[:3]))
+
+    cold = {"name": "cold", "metadataPoolName": "s3-meta", "dataPoolName": "s3-data"}
+    shared[2]["spec"]["sharedPools"]["poolPlacements"] = [cold]
+    zone = Zone("paris", east, [*first[:2], *shared, *first[3:]])
+    east.run(zone.documents)
+    client = zone.s3(zone.admin("user info --uid=marie")["keys"][0])
+    places = {"warm": "europe", "cold": "europe:cold"}
+    for bucket, place in places.items():
+        client.create_bucket(Bucket=bucket, CreateBucketConfiguration={"LocationConstraint": place})
+        client.put_object(Bucket=bucket, Key="tower", Body=b"from paris")
+    stored = east.ssh("rados --pool s3-data ls --all | cut -f1").split()
+    assert (sorted(stored), zone.pools()) == (["paris.buckets.data", "paris.cold.data"], [])
+
+    for bucket in places:
+        client.delete_object(Bucket=bucket, Key="tower")
+        client.delete_bucket(Bucket=bucket)
+    checked(zone.ask("delete", MARIE, *PARIS, "--yes"))
+    for name in ("s3-meta", "s3-data"):
+        east.ssh(f"ceph osd pool rm {name} {name} --yes-i-really-really-mean-it")

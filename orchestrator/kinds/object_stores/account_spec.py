@@ -1,0 +1,38 @@
+"""The fields of a CephObjectStoreAccount, and its status."""
+
+from typing import Annotated
+
+from pydantic import Field
+
+from orchestrator.model.spec.base import Int64, Section, matching
+
+IAM_NAME = r"[\w+=,.@-]+"
+"""Policies name the users of an account by their display names, so these have few characters."""
+_NAME = matching(
+    "[a-zA-Z0-9 ._-]+", "has other characters", "use letters, digits, spaces and . _ -"
+)
+_ID = matching(r"RGW\d{17}", "must be RGW and 17 digits", "correct it, or remove it")
+_SHOWN = matching(IAM_NAME, "has other characters", "use letters, digits and _ + = , . @ -")
+
+
+class RootUser(Section):
+    display_name: Annotated[str, Field(min_length=1, max_length=64), _SHOWN] | None = None
+    skip_create: bool = False
+
+
+class AccountSpec(Section):
+    """An account: its users own their buckets together, and its root user manages them."""
+
+    store: Annotated[str, Field(min_length=1, max_length=253)]
+    account_id: Annotated[str, Field(min_length=20, max_length=20), _ID] | None = Field(
+        default=None, alias="accountID"
+    )
+    name: Annotated[str, Field(min_length=1, max_length=2048), _NAME] | None = None
+    root_user: RootUser = RootUser()
+
+
+class AccountStatus(Section):
+    account_id: str = Field(default="", alias="accountID")
+    observed_generation: Int64 = 0
+    phase: str = ""
+    root_account_secret_name: str = ""

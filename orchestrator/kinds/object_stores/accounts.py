@@ -1,0 +1,187 @@
+"""Plans the work for CephObjectStoreAccounts, and their removal."""
+
+import hashlib
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from orchestrator.kinds import sites, takeover, user_secrets
+from orchestrator.kinds.object_stores import found_gateways, planning, secrets
+from orchestrator.kinds.object_stores.account_spec import AccountSpec
+from orchestrator.kinds.sites import Record
+from orchestrator.kinds.user_secrets import Wanted, Work
+from orchestrator.model import kube_names
+from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.planning.options.records import config_hash
+
+KIND = "CephObjectStoreAccount"
+ROLE = "object_users"
+UNKNOWN = Reason(
+    code="ObjectUsersUnknown",
+    message="Ceph did not tell which accounts there are, so none is made or changed",
+    transient=True,
+)
+_LONGEST_DISPLAY_NAME = 64
+
+Account = Child[AccountSpec]
+
+
+def qualified_name(account: Account) -> str:
+    return f"{account.spec.store}/{account.key.name}"
+
+
+def records(cluster: Cluster | None) -> dict[str, Record]:
+    """Our records by `<store>/<name>`. Their words are a hash, the id, and the root user's id."""
+    pools = {pool.name: str(pool.id) for pool in (cluster.pools if cluster else None) or ()}
+    found = {}
+    for key, stored in ((cluster.made if cluster else None) or {}).items():
+        (kind, _, name), (text, _, pool) = key.partition("/"), stored.rpartition("-")
+        if kind == KIND and pool == pools.get(sites.meta_pool(name.partition("/")[0], cluster)):
+            own = text.removeprefix(takeover.TAKEN)
+            found[name] = Record(tuple(own.split("/")), taken=own != text)
+    return found
+
+
+def ids(account: Account, facts: Facts) -> tuple[str, str]:
+    """The ids of an account and of its root user. In Kubernetes they are those that Rook gives."""
+    if record := records(facts.cluster).get(qualified_name(account)):
+        return record.words[1], record.words[2]
+    if facts.in_kubernetes and account.uid:
+        digits, root = account.uid[-12:] + account.uid[:2], account.uid
+    else:
+        digits = hashlib.sha256(qualified_name(account).encode()).hexdigest()[:14]
+        root = f"root-{account.key.name}"
+    return account.spec.account_id or f"RGW{int(digits, 16):017d}", root
+
+
+def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
+    """The plan for all CephObjectStoreAccounts."""
+    usable = planning.usability_by_store(wanted, facts)
+    children = [one for one in wanted.of(KIND) if not one.deleting]
+    blocked = {one.key: tuple(blocking_reasons(one, usable, facts)) for one in children}
+    changes: list[Change] = []
+    variables: dict[str, list[Any]] = {}
+    for account in (one for one in children if not blocked[one.key]):
+        own, more = _plan_account(account, wanted, facts)
+        changes += own
+        for name in filter(more.get, more):
+            variables.setdefault(name, []).extend(more[name])
+    return ObjectPlan(
+        changes=tuple(changes),
+        roles={ROLE: variables} if variables else {},
+        blocked=tuple(reason for reasons in blocked.values() for reason in reasons),
+    )
+
+
+def blocking_reasons(
+    account: Account, usable: Mapping[str, bool], facts: Facts
+) -> Iterator[Reason]:
+    spec, subject = account.spec, f"account {account.key.name}"
+    if facts.cluster and (facts.cluster.made is None or facts.cluster.pools is None):
+        yield UNKNOWN
+    elif spec.store not in usable:
+        text = f"{subject}: no manifest describes its object store {spec.store}; correct spec.store"
+        yield Reason(code="ObjectUserImpossible", message=text)
+    elif not usable[spec.store]:
+        text = f"{subject} waits for its object store {spec.store}"
+        yield Reason(code="ObjectUserWaits", message=text, transient=True)
+    elif spec.account_id not in {None, known := ids(account, facts)[0]}:
+        text = f"{subject} has the id {known}, which cannot change; write it in spec.accountID"
+        yield Reason(code="ObjectUserImpossible", message=text)
+
+
+def _plan_account(
+    account: Account, wanted: Objects, facts: Facts
+) -> tuple[list[Change], dict[str, list[Any]]]:
+    place = {"store": account.spec.store}
+    place |= found_gateways.realm_input(account.spec.store, facts, wanted)
+    entry = {**_module_input(account, facts), **place, **takeover.module_option(account)}
+    changes = list(_changes(account, entry["record"], facts))
+    secret = _plan_secret(account, wanted, facts, renewed=bool(changes))
+    shown = secret.entries and entry["root_display_name"]
+    return [*changes, *secret.changes], {
+        "object_users_accounts": [entry] if changes else [],
+        "object_users_secrets": list(secret.entries),
+        "object_users_shown": [{"name": entry["root_user"], **place}] if shown else [],
+    }
+
+
+def _module_input(account: Account, facts: Facts) -> dict[str, Any]:
+    name, root = account.key.name, account.spec.root_user
+    number, user = ids(account, facts)
+    shown = root.display_name or f"root-{name}"[:_LONGEST_DISPLAY_NAME]
+    values = {
+        "display_name": account.spec.name or name,
+        "root_display_name": "" if root.skip_create else shown,
+    }
+    record = f"{config_hash(**values)}/{number}/{user}"
+    return {"name": name, "id": number, "root_user": user, **values, "record": record}
+
+
+def _subject(account: Account) -> str:
+    return f"account {account.key.name} of object store {account.spec.store}"
+
+
+def _changes(account: Account, record: str, facts: Facts) -> Iterator[Change]:
+    stored = records(facts.cluster).get(qualified_name(account))
+    if not (stored and stored.finished):
+        reason = f"it was not made by this manifest yet; {takeover.if_exists_message(account)}"
+        yield Change(action=Action.CREATE, subject=_subject(account), reason=reason)
+    elif stored.text != record:
+        reason = "its description changed"
+        yield Change(action=Action.UPDATE, subject=_subject(account), reason=reason)
+
+
+def _secret_name(account: Account) -> str:
+    return f"rook-ceph-object-root-user-{account.key.name}"
+
+
+def _plan_secret(account: Account, wanted: Objects, facts: Facts, *, renewed: bool) -> Work:
+    store = sites.find(planning.KIND, account.spec.store, wanted)
+    if not facts.in_kubernetes or store is None or account.spec.root_user.skip_create:
+        return user_secrets.plan_removal(account, facts)
+    user = ids(account, facts)[1]
+    secret = Wanted(
+        name=_secret_name(account),
+        texts=secrets.public_values(store),
+        keys={"AccessKey": f"{user}/access_key", "SecretKey": f"{user}/secret_key"},
+        labels={
+            "cephObjectStoreAccountName": kube_names.label_value(account.key.name),
+            "cephObjectStoreName": kube_names.label_value(store.key.name),
+            "cephObjectStoreNamespace": store.key.namespace,
+        },
+    )
+    return user_secrets.plan_secret(account, secret, facts, renewed=renewed)
+
+
+def status_fields(account: Account, facts: Facts) -> Mapping[str, Any]:
+    record = records(facts.cluster).get(qualified_name(account))
+    owned = user_secrets.owned_secrets(account, facts)
+    return {
+        **({"accountID": record.words[1]} if record else {}),
+        "rootAccountSecretName": _secret_name(account) if owned else "",
+    }
+
+
+def plan_removal(account: Account, facts: Facts) -> ObjectPlan:
+    """The plan that removes an account. The Ansible role refuses one with buckets or users."""
+    cluster, store = facts.cluster, account.spec.store
+    if cluster is None or cluster.made is None or cluster.pools is None:
+        return ObjectPlan(blocked=(UNKNOWN,))
+    if qualified_name(account) not in records(cluster):
+        return ObjectPlan()
+    number, user = ids(account, facts)
+    entry = {"name": account.key.name, "store": store, "id": number, "root_user": user}
+    entry |= found_gateways.realm_input(store, facts)
+    reason = "applications with the keys of its root user lose their access"
+    change = Change(action=Action.REMOVE, subject=_subject(account), reason=reason)
+    return ObjectPlan(changes=(change,), roles={ROLE: {"object_users_removed_accounts": [entry]}})
+
+
+def created_accounts(facts: Facts) -> Iterator[Account]:
+    for qualified, record in records(facts.cluster).items():
+        store, _, name = qualified.partition("/")
+        if not record.taken:
+            yield Child(key=ObjectKey(KIND, facts.namespace, name), spec=AccountSpec(store=store))

@@ -1,0 +1,86 @@
+"""Creates, changes and removes an account of an object store, with its root user."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    made_objects,
+    object_users,
+    pool_removal,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import user_commands
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterator, Mapping
+
+    Raw = Mapping[str, Any]
+    Words = tuple[str, ...]
+
+KIND = "CephObjectStoreAccount"
+
+
+def plan(account: Raw, record: made_objects.Record) -> list[Words]:
+    """List the commands that make the account. Raise ForeignError if it belongs to others."""
+    found, root = _read(account)
+    words = list(_commands(account, found, root))
+    refused = [] if account["take_over"] else [" ".join(one) for one in words]
+    if account["record"] and found:
+        record.claim(exists=True, differences=refused)
+    elif account["record"]:
+        record.write(f"{made_objects.NEW}/{account['record'].partition('/')[2]}")
+    return words
+
+
+def _commands(account: Raw, found: Raw | None, root: Raw | None) -> Iterator[Words]:
+    own, uid = f"--account-id={account['id']}", f"--uid={account['root_user']}"
+    title = account["display_name"] or account["name"]
+    if not found or found["name"] != title:
+        yield ("account", "modify" if found else "create", own, f"--account-name={title}")
+    shown = f"--display-name={account['root_display_name']}"
+    if not account["root_display_name"]:
+        yield from [("user", "rm", uid)] if root else ()
+    elif not root:
+        yield ("user", "create", uid, shown, own, "--account-root")
+    elif root["display_name"] != account["root_display_name"]:
+        yield ("user", "modify", uid, shown)
+
+
+def removal(account: Raw, leaving: Collection[str]) -> list[Words]:
+    """List the commands that remove the account. Raise HostError if it has buckets or users.
+
+    `leaving` are the users that the same task removes. In check mode they still exist.
+    """
+    found, root = _read(account)
+    own = f"--account-id={account['id']}"
+    for noun in ("bucket", "user") if found else ():
+        answer = user_commands.query(account, (noun, "list", own))
+        listed = answer.get("keys", answer.get("buckets")) if isinstance(answer, dict) else answer
+        going = {account["root_user"], *leaving} if noun == "user" else set()
+        if left := [str(one) for one in listed or () if one not in going]:
+            names = pool_removal.abbreviate_names(left)
+            raise HostError(f"it {pool_removal.NOT_EMPTY}: {noun}s: [{names}]")
+    words: list[Words] = [("user", "rm", f"--uid={account['root_user']}")] if root else []
+    return [*words, ("account", "rm", own)] if found else words
+
+
+def _read(account: Raw) -> tuple[Raw | None, Raw | None]:
+    """Read the account and its root user. The user has keys, so nobody must see it."""
+    found = _find(account, ("account", "get", f"--account-id={account['id']}"))
+    root = _find(account, ("user", "info", f"--uid={account['root_user']}"))
+    if root and root.get("account_id") != account["id"]:
+        raise HostError(f"the user {account['root_user']} exists, and is not its root user")
+    return found, root
+
+
+def _find(account: Raw, words: Words) -> Raw | None:
+    try:
+        found: Raw = user_commands.query(account, words)
+    except HostError as error:
+        if object_users.UNKNOWN in str(error) or ": rc 2: " in str(error):
+            return None
+        raise
+    return found
