@@ -41,6 +41,7 @@ ZONE_GROUP = Kind(
     spec=ZoneGroupSpec,
     status=SiteStatus,
     columns=_COLUMNS,
+    refusals=rules.GROUP_REFUSALS,
     effects=FieldEffects(everywhere=("realm",)),
     phases=_PHASES,
     plan=realms.plan_groups,

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 from orchestrator.kinds.object_stores import rules as stores
 from orchestrator.kinds.object_stores import shared_pools, zone_pools
-from orchestrator.kinds.zones.spec import RealmSpec, ZoneSpec
+from orchestrator.kinds.zones.spec import RealmSpec, ZoneGroupSpec, ZoneSpec
 from orchestrator.model.manifest.problems import Finding
 from orchestrator.model.manifest.rule import Rule
 
@@ -62,10 +62,24 @@ def _warn_unused_pools(spec: ZoneSpec) -> Iterator[Finding]:
         yield Finding((name,), "makes no pool, because the zone uses sharedPools", "remove it")
 
 
+def _check_realm(spec: ZoneGroupSpec) -> Iterator[Finding]:
+    if not spec.realm:
+        yield Finding(("realm",), "must not be empty", "write the name of a CephObjectRealm")
+
+
+def _check_group(spec: ZoneSpec) -> Iterator[Finding]:
+    if not spec.zone_group:
+        yield Finding(
+            ("zoneGroup",), "must not be empty", "write the name of a CephObjectZoneGroup"
+        )
+
+
+GROUP_REFUSALS: tuple[Rule[ZoneGroupSpec], ...] = (Rule(_check_realm, ("realm",)),)
 ZONE_WARNINGS: tuple[Rule[ZoneSpec], ...] = (*stores.POOL_WARNINGS, Rule(_warn_unused_pools))
 REALM_REFUSALS: tuple[Rule[RealmSpec], ...] = (Rule(_check_pull, ("pull.**",)),)
 ZONE_REFUSALS: tuple[Rule[ZoneSpec], ...] = (
     *stores.POOL_REFUSALS,
+    Rule(_check_group, ("zoneGroup",)),
     Rule(_check_shared_names, ("sharedPools.**",)),
     Rule(_check_placements, ("sharedPools.**",)),
     Rule(_check_endpoints, ("customEndpoints.**",)),

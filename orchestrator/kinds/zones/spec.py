@@ -1,6 +1,6 @@
 """The fields of CephObjectRealm, CephObjectZoneGroup and CephObjectZone, and their status."""
 
-from orchestrator.kinds.object_stores.spec import SharedPools, Text
+from orchestrator.kinds.object_stores.spec import SharedPools
 from orchestrator.kinds.pools.spec import PoolSpec
 from orchestrator.model.crd.status import Condition
 from orchestrator.model.spec.base import Int64, Section
@@ -20,13 +20,13 @@ class RealmSpec(Section):
 class ZoneGroupSpec(Section):
     """A zone group: all zones in it have the same objects."""
 
-    realm: Text
+    realm: str
 
 
 class ZoneSpec(Section):
     """A zone: one cluster's copy of the objects. Pools that it does not describe must exist."""
 
-    zone_group: Text
+    zone_group: str
     custom_endpoints: tuple[str, ...] = ()
     data_pool: PoolSpec = PoolSpec()
     metadata_pool: PoolSpec = PoolSpec()

@@ -1,0 +1,51 @@
+"""What is planned for the accounts of object stores, and for their users."""
+
+import pytest
+
+from orchestrator.kinds import leaving
+from tests.applications import sites as guide
+from tests.unit.kinds.object_stores.test_object_store_planning import POOLS, SMALLEST
+from tests.unit.kinds.test_site_planning import CLUSTER_PLAN, objects, planned, seen
+
+STORE = {"kind": "CephObjectStore", "metadata": {"name": "objects"}, "spec": SMALLEST}
+KEY, NUMBER = "CephObjectStoreAccount/objects/sales", "RGW00000000000000001"
+META = next(pool.id for pool in POOLS if pool.name == "objects.rgw.meta")
+
+
+def variables(documents, made=()):
+    return planned([STORE, *documents], seen(*POOLS, made=made)).steps[0].roles["object_users"]
+
+
+def test_a_user_gets_the_id_of_its_account_in_the_same_run():
+    found = variables(guide.account("objects"))
+    (account,), (user,) = found["object_users_accounts"], found["object_users_wanted"]
+    assert (account["root_user"], account["root_display_name"]) == ("root-sales", "root-sales")
+    assert (user["account_id"], len(account["id"])) == (account["id"], 20)
+
+
+def test_an_account_that_matches_its_record_is_left_alone():
+    (account,) = variables(guide.account("objects"))["object_users_accounts"]
+    made = {KEY: f"{account['record']}-{META}"}
+    assert "object_users_accounts" not in variables(guide.account("objects"), made)
+
+
+@pytest.mark.parametrize(
+    ("index", "change", "words"),
+    [
+        (0, {"accountID": "RGW00000000000000002"}, f"has the id {NUMBER}, which cannot change"),
+        (1, {"accountRef": {"name": "other"}}, "no manifest describes the account other"),
+        (1, {"displayName": "Bob B"}, "displayName may only have"),
+    ],
+)
+def test_what_could_not_work_is_refused(index, change, words):
+    documents = guide.account("objects")
+    documents[index]["spec"] |= change
+    facts = seen(*POOLS, made={KEY: f"hash/{NUMBER}/root-sales-{META}"})
+    assert words in planned([STORE, *documents], facts).blocked[0].message
+
+
+def test_an_account_is_needed_by_its_user():
+    made = {KEY: f"hash/{NUMBER}/root-sales-{META}", "CephObjectStoreUser/objects/bob": f"x-{META}"}
+    wanted = objects(guide.account("objects"))
+    plan = leaving.plan_deletion(wanted.children[:1], wanted, seen(*POOLS, made=made), CLUSTER_PLAN)
+    assert "is needed by CephObjectStoreUser/objects/bob" in plan.blocked[0].message

@@ -1,0 +1,52 @@
+"""A zone in shared pools gets Rook's names, and never loses the place of its data."""
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import layouts
+
+from orchestrator.kinds.object_stores import shared_pools
+from orchestrator.kinds.object_stores.spec import SharedPools
+
+OWN = {"index_pool": "paris.rgw.buckets.index", "storage_classes": {}}
+NEW = {
+    "name": "paris",
+    "domain_root": "paris.rgw.meta:root",
+    "placement_pools": [{"key": "default-placement", "val": OWN}],
+}
+COLD = {"name": "cold", "metadataPoolName": "m", "dataPoolName": "slow"}
+
+
+def layout(**more):
+    shared = {"metadataPoolName": "m", "dataPoolName": "d", **more}
+    return shared_pools.layout("paris", SharedPools.model_validate(shared))
+
+
+def data_pools(zone):
+    return {
+        one["key"]: one["val"]["storage_classes"]["STANDARD"]["data_pool"]
+        for one in zone["placement_pools"]
+    }
+
+
+def test_a_used_zone_gets_another_placement_and_keeps_one_that_left_the_manifest():
+    zone = layouts.in_zone(NEW, layout(), used=False)
+    assert (zone["domain_root"], "dedup_pool" in zone) == ("m:paris.meta.root", False)
+    zone = layouts.in_zone(zone, layout(poolPlacements=(COLD,)), used=True)
+    assert data_pools(zone) == {
+        "cold": "slow:paris.cold.data",
+        "default-placement": "d:paris.buckets.data",
+    }
+    assert layouts.in_zone(zone, layout(), used=True) == zone
+
+
+@pytest.mark.parametrize("after", [{}, layout(metadataPoolName="n"), layout(dataPoolName="e")])
+def test_a_used_zone_does_not_move_to_other_pools(after):
+    with pytest.raises(HostError, match="would not find it"):
+        layouts.in_zone(layouts.in_zone(NEW, layout(), used=False), after, used=True)
+
+
+def test_a_used_zone_with_its_own_pools_does_not_move_to_shared_ones():
+    with pytest.raises(HostError, match=r"it has data in paris\.rgw\.meta:root"):
+        layouts.in_zone(NEW, layout(), used=True)
