@@ -15,6 +15,7 @@ resources:
   - crds/cephobjectzonegroups.ceph.rook.io.yaml
   - crds/cephobjectzones.ceph.rook.io.yaml
   - crds/cephobjectstores.ceph.rook.io.yaml
+  - crds/cephobjectstoreaccounts.ceph.rook.io.yaml
   - crds/cephobjectstoreusers.ceph.rook.io.yaml
   - crds/objectbucketclaims.objectbucket.io.yaml
   - crds/objectbuckets.objectbucket.io.yaml

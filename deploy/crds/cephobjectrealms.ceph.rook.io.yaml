@@ -58,6 +58,7 @@ spec:
                   nullable: true
                   description: Copies the realm from another cluster. It needs the keys of the realm in
                     the Secret `NAME-keys`.
+              nullable: true
             status:
               type: object
               properties:

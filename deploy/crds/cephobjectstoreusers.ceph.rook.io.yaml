@@ -56,10 +56,9 @@ spec:
                       pattern: ^([a-zA-Z0-9 ._-]+)$
                       minLength: 1
                       maxLength: 2048
-                      description: The name of a CephObjectStoreAccount. This release does not act on
-                        it.
+                      description: The name of a CephObjectStoreAccount.
                   nullable: true
-                  description: The account that the user belongs to. This release does not act on it.
+                  description: The account that the user belongs to.
                 capabilities:
                   type: object
                   properties:

@@ -49,7 +49,6 @@ spec:
               properties:
                 realm:
                   type: string
-                  minLength: 1
                   description: The name of a CephObjectRealm. It cannot change.
             status:
               type: object

@@ -570,28 +570,24 @@ spec:
                           dataNonECPoolName:
                             type: string
                             nullable: true
-                            description: A replicated pool for the records of multipart uploads. This
-                              release does not act on it.
+                            description: A replicated pool for the records of multipart uploads.
                           dataPoolName:
                             type: string
                             minLength: 1
-                            description: The pool for the storage class STANDARD. This release does not
-                              act on it.
+                            description: The pool for the storage class STANDARD.
                           default:
                             type: boolean
                             nullable: true
-                            description: Marks the target for buckets that name none. This release does
-                              not act on it.
+                            description: Marks the target for buckets that name none.
                           metadataPoolName:
                             type: string
                             minLength: 1
-                            description: The pool for bucket indexes. This release does not act on it.
+                            description: The pool for bucket indexes.
                           name:
                             type: string
                             pattern: ^([a-zA-Z0-9._/-]+)$
                             minLength: 1
-                            description: The name of the placement target. This release does not act on
-                              it.
+                            description: The name of the placement target.
                           storageClasses:
                             type: array
                             maxItems: 10
@@ -604,20 +600,16 @@ spec:
                                 dataPoolName:
                                   type: string
                                   minLength: 1
-                                  description: The pool for objects of this storage class. This release
-                                    does not act on it.
+                                  description: The pool for objects of this storage class.
                                 name:
                                   type: string
                                   pattern: ^([a-zA-Z0-9._/-]+)$
                                   minLength: 1
-                                  description: The name of the S3 storage class. This release does not
-                                    act on it.
+                                  description: The name of the S3 storage class.
                             nullable: true
-                            description: More S3 storage classes of this target. This release does not
-                              act on it.
+                            description: More S3 storage classes of this target.
                       nullable: true
-                      description: The placement targets from which a new bucket can choose. This release
-                        does not act on it.
+                      description: The placement targets from which a new bucket can choose.
                     preserveRadosNamespaceDataOnDelete:
                       type: boolean
                       nullable: true
@@ -627,7 +619,6 @@ spec:
                   description: Existing pools that several zones share.
                 zoneGroup:
                   type: string
-                  minLength: 1
                   description: The name of a CephObjectZoneGroup. It cannot change.
             status:
               type: object

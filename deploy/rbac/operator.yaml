@@ -36,6 +36,7 @@ rules:
       - cephfilesystems
       - cephfilesystemsubvolumegroups
       - cephobjectrealms
+      - cephobjectstoreaccounts
       - cephobjectstores
       - cephobjectstoreusers
       - cephobjectzonegroups
@@ -57,6 +58,7 @@ rules:
       - cephfilesystems/status
       - cephfilesystemsubvolumegroups/status
       - cephobjectrealms/status
+      - cephobjectstoreaccounts/status
       - cephobjectstores/status
       - cephobjectstoreusers/status
       - cephobjectzonegroups/status
@@ -78,6 +80,7 @@ rules:
       - cephfilesystems/finalizers
       - cephfilesystemsubvolumegroups/finalizers
       - cephobjectrealms/finalizers
+      - cephobjectstoreaccounts/finalizers
       - cephobjectstores/finalizers
       - cephobjectstoreusers/finalizers
       - cephobjectzonegroups/finalizers

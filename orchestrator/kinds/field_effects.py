@@ -124,11 +124,15 @@ OBJECT_STORE = FieldEffects(
         "protocols.s3.enabled": True,
     },
 )
+_PLACEMENT = "sharedPools.poolPlacements[]"
 OBJECT_ZONE = FieldEffects(
     everywhere=(
         *_field_paths("dataPool", *_POOL),
         *_field_paths("metadataPool", *_POOL),
-        *_field_paths("sharedPools", "dataPoolName", "metadataPoolName", "poolPlacements"),
+        *_field_paths("sharedPools", "dataPoolName", "metadataPoolName"),
+        *_field_paths(_PLACEMENT, "dataNonECPoolName", "dataPoolName", "metadataPoolName"),
+        *_field_paths(_PLACEMENT, "default", "name"),
+        *_field_paths(f"{_PLACEMENT}.storageClasses[]", "dataPoolName", "name"),
         "customEndpoints",
         "preservePoolsOnDelete",
         "zoneGroup",
@@ -155,10 +159,11 @@ OBJECT_STORE_USER = FieldEffects(
             "capabilities", "usage", "user", "user-policy", "userInfoWithoutKeys", "users"
         ),
         *_field_paths("quotas", "maxBuckets", "maxObjects", "maxSize"),
+        "accountRef.name",
         "capabilities.zone",
         "displayName",
         "opMask",
         "store",
     ),
-    in_plan=("accountRef", "keys"),
+    in_plan=("keys",),
 )

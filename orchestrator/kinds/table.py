@@ -35,7 +35,7 @@ KINDS = (
     zones.ZONE_GROUP,
     zones.ZONE,
     object_stores.OBJECT_STORE,
-    Kind(name="CephObjectStoreAccount", blocks_deletion=False),
+    object_stores.OBJECT_STORE_ACCOUNT,
     object_stores.OBJECT_STORE_USER,
     buckets.CLAIM,
     mirror_daemons.RBD_MIRROR,

@@ -56,7 +56,7 @@ def crd(kind: Kind, descriptions: Mapping[str, str] | None = None) -> dict[str, 
                 "kind": kind.name,
                 "listKind": f"{kind.name}List",
                 "plural": kind.resource,
-                "shortNames": list(kind.short_names),
+                **({"shortNames": list(kind.short_names)} if kind.short_names else {}),
                 "singular": kind.name.lower(),
             },
             "scope": "Namespaced" if kind.namespaced else "Cluster",
@@ -119,6 +119,8 @@ def _schema(kind: Kind) -> dict[str, Any]:
     }
     if kind.spec:
         properties["spec"] = structural.schema(kind.spec, kind.opened)
+        if not kind.needs_spec:
+            properties["spec"]["nullable"] = True
     properties["status"] = (
         structural.schema(kind.status, kind.opened_status) if kind.status else {**ANY_OBJECT}
     )

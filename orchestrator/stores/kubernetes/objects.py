@@ -306,10 +306,12 @@ def _referenced_names(value: Any) -> Iterator[str]:  # noqa: ANN401 - JSON
     """Yield the names of the resources that a field of a spec refers to.
 
     A string is itself the name. In a mapping or a list, the names are the values of the `*PoolName`
-    fields.
+    fields. A mapping with only a `name` is a reference too.
     """
     if isinstance(value, str):
         yield value
+    elif isinstance(value, dict) and set(value) == {"name"}:
+        yield value["name"]
     elif isinstance(value, list):
         yield from (
             name for one in value if isinstance(one, dict) for name in _referenced_names(one)

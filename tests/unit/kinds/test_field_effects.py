@@ -18,7 +18,11 @@ VALID = {
     "CephBlockPoolRadosNamespace": {"blockPoolName": "a"},
     "CephFilesystemSubVolumeGroup": {"filesystemName": "a"},
     "CephFilesystemMirror": {},
+    "CephObjectRealm": {},
+    "CephObjectStoreAccount": {"store": "a"},
     "CephObjectStoreUser": {"store": "a"},
+    "CephObjectZone": {"zoneGroup": "a"},
+    "CephObjectZoneGroup": {"realm": "a"},
     "CephRBDMirror": {"count": 1},
 }
 
