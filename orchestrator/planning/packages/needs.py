@@ -12,6 +12,7 @@ from orchestrator.planning.hosts import host_names
 
 DASHBOARD = "ceph-mgr-dashboard"
 VOLUME = "ceph-volume"
+GANESHA = DaemonType.NFS.about.program
 KINDS = {
     DaemonType.MDS: "CephFilesystem",
     DaemonType.RGW: "CephObjectStore",
@@ -72,7 +73,15 @@ def packages(host: Host, needed: Collection[str], release: int = _VOLUME_APART) 
         "radosgw": "ceph-radosgw" if host.packages.manager == "dnf" else "radosgw",
         VOLUME: VOLUME if release >= _VOLUME_APART else "ceph-osd",
     }
-    return tuple(dict.fromkeys(names.get(program, program) for program in needed))
+    return tuple(dict.fromkeys(names.get(one, one) for one in needed if one != GANESHA))
+
+
+def other_packages(host: Host, needed: Collection[str]) -> tuple[str, ...]:
+    """The packages that the host lacks, and that are not a part of Ceph."""
+    if GANESHA not in lacking(host, needed):
+        return ()
+    urls = ("nfs-ganesha-rados-urls",) if host.packages.manager == "dnf" else ()
+    return ("nfs-ganesha", "nfs-ganesha-ceph", "nfs-ganesha-rados-grace", *urls)
 
 
 def with_programs(host: Host, needed: Collection[str], version: str) -> Host:

@@ -90,14 +90,38 @@ def plan_packages(wanted: Objects, seen: Facts) -> PackagePlan:
     if unasked := [one for one in found if one.host.packages.offers is None]:
         queries = {one.host.name: _order(one, asked, None) for one in unasked}
         return PackagePlan(queries=queries, blocked=(UNASKED,), notices=notices)
+    incomplete = [one for one in found if _others_not_offered(one)]
+    found = [*(one for one in found if one not in incomplete), *_without_ganesha(incomplete)]
     plan = _from_offers(found, asked, begun=begun)
     return replace(
         plan,
         afterwards={**_too_old_for_a_mon(facts), **plan.afterwards},
-        blocked=(*plan.blocked, *behind),
+        blocked=(*plan.blocked, *behind, *map(_ganesha_unavailable, incomplete)),
         notices=notices,
         stops_upgrade=plan.stops_upgrade or bool(behind),
     )
+
+
+def _others_not_offered(demand: Demand) -> list[str]:
+    names = needs.other_packages(demand.host, demand.programs)
+    return [name for name in names if name not in _offers(demand.host).others]
+
+
+def _without_ganesha(found: Sequence[Demand]) -> Iterator[Demand]:
+    """What is left to install on hosts that cannot get NFS-Ganesha. Ceph does not wait for it."""
+    for demand in found:
+        rest = replace(demand, programs=tuple(p for p in demand.programs if p != needs.GANESHA))
+        host = rest.host
+        if needs.lacking(host, rest.programs) or _changes_version(rest) or host.packages.unfinished:
+            yield rest
+
+
+def _ganesha_unavailable(demand: Demand) -> Reason:
+    text = (
+        f"no repository has {', '.join(_others_not_offered(demand))}; add a repository with "
+        "NFS-Ganesha to the host, or put the hosts for NFS into the inventory's group nfss"
+    )
+    return Reason(code="PackageUnavailable", host=demand.host.name, message=text)
 
 
 def _old_hosts(facts: Facts) -> list[Host]:
@@ -181,10 +205,15 @@ def _changes_version(demand: Demand) -> bool:
 def _order(demand: Demand, asked: Tag, version: Version | None) -> Order:
     resumed = demand.host.packages.unfinished and asked[:1] == demand.tag[:1]
     release = _release(asked if demand.upgrades or resumed else demand.tag)
+    order = Order(
+        names=needs.packages(demand.host, demand.programs),
+        others=needs.other_packages(demand.host, demand.programs),
+        release=release,
+    )
     if version is None:
-        return Order(names=needs.packages(demand.host, demand.programs), release=release)
+        return order
     names = needs.packages(demand.host, demand.programs, version[0])
-    return Order(names=names, release=release, version=releases.format_version(version))
+    return replace(order, names=names, version=releases.format_version(version))
 
 
 def _release(tag: Tag) -> str:
@@ -218,6 +247,11 @@ def _changes(host: Host, order: Order) -> list[Change]:
         if old != new:
             action, reason = (Action.UPGRADE, f"{old} -> {new}") if old else (Action.INSTALL, new)
             changes.append(Change(action=action, subject=name, host=host.name, reason=reason))
+    changes += [
+        Change(action=Action.INSTALL, subject=name, host=host.name, reason=offers.others[name])
+        for name in order.others
+        if name not in offers.installed
+    ]
     why = f"the installation of Ceph {order.version} is incomplete"
     return changes or [Change(action=Action.REPAIR, subject="packages", host=host.name, reason=why)]
 

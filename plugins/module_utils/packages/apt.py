@@ -43,7 +43,7 @@ _SYSTEMCTL = """\
 #!/bin/sh
 case " $* " in
   *" start "* | *" stop "* | *"restart "*)
-    case " $* " in *" ceph"* | *" radosgw"* | *" rbd"*) exit 0 ;; esac ;;
+    case " $* " in *" ceph"* | *" radosgw"* | *" rbd"* | *" nfs-ganesha"*) exit 0 ;; esac ;;
 esac
 PATH=${PATH#*:} exec systemctl "$@"
 """
@@ -57,9 +57,14 @@ class Apt:
 
     def installed(self) -> dict[str, str]:
         """Return the version of each installed package that is built from Ceph's source."""
+        return {row[2]: row[3] for row in self._present() if row[0] == "ceph"}
+
+    def installed_of(self, names: Sequence[str]) -> dict[str, str]:
+        return {row[2]: row[3] for row in self._present() if row[2] in names} if names else {}
+
+    def _present(self) -> list[list[str]]:
         rows = self._query("source:Package", "db:Status-Status", "Package", "Version")
-        gone = ("not-installed", "config-files")
-        return {row[2]: row[3] for row in rows if row[0] == "ceph" and row[1] not in gone}
+        return [row for row in rows if row[1] not in ("not-installed", "config-files")]
 
     def refresh(self) -> str:
         """Run `apt-get update`. Return the error text, or "" on success.
@@ -195,9 +200,9 @@ class Apt:
 def _path_without_restarts(folder: str) -> str:
     """Write a `systemctl` wrapper into `folder`, and return a PATH that finds it first.
 
-    The wrapper does not start, stop or restart Ceph's units. Without it, the scripts of
-    Ceph's packages would restart all daemons of the host at the same time. Other services,
-    such as sshd, restart as usual.
+    The wrapper does not start, stop or restart the units of Ceph and NFS-Ganesha. Without it,
+    the scripts of Ceph's packages would restart all daemons of the host at the same time. Other
+    services, such as sshd, restart as usual.
     """
     wrapper = Path(folder) / "systemctl"
     wrapper.write_text(_SYSTEMCTL)

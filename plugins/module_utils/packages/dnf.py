@@ -31,6 +31,12 @@ class Dnf:
         listed = program.run(command, self._seconds)
         return dict(re.findall(r"^ceph-\d\S* (\S+) (\S+)$", listed, re.MULTILINE))
 
+    def installed_of(self, names: Sequence[str]) -> dict[str, str]:
+        command = ["rpm", "--query", "--all", "--queryformat", "%{NAME} %{EVR}\n"]
+        listed = program.run(command, self._seconds) if names else ""
+        rows = re.findall(r"^(\S+) (\S+)$", listed, re.MULTILINE)
+        return {name: version for name, version in rows if name in names}
+
     def refresh(self) -> str:
         """Refresh the repository metadata and return "".
 

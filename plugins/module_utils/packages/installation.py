@@ -35,6 +35,8 @@ RECORD = records.FOLDER / "packages.json"
 _VERSION = re.compile(r"(?:\d+:)?(\d+\.\d+\.\d+)")
 _QUERY_SECONDS = 600.0
 _CRASH = "ceph-crash.service"
+_UNUSED_UNITS = ("nfs-ganesha.service", "rpcbind.socket", "rpcbind.service")
+"""Debian enables these with NFS-Ganesha. They would take our servers' port, and open others."""
 
 
 def facts() -> dict[str, Any]:
@@ -68,9 +70,16 @@ def offers(query: Mapping[str, Any], source: object) -> dict[str, Any]:
         with locked_package_manager(source, query["release"], _QUERY_SECONDS) as manager:
             error, installed = manager.refresh(), manager.installed()
             versions = _versions(manager, query["names"], installed)
+            names = query.get("others") or ()
+            others, present = _newest(manager, names), manager.installed_of(names)
     except (HostError, OSError) as failure:
         return {"versions": {}, "installed": {}, "error": str(failure)}
-    return {"versions": versions, "installed": installed, "error": error}
+    more = {"others": {**others, **present}} if names else {}
+    return {"versions": versions, "installed": {**installed, **present}, "error": error, **more}
+
+
+def _newest(manager: apt.Apt | dnf.Dnf, names: Sequence[str]) -> dict[str, str]:
+    return dict(reversed(manager.offered(names))) if names else {}
 
 
 @contextlib.contextmanager
@@ -115,24 +124,35 @@ def _ceph_version(full: str) -> str:
 
 
 def ensure(
-    manager: apt.Apt | dnf.Dnf, names: Sequence[str], version: str, *, check: bool
+    manager: apt.Apt | dnf.Dnf,
+    names: Sequence[str],
+    version: str,
+    *,
+    others: Sequence[str] = (),
+    check: bool,
 ) -> dict[str, Any]:
     """Install the packages `names`, and change all installed Ceph packages to `version`.
 
+    `others` are not a part of Ceph. They are installed if they are missing, but never upgraded.
     Return the result for the Ansible module.
     """
     before, interrupted = manager.installed(), bool(_unfinished())
-    if not interrupted and all(_ceph_version(before.get(name, "")) == version for name in names):
+    lacking = sorted(set(others) - set(manager.installed_of(others)))
+    current = all(_ceph_version(before.get(name, "")) == version for name in names)
+    if current and not interrupted and not lacking:
         return {"changed": False, "packages": before}
     _refuse_older_release(before, version)
     wanted = _packages_to_install(manager, names, version, before)
+    wanted |= _others_to_install(manager, lacking)  # last: apt pins Ceph to the first version
     if not check:
+        unused = sorted({*_record().get("new_units", ()), *(_unknown_units() if lacking else ())})
         if interrupted:
             manager.repair(wanted)
         manager.download(wanted)
-        _record_unfinished_version(version)
+        _record_unfinished_version(version, unused)
         manager.install(wanted)
         _reload_units()
+        _disable(unused)
         _record_unfinished_version("")
     after = {**before, **wanted} if check else manager.installed()
     return {"changed": True, "packages": after, "diff": {"before": before, "after": after}}
@@ -165,6 +185,24 @@ def _packages_to_install(
     return {name: offered[name] for name in (*names, *installed) if name in offered}
 
 
+def _others_to_install(manager: apt.Apt | dnf.Dnf, names: Sequence[str]) -> dict[str, str]:
+    offered = _newest(manager, names)
+    if lacking := [name for name in names if name not in offered]:
+        raise HostError(f"no repository has {', '.join(lacking)}")
+    return offered
+
+
+def _unknown_units() -> list[str]:
+    """List the unused units that the host does not have yet. Nobody can depend on these."""
+    units = systemctl.show(_UNUSED_UNITS) if systemctl.is_systemd_running() else {}
+    return [name for name, unit in units.items() if not unit.loaded]
+
+
+def _disable(units: Sequence[str]) -> None:
+    found = systemctl.show(units)
+    systemctl.run("disable", [name for name, unit in found.items() if unit.loaded], "--now")
+
+
 def _reload_units() -> None:
     """Run `systemctl daemon-reload`, and restart the crash collector if it is running.
 
@@ -176,13 +214,17 @@ def _reload_units() -> None:
         systemctl.run("restart", [name for name, unit in units.items() if unit.running])
 
 
-def _record_unfinished_version(unfinished: str) -> None:
-    text = json.dumps({"unfinished": unfinished})
+def _record_unfinished_version(unfinished: str, new_units: Sequence[str] = ()) -> None:
+    text = json.dumps({"unfinished": unfinished, **({"new_units": new_units} if new_units else {})})
     managed_file.write(managed_file.ManagedFile(str(RECORD), f"{text}\n"))
 
 
 def _unfinished() -> str:
+    return str(_record().get("unfinished", ""))
+
+
+def _record() -> dict[str, Any]:
     try:
-        return str(json.loads(RECORD.read_text())["unfinished"])
-    except (OSError, ValueError, KeyError, TypeError):
-        return ""
+        return dict(json.loads(RECORD.read_text()))
+    except (OSError, ValueError, TypeError):
+        return {}

@@ -2,7 +2,10 @@
 # The packages to install, with the names that the host's distribution uses.
 packages_names: []
 
-# Their version of Ceph, such as 20.2.4.
+# Packages that are not a part of Ceph, such as nfs-ganesha. They have their own versions.
+packages_others: []
+
+# The version of Ceph, such as 20.2.4.
 packages_version: ""
 
 # What replaces {release} in the repository's URL. By default it is the version.

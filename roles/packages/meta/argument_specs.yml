@@ -17,8 +17,13 @@ argument_specs:
         type: list
         elements: str
         default: []
+      packages_others:
+        description: Packages that are not a part of Ceph, such as V(nfs-ganesha). They have their own versions.
+        type: list
+        elements: str
+        default: []
       packages_version:
-        description: Their version of Ceph, such as V(20.2.4).
+        description: The version of Ceph, such as V(20.2.4).
         type: str
         default: ""
       packages_release:

@@ -7,7 +7,8 @@ import pytest
 
 from orchestrator import planning
 from orchestrator.model.facts import DaemonType, Facts, Host
-from orchestrator.model.objects import Objects
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Child, Objects
 from orchestrator.model.packages import Offers, Packages, Policy
 from orchestrator.model.plan import Action, CreationStep, PackageStep, Plan
 from orchestrator.planning.packages import package_plan
@@ -262,3 +263,43 @@ def test_a_lost_mon_can_be_replaced_during_a_pause(quorum: str, installed: dict[
     spare = fake.host("store-d", ceph_version=OLD, packages=apt(NEW, ours=True))
 
     assert installs(plan(fake.changed(facts, spare, cluster=view), "v20")) == installed
+
+
+GANESHA = dict.fromkeys(("nfs-ganesha", "nfs-ganesha-ceph", "nfs-ganesha-rados-grace"), "4.3-2")
+
+
+def for_kind(kind: str, facts: Facts) -> package_plan.PackagePlan:
+    child = Child(key=ObjectKey(kind, "rook-ceph", "x"), spec=None)
+    return package_plan.plan_packages(Objects(cluster=cluster(), children=(child,)), facts)
+
+
+def offering(*names: str, others: dict[str, str]) -> Packages:
+    full = dict.fromkeys(NAMES, f"{OLD}-1")
+    versions = {OLD: full | dict.fromkeys(names, f"{OLD}-1")}
+    offers = Offers(versions=versions, others=others, installed=full)
+    return Packages(manager="apt", ours=True, offers=offers)
+
+
+@pytest.mark.parametrize(
+    ("kind", "names"),
+    [
+        ("CephNFS", list(GANESHA)),
+        ("CephRBDMirror", ["rbd-mirror"]),
+        ("CephFilesystemMirror", ["cephfs-mirror"]),
+        ("CephClient", []),
+    ],
+)
+def test_packages_come_with_the_resource_that_needs_them(kind: str, names: list[str]) -> None:
+    found = for_kind(kind, running(offering("rbd-mirror", "cephfs-mirror", others=GANESHA)))
+
+    assert [one.subject for one in found.changes if one.host == "store-a"] == names
+
+
+def test_ceph_is_installed_even_if_no_repository_has_ganesha() -> None:
+    facts = altered(running(offering(others={})), "store-a", binaries=("ceph",))
+
+    found = for_kind("CephNFS", facts)
+
+    assert {name: order.others for name, order in found.orders.items()} == {"store-a": ()}
+    assert "ganesha.nfsd" not in found.afterwards["store-a"].binaries
+    assert [one.host for one in found.blocked if "nfs-ganesha-ceph" in one.message] == list(ALL)
