@@ -1,0 +1,40 @@
+"""The entry for CephNFS in the table of kinds."""
+
+from orchestrator.kinds.nfs import effects, planning, removal, rules
+from orchestrator.kinds.nfs.spec import NfsSpec
+from orchestrator.kinds.nfs.status import NfsStatus
+from orchestrator.model import key_generations
+from orchestrator.model.manifest.kind import Column, Kind
+
+NFS = Kind(
+    name="CephNFS",
+    plural_ending="es",
+    short_names=("nfs",),
+    about="Servers (NFS-Ganesha) through which clients use filesystems with the protocol NFS 4, "
+    "and the directories that they export.",
+    spec=NfsSpec,
+    status=NfsStatus,
+    columns=(
+        Column(name="Phase", type="string", path=".status.phase"),
+        Column(name="Age", type="date", path=".metadata.creationTimestamp"),
+    ),
+    opened=frozenset(
+        {
+            "security.kerberos.configFiles.volumeSource",
+            "security.kerberos.keytabFile.volumeSource",
+            "security.sssd.sidecar.additionalFiles[].volumeSource",
+            "security.sssd.sidecar.sssdConfigFile.volumeSource",
+            "server.annotations",
+            "server.labels",
+            "server.placement",
+            "server.resources",
+        }
+    ),
+    refusals=rules.REFUSALS,
+    effects=effects.NFS,
+    first_status={"cephx": {"daemon": {"keyGeneration": 1}}},
+    plan=planning.plan,
+    remove=removal.plan,
+    made=removal.created,
+    reported=lambda _child, facts: key_generations.daemon_status(facts, "nfs"),
+)

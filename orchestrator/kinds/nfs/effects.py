@@ -1,0 +1,22 @@
+"""Lists the fields of a CephNFS that have an effect. A warning names all others."""
+
+from orchestrator.model.manifest.support import FieldEffects
+
+_EXPORT = ("clients", "filesystemName", "path", "pseudoPath", "readOnly", "securityTypes", "squash")
+_POD = ("annotations", "hostNetwork", "image", "imagePullPolicy", "labels", "priorityClassName")
+_SIDECAR = ("additionalFiles", "debugLevel", "image", "resources", "sssdConfigFile")
+
+NFS = FieldEffects(
+    everywhere=(
+        *(f"exports[].{name}" for name in _EXPORT),
+        *(f"server.{name}" for name in ("active", "logLevel", "placement", "port", "resources")),
+        "security.kerberos.principalName",
+    ),
+    in_pods=(
+        *(f"server.{name}" for name in _POD),
+        *(f"server.livenessProbe.{name}" for name in ("disabled", "probe")),
+        *(f"security.kerberos.{name}" for name in ("configFiles", "domainName", "keytabFile")),
+        *(f"security.sssd.sidecar.{name}" for name in _SIDECAR),
+    ),
+    given={"rados.pool": ".nfs", "server.hostNetwork": True},
+)

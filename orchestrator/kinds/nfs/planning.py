@@ -1,0 +1,179 @@
+"""Plans the work for CephNFSes: the pool `.nfs`, the objects in it, exports, and then servers."""
+
+import re
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import replace
+from typing import Any
+
+from orchestrator.kinds import takeover
+from orchestrator.kinds.filesystems.planning import usable_filesystem_names
+from orchestrator.kinds.nfs import exports, servers, shared_pool
+from orchestrator.kinds.nfs.host_servers import HostServers
+from orchestrator.kinds.nfs.pod_servers import PodServers
+from orchestrator.kinds.nfs.servers import KIND, NFS, Work
+from orchestrator.kinds.nfs.spec import NfsSpec
+from orchestrator.model.facts import Facts
+from orchestrator.model.names import HostName
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.planning.mgrs import modules
+from orchestrator.planning.options.records import config_hash
+
+ROLE = MODULE = "nfs"
+UNKNOWN = Reason(
+    code="NfsUnknown",
+    message="Ceph did not list its pools, filesystems or users, so no CephNFS is changed",
+    transient=True,
+)
+_NAME = re.compile(r"[a-z0-9][-a-z0-9]{0,45}")
+"""With such a name, `rook-ceph-nfs-NAME-a` is a valid name for a Service."""
+
+
+def is_unknown(facts: Facts) -> bool:
+    cluster = facts.cluster
+    if cluster is None:
+        return False
+    return (
+        None in (cluster.pools, cluster.filesystems, cluster.made) or "auth" in cluster.unanswered
+    )
+
+
+def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
+    """The plan for all CephNFSes."""
+    if is_unknown(facts):
+        return ObjectPlan(blocked=(UNKNOWN,))
+    pool = shared_pool.plan(wanted, facts)
+    if pool.blocked:
+        return pool
+    children = [one for one in wanted.of(KIND) if not one.deleting]
+    refused = [one for one in children if not _NAME.fullmatch(one.key.name)]
+    found = list(_compare([one for one in children if one not in refused], wanted, facts))
+    due = [one for one in found if one.is_possible]
+    module = tuple(_module_changes(wanted, facts)) if due else ()
+    changes = (*(pool.changes if due else ()), *module, *(c for one in due for c in one.changes))
+    variables = {
+        "nfs_create_pool": bool(pool.changes),
+        "nfs_enable_module": bool(module),
+        "nfs_clusters": [one.entry for one in due if one.changes],
+        "nfs_exports": [dict(work.entry) for one in due for work in one.exports],
+        "nfs_former_servers": [name for one in due for name in one.former],
+    }
+    return ObjectPlan(
+        changes=changes,
+        roles={ROLE: {name: one for name, one in variables.items() if one}} if changes else {},
+        hosts=host_variables(
+            nfs_servers=(work for one in due for work in one.servers.work),
+            nfs_removed=(work for one in due for work in one.servers.surplus),
+        ),
+        blocked=(*map(_name_refusal, refused), *(one for nfs in found for one in nfs.blocked())),
+        notices=tuple(one for nfs in found for one in nfs.servers.notices()),
+    )
+
+
+def host_variables(**lists: Iterable[Work]) -> dict[HostName, dict[str, Any]]:
+    found: dict[HostName, dict[str, Any]] = {}
+    for variable, work in lists.items():
+        for one in work:
+            found.setdefault(one.host, {}).setdefault(variable, []).append(dict(one.server))
+    return found
+
+
+def user_removal(server_id: str) -> Change:
+    return Change(
+        action=Action.REMOVE, subject=NFS.about.entity(server_id), reason="its server is gone"
+    )
+
+
+def _name_refusal(child: Child[NfsSpec]) -> Reason:
+    text = f"CephNFS {child.key.name}: metadata.name may have up to 46 small letters, digits and "
+    return Reason(code="NfsName", message=f"{text}dashes. Choose another name")
+
+
+def _is_module_forbidden(wanted: Objects) -> bool:
+    return modules.desired_states(wanted.cluster.spec).get(MODULE) is False
+
+
+def _module_changes(wanted: Objects, facts: Facts) -> Iterator[Change]:
+    """Turn on the mgr module that has the commands `ceph nfs export`. New clusters have it on."""
+    known = facts.cluster.mgr_modules if facts.cluster else None
+    off = known and MODULE in known.available and MODULE not in (*known.enabled, *known.always_on)
+    if off and not _is_module_forbidden(wanted):
+        reason = f"it manages the exports of a CephNFS{modules.RESTARTING}"
+        yield Change(action=Action.ENABLE, subject=f"mgr module {MODULE}", reason=reason)
+
+
+def _compare(children: Sequence[Child[NfsSpec]], wanted: Objects, facts: Facts) -> Iterator["_Nfs"]:
+    """Compare each CephNFS with the cluster. Two servers on one host need different ports."""
+    filesystems = usable_filesystem_names(wanted, facts)
+    used = {
+        (one.spec.server.port, host.name)
+        for one in children
+        for host, _ in servers.existing(one.key.name, facts).values()
+    }
+    for child in children:
+        if facts.in_kubernetes:
+            yield _Nfs(child, PodServers(child=child, facts=facts), wanted, filesystems)
+            continue
+        port, cluster = child.spec.server.port, wanted.cluster.spec
+        own = HostServers(name=child.key.name, spec=child.spec, cluster=cluster, facts=facts)
+        own = replace(own, busy=[host for other, host in used if other == port])
+        used |= {(port, host.name) for host in own.new.values()}
+        yield _Nfs(child, own, wanted, filesystems)
+
+
+class _Nfs:
+    """The work for one CephNFS."""
+
+    def __init__(
+        self,
+        child: Child[NfsSpec],
+        own: HostServers | PodServers,
+        wanted: Objects,
+        filesystems: Collection[str],
+    ) -> None:
+        self._child, self._name, self._facts = child, child.key.name, own.facts
+        self.servers, self._filesystems = own, filesystems
+        self._forbidden = _is_module_forbidden(wanted)
+        self._pending = (
+            *exports.to_remove(self._name, child.spec.exports, own.facts),
+            *exports.to_write(child, own.facts, filesystems),
+        )
+        self.exports = () if self._forbidden else self._pending
+        leaving = [one.server["id"] for one in own.surplus]
+        ids = {*own.present, *(one.server["id"] for one in own.work)}
+        self._members = sorted(ids - set(leaving))
+        known = {*ids, *servers.unseen(self._name, own.facts)}
+        self.is_possible = bool(known)
+        self._gone = [one for one in servers.with_keys(self._name, own.facts) if one not in known]
+        self.former = [*leaving, *self._gone]
+
+    @property
+    def entry(self) -> dict[str, Any]:
+        """The CephNFS as input for the module `ceph_nfs`."""
+        principal = self._child.spec.principal
+        own = {"name": self._name, "servers": self._members, "principal": principal}
+        return {**own, "record": config_hash(principal=principal)}
+
+    @property
+    def changes(self) -> tuple[Change, ...]:
+        work = (*self.servers.work, *self.servers.surplus)
+        return (
+            *self._object_changes(),
+            *(one.change for one in self.exports),
+            *(one.change for one in work),
+            *map(user_removal, self._gone),
+        )
+
+    def _object_changes(self) -> Iterator[Change]:
+        found = takeover.stored_record(f"{KIND}/{self._name}", self._facts.cluster)
+        if found != shared_pool.record(self.entry["record"], self._facts):
+            reason = f"its settings are in the pool {shared_pool.NAME}; existing exports stay"
+            action = Action.UPDATE if found else Action.CREATE
+            yield Change(action=action, subject=f"NFS cluster {self._name}", reason=reason)
+
+    def blocked(self) -> Iterator[Reason]:
+        yield from self.servers.blocked()
+        yield from exports.without_filesystem(self._child, self._facts, self._filesystems)
+        if self._forbidden and self._pending:
+            text = f"the exports of CephNFS {self._name} need the mgr module {MODULE}, and "
+            yield Reason(code="NfsExportWaits", message=f"{text}spec.mgr.modules has it off")

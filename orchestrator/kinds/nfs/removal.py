@@ -1,0 +1,55 @@
+"""Plans what is removed with a deleted CephNFS: its servers, and the exports of its manifest.
+
+Files, the pool `.nfs` and exports that `ceph nfs export` made stay.
+"""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from orchestrator.kinds import pod_daemons, takeover
+from orchestrator.kinds.nfs import exports, planning, servers
+from orchestrator.kinds.nfs.servers import KIND
+from orchestrator.kinds.nfs.spec import NfsSpec, Server
+from orchestrator.model.facts import Facts
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Child
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+
+
+def plan(child: Child[NfsSpec], facts: Facts) -> ObjectPlan:
+    name, reason = child.key.name, f"it goes with {child.key}"
+    if facts.cluster is None or planning.is_unknown(facts):
+        return ObjectPlan(blocked=(planning.UNKNOWN,))
+    if unseen := servers.unseen(name, facts):
+        text = f"{child.key} is not deleted while {', '.join(unseen)} may be on a host that does "
+        return ObjectPlan(blocked=(Reason(code="NfsUnknown", message=f"{text}not answer"),))
+    present = servers.existing(name, facts)
+    work = [servers.removal(one, host, reason) for one, (host, _) in present.items()]
+    if facts.in_kubernetes:
+        work = [replace(one, host=pod_daemons.ansible_host(facts)) for one in work]
+    gone = [one for one in servers.with_keys(name, facts) if one not in present]
+    exported = list(exports.to_remove(name, (), facts))
+    changes = [*(one.change for one in exported), *(one.change for one in work)]
+    changes += map(planning.user_removal, gone)
+    if takeover.stored_record(f"{KIND}/{name}", facts.cluster):
+        stays = "exports that `ceph nfs export` made stay in Ceph"
+        changes.append(Change(action=Action.REMOVE, subject=f"NFS cluster {name}", reason=stays))
+    variables = {
+        "nfs_exports": [dict(one.entry) for one in exported],
+        "nfs_former_servers": [*present, *gone],
+        "nfs_former_clusters": [name],
+    }
+    return ObjectPlan(
+        changes=tuple(changes),
+        roles={planning.ROLE: variables} if changes else {},
+        hosts=planning.host_variables(nfs_removed=work),
+    )
+
+
+def created(facts: Facts) -> Iterator[Child[NfsSpec]]:
+    """Yield a CephNFS for each one that has a record in the mons."""
+    for key in (facts.cluster.made if facts.cluster else None) or ():
+        kind, _, name = key.partition("/")
+        if kind == KIND:
+            spec = NfsSpec(server=Server(active=1))
+            yield Child(key=ObjectKey(KIND, facts.namespace, name), spec=spec)

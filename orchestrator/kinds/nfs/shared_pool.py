@@ -1,0 +1,38 @@
+"""The pool `.nfs`. Each CephNFS keeps its exports and the state of its clients there."""
+
+from dataclasses import replace
+
+from orchestrator.kinds.pools import planning as pools
+from orchestrator.model.facts import Facts, Pool
+from orchestrator.model.objects import Objects
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+
+NAME = ".nfs"
+
+
+def existing(facts: Facts) -> Pool | None:
+    there = (facts.cluster.pools if facts.cluster else None) or ()
+    return next((one for one in there if one.name == NAME), None)
+
+
+def record(settings_hash: str, facts: Facts) -> str:
+    """The record of something in the pool. It has the pool's id, so a new pool makes it invalid."""
+    pool = existing(facts)
+    return f"{settings_hash}-{pool.id if pool else 'none'}"
+
+
+def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
+    """The creation of the pool, or why it must wait. A CephBlockPool may describe it instead."""
+    if existing(facts):
+        return ObjectPlan()
+    if facts.cluster and not any(osd.up and osd.in_ for osd in facts.cluster.osds):
+        return ObjectPlan(blocked=(pools.NO_OSDS,))
+    described = tuple(one for one in wanted.of(pools.KIND) if pools.pool_name(one) == NAME)
+    if not described:
+        reason = f"with Ceph's defaults; a CephBlockPool with `name: {NAME}` chooses other settings"
+        change = Change(action=Action.CREATE, subject=f"pool {NAME}", reason=reason)
+        return ObjectPlan(changes=(change,))
+    if pools.plan(replace(wanted, children=described), facts).blocked:
+        text = f"NFS servers need the pool {NAME}, and {described[0].key} cannot be made yet"
+        return ObjectPlan(blocked=(Reason(code="NfsPoolWaits", message=text, transient=True),))
+    return ObjectPlan()

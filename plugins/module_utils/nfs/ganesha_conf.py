@@ -1,0 +1,61 @@
+"""Builds the ganesha.conf of an NFS server, for hosts and for Kubernetes."""
+
+from __future__ import annotations
+
+POOL = ".nfs"
+_CEPH_CONF = "/etc/ceph/ceph.conf"
+
+
+def cluster_of(server_id: str) -> str:
+    """Return the name of a server's NFS cluster: `shares` for `shares.a`."""
+    return server_id.rpartition(".")[0]
+
+
+def common_object(cluster: str) -> str:
+    """Return the name of the RADOS object that lists the exports. `ceph nfs` expects this name."""
+    return f"conf-nfs.{cluster}"
+
+
+def url(cluster: str, name: str) -> str:
+    return f"rados://{POOL}/{cluster}/{name}"
+
+
+def render(server_id: str, port: int) -> str:
+    cluster = cluster_of(server_id)
+    exports = url(cluster, common_object(cluster))
+    login = {"ceph_conf": f'"{_CEPH_CONF}"', "userid": f'"nfs-ganesha.{server_id}"'}
+    place = {"nodeid": f'"{server_id}"', "pool": f'"{POOL}"', "namespace": f'"{cluster}"'}
+    blocks = (
+        _block(
+            "NFS_CORE_PARAM",
+            Enable_NLM="false",
+            Enable_RQUOTA="false",
+            Protocols="4",
+            NFS_Port=str(port),
+            allow_set_io_flusher_fail="true",  # it needs CAP_SYS_RESOURCE, which containers lack
+        ),
+        # libcephfs has its own cache, and it knows of changes by other clients.
+        _block("MDCACHE", Dir_Chunk="0"),
+        _block("EXPORT_DEFAULTS", Attr_Expiration_Time="0"),
+        _block(
+            "NFSv4",
+            Delegations="false",
+            RecoveryBackend='"rados_cluster"',
+            Minor_Versions="0, 1, 2",
+        ),
+        _block("RADOS_KV", **login, **place),
+        _block("RADOS_URLS", **login, watch_url=f'"{exports}"'),
+        _block("RGW", name=f'"client.nfs-ganesha.{server_id}"'),
+    )
+    return "\n".join((*blocks, f"%url {exports}\n"))
+
+
+def kerberos_block(principal: str) -> str:
+    return _block(
+        "NFS_KRB5", PrincipalName=f'"{principal}"', KeytabPath="/etc/krb5.keytab", Active_krb5="YES"
+    )
+
+
+def _block(title: str, /, **values: str) -> str:
+    lines = "".join(f"    {name} = {value};\n" for name, value in values.items())
+    return f"{title} {{\n{lines}}}\n"

@@ -1,0 +1,102 @@
+"""The files of an NFS server on a host, and the check that its port is free.
+
+A server has its own unit and ganesha.conf. The package's `nfs-ganesha.service` and /etc/ganesha may
+belong to somebody else, so they are never used.
+"""
+
+from __future__ import annotations
+
+import errno
+import socket
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+    ManagedFile,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.nfs import ganesha_conf
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+PROGRAM = "ganesha.nfsd"
+PACKAGED_UNIT = "nfs-ganesha.service"
+LIBRARIES = Path("/usr")
+_USUAL_PORT = 2049
+_UNIT = """\
+# Written by the role ceph_orchestrator.ceph.daemon: what is changed here by hand is undone.
+[Unit]
+Description=NFS server {id} of Ceph
+PartOf=ceph.target
+Wants=network-online.target
+# While a host shuts down, the server still needs the cluster.
+After=network-online.target time-sync.target ceph-mon.target ceph-osd.target ceph-mds.target
+
+[Service]
+RuntimeDirectory=ceph-nfs-{id}
+ExecStart=/usr/bin/{program} -F -f {conf} -p /run/ceph-nfs-{id}/pid -L STDERR -N {level}
+ExecReload=/bin/kill -HUP $MAINPID
+Restart=on-failure
+RestartSec=10
+LimitNOFILE=1048576
+NoNewPrivileges=true
+PrivateTmp=true
+ProtectHome=true
+ProtectSystem=full
+# Otherwise it would take the names of another NFS server in D-Bus and in rpcbind.
+InaccessiblePaths=-/run/dbus -/run/rpcbind.sock
+
+[Install]
+WantedBy=ceph.target
+"""
+
+
+def can_serve_ceph() -> bool:
+    """Whether Ganesha has its plugin for CephFS. The plugin is in a separate package."""
+    patterns = ("lib*/ganesha/libfsalceph.so", "lib/*/ganesha/libfsalceph.so")
+    return any(any(LIBRARIES.glob(one)) for one in patterns)
+
+
+def unit_path(server_id: str) -> str:
+    return f"/etc/systemd/system/{daemon_types.by_name('nfs').unit(server_id)}"
+
+
+def files(server_id: str, folder: str, settings: Mapping[str, Any]) -> tuple[ManagedFile, ...]:
+    conf, level = f"{folder}/ganesha.conf", settings.get("log_level") or "NIV_INFO"
+    unit = _UNIT.format(id=server_id, program=PROGRAM, conf=conf, level=level)
+    return (
+        ManagedFile(conf, ganesha_conf.render(server_id, port_of(settings))),
+        ManagedFile(unit_path(server_id), unit),
+    )
+
+
+def port_of(settings: Mapping[str, Any]) -> int:
+    return int(settings.get("port") or _USUAL_PORT)
+
+
+def check_port(server_id: str, folder: str, port: int, *, running: bool) -> None:
+    """Raise HostError if another program uses the port, or would use it after a reboot."""
+    conf = Path(folder) / "ganesha.conf"
+    if running and (not conf.exists() or f"NFS_Port = {port};" in conf.read_text("utf-8")):
+        return
+    packaged = systemctl.show([PACKAGED_UNIT])[PACKAGED_UNIT]
+    remedy = "choose another spec.server.port"
+    if packaged.enabled or packaged.running:
+        remedy += f". If nobody uses {PACKAGED_UNIT}: systemctl disable --now {PACKAGED_UNIT}"
+    if _is_in_use(port):
+        raise HostError(f"nfs.{server_id}: another program uses port {port}; {remedy}")
+    if port == _USUAL_PORT and packaged.enabled and not packaged.running:
+        raise HostError(f"nfs.{server_id}: {PACKAGED_UNIT} may take port {port} at boot; {remedy}")
+
+
+def _is_in_use(port: int) -> bool:
+    with socket.socket() as probe:
+        probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        try:
+            probe.bind(("", port))  # as Ganesha does; this socket never listens
+        except OSError as error:
+            return error.errno == errno.EADDRINUSE
+    return False

@@ -1,0 +1,134 @@
+"""Writes the RADOS objects that the servers of an NFS cluster share, in the pool `.nfs`.
+
+The grace database is written here, because hosts of mons and the operator's image do not have the
+tool `ganesha-rados-grace`. Its format is in Ganesha's manual `ganesha-rados-cluster-design`.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import errno
+import struct
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.nfs import ganesha_conf
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Collection, Iterator
+
+_GRACE, _KERBEROS = "grace", "kerberos"
+_EPOCHS = struct.Struct("<QQ")
+"""The current epoch, and the epoch whose clients may recover. The second is 0 without grace."""
+_NEEDS_GRACE, _ENFORCING = 1, 2
+_MOST_SERVERS = 1024
+_MOST_BYTES = 1 << 24
+_TRIES = 10
+_OTHER_VERSION = (errno.ERANGE, errno.EOVERFLOW)
+
+
+class Namespace:
+    """The objects of one NFS cluster. `actions` lists what was changed."""
+
+    def __init__(self, connection: Any, cluster: str, *, check: bool) -> None:  # noqa: ANN401 - rados.Rados
+        import rados  # noqa: PLC0415 - only in the child process
+
+        self._rados, self._cluster, self._check = rados, cluster, check
+        self._common = ganesha_conf.common_object(cluster)
+        self._pool = connection.open_ioctx(ganesha_conf.POOL)
+        self._pool.set_namespace(cluster)
+        self.actions: list[str] = []
+
+    def create(self) -> None:
+        """Create the list of exports and the grace database. Existing ones stay as they are."""
+        for name, content in ((self._common, b""), (_GRACE, _EPOCHS.pack(1, 0))):
+            if self._read(name) is None:
+                exists = contextlib.suppress(self._rados.ObjectExists)
+                with exists, self._writing(name, "create") as change:
+                    change.new(self._rados.LIBRADOS_CREATE_EXCLUSIVE)
+                    change.write_full(content)
+
+    def set_principal(self, principal: str) -> None:
+        """Turn Kerberos on with Rook's object for it, or off if `principal` is empty."""
+        block, found = ganesha_conf.kerberos_block(principal).encode(), self._read(_KERBEROS)
+        if principal and found != block:
+            with self._writing(_KERBEROS, "write") as change:
+                change.write_full(block)
+        _retry(lambda: self._include_kerberos(wanted=bool(principal)))
+        if not principal and found is not None:
+            with self._writing(_KERBEROS, "remove") as change:
+                change.remove()
+
+    def _include_kerberos(self, *, wanted: bool) -> None:
+        line = f'%url "{ganesha_conf.url(self._cluster, _KERBEROS)}"\n\n'.encode()
+        text = self._read(self._common) or b""
+        if wanted != (line in text):
+            with self._writing(self._common, "write") as change:
+                change.assert_version(self._pool.get_last_version())
+                change.write_full(line + text if wanted else text.replace(line, b""))
+
+    def add_servers(self, ids: Collection[str]) -> None:
+        """Add servers to the grace database. A server does not start without its entry."""
+        new = tuple(sorted(set(ids) - set(self._servers())))
+        if new:
+            with self._writing(_GRACE, f"add {', '.join(new)} to") as change:
+                self._pool.set_omap(change, new, (bytes([_ENFORCING]),) * len(new))
+            self._notify_servers()
+
+    def remove_servers(self, ids: Collection[str]) -> None:
+        """Remove stopped servers, and end a grace period that only they needed."""
+        _retry(lambda: self._remove_servers(ids))
+
+    def _remove_servers(self, ids: Collection[str]) -> None:
+        epochs, version = self._read(_GRACE), self._pool.get_last_version()
+        flags = self._servers()
+        leaving = tuple(sorted(set(ids) & set(flags)))
+        if not epochs or not leaving:
+            return
+        with self._writing(_GRACE, f"remove {', '.join(leaving)} from") as change:
+            change.assert_version(version)
+            self._pool.remove_omap_keys(change, leaving)
+            if not any(flag & _NEEDS_GRACE for one, flag in flags.items() if one not in leaving):
+                change.write_full(_EPOCHS.pack(_EPOCHS.unpack(epochs)[0], 0))
+        self._notify_servers()
+
+    def _servers(self) -> dict[str, int]:
+        with self._rados.ReadOpCtx() as query:
+            found, _ = self._pool.get_omap_vals(query, "", "", _MOST_SERVERS)
+            try:
+                self._pool.operate_read_op(query, _GRACE)
+            except self._rados.ObjectNotFound:
+                return {}
+            return {name: value[0] for name, value in found}
+
+    def _notify_servers(self) -> None:
+        if not self._check:
+            with contextlib.suppress(self._rados.TimedOut):  # a dead server does not answer
+                self._pool.notify(_GRACE, timeout_ms=3000)
+
+    def _read(self, name: str) -> bytes | None:
+        try:
+            return bytes(self._pool.read(name, _MOST_BYTES))
+        except self._rados.ObjectNotFound:
+            return None
+
+    @contextlib.contextmanager
+    def _writing(self, name: str, verb: str) -> Iterator[Any]:
+        """Collect changes to one object, and apply all or none of them."""
+        with self._rados.WriteOpCtx() as change:
+            yield change
+            if not self._check:
+                self._pool.operate_write_op(change, name)
+        self.actions.append(f"{verb} {ganesha_conf.url(self._cluster, name)}")
+
+
+def _retry(write: Callable[[], None]) -> None:
+    """Read and write again if a server or the mgr has changed the object in between."""
+    for _ in range(_TRIES - 1):
+        try:
+            write()
+        except Exception as error:  # noqa: PERF203 - rados has no own class for these errors
+            if abs(getattr(error, "errno", 0) or 0) not in _OTHER_VERSION:
+                raise
+        else:
+            return
+    write()

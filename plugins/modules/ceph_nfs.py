@@ -1,0 +1,194 @@
+"""Prepares the pool `.nfs` and its objects for NFS servers, and removes servers from them."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_nfs
+short_description: Keep the RADOS objects that NFS servers share
+version_added: 0.2.0
+description:
+  - Creates the list of exports and the grace database of each NFS cluster in the pool C(.nfs).
+    After that, C(ceph nfs export) knows the cluster.
+  - It never changes exports.
+extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
+options:
+  create_pool:
+    description: Whether to create the pool with Ceph's defaults if it is missing.
+    type: bool
+    default: false
+  clusters:
+    description: The NFS clusters that must be prepared.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      name:
+        description: The cluster's name. It is also its namespace in the pool.
+        type: str
+        required: true
+      servers:
+        description: The ids of servers that must be in the grace database, such as C(shares.a).
+        type: list
+        elements: str
+        default: []
+      principal:
+        description: The servers' name in Kerberos. Empty removes the settings for Kerberos.
+        type: str
+        default: ""
+      record:
+        description: A text that the cluster stores. Later runs compare it.
+        type: str
+        default: ""
+  former_servers:
+    description: The ids of stopped servers that are removed from their grace database.
+    type: list
+    elements: str
+    default: []
+  former_clusters:
+    description: The names of NFS clusters whose record is removed. Their objects stay.
+    type: list
+    elements: str
+    default: []
+attributes:
+  diff_mode:
+    description: It shows what is written.
+    support: full
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Prepare an NFS cluster with one server
+  ceph_orchestrator.ceph.ceph_nfs:
+    create_pool: true
+    clusters: [{name: shares, servers: [shares.a]}]
+"""
+
+RETURN = r"""
+commands:
+  description: What was done, or would be done in check mode.
+  returned: always
+  type: list
+  elements: str
+  sample: ["add shares.a to rados://.nfs/shares/grace"]
+"""
+
+import errno
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    cluster,
+    commands,
+    made_objects,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.nfs import (
+    ganesha_conf,
+    rados_objects,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.nfs.ganesha_conf import POOL
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+KIND = "CephNFS"
+_CLUSTER: dict[str, dict[str, Any]] = {
+    "name": {"type": "str", "required": True},
+    "servers": {"type": "list", "elements": "str", "default": []},
+    "principal": {"type": "str", "default": ""},
+    "record": {"type": "str", "default": ""},
+}
+_NO_ANSWER = (
+    f"the pool {POOL} does not answer. If the cluster has too few hosts for its copies, describe "
+    f"the pool with a CephBlockPool that has `name: {POOL}`"
+)
+
+
+def _find_pool(client: CephClient) -> Mapping[str, Any] | None:
+    listed = client.command("osd pool ls", detail="detail")
+    return next((one for one in listed if one["pool_name"] == POOL), None)
+
+
+def _pool_commands(pool: Mapping[str, Any] | None, *, create: bool) -> list[commands.Command]:
+    own = {"pool": POOL, "yes_i_really_mean_it": True}
+    tag = commands.Command("osd pool application enable", {**own, "app": "nfs"})
+    if pool is None and not create:
+        raise CephError(errno.ENOENT, f"the pool {POOL} does not exist")
+    if pool is None:
+        return [commands.Command("osd pool create", own), tag]
+    return [] if pool["application_metadata"] else [tag]
+
+
+def _prepare(connection: Any, wanted: Mapping[str, Any], *, check: bool) -> list[str]:  # noqa: ANN401 - rados.Rados
+    objects = rados_objects.Namespace(connection, wanted["name"], check=check)
+    objects.create()
+    objects.set_principal(wanted["principal"])
+    objects.add_servers(wanted["servers"])
+    return objects.actions
+
+
+def _remove_server(connection: Any, server: str, *, check: bool) -> list[str]:  # noqa: ANN401 - rados.Rados
+    objects = rados_objects.Namespace(connection, ganesha_conf.cluster_of(server), check=check)
+    objects.remove_servers([server])
+    return objects.actions
+
+
+def _ensure_clusters(client: CephClient, given: Mapping[str, Any], *, check: bool) -> list[str]:
+    needed = _pool_commands(_find_pool(client), create=given["create_pool"] or check)
+    for command in () if check else needed:
+        client.command(command.prefix, **command.arguments)
+    done, pool = [one.shown for one in needed], _find_pool(client)
+    for wanted in given["clusters"] if pool else ():
+        done += client.call(partial(_prepare, wanted=wanted, check=check))
+        if pool and wanted["record"]:
+            record = made_objects.Record(client, KIND, wanted["name"], pool["pool_id"], check=check)
+            record.write(wanted["record"])
+    return done
+
+
+def _remove(client: CephClient, given: Mapping[str, Any], *, check: bool) -> list[str]:
+    done: list[str] = []
+    for server in given["former_servers"] if given["former_servers"] and _find_pool(client) else ():
+        done += client.call(partial(_remove_server, server=server, check=check))
+    for name in () if check else given["former_clusters"]:
+        made_objects.delete_record(client, KIND, name)
+    return done
+
+
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
+    given, check = module.params, module.check_mode
+    if check and cluster.lacks_connection_files():
+        return commands.result([f"prepare {one['name']}" for one in given["clusters"]])
+    with cluster.connect(given) as client:
+        try:
+            done = _ensure_clusters(client, given, check=check) if given["clusters"] else []
+            return commands.result([*done, *_remove(client, given, check=check)])
+        except CephError as error:
+            if error.errno != errno.ETIMEDOUT:
+                raise
+            raise CephError(error.errno, f"{_NO_ANSWER} ({error.message})") from error
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            **cluster.ARGUMENTS,
+            "create_pool": {"type": "bool", "default": False},
+            "clusters": {"type": "list", "elements": "dict", "default": [], "options": _CLUSTER},
+            "former_servers": {"type": "list", "elements": "str", "default": []},
+            "former_clusters": {"type": "list", "elements": "str", "default": []},
+        },
+        supports_check_mode=True,
+    )
+    cluster.run_and_exit(module, _reconcile)
+
+
+if __name__ == "__main__":
+    main()

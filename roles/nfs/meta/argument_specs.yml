@@ -1,0 +1,112 @@
+---
+argument_specs:
+  main:
+    short_description: Run NFS servers and keep their exports
+    description:
+      - Prepares the pool C(.nfs), writes exports, and runs NFS-Ganesha with its own unit and configuration.
+      - It removes only the servers and exports that are named.
+    options:
+      ceph_fsid:
+        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
+        type: str
+      ceph_mons:
+        description: All present and new mons of the cluster. By default there is one on each host of the group mons.
+        type: list
+        elements: dict
+        options:
+          name:
+            description: The mon's id.
+            type: str
+            required: true
+          host:
+            description: Its inventory host. It is empty if that is unknown.
+            type: str
+            required: true
+          address:
+            description: Its IP address, without a port.
+            type: str
+            required: true
+          addrs:
+            description: All its addresses in Ceph's own form. By default it has both protocols with their usual ports.
+            type: str
+      ceph_admin_host:
+        description: The inventory host on which cluster commands run. By default it is that of the first mon.
+        type: str
+      ceph_public_network:
+        description: The network of mons and clients, for ceph.conf. By default its line stays as it is.
+        type: str
+      ceph_cluster_network:
+        description: The network between OSDs, for ceph.conf. By default its line stays as it is.
+        type: str
+      nfs_clusters:
+        description: The NFS clusters to prepare, as documented for the module ceph_nfs.
+        type: list
+        elements: dict
+        default: []
+      nfs_create_pool:
+        description: Whether to create the pool C(.nfs) with Ceph's defaults if it is missing.
+        type: bool
+        default: false
+      nfs_enable_module:
+        description: Whether to turn on the mgr module C(nfs). Exports need it.
+        type: bool
+        default: false
+      nfs_exports:
+        description: Exports to write or remove, as documented for the module ceph_nfs_export.
+        type: list
+        elements: dict
+        default: []
+      nfs_servers:
+        description: The servers of this host.
+        type: list
+        elements: dict
+        default: []
+        options:
+          id:
+            description: The server's id, such as C(shares.a).
+            type: str
+            required: true
+          cluster:
+            description: The name of its NFS cluster, such as C(shares).
+            type: str
+            required: true
+          port:
+            description: The port on which it serves.
+            type: int
+            required: true
+          log_level:
+            description: Ganesha's log level, such as C(NIV_INFO).
+            type: str
+            required: true
+          principal:
+            description: Its name in Kerberos, or an empty text. A change restarts it.
+            type: str
+            required: true
+          record:
+            description: A text that is stored with it. Later runs compare it to notice changes.
+            type: str
+          resources:
+            description: Its resource limits, as documented for the module ceph_systemd_daemon.
+            type: dict
+          object:
+            description: In Kubernetes, the CephNFS that owns it, as documented for the module ceph_kubernetes_daemon.
+            type: dict
+      nfs_timeout:
+        description: Seconds to wait until servers on hosts accept connections. With 0 the role does not wait.
+        type: int
+        default: 120
+      nfs_removed:
+        description: The servers of this host to remove. Each has an I(id).
+        type: list
+        elements: dict
+        default: []
+      nfs_former_servers:
+        description: The ids of removed servers of all hosts. They lose their user and their entry in the grace database.
+        type: list
+        elements: str
+        default: []
+      nfs_former_clusters:
+        description: The names of deleted NFS clusters. Their records are removed.
+        type: list
+        elements: str
+        default: []

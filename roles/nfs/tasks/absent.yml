@@ -1,0 +1,43 @@
+---
+- name: Remove the NFS servers of this host
+  ansible.builtin.import_role:
+    name: ceph_orchestrator.ceph.daemon
+    tasks_from: absent
+    rolespec_validate: false
+  when: nfs_removed | length > 0
+  vars:
+    daemon_fsid: "{{ ceph_fsid | default('') }}"
+    daemon_removed: "{{ nfs_removed | ceph_orchestrator.ceph.daemon_descriptions(_nfs_absent) }}"
+
+# A server that stops asks all others for a grace period. That ends only with its entry.
+- name: Remove former servers from the grace database
+  ceph_orchestrator.ceph.ceph_nfs:
+    fsid: "{{ ceph_fsid | default('') }}"
+    former_servers: "{{ nfs_former_servers }}"
+  delegate_to: "{{ _nfs_admin_host }}"
+  run_once: true
+  when: nfs_former_servers | length > 0
+
+- name: Remove the users of former servers
+  when: nfs_former_servers | length > 0
+  block:
+    - name: Remove the users
+      ceph_orchestrator.ceph.ceph_auth:
+        fsid: "{{ ceph_fsid | default('') }}"
+        users: "{{ _nfs_former_users | ceph_orchestrator.ceph.absent_users }}"
+      delegate_to: "{{ _nfs_admin_host }}"
+      run_once: true
+      no_log: true
+  rescue:
+    - name: Report why the users were not removed
+      ansible.builtin.fail:
+        msg: "{{ ansible_failed_result.msg | default('a task failed on another host') }}"
+
+# The record goes last. Until then, an interrupted deletion can be repeated.
+- name: Remove the records of former NFS clusters
+  ceph_orchestrator.ceph.ceph_nfs:
+    fsid: "{{ ceph_fsid | default('') }}"
+    former_clusters: "{{ nfs_former_clusters }}"
+  delegate_to: "{{ _nfs_admin_host }}"
+  run_once: true
+  when: nfs_former_clusters | length > 0 and _nfs_exports_lacking is not defined

@@ -1,0 +1,33 @@
+---
+- name: Turn on the mgr module nfs
+  ceph_orchestrator.ceph.ceph_mgr_module:
+    fsid: "{{ ceph_fsid | default('') }}"
+    modules: [{name: nfs, enabled: true}]
+  delegate_to: "{{ _nfs_admin_host }}"
+  run_once: true
+  when: nfs_enable_module
+
+- name: Write the objects that NFS servers share
+  ceph_orchestrator.ceph.ceph_nfs:
+    fsid: "{{ ceph_fsid | default('') }}"
+    create_pool: "{{ nfs_create_pool }}"
+    clusters: "{{ nfs_clusters }}"
+  delegate_to: "{{ _nfs_admin_host }}"
+  run_once: true
+  when: nfs_clusters | length > 0
+
+# This comes before the servers: a server that is just starting can miss the news of an export.
+- name: Keep the exports
+  when: nfs_exports | length > 0
+  block:
+    - name: Write and remove exports
+      ceph_orchestrator.ceph.ceph_nfs_export:
+        fsid: "{{ ceph_fsid | default('') }}"
+        exports: "{{ nfs_exports }}"
+      delegate_to: "{{ _nfs_admin_host }}"
+      run_once: true
+  rescue:
+    - name: Note which exports are lacking, and go on with the servers
+      ansible.builtin.set_fact:
+        _nfs_exports_lacking: "{{ ansible_failed_result.msg }}"
+      when: ansible_failed_result is defined  # after run_once, only one host has the error

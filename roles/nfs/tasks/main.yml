@@ -1,0 +1,24 @@
+---
+- name: Prepare the NFS clusters
+  ansible.builtin.import_tasks: clusters.yml
+  tags: nfs_prepare
+
+- name: Make the keys of the NFS servers
+  ansible.builtin.import_tasks: prepare.yml
+  when: nfs_servers | length > 0
+  tags: nfs_prepare
+
+- name: Run the NFS servers
+  ansible.builtin.import_tasks: run.yml
+  when: nfs_servers | length > 0
+  tags: nfs_run
+
+- name: Remove NFS servers
+  ansible.builtin.import_tasks: absent.yml
+  tags: nfs_run
+
+- name: Report which exports are lacking
+  ansible.builtin.fail:
+    msg: "{{ _nfs_exports_lacking }}"
+  when: _nfs_exports_lacking is defined
+  tags: nfs_run

@@ -1,0 +1,38 @@
+---
+_nfs_mon_group: "{{ groups['mons'] | default([]) }}"
+_nfs_by_hand: "{{ dict(_nfs_mon_group | zip(_nfs_mon_group | map('extract', hostvars, 'ansible_host'))) }}"
+_nfs_mons: "{{ (ceph_mons | default(_nfs_by_hand)) | ceph_orchestrator.ceph.mon_members }}"
+_nfs_admin_host: "{{ ceph_admin_host | default(_nfs_mons[0].host) }}"
+
+# A server reads files with the users of its exports. Its own user only needs the objects of its NFS cluster.
+_nfs_user:
+  entity: "client.nfs-ganesha.{id}"
+  caps: {mon: allow r, osd: "allow rw pool=.nfs namespace={cluster}"}
+_nfs_keyring: {entity: "client.nfs-ganesha.{id}", path: "/var/lib/ceph/nfs/ceph-{id}/keyring", state: present}
+
+_nfs_conf:
+  global:
+    fsid: "{{ ceph_fsid | default(_nfs_auth.fsid, true) }}"
+    mon_host: "{{ _nfs_mons | ceph_orchestrator.ceph.mon_host }}"
+    public_network: "{{ ceph_public_network | default('') }}"
+    cluster_network: "{{ ceph_cluster_network | default('') }}"
+
+# One description for all servers of a host. The admin socket tells which version of Ceph's libraries a server runs.
+_nfs_description:
+  type: nfs
+  data_dir: /var/lib/ceph/nfs/ceph-{id}
+  settings:
+    keyring: /var/lib/ceph/nfs/ceph-{id}/keyring
+    admin_socket: /run/ceph/ceph-$name.$pid.$cctid.asok
+  about: {port: "{port}", log_level: "{log_level}"}
+  restart_on: "{port} {log_level} {principal}"
+_nfs_instances: "{{ nfs_servers | ceph_orchestrator.ceph.daemon_descriptions(_nfs_description) }}"
+_nfs_ports: "{{ nfs_servers | map(attribute='port') | product(['/tcp']) | map('join') | list }}"
+
+_nfs_absent:
+  type: nfs
+  state: absent
+  data: delete
+  data_dir: /var/lib/ceph/nfs/ceph-{id}
+  settings: "{{ _nfs_description.settings }}"
+_nfs_former_users: "{{ ['client.nfs-ganesha.'] | product(nfs_former_servers) | map('join') | list }}"

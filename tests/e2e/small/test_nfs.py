@@ -1,0 +1,147 @@
+"""The manifests of docs/nfs.md on a host, with the NFS 4 client of libnfs."""
+
+import copy
+from collections.abc import Iterator
+from typing import Any
+
+import pytest
+
+from tests import guides
+from tests.e2e.site import checked
+from tests.e2e.small_clusters import SmallCluster
+
+pytestmark = pytest.mark.e2e
+
+FILESYSTEM = guides.manifests("filesystems.md")[0]
+SMALLEST, TWO_EXPORTS, KERBEROS = guides.manifests("nfs.md")
+UNIT = "ceph-nfs@shares.a"
+PACKAGED = "cat /etc/ganesha/ganesha.conf; systemctl show -p ActiveState,UnitFileState nfs-ganesha"
+
+
+class Client:
+    """Runs the programs of libnfs on the cluster's host."""
+
+    def __init__(self, cluster: SmallCluster, port: int = 2049) -> None:
+        self._cluster, self._port = cluster, port
+
+    def _url(self, path: str) -> str:
+        return f"'nfs://{self._cluster.address}{path}?version=4&nfsport={self._port}'"
+
+    def write(self, path: str, text: str) -> str:
+        copying = f"timeout 20 nfs-cp /tmp/nfs-test {self._url(path)}"
+        return self._cluster.ssh(f"printf {text} >/tmp/nfs-test; {copying} 2>&1 || true")
+
+    def read(self, path: str) -> str:
+        return self._cluster.ssh(f"timeout 20 nfs-cat {self._url(path)} 2>&1 || true")
+
+    def wait_for(self, path: str, text: str) -> str:
+        """Read until the file has the text: a server loads changed exports in the background."""
+        once = f"nfs-cat {self._url(path)} 2>&1 | grep -q {text}"
+        self._cluster.ssh(f'timeout 60 sh -c "until {once}; do sleep 0.5; done" || true')
+        return self.read(path)
+
+
+def exports(cluster: SmallCluster, name: str = "shares") -> list[str]:
+    return sorted(cluster.ceph("nfs", "export", "ls", name))
+
+
+def process(cluster: SmallCluster) -> str:
+    return cluster.ssh(f"systemctl show --value -p MainPID {UNIT}")
+
+
+def changed(manifest: dict[str, Any], **spec: Any) -> dict[str, Any]:
+    return copy.deepcopy(manifest) | {"spec": manifest["spec"] | spec}
+
+
+@pytest.fixture(scope="module")
+def served(east: SmallCluster) -> Iterator[SmallCluster]:
+    before = east.ssh(PACKAGED)
+    east.run([FILESYSTEM, SMALLEST])
+    assert east.ssh(PACKAGED) == before
+    yield east
+    east.orchestrator("delete", "CephNFS/shares", "CephFilesystem/files", "--yes")
+
+
+def test_a_client_writes_and_reads_a_file(served: SmallCluster) -> None:
+    client = Client(served)
+
+    assert "copied 5 bytes" in client.write("/files/greeting", "hello")
+
+    assert client.read("/files/greeting") == "hello"
+    assert "hello" in served.ssh(
+        "for one in $(rados -p files-data ls); do rados -p files-data get $one -; done"
+    )
+
+
+def test_exports_change_without_a_restart_and_those_of_ceph_nfs_stay(served: SmallCluster) -> None:
+    client, before = Client(served), process(served)
+    served.ssh("ceph nfs export create cephfs shares /by-hand files")
+
+    served.run([FILESYSTEM, TWO_EXPORTS])
+
+    assert exports(served) == ["/by-hand", "/files", "/reports"]
+    assert "copied" in client.write("/by-hand/teams/reports/may", "good")
+    assert "NFS4ERR_ACCESS" in client.wait_for("/reports/may", "ACCESS")  # root is squashed
+    assert "NFS4ERR_ROFS" in client.write("/reports/june", "bad")
+    assert process(served) == before
+    assert served.orchestrator("plan", documents=[FILESYSTEM, TWO_EXPORTS]).code == 0
+
+
+@pytest.mark.long
+def test_an_export_moves_and_another_one_leaves(served: SmallCluster) -> None:
+    moved = {"pseudoPath": "/files", "filesystemName": "files", "path": "/teams"}
+
+    served.run([FILESYSTEM, changed(SMALLEST, exports=[moved])])
+
+    assert exports(served) == ["/by-hand", "/files"]
+    assert Client(served).wait_for("/files/reports/may", "good") == "good"
+
+    served.run([FILESYSTEM, changed(SMALLEST, exports=[moved | {"clients": ["192.0.2.7"]}])])
+
+    assert "NFS4ERR_NOENT" in Client(served).wait_for("/files/reports/may", "NFS4ERR")
+
+
+@pytest.mark.long
+def test_an_export_of_somebody_else_is_not_changed_or_removed(served: SmallCluster) -> None:
+    same = {"pseudoPath": "/by-hand", "filesystemName": "files"}
+    other = changed(SMALLEST, exports=[same | {"readOnly": True}])
+
+    refused = served.orchestrator("run", documents=[FILESYSTEM, other])
+    served.run([FILESYSTEM, changed(SMALLEST, exports=[same])])
+    served.run([FILESYSTEM, SMALLEST])
+
+    assert "it exists already and was not created here" in " ".join(refused.text.split())
+    assert served.ceph("nfs", "export", "info", "shares", "/by-hand")["access_type"] == "RW"
+
+
+@pytest.mark.long
+def test_a_second_cephnfs_needs_a_free_port_and_can_have_kerberos(served: SmallCluster) -> None:
+    def run(port: int) -> str:
+        server = {"active": 1, "port": port, "resources": {"limits": {"memory": "1Gi"}}}
+        second = changed(KERBEROS, server=server, exports=SMALLEST["spec"]["exports"])
+        done = served.orchestrator("run", documents=[FILESYSTEM, SMALLEST, second])
+        return " ".join(done.text.split())
+
+    assert "A host can have one server on port 2049" in run(2049)
+    assert "another program uses port 22" in run(22)
+    assert "security.kerberos.keytabFile" in run(2050)
+
+    assert Client(served, 2050).read("/files/greeting") == "hello"
+    assert "NFS_KRB5" in served.ssh("rados -p .nfs -N secure get kerberos -")
+    assert "1073741824" in served.ssh("systemctl show -p MemoryMax ceph-nfs@secure.a")
+    run(2051)
+    assert ":2051" in served.ssh("ss -Htln")
+    checked(served.orchestrator("delete", "CephNFS/secure", "--yes"))
+
+
+def test_a_deletion_leaves_only_files_and_exports_of_ceph_nfs(served: SmallCluster) -> None:
+    checked(served.orchestrator("delete", "CephNFS/shares", "--yes"))
+
+    assert exports(served) == ["/by-hand"]
+    assert served.ssh("find /etc/systemd /var/lib/ceph* /etc/ceph -name '*shares*'") == ""
+    assert "shares" not in served.ssh("cat /etc/ceph/ceph.conf")
+    assert "nfs-ganesha" not in served.ssh("ceph auth ls | grep ^client")
+    grace = served.ssh("ganesha-rados-grace --pool .nfs --ns shares dump")
+    assert "rec=0" in grace
+    assert "shares.a" not in grace
+    assert served.ssh("rados -p files-data ls")

@@ -1,0 +1,112 @@
+"""The manifests of docs/nfs.md in Kubernetes, with the NFS 4 client of libnfs in the toolbox."""
+
+import json
+from collections.abc import Iterator
+
+import pytest
+
+from tests import guides
+from tests.kubernetes.deletion import apply
+from tests.kubernetes.site import Site, until
+from tests.waiting import eventually
+
+pytestmark = pytest.mark.kubernetes
+
+FILESYSTEM = guides.manifests("filesystems.md")[0]
+SMALLEST, _, KERBEROS = guides.manifests("nfs.md")
+KINDS = ("deployments", "services", "configmaps", "secrets")
+
+
+def until_ready(site: Site, name: str) -> None:
+    def is_ready(found: dict) -> bool:
+        status, generation = found.get("status", {}), found["metadata"]["generation"]
+        return (status.get("phase"), status.get("observedGeneration")) == ("Ready", generation)
+
+    eventually(lambda: site.get("cephnfs", name), 300, good=is_ready, pause=2)
+
+
+def objects(site: Site, server: str) -> list[str]:
+    return [kind for kind in KINDS if any(f"nfs-{server}" in one for one in site.names(kind))]
+
+
+def url(site: Site, server: str, path: str) -> str:
+    address = site.get("service", f"rook-ceph-nfs-{server}")["spec"]["clusterIP"]
+    return f"nfs://{address}{path}?version=4"
+
+
+def scale(site: Site, active: int) -> None:
+    patch = json.dumps({"spec": {"server": {"active": active}}})
+    site.kubectl("patch", "cephnfs", "shares", "--type=merge", "--patch", patch)
+    until_ready(site, "shares")
+
+
+def grace(site: Site) -> str:
+    return site.toolbox("ganesha-rados-grace", "--pool", ".nfs", "--ns", "shares", "dump")
+
+
+@pytest.fixture(scope="module")
+def served(built: Site) -> Iterator[Site]:
+    apply(built, FILESYSTEM, SMALLEST)
+    try:
+        until_ready(built, "shares")
+        yield built
+    finally:
+        built.kubectl("delete", "cephnfs", "--all", timeout=300)
+        built.kubectl("delete", "cephfilesystem", "files", timeout=300)
+
+
+def test_a_client_writes_and_reads_a_file_through_the_service(served: Site) -> None:
+    file = url(served, "shares-a", "/files/greeting")
+    writing = f"printf hello >/tmp/greeting; until nfs-cp /tmp/greeting '{file}'; do sleep 1; done"
+
+    served.toolbox("timeout", "100", "sh", "-c", writing)  # a new server has a short grace period
+
+    assert served.toolbox("nfs-cat", file) == "hello"
+    assert objects(served, "shares-a") == list(KINDS)
+    served.toolbox("ceph", "nfs", "export", "create", "cephfs", "shares", "/by-hand", "files")
+    assert sorted(served.ceph("nfs", "export", "ls", "shares")) == ["/by-hand", "/files"]
+
+
+@pytest.mark.long
+def test_a_second_server_comes_and_goes(served: Site) -> None:
+    scale(served, 2)
+
+    until(lambda: "rec=0" in grace(served), 120, "the grace period has ended")
+    assert served.toolbox("nfs-cat", url(served, "shares-b", "/by-hand/greeting")) == "hello"
+
+    scale(served, 1)
+
+    assert objects(served, "shares-b") == []
+    assert "shares.b" not in grace(served)
+    assert "rec=0" in grace(served)
+
+
+@pytest.mark.long
+def test_a_server_gets_the_files_for_kerberos(served: Site) -> None:
+    def named(kind: str, name: str, **content: dict[str, str]) -> dict:
+        metadata = {"name": name, "namespace": "rook-ceph"}
+        return {"apiVersion": "v1", "kind": kind, "metadata": metadata, **content}
+
+    realm = named("ConfigMap", "krb5-conf", data={"realm": "[libdefaults]\n"})
+    apply(served, realm, named("Secret", "keytab", stringData={"krb5.keytab": "empty"}), KERBEROS)
+    try:
+        until_ready(served, "secure")
+        files = ("krb5.conf", "krb5.conf.rook/realm", "idmapd.conf", "krb5.keytab", "hostname")
+        inside = ("exec", "deployment/rook-ceph-nfs-secure-a", "--container=nfs-ganesha", "--")
+        text = served.kubectl(*inside, "cat", *(f"/etc/{one}" for one in files))
+    finally:
+        served.kubectl("delete", "configmap/krb5-conf", "secret/keytab")
+
+    assert text.endswith("[libdefaults]\n[General]\nDomain = example.com\nemptyrook-ceph-secure\n")
+    assert "kerberos" in served.toolbox("rados", "-p", ".nfs", "-N", "secure", "ls")
+
+
+def test_a_deletion_leaves_the_exports_of_ceph_nfs(served: Site) -> None:
+    (pod,) = served.get("pods", "--selector", "ceph_nfs=shares")["items"]
+    assert [one["restartCount"] for one in pod["status"]["containerStatuses"]] == [0, 0]
+
+    served.kubectl("delete", "cephnfs", "shares", timeout=300)
+
+    assert objects(served, "shares-a") == []
+    assert served.ceph("nfs", "export", "ls", "shares") == ["/by-hand"]
+    served.toolbox("ceph", "nfs", "export", "rm", "shares", "/by-hand")
