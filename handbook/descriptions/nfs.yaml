@@ -52,3 +52,12 @@ kinds.nfs.spec.Sidecar:
   debugLevel: How much SSSD logs, from 0 to 10.
   resources: Requests and limits of CPU and memory for SSSD.
   sssdConfigFile: A volume with the file `sssd.conf`.
+
+kinds.nfs.status.NfsStatus:
+  cephx: The generation of the servers' keys.
+  conditions: Details about the phase.
+  observedGeneration: The last generation of the spec that was applied.
+  phase: The state of the servers and exports, such as `Ready`.
+
+kinds.nfs.status.Cephx:
+  daemon: The keys of the servers.

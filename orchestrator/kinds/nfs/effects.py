@@ -4,7 +4,7 @@ from orchestrator.model.manifest.support import FieldEffects
 
 _EXPORT = ("clients", "filesystemName", "path", "pseudoPath", "readOnly", "securityTypes", "squash")
 _POD = ("annotations", "hostNetwork", "image", "imagePullPolicy", "labels", "priorityClassName")
-_SIDECAR = ("additionalFiles", "debugLevel", "image", "resources", "sssdConfigFile")
+_SIDECAR = ("additionalFiles[]", "debugLevel", "image", "resources", "sssdConfigFile")
 
 NFS = FieldEffects(
     everywhere=(

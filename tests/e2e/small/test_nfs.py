@@ -10,8 +10,6 @@ from tests import guides
 from tests.e2e.site import checked
 from tests.e2e.small_clusters import SmallCluster
 
-pytestmark = pytest.mark.e2e
-
 FILESYSTEM = guides.manifests("filesystems.md")[0]
 SMALLEST, TWO_EXPORTS, KERBEROS = guides.manifests("nfs.md")
 UNIT = "ceph-nfs@shares.a"
