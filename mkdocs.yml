@@ -59,6 +59,7 @@ nav:
       - Disks: storage.md
       - Upgrades: upgrades.md
       - Filesystems: filesystems.md
+      - NFS: nfs.md
       - Adopt and release a cluster: adoption.md
       - Existing pools and users: takeover.md
       - Options, secrets, mgr modules: configuration.md

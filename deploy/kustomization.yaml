@@ -11,6 +11,7 @@ resources:
   - crds/cephfilesystems.ceph.rook.io.yaml
   - crds/cephfilesystemsubvolumegroups.ceph.rook.io.yaml
   - crds/cephfilesystemmirrors.ceph.rook.io.yaml
+  - crds/cephnfses.ceph.rook.io.yaml
   - crds/cephobjectrealms.ceph.rook.io.yaml
   - crds/cephobjectzonegroups.ceph.rook.io.yaml
   - crds/cephobjectzones.ceph.rook.io.yaml

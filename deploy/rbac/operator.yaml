@@ -35,6 +35,7 @@ rules:
       - cephfilesystemmirrors
       - cephfilesystems
       - cephfilesystemsubvolumegroups
+      - cephnfses
       - cephobjectrealms
       - cephobjectstoreaccounts
       - cephobjectstores
@@ -57,6 +58,7 @@ rules:
       - cephfilesystemmirrors/status
       - cephfilesystems/status
       - cephfilesystemsubvolumegroups/status
+      - cephnfses/status
       - cephobjectrealms/status
       - cephobjectstoreaccounts/status
       - cephobjectstores/status
@@ -79,6 +81,7 @@ rules:
       - cephfilesystemmirrors/finalizers
       - cephfilesystems/finalizers
       - cephfilesystemsubvolumegroups/finalizers
+      - cephnfses/finalizers
       - cephobjectrealms/finalizers
       - cephobjectstoreaccounts/finalizers
       - cephobjectstores/finalizers
@@ -97,7 +100,6 @@ rules:
     resources:
       - cephbucketnotifications
       - cephbuckettopics
-      - cephnfses
     verbs: [list]
   # Made by `make crds`: end.
   # Identity, keys and mon endpoints of the clusters.

@@ -69,8 +69,10 @@ def installation(order: Order) -> dict[str, Any]:
         "packages_names": list(order.names),
         "packages_version": order.version,
         "packages_release": order.release,
+        **({"packages_others": list(order.others)} if order.others else {}),
     }
 
 
 def query(order: Order) -> dict[str, Any]:
-    return {"facts_package_query": {"names": list(order.names), "release": order.release}}
+    others = {"others": list(order.others)} if order.others else {}
+    return {"facts_package_query": {"names": list(order.names), "release": order.release, **others}}

@@ -18,11 +18,13 @@ class Offers:
     """The Ceph versions that a host's package repositories offer.
 
     - `versions`: for each version of Ceph, such as `18.2.7`, its packages with their full versions
-    - `installed`: the full versions of Ceph's packages on the host
+    - `others`: the newest version of each package that is not a part of Ceph, such as NFS-Ganesha
+    - `installed`: the full versions of these packages and of Ceph's packages on the host
     - `error`: why a repository could not be read
     """
 
     versions: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
+    others: Mapping[str, str] = field(default_factory=dict)
     installed: Mapping[str, str] = field(default_factory=dict)
     error: str = ""
 
@@ -50,8 +52,10 @@ class Order:
     - `release`: a Ceph version or release name; selects the package repository if there is
       one repository for each Ceph release
     - `version`: the version to install; empty until the repositories have been queried
+    - `others`: packages that are not a part of Ceph, and have their own versions
     """
 
     names: tuple[str, ...]
     release: str
     version: str = ""
+    others: tuple[str, ...] = ()

@@ -60,7 +60,8 @@ options:
   package_query:
     description:
       - With the keys C(names) and C(release), the repositories are asked for the versions of these
-        packages. That takes seconds, and writes a cache.
+        packages. That takes seconds, and writes a cache. The key C(others) names packages that are
+        not a part of Ceph.
     type: dict
     default: {}
   package_repository:
@@ -133,6 +134,7 @@ host:
         unfinished: ""
         offers:
           versions: {20.2.4: {ceph-mon: 20.2.4-1}}
+          others: {nfs-ganesha: 6.5-5}
           installed: {ceph-mon: 18.2.7-1}
           error: ""
     binaries:

@@ -241,7 +241,11 @@ class Keeper:
 
         Delete a budget that is no longer wanted.
         """
-        objects = {(one["type"], one["object"]["name"]): one for one in daemons if "object" in one}
+        servers = [one for one in daemons if one["type"] == "nfs"]  # each has its own objects
+        for body in (body for one in servers for body in self._known.beside(one)):
+            self._ensure_object(body)
+        sharing = (one for one in daemons if "object" in one and one not in servers)
+        objects = {(one["type"], one["object"]["name"]): one for one in sharing}
         for (kind, name), daemon in objects.items():
             version = self._api.newest(kubernetes_cluster.BUDGET)
             wanted = self._known.beside(daemon, version)

@@ -19,6 +19,14 @@ options:
     type: list
     elements: str
     required: true
+  others:
+    description:
+      - Packages that are not a part of Ceph, such as V(nfs-ganesha). Missing ones are installed in
+        their newest version.
+      - If they bring the units C(nfs-ganesha) or C(rpcbind) to the host, these are disabled.
+    type: list
+    elements: str
+    default: []
   version:
     description: The version of Ceph, such as V(20.2.4).
     type: str
@@ -75,17 +83,22 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         raise managed_file.HostError(f"version: {version!r} needs three numbers, such as 20.2.4")
     if not names or not all(re.fullmatch(r"\w[\w.+-]*", name) for name in names):
         raise managed_file.HostError(f"names: {names} is no list of packages, such as [ceph-mon]")
+    if not all(re.fullmatch(r"\w[\w.+-]*", name) for name in given["others"]):
+        raise managed_file.HostError(f"others: {given['others']} is no list of packages")
     release = given["release"] or version
     with installation.locked_package_manager(
         given["repository"], release, given["timeout"]
     ) as manager:
-        return installation.ensure(manager, names, version, check=module.check_mode)
+        return installation.ensure(
+            manager, names, version, others=given["others"], check=module.check_mode
+        )
 
 
 def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "names": {"type": "list", "elements": "str", "required": True},
+            "others": {"type": "list", "elements": "str", "default": []},
             "version": {"type": "str", "required": True},
             "repository": {"type": "raw"},
             "release": {"type": "str", "default": ""},

@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING, Any
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child, redact
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
+    from collections.abc import Callable, Iterator, Mapping, Sequence
     from types import TracebackType
 
     _Order = tuple[str, str, bytes]
@@ -131,6 +131,15 @@ class CephClient:
         waves = (commands[at : at + _AT_ONCE] for at in range(0, len(commands), _AT_ONCE))
         return [answer for wave in waves for answer in self._send_batch(wave)]
 
+    def call(self, work: Callable[[Any], Any]) -> Any:  # noqa: ANN401 - what `work` returns
+        """Run `work` with its own `rados.Rados` in a child process, to use objects or files."""
+        try:
+            return child.call(lambda: _call(work, self._settings), self._timeout + _GRACE_SECONDS)
+        except TimeoutError:
+            raise CephError(errno.ETIMEDOUT, f"no answer within {self._timeout:g} s") from None
+        except child.ChildGoneError as error:
+            raise CephError(errno.EPIPE, f"librados failed: {error}") from error
+
     def _send_batch(self, commands: Sequence[tuple[str, Mapping[str, Any]]]) -> Iterator[Any]:
         if not self._child:
             raise CephError(errno.ENOTCONN, "not connected to the cluster")
@@ -195,6 +204,14 @@ def _serve(channel: child.Channel, settings: dict[str, Any]) -> None:
     channel.send(b"")
     while True:
         channel.send(_execute_all(cluster, channel.receive()))
+
+
+def _call(work: Callable[[Any], Any], settings: dict[str, Any]) -> Any:  # noqa: ANN401
+    cluster = _connect(settings)
+    try:
+        return work(cluster)
+    except Exception as error:  # noqa: BLE001 - rados' tree of errors is only known after its import
+        raise CephError(abs(getattr(error, "errno", 0) or errno.EIO), str(error)) from None
 
 
 def _execute_all(cluster: Any, commands: Sequence[_Order]) -> list[bytes | CephError]:  # noqa: ANN401

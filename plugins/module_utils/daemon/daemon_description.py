@@ -15,6 +15,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common impo
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     ManagedFile,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.nfs import host_server
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -79,6 +80,7 @@ class Daemon:
     data: str = "keep"
     restart: bool = True
     restart_on: str = ""
+    port: int = 0  # only NFS servers tell it
 
     @property
     def name(self) -> str:
@@ -95,6 +97,12 @@ class Daemon:
     @property
     def target(self) -> str:
         return daemon_types.by_name(self.type).target
+
+    @property
+    def unit_files(self) -> tuple[str, ...]:
+        """Return the paths of our files for systemd. No package has a unit for NFS servers."""
+        own = (host_server.unit_path(self.id),) if self.type == "nfs" else ()
+        return (*own, self.drop_in().path)
 
     @property
     def record_path(self) -> str:
@@ -157,6 +165,8 @@ def parse(entry: Mapping[str, Any], files: Sequence[ManagedFile] = ()) -> Daemon
 
     The given files are shared by all daemons.
     """
+    is_nfs, about = entry["type"] == "nfs", entry.get("about") or {}
+    own = host_server.files(entry["id"], entry["data_dir"], about) if is_nfs else ()
     return Daemon(
         type=entry["type"],
         id=entry["id"],
@@ -166,13 +176,14 @@ def parse(entry: Mapping[str, Any], files: Sequence[ManagedFile] = ()) -> Daemon
         owner=entry["owner"],
         init=tuple(_step(step) for step in entry["init"]),
         before_start=tuple(_step(step) for step in entry["before_start"]),
-        files=tuple(files),
+        files=(*files, *own),
         environment=sorted_pairs(entry["environment"]),
         settings=sorted_pairs(entry["settings"]),
         resources=tuple(pair for pair in sorted_pairs(entry.get("resources")) if pair[1] != "0"),
         data=entry["data"],
         restart=entry.get("restart", True),
         restart_on=entry.get("restart_on", ""),
+        port=host_server.port_of(about) if is_nfs else 0,
     )
 
 

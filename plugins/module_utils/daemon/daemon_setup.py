@@ -22,6 +22,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.mana
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
     daemon_description,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.nfs import host_server
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
 
 if TYPE_CHECKING:
@@ -161,8 +162,8 @@ def difference(
     If `enabled` is false, the daemons run only until the next reboot.
     """
     changes = Changes(files=list(state.files), records=list(state.records))
-    drop_ins = {one.drop_in().path for one in daemons}
-    changes.reload = any(file.path in drop_ins for file in state.files) or any(
+    paths = {path for one in daemons for path in one.unit_files}
+    changes.reload = any(file.path in paths for file in state.files) or any(
         unit.stale for unit in state.units.values()
     )
     for one in daemons:
@@ -274,7 +275,12 @@ def check(state: State, daemons: Sequence[daemon_description.Daemon]) -> None:
     This is called before anything is changed.
     """
     program.require(sorted({one.program for one in daemons}))
-    missing = sorted({one.unit for one in daemons if not state.units[one.unit].loaded})
+    servers = [one for one in daemons if one.type == "nfs"]  # we write their units
+    for one in servers:
+        running = state.units[one.unit].running
+        host_server.check_port(one.id, one.data_dir, one.port, running=running)
+    packaged = {one.unit for one in daemons if one not in servers}
+    missing = sorted(unit for unit in packaged if not state.units[unit].loaded)
     if missing:
         names = ", ".join(missing)
         raise HostError(f"systemd knows no {names}: is the daemon's package installed?")

@@ -91,8 +91,8 @@ def observe(daemons: Sequence[daemon_description.Daemon]) -> State:
     )
 
 
-def _paths(daemon: daemon_description.Daemon) -> tuple[str, str, str]:
-    return daemon.drop_in().path, daemon.data_dir, daemon.record_path
+def _paths(daemon: daemon_description.Daemon) -> tuple[str, ...]:
+    return *daemon.unit_files, daemon.data_dir, daemon.record_path
 
 
 def _settings(daemons: Sequence[daemon_description.Daemon]) -> dict[str, list[str]]:
@@ -148,15 +148,14 @@ def difference(state: State, daemons: Sequence[daemon_description.Daemon]) -> Ch
     changes = Changes()
     for one in daemons:
         unit = state.units[one.unit]
-        drop_in, data, record = _paths(one)
+        *unit_files, data, record = _paths(one)
         if unit.active not in ("inactive", "failed"):
             changes.stop.append(one.unit)
         if unit.active == "failed":
             changes.reset.append(one.unit)
         if unit.enabled:
             changes.disable.append(one.unit)
-        if drop_in in state.paths:
-            changes.files.append(drop_in)
+        changes.files += [path for path in unit_files if path in state.paths]
         if record in state.paths:
             changes.records.append(record)
         _add_data(changes, state, one, data)

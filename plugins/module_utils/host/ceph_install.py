@@ -13,6 +13,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import
     ceph_conf,
     conf_record,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.nfs import host_server
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -32,7 +33,8 @@ _SECONDS = 5.0
 
 
 def programs() -> list[str]:
-    return [name for name in PROGRAMS if shutil.which(name, path=_PATH)]
+    found = [name for name in PROGRAMS if shutil.which(name, path=_PATH)]
+    return [name for name in found if name != host_server.PROGRAM or host_server.can_serve_ceph()]
 
 
 def mgr_modules() -> list[str]:

@@ -86,6 +86,8 @@ def _objects(daemon: Mapping[str, Any]) -> list[tuple[str, str]]:
     found = [("Deployment", name)]
     if kind == "mon" and not _keeps_data(daemon):
         found.append(("Service", name))
+    if kind == "nfs":
+        found += [("Service", name), ("ConfigMap", name)]
     if secret := daemon_types.by_name(kind).secret(daemon_id):
         found.append(("Secret", secret))
     return found

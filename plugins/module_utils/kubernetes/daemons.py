@@ -350,6 +350,7 @@ def _running_seconds(snapshot: Known, kind: str, deployment: Mapping[str, Any]) 
         ((one.get("state") or {}).get("running") or {}).get("startedAt")
         for one in statuses
         if one.get("name") == kubernetes_cluster.container_name(kind)
+        and (kind != "nfs" or one.get("ready"))  # Ceph cannot tell whether an NFS server works
     ]
     moments = filter(None, map(kubernetes_cluster.parse_timestamp, begun))
     ages = [snapshot.now - seconds for seconds in moments]

@@ -30,6 +30,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
     mon as kubernetes_mon,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    nfs as kubernetes_nfs,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     osd as kubernetes_osd,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
@@ -89,6 +92,8 @@ class Daemons:
             return kubernetes_mds.deployment(cluster, daemon, self.fsid)
         if daemon["type"] == "rgw":
             return kubernetes_rgw.deployment(cluster, daemon, self.fsid)
+        if daemon["type"] == "nfs":
+            return kubernetes_nfs.deployment(cluster, daemon, self.fsid)
         if daemon["type"] in kubernetes_mirrors.TYPES:
             return kubernetes_mirrors.deployment(cluster, daemon, self.fsid)
         raise _unknown_type_error(daemon)
@@ -99,6 +104,8 @@ class Daemons:
         Both types may need a PodDisruptionBudget. RGW also needs a Service and a ConfigMap.
         """
         cluster = self.cluster.seen_by(daemon)
+        if daemon["type"] == "nfs":
+            return kubernetes_nfs.supporting_objects(cluster, daemon)
         found = (
             kubernetes_rgw.supporting_objects(cluster, daemon) if daemon["type"] == "rgw" else []
         )

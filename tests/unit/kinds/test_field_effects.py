@@ -20,6 +20,7 @@ VALID = {
     "CephFilesystemMirror": {},
     "CephObjectRealm": {},
     "CephObjectStoreAccount": {"store": "a"},
+    "CephNFS": {"server": {"active": 1}},
     "CephObjectStoreUser": {"store": "a"},
     "CephObjectZone": {"zoneGroup": "a"},
     "CephObjectZoneGroup": {"realm": "a"},
