@@ -62,7 +62,17 @@ def test_the_operator_manages_only_objects_of_its_own_namespace(server: Path, wh
     assert {verb: may(server, "rook-ceph-system", verb, what) for verb in WORK} == dict.fromkeys(
         WORK, True
     )
-    assert not may(server, "rook-ceph-system", "get", what, ELSEWHERE)
+    for_claims = what in {"secrets", "configmaps"}
+    assert may(server, "rook-ceph-system", "get", what, ELSEWHERE) == for_claims
+    assert not may(server, "rook-ceph-system", "delete", what, ELSEWHERE)
+
+
+def test_the_operator_serves_claims_everywhere_but_makes_none(server: Path):
+    claims, classes = "objectbucketclaims.objectbucket.io", "storageclasses.storage.k8s.io"
+    for verb, what in (("update", claims), ("create", "secrets"), ("patch", "events")):
+        assert may(server, "rook-ceph-system", verb, what, ELSEWHERE)
+    for verb, what in (("create", claims), ("delete", claims), ("update", classes)):
+        assert not may(server, "rook-ceph-system", verb, what, ELSEWHERE)
 
 
 @pytest.mark.parametrize(
@@ -90,8 +100,6 @@ def test_the_operator_manages_only_objects_of_its_own_namespace(server: Path, wh
         ("create", "clientprofiles.csi.ceph.io"),
         ("delete", "clientprofiles.csi.ceph.io"),
         ("patch", "services"),
-        ("get", "events"),
-        ("patch", "events"),
     ],
 )
 def test_the_operator_may(server: Path, verb: str, what: str):
@@ -133,7 +141,6 @@ def test_objects_without_a_namespace_are_only_read(server: Path):
     assert not may(server, "rook-ceph-system", "get", "nodes", "")
     assert not may(server, "rook-ceph-system", "patch", "nodes", "")
     assert not may(server, "rook-ceph-system", "delete", "persistentvolumes", "")
-    assert not may(server, "rook-ceph-system", "list", "secrets", "")
 
 
 def test_a_mgr_labels_pods_and_reads_no_secret(server: Path):

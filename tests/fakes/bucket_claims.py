@@ -1,0 +1,94 @@
+"""A bucket claim as Rook leaves it after binding, and an API server that holds such objects."""
+
+import copy
+from typing import Any
+
+from orchestrator.stores.kubernetes.connection import ForbiddenError, Kind
+
+Object = dict[str, Any]
+GROUP = "objectbucket.io/v1alpha1"
+UID = "aad7c211-855e-4f2d-a162-fc2c5f16445b"
+USER = f"obc-shop-photos-{UID}"
+HOST = "rook-ceph-rgw-objects.rook-ceph.svc"
+MARKS = {
+    "labels": {"bucket-provisioner": "rook-ceph.ceph.rook.io-bucket"},
+    "finalizers": ["objectbucket.io/finalizer"],
+}
+
+
+def storage_class(**fields: Any) -> Object:
+    return {
+        "apiVersion": "storage.k8s.io/v1",
+        "kind": "StorageClass",
+        "metadata": {"name": "bucket"},
+        "provisioner": "rook-ceph.ceph.rook.io/bucket",
+        "parameters": {"objectStoreName": "objects", "objectStoreNamespace": "rook-ceph"},
+        **fields,
+    }
+
+
+def new_claim(**spec: Any) -> Object:
+    return {
+        "apiVersion": GROUP,
+        "kind": "ObjectBucketClaim",
+        "metadata": {"name": "photos", "namespace": "shop", "uid": UID, "generation": 1},
+        "spec": {"storageClassName": "bucket", "generateBucketName": "photos", **spec},
+    }
+
+
+def bound_by_rook() -> dict[str, Object]:
+    """The five objects of a bound claim, by their kinds."""
+    config = {"maxObjects": "1000", "bucketMaxSize": "1G"}
+    claim = new_claim(
+        bucketName="old1", objectBucketName="obc-shop-photos", additionalConfig=config
+    )
+    claim |= {"metadata": claim["metadata"] | MARKS, "status": {"phase": "Bound"}}
+    reference = {"kind": "ObjectBucketClaim", "name": "photos", "uid": UID}
+    owned = {"name": "photos", "namespace": "shop", "ownerReferences": [reference], **MARKS}
+    keys = {"AWS_ACCESS_KEY_ID": "QQ==", "AWS_SECRET_ACCESS_KEY": "Uw=="}
+    texts = {"BUCKET_NAME": "old1", "BUCKET_HOST": HOST, "BUCKET_PORT": "80", "BUCKET_REGION": "x"}
+    endpoint = {"bucketName": "old1", "bucketHost": HOST, "bucketPort": 80}
+    spec = {
+        "storageClassName": "bucket",
+        "reclaimPolicy": "Delete",
+        "claimRef": {**reference, "namespace": "shop"},
+        "endpoint": {**endpoint, "additionalConfig": dict(config)},
+        "additionalState": {"cephUser": USER, **storage_class()["parameters"]},
+    }
+    bucket = {"metadata": {"name": "obc-shop-photos", **MARKS}, "status": {"phase": "Bound"}}
+    objects = (
+        claim,
+        storage_class(),
+        {"apiVersion": "v1", "kind": "Secret", "metadata": owned, "data": keys},
+        {"apiVersion": "v1", "kind": "ConfigMap", "metadata": owned, "data": texts},
+        {"apiVersion": GROUP, "kind": "ObjectBucket", "spec": spec, **bucket},
+    )
+    return {one["kind"]: copy.deepcopy(one) for one in objects}
+
+
+class Server:
+    """Stands in for a Connection. It has at most one object of each kind."""
+
+    def __init__(self, objects: dict[str, Object], forbidden: tuple[str, ...] = ()) -> None:
+        self.objects, self.forbidden = objects, forbidden
+
+    def served(self, version: str) -> tuple[Kind, ...]:
+        return tuple(Kind(version, name) for name in self.objects)
+
+    def list(self, kind: Kind, namespace: str = "", *, labels: str = "") -> list[Object]:
+        if kind.name in self.forbidden and not namespace:
+            raise ForbiddenError(f"cannot list {kind.name}: 403")
+        found = self.objects.get(kind.name)
+        meta = found["metadata"] if found else {}
+        labelled = not labels or labels in meta.get("labels", {})
+        return [found] if found and labelled and namespace in {"", meta.get("namespace")} else []
+
+    def get(self, kind: Kind, namespace: str, name: str) -> Object | None:
+        return next((o for o in self.list(kind, namespace) if o["metadata"]["name"] == name), None)
+
+    def replace(self, kind: Kind, body: Object, **_options: str) -> Object:
+        self.objects[kind.name] = body
+        return body
+
+    def delete(self, kind: Kind, _namespace: str, _name: str, **_options: str) -> None:
+        del self.objects[kind.name]

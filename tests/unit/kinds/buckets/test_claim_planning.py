@@ -1,0 +1,189 @@
+"""What is planned for a claim in Kubernetes, also for one that Rook has bound."""
+
+import json
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.kinds.buckets import planning, removal
+from orchestrator.model import operator_settings
+from orchestrator.model.objects import Objects
+from orchestrator.stores.kubernetes import objects
+from tests.fakes.bucket_claims import (
+    HOST,
+    UID,
+    USER,
+    Server,
+    bound_by_rook,
+    new_claim,
+    storage_class,
+)
+from tests.fakes.clusters import cluster
+from tests.unit.kinds.object_stores.test_object_store_planning import (
+    POOLS,
+    SMALLEST,
+    child,
+    codes,
+    lines,
+    room,
+)
+
+RECORD = "ObjectBucketClaim/shop/photos"
+
+
+def facts(made=()):
+    seen = room(*POOLS)
+    hosts = {name: replace(host, pods=True) for name, host in seen.hosts.items()}
+    records = None if made is None else {key: json.dumps(one) for key, one in dict(made).items()}
+    view = replace(seen.cluster, made=records)
+    return replace(seen, hosts=hosts, cluster=view, namespace="rook-ceph")
+
+
+def found(given, **environment):
+    settings = operator_settings.read(environment)
+    store = objects.Objects(connection=Server(given), now=None, profiles=None, settings=settings)
+    return store.found(cluster())
+
+
+def planned(given, made=(), store=SMALLEST):
+    (claim,) = found(given)
+    assert claim.problems == ""
+    wanted = Objects(cluster=cluster(), children=(child("objects", store), claim.child))
+    return planning.plan(wanted, facts(made))
+
+
+def removed(given, made=()):
+    (claim,) = found(given)
+    return removal.plan(claim.child, facts(made))
+
+
+def fresh(**spec):
+    return {"StorageClass": storage_class(), "ObjectBucketClaim": new_claim(**spec)}
+
+
+def binding(plan):
+    (entry,) = plan.roles["buckets"]["buckets_wanted"]
+    return entry["binding"]
+
+
+def test_a_new_claim_gets_rooks_names():
+    plan = planned(fresh(bucketName="mine"))
+    assert [binding(plan)[name] for name in ("bucket", "user", "host")] == ["mine", USER, HOST]
+    (entry,) = plan.roles["buckets"]["buckets_objects"]
+    assert entry["outdated"] == ["Secret", "ConfigMap", "ObjectBucket"]
+    assert entry["label"] == "rook-ceph.ceph.rook.io-bucket"
+
+
+@pytest.mark.parametrize("lost", ["", "StorageClass"])
+def test_a_claim_that_rook_has_bound_needs_nothing(lost):
+    given = bound_by_rook()
+    given.pop(lost, None)
+    plan = planned(given)
+    assert (plan.changes, plan.blocked, plan.roles) == ((), (), {})
+
+
+def test_another_port_reaches_the_config_map_but_not_the_secret():
+    plan = planned(bound_by_rook(), store={**SMALLEST, "gateway": {"port": 81}})
+    assert lines(plan)[0] == "update bucket claim shop/photos: the endpoint changed"
+    assert plan.roles["buckets"]["buckets_objects"][0]["outdated"] == ["ConfigMap", "ObjectBucket"]
+    assert (binding(plan)["port"], binding(plan)["user"]) == ("81", USER)
+
+
+def test_a_removed_quota_is_a_change():
+    given = bound_by_rook()
+    del given["ObjectBucketClaim"]["spec"]["additionalConfig"]["maxObjects"]
+    assert lines(planned(given))[0] == "update bucket claim shop/photos: maxObjects changed"
+
+
+def test_a_key_needs_the_operators_consent():
+    given = fresh(additionalConfig={"bucketMaxSize": "1G"})
+    assert "bucketMaxSize: is not allowed" in found(given)[0].problems
+    allowed = {"ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS": "maxSize, bucketMaxSize"}
+    assert found(given, **allowed)[0].problems == ""
+
+
+@pytest.mark.parametrize(
+    ("provisioner", "environment", "expected"),
+    [
+        ("ceph.rook.io/bucket", {}, [True]),
+        ("ceph.rook.io/bucket", {"ROOK_OBC_WATCH_OPERATOR_NAMESPACE": "true"}, [False]),
+        ("x.ceph.rook.io/bucket", {}, [False]),
+        ("x.ceph.rook.io/bucket", {"ROOK_OBC_PROVISIONER_NAME_PREFIX": "x"}, [True]),
+        ("ceph.rook.io/bucket", {"ROOK_DISABLE_OBJECT_BUCKET_CLAIM": "true"}, []),
+        ("notceph.rook.io/bucket", {}, []),
+    ],
+)
+def test_settings_name_the_provisioner(provisioner, environment, expected):
+    given = fresh() | {"StorageClass": storage_class(provisioner=provisioner)}
+    assert [not one.problems for one in found(given, **environment)] == expected
+
+
+@pytest.mark.parametrize("kind", ["Secret", "ConfigMap"])
+def test_somebody_elses_object_stops_the_claim_before_anything_is_made(kind):
+    plan = planned(fresh() | {kind: {"metadata": {"name": "photos", "namespace": "shop"}}})
+    assert plan.changes == ()
+    assert f"{kind} photos does not belong to this claim" in plan.blocked[0].message
+
+
+def test_the_object_bucket_of_a_claim_with_a_similar_name_is_neither_used_nor_deleted():
+    theirs = bound_by_rook()["ObjectBucket"]
+    theirs["spec"]["claimRef"] |= {"namespace": "shop-photos", "uid": "another"}
+    given = fresh(bucketName="old1") | {"ObjectBucket": theirs}
+    assert "belongs to another claim" in planned(given).blocked[0].message
+    assert removed(given).changes == ()
+
+
+@pytest.mark.parametrize("field", ["bucketName", "storageClassName"])
+def test_an_edit_cannot_point_a_bound_claim_at_another_bucket(field):
+    given = bound_by_rook()
+    given["ObjectBucketClaim"]["spec"][field] = "other"
+    assert f"{field} cannot change" in planned(given).blocked[0].message
+    assert lines(removed(given)) == [
+        "remove bucket claim shop/photos: bucket old1 is deleted with all its objects"
+    ]
+
+
+def test_a_claim_from_a_backup_gets_its_old_user():
+    record = {"store": "objects", "bucket": "old1", "user": "old", "storage_class": "bucket"}
+    made = {RECORD: record | {"uid": "earlier", "ready": True}}
+    assert binding(planned(fresh(bucketName="old1"), made))["user"] == "old"
+    assert binding(planned(fresh(), made))["user"] == USER
+
+
+@pytest.mark.parametrize(("namespace", "expected"), [("shop", "old"), ("other", USER)])
+def test_a_retained_bucket_is_offered_only_to_its_namespace(namespace, expected):
+    record = {"store": "objects", "bucket": "kept", "user": "old"}
+    made = {f"RetainedBucket/{namespace}/objects/kept": record}
+    assert binding(planned(fresh(bucketName="kept"), made))["user"] == expected
+
+
+def test_a_guest_cannot_set_the_lifecycle_of_the_owners_bucket():
+    given = fresh(additionalConfig={"bucketLifecycle": '{"Rules": [{"Status": "Enabled"}]}'})
+    given["StorageClass"]["parameters"]["bucketName"] = "theirs"
+    (claim,) = found(given, ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS="bucketLifecycle")
+    plan = planning.plan(Objects(cluster=cluster(), children=(claim.child,)), facts())
+    assert "bucketLifecycle would change bucket theirs" in plan.blocked[0].message
+
+
+def test_the_object_bucket_has_the_last_word_about_the_data():
+    given = bound_by_rook()
+    given["ObjectBucket"]["spec"]["reclaimPolicy"] = "Retain"
+    record = {"store": "objects", "bucket": "old1", "user": USER, "uid": UID, "retain": False}
+    assert lines(removed(given, {RECORD: record}))[0].endswith("bucket old1 stays")
+
+
+def test_a_bucket_that_rook_has_granted_stays():
+    given = bound_by_rook()
+    given["StorageClass"]["parameters"]["bucketName"] = "old1"
+    assert lines(removed(given))[0].endswith("bucket old1 stays")
+
+
+def test_a_released_claim_is_done():
+    given = bound_by_rook()
+    given["ObjectBucket"]["status"]["phase"] = "Released"
+    assert removed(given).changes == ()
+
+
+def test_unknown_records_are_not_taken_for_none():
+    assert codes(planned(fresh(), None).blocked) == ["BucketClaimsUnknown"]
+    assert codes(removed(fresh(), None).blocked) == ["BucketClaimsUnknown"]

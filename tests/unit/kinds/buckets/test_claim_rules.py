@@ -1,0 +1,83 @@
+"""Which claims a file may have, and what a mistake in one tells."""
+
+import json
+
+import pytest
+import yaml
+
+from orchestrator.kinds.buckets import additional_config, names
+from orchestrator.kinds.table import CHILDREN
+from orchestrator.model.manifest import SpecError, parse_manifest
+from tests.contract.paths import ROOT
+from tests.fakes.bucket_claims import new_claim, storage_class
+
+CLUSTER = (ROOT / "examples" / "cluster.yaml").read_text()
+
+
+def read(*documents):
+    text = f"{CLUSTER}\n---\n{yaml.safe_dump_all(documents)}"
+    return parse_manifest(text, source="all.yaml", kinds=CHILDREN)
+
+
+def test_a_claim_without_a_namespace_finds_its_cluster_through_its_class():
+    claim = new_claim(additionalConfig=None) | {"metadata": {"name": "photos"}}
+    found = read(claim, storage_class())
+    assert [str(one.key) for one in found.children] == ["ObjectBucketClaim default/photos"]
+    assert found.warnings == read().warnings
+
+
+def test_a_claim_for_another_cluster_is_named_in_a_warning():
+    elsewhere = {"objectStoreName": "objects", "objectStoreNamespace": "other"}
+    found = read(new_claim(), storage_class(parameters=elsewhere))
+    assert found.children == ()
+    assert "leads to the namespace other, which has no CephCluster" in str(found.warnings[-1])
+
+
+@pytest.mark.parametrize(
+    ("spec", "of_class", "expected"),
+    [
+        ({"storageClassName": "x"}, {}, "is no StorageClass in this file"),
+        ({"storageClassName": ""}, {}, "storageClassName: is required"),
+        ({}, {"provisioner": "s3.example/bucket"}, "give it the provisioner rook-ceph.ceph"),
+        ({}, {"parameters": {"endpoint": "s3:80"}}, "names no object store"),
+        ({}, {"reclaimPolicy": "retain"}, "write Delete or Retain"),
+        ({"generateBucketName": ""}, {}, "add bucketName or generateBucketName"),
+        ({"generateBucketName": "My"}, {}, "cannot begin the name of a bucket"),
+        *(
+            ({"bucketName": name}, {}, "is no valid name of a bucket")
+            for name in ("ab", "a/b/c", "--all", "a..b", "192.0.2.1", "t:bucket", "x" * 64)
+        ),
+        ({"additionalConfig": {"maxSzie": "1"}}, {}, "did you mean maxSize?"),
+        ({"additionalConfig": {"maxSize": "9000Ei"}}, {}, "must be an amount"),
+        ({"additionalConfig": {"maxObjects": 5}}, {}, "write it in quotes"),
+        ({"additionalConfig": {"bucketPolicy": "{"}}, {}, "it is not JSON"),
+        ({"additionalConfig": {"bucketPolicy": "[]"}}, {}, "it has no Statement"),
+        ({"additionalConfig": {"bucketLifecycle": '{"Rules": [{"Prefx": "a"}]}'}}, {}, "'Prefx'"),
+        ({"additionalConfig": {"bucketOwner": "rgw-admin-ops-user"}}, {}, "belongs to the cluster"),
+    ],
+)
+def test_a_mistake_is_told_with_its_line(spec, of_class, expected):
+    with pytest.raises(SpecError) as caught:
+        read(storage_class(**of_class), new_claim(**spec))
+    (problem,) = caught.value.problems
+    assert expected in str(problem)
+    assert problem.line > CLUSTER.count("\n")
+
+
+def test_a_generated_name_fits_and_never_changes():
+    (claim,) = read(storage_class(), new_claim()).children
+    assert (
+        names.generated_bucket_name(claim, "photos")
+        == "photos-61623ac4-6027-545f-8ecd-8a167ead69d6"
+    )
+    assert len(names.generated_bucket_name(claim, "x" * 80)) == 63
+
+
+def test_a_lifecycle_becomes_xml_in_which_text_stays_text():
+    tags = {"And": {"Tags": [{"Key": "a", "Value": "</Value>"}]}}
+    rule = {"id": "r", "Filter": tags, "Expiration": {"ExpiredObjectDeleteMarker": True}}
+    assert additional_config.convert("bucketLifecycle", json.dumps({"Rules": [rule]})) == (
+        "<LifecycleConfiguration><Rule><ID>r</ID><Filter><And><Tag><Key>a</Key>"
+        "<Value>&lt;/Value&gt;</Value></Tag></And></Filter><Expiration><ExpiredObjectDeleteMarker>"
+        "true</ExpiredObjectDeleteMarker></Expiration></Rule></LifecycleConfiguration>"
+    )

@@ -1,0 +1,61 @@
+"""A claim never takes or deletes a bucket that is not its own."""
+
+from unittest.mock import Mock
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.buckets import (
+    policies,
+    provisioning,
+    reclaiming,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+
+BINDING = {"bucket": "b", "user": "u", "granted": False, "own_user": True, "retain": False}
+
+
+def store(owner, user=None):
+    return Mock(**{"owner.return_value": owner, "user.return_value": user})
+
+
+@pytest.mark.parametrize(
+    ("binding", "owner", "user", "expected"),
+    [
+        ({}, "alice", None, "exists already"),
+        ({"own_user": False}, "u", {"keys": []}, "exists already"),
+        ({"own_user": False}, None, None, "is no user of"),
+        ({"own_user": False}, None, {"system": "true"}, "administers the store"),
+        ({"granted": True}, None, None, "which is missing"),
+    ],
+)
+def test_a_refused_claim_changes_nothing(binding, owner, user, expected):
+    found, records = store(owner, user), Mock()
+    entry = {"binding": BINDING | binding, "known": False}
+    with pytest.raises(HostError, match=expected):
+        provisioning.Provisioning(found, records, entry).apply()
+    assert (found.change.mock_calls, found.s3.mock_calls, records.mock_calls) == ([], [], [])
+
+
+@pytest.mark.parametrize(
+    ("binding", "owner", "expected"),
+    [
+        ({}, "u", [("bucket", "rm", "--bucket=b", "--purge-objects")]),
+        ({}, "alice", []),
+        ({"retain": True}, "u", []),
+        ({"granted": True}, "u", []),
+    ],
+)
+def test_only_its_own_bucket_goes_with_a_claim(binding, owner, expected):
+    found = store(owner)
+    reclaiming.reclaim(found, Mock(), BINDING | binding)
+    assert [call.args for call in found.change.mock_calls] == expected
+
+
+def test_a_grant_comes_and_goes_beside_the_owners_statements():
+    theirs = {"Version": "2008-10-17", "Statement": [{"Sid": "mine", "Effect": "Deny"}]}
+    shared = policies.with_grant(theirs, "b", "obc-guest")
+    assert [one["Sid"] for one in shared["Statement"]] == ["mine", "obc-guest"]
+    assert policies.with_grant(shared, "b", "obc-guest") == shared
+    assert policies.without_grant(shared, "obc-guest") == theirs
+    assert [one["Sid"] for one in policies.replaced(shared, "")["Statement"]] == ["obc-guest"]

@@ -1,0 +1,54 @@
+"""Objects in other namespaces: how their cluster finds, holds and releases them."""
+
+from orchestrator.kinds.object_stores import OBJECT_STORE
+from orchestrator.kinds.states import Phase, State
+from orchestrator.stores.kubernetes.objects import Found, Objects
+from tests.fakes.bucket_claims import Server, bound_by_rook, new_claim, storage_class
+from tests.fakes.clusters import cluster
+from tests.unit.kinds.object_stores.test_object_store_planning import SMALLEST, child
+from tests.unit.kinds.test_states import NOON
+
+
+def store_of(given, forbidden=(), warn=print):
+    return Objects(connection=Server(given, forbidden), now=lambda: NOON, profiles=None, warn=warn)
+
+
+def test_a_claim_stays_with_the_cluster_that_holds_it():
+    given = {"StorageClass": storage_class(), "ObjectBucketClaim": new_claim()}
+    store = store_of(given)
+    assert store.hold(*store.found(cluster()))
+    del given["StorageClass"]
+    assert [one.held for one in store.found(cluster())] == [True]
+    assert store_of({"ObjectBucketClaim": new_claim()}).found(cluster()) == ()
+
+
+def test_a_missing_right_is_told_and_stops_no_other_kind():
+    told = []
+    assert store_of(bound_by_rook(), ("Secret",), told.append).found(cluster()) == ()
+    assert told == ["ObjectBucketClaims are not served: cannot list Secret: 403"]
+
+
+def test_a_store_waits_for_the_claims_of_all_namespaces():
+    store = store_of(bound_by_rook())
+    raw = {"metadata": {"namespace": "rook-ceph", "name": "objects"}}
+    leaving = Found(kind=OBJECT_STORE, raw=raw, child=child("objects", SMALLEST))
+    found = store.dependents(leaving, store.found(cluster()))
+    assert found == {"ObjectBucketClaims": ("shop/photos",)}
+
+
+def test_a_bound_claim_stays_bound_after_a_failure_but_is_not_ready():
+    store = store_of(bound_by_rook())
+    store.put(*store.found(cluster()), State(phase=Phase.FAILURE, message="no gateway"))
+    (found,) = store.found(cluster())
+    assert (found.phase, found.ready, found.message) == ("Bound", False, "no gateway")
+
+
+def test_a_deleted_claim_without_a_cluster_goes_with_its_parts():
+    given = bound_by_rook()
+    given["ObjectBucketClaim"]["metadata"]["deletionTimestamp"] = "now"
+    store_of(given).release_orphans("shop")
+    assert "ObjectBucket" in given
+    store_of(given).release_orphans("rook-ceph")
+    assert "ObjectBucket" not in given
+    parts = ("ObjectBucketClaim", "Secret", "ConfigMap")
+    assert [given[kind]["metadata"]["finalizers"] for kind in parts] == [[], [], []]
