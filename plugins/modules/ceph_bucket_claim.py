@@ -36,7 +36,7 @@ options:
         type: dict
         required: true
       location:
-        description: The C(realm) and the C(zonegroup), if they are not named after the store.
+        description: The C(realm), C(zonegroup) and C(zone), if they are not named after the store.
         type: dict
         default: {}
       known:
@@ -74,7 +74,7 @@ options:
         type: dict
         required: true
       location:
-        description: The C(realm) and the C(zonegroup), if they are not named after the store.
+        description: The C(realm), C(zonegroup) and C(zone), if they are not named after the store.
         type: dict
         default: {}
 attributes:

@@ -8,13 +8,13 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Objects
 
 
-def claim_access(claim: Claim, _wanted: Objects, facts: Facts) -> Access:
+def claim_access(claim: Claim, wanted: Objects, facts: Facts) -> Access:
     found = bindings.bound(claim, facts)
     if found is None:
         return Access(problem="it has no bucket yet; `orchestrator run` makes it")
     return Access(
         user=found.user,
         store=found.store,
-        realm=found_gateways.realm_input(found.store, facts),
+        realm=found_gateways.realm_input(found.store, facts, wanted),
         variables=delivery.variables(found),
     )

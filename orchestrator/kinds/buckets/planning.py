@@ -68,7 +68,15 @@ def _plan_claims(wanted: Objects, facts: Facts) -> list[_Work]:
     usable = stores.usability_by_store(wanted, facts)
     known = {one.key.name: one for one in wanted.of(stores.KIND) if one.key.name in usable}
     claims = (one for one in wanted.of(names.KIND) if not one.deleting)
-    return [_plan_claim(one, known, usable, facts) for one in claims]
+    work = (_plan_claim(one, known, usable, facts) for one in claims)
+    locations = {name: found_gateways.realm_input(name, facts, wanted) for name in known}
+    return [_located(one, locations) for one in work]
+
+
+def _located(work: _Work, locations: Mapping[str, Mapping[str, str]]) -> _Work:
+    if work.entry is None or work.binding is None:
+        return work
+    return replace(work, entry={**work.entry, "location": locations[work.binding.store]})
 
 
 def _role_variables(work: Sequence[_Work], facts: Facts) -> dict[str, Any]:
@@ -124,7 +132,7 @@ def _compare(claim: Claim, binding: Binding, before: Binding | None, facts: Fact
         return _Work(claim=claim, delivered=delivered)
     retained = bindings.retained(claim, binding.store, binding.bucket, facts)
     entry = {
-        **module_input(claim, binding, facts),
+        **module_input(claim, binding),
         "known": bool(before or retained),
         "config": additional_config.converted(claim.spec.additional_config),
         "digests": digests,
@@ -132,11 +140,10 @@ def _compare(claim: Claim, binding: Binding, before: Binding | None, facts: Fact
     return _Work(claim=claim, binding=binding, changes=changes, entry=entry, delivered=delivered)
 
 
-def module_input(claim: Claim, binding: Binding, facts: Facts) -> dict[str, Any]:
+def module_input(claim: Claim, binding: Binding) -> dict[str, Any]:
     return {
         "claim": names.qualified(claim),
         "binding": asdict(replace(binding, uid=claim.uid)),
-        "location": found_gateways.realm_input(binding.store, facts),
     }
 
 

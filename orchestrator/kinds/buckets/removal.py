@@ -7,6 +7,7 @@ from orchestrator.kinds.buckets import bindings, delivery, names, planning
 from orchestrator.kinds.buckets.bindings import Binding, Claim
 from orchestrator.kinds.buckets.context import BucketClass, Context
 from orchestrator.kinds.buckets.spec import ClaimSpec
+from orchestrator.kinds.object_stores import found_gateways
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
@@ -24,9 +25,10 @@ def plan(claim: Claim, facts: Facts) -> ObjectPlan:
         return ObjectPlan()
     binding = replace(binding, retain=binding.retain or _file_says_retain(claim, facts))
     files = delivery.plan_removal(claim, facts)
+    location = found_gateways.realm_input(binding.store, facts)
     variables = {
         "buckets_namespace": facts.namespace if facts.in_kubernetes else "",
-        "buckets_removed": [planning.module_input(claim, binding, facts)],
+        "buckets_removed": [{**planning.module_input(claim, binding), "location": location}],
         "buckets_released": [] if released else [names.qualified(claim)],
     }
     return ObjectPlan(

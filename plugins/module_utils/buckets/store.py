@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
@@ -12,6 +13,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.mana
     HostError,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import access, client
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.admin import Admin
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.periods import Period
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -82,9 +85,19 @@ class Store:
 
     def change(self, *words: str) -> str:
         """Run `radosgw-admin`. Its output may have keys."""
+        if not self._is_master:
+            raise HostError(f"claims are not built for {self.name}, which is in a secondary zone")
         output = object_stores.run_for_user(self._location, words)
         self.note(" ".join(word for word in words if not word.startswith("--access-key")))
         return output
+
+    @cached_property
+    def _is_master(self) -> bool:
+        """Only the master zone of a realm may change users and buckets."""
+        if not (zone := self._location.get("zone")):
+            return True
+        admin = Admin(self._location["realm"], self._location["zonegroup"], zone)
+        return Period(admin.query("period", "get")).is_master(zone)
 
     def note(self, change: str) -> None:
         self._done.append(f"{self.name}: {change}")

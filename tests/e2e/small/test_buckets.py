@@ -84,7 +84,7 @@ def test_settings_come_and_go_and_a_refused_claim_holds_up_no_other(cluster):
     lifecycle = {
         "Rules": [{"ID": "a<b", "Status": "Enabled", "Prefix": "tmp/", "Expiration": {"Days": 3}}]
     }
-    statement = {"Sid": "NoReading", "Effect": "Deny", "Principal": "*", "Action": "s3:GetObject"}
+    statement = {"Sid": "{{ x }}", "Effect": "Deny", "Principal": "*", "Action": "s3:GetObject"}
     policy = {
         "Version": "2012-10-17",
         "Statement": [statement | {"Resource": "arn:aws:s3:::archive/x"}],
@@ -111,14 +111,14 @@ def test_settings_come_and_go_and_a_refused_claim_holds_up_no_other(cluster):
     assert buckets.refusal(owner.put, key="big", body=bytes(2 << 20)) == "QuotaExceeded"
     (rule,) = owner.s3.get_bucket_lifecycle_configuration(Bucket="archive")["Rules"]
     assert (rule["ID"], rule["Expiration"]) == ("a<b", {"Days": 3})
-    assert "NoReading" in owner.s3.get_bucket_policy(Bucket="archive")["Policy"]
+    assert "{{ x }}" in owner.s3.get_bucket_policy(Bucket="archive")["Policy"]
     assert (
         admin(cluster, "bucket", "stats", "--bucket=archive")["bucket_quota"]["max_objects"] == 50
     )
     assert admin(cluster, "bucket", "stats", "--bucket=owned")["owner"] == "alice"
     cluster.run(FIRST)
     owner.put("big", bytes(2 << 20))
-    assert "NoReading" not in owner.s3.get_bucket_policy(Bucket="archive")["Policy"]
+    assert "{{ x }}" not in owner.s3.get_bucket_policy(Bucket="archive")["Policy"]
     asked = owner.s3.get_bucket_lifecycle_configuration
     assert buckets.refusal(asked, Bucket="archive") == "NoSuchLifecycleConfiguration"
     refused = cluster.orchestrator("delete", "--yes", "CephObjectStore/buckets")

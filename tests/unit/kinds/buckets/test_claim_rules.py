@@ -64,6 +64,12 @@ def test_a_mistake_is_told_with_its_line(spec, of_class, expected):
     assert problem.line > CLUSTER.count("\n")
 
 
+def test_a_policy_may_have_the_variables_of_s3():
+    policy = '{"Statement": [{"Resource": "arn:aws:s3:::b/${aws:username}/*"}]}'
+    (claim,) = read(storage_class(), new_claim(additionalConfig={"bucketPolicy": policy})).children
+    assert additional_config.converted(claim.spec.additional_config) == {"bucketPolicy": policy}
+
+
 def test_a_generated_name_fits_and_never_changes():
     (claim,) = read(storage_class(), new_claim()).children
     assert (
