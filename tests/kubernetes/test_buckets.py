@@ -7,6 +7,7 @@ import subprocess
 import sys
 from collections.abc import Iterator
 from contextlib import suppress
+from functools import partial
 from typing import Any
 
 import pytest
@@ -136,6 +137,17 @@ def test_claims_that_cannot_be_served_say_why_and_change_nothing(served):
     assert list(served.get("secret", "taken", *TENANT)["data"]) == ["password"]
     assert status(served, "foreign") == {}
     assert len(admin(served, "bucket", "list")) == 2
+
+
+@pytest.mark.long
+def test_a_claim_for_the_bucket_of_another_learns_only_its_own_failure(served):
+    apply(served, *(claim(name, "bucket", bucketName="archive") for name in ("thief", "robber")))
+    asked = partial(told, served, "obc", "thief", *TENANT)
+    text = eventually(asked, good=lambda one: "exists already" in one, pause=1)
+    assert text.startswith("bucket claim default/thief: bucket archive exists already")
+    assert "robber" not in text
+    served.kubectl("delete", "obc", "thief", "robber", *TENANT)
+    assert "archive" in admin(served, "bucket", "list")
 
 
 @pytest.mark.long

@@ -18,6 +18,9 @@ from orchestrator.model.objects import Child
 RETAINED = "RetainedBucket"
 """The kind of the record that stays when a claim goes and its bucket does not."""
 
+_ROOKS_USERS = ("obc-", "ceph-user-")
+"""How the users begin that Rook makes for claims. Old releases use the second form."""
+
 Claim = Child[ClaimSpec]
 
 
@@ -128,12 +131,13 @@ def _of_object_bucket(found: ObjectBucket, asked: BucketClass | None) -> Binding
     Without the class, the module still deletes only a bucket that the claim's user owns. A user
     of `bucketOwner` may own it for other reasons, so such a bucket counts as granted.
     """
-    own_user = not found.state.get(additional_config.OWNER)
+    user = found.state["cephUser"]
+    own_user = user.startswith(_ROOKS_USERS) and not found.state.get(additional_config.OWNER)
     guessed = asked.bucket == found.bucket if asked else not own_user
     return Binding(
         store=found.state.get("objectStoreName") or (asked.store if asked else ""),
         bucket=found.bucket,
-        user=found.state["cephUser"],
+        user=user,
         storage_class=found.storage_class,
         granted=found.state.get("granted", str(guessed).lower()) == "true",
         own_user=own_user,
@@ -142,4 +146,5 @@ def _of_object_bucket(found: ObjectBucket, asked: BucketClass | None) -> Binding
         config=additional_config.digests(found.config),
         host=found.host,
         port=found.port,
+        region=found.region,
     )

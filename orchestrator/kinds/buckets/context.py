@@ -46,6 +46,7 @@ class ObjectBucket:
     phase: str
     host: str
     port: str
+    region: str
     config: Mapping[str, str]
     state: Mapping[str, str]
 
@@ -160,6 +161,7 @@ def _object_bucket(raw: Raw) -> ObjectBucket:
         phase=text_at(raw, "status", "phase"),
         host=text_at(raw, "spec", "endpoint", "bucketHost"),
         port=_scalar(raw, "spec", "endpoint", "bucketPort"),
+        region=text_at(raw, "spec", "endpoint", "region"),
         config=texts_at(raw, "spec", "endpoint", "additionalConfig"),
         state=texts_at(raw, "spec", "additionalState"),
     )

@@ -31,7 +31,8 @@ class Records:
     def begin(self, binding: Mapping[str, Any]) -> None:
         """From now on, no other claim can take a retained bucket back."""
         self.write(binding)
-        self._ceph.command("config-key rm", key=self._retained)
+        if not binding["granted"]:
+            self._ceph.command("config-key rm", key=self._retained)
 
     def retain(self, binding: Mapping[str, Any]) -> None:
         config_keys.put(self._ceph, self._retained, binding)
