@@ -65,6 +65,7 @@ nav:
       - Options, secrets, mgr modules: configuration.md
       - Services and limits: services.md
       - Object stores: object-stores.md
+      - Buckets on request: buckets.md
       - Several sites: sites.md
       - Mirroring: mirroring.md
       - Daemons for mirroring: mirror-daemons.md

@@ -12,6 +12,8 @@ from orchestrator.model.manifest.problems import Finding, Path
 _FREE = (
     ("metadata", "annotations"),
     ("metadata", "managedFields"),
+    ("spec", "additionalConfig", "bucketLifecycle"),
+    ("spec", "additionalConfig", "bucketPolicy"),
     ("spec", "annotations"),
     ("spec", "gateway", "annotations"),
     ("spec", "gateway", "service", "annotations"),
