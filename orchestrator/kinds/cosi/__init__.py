@@ -1,0 +1,31 @@
+"""The entry for CephCOSIDriver in the table of kinds."""
+
+from orchestrator.kinds.cosi import planning
+from orchestrator.kinds.cosi.spec import CosiDriverSpec, CosiDriverStatus
+from orchestrator.model.manifest import resource_rules
+from orchestrator.model.manifest.kind import Column, Kind
+from orchestrator.model.manifest.rule import Rule
+from orchestrator.model.manifest.support import FieldEffects
+
+_FIELDS = ("deploymentStrategy", "image", "objectProvisionerImage", "placement", "resources")
+
+COSI_DRIVER = Kind(
+    name=planning.KIND,
+    short_names=("cephcosi",),
+    blocks_deletion=False,
+    about="Ceph's driver for COSI, the interface with which pods in Kubernetes ask for buckets.",
+    spec=CosiDriverSpec,
+    status=CosiDriverStatus,
+    columns=(
+        Column(name="Phase", type="string", path=".status.phase"),
+        Column(name="Age", type="date", path=".metadata.creationTimestamp"),
+    ),
+    refusals=(
+        Rule(
+            lambda spec: resource_rules.check_limits(("resources",), spec.resources),
+            ("resources.**",),
+        ),
+    ),
+    effects=FieldEffects(in_pods=_FIELDS, in_plan=_FIELDS),
+    plan=planning.plan,
+)

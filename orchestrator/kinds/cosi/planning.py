@@ -1,0 +1,58 @@
+"""Plans the Deployment of a CephCOSIDriver."""
+
+from dataclasses import replace
+
+from orchestrator.kinds import workloads
+from orchestrator.kinds.cosi.spec import CosiDriverSpec
+from orchestrator.model.facts import Facts
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.plan import ObjectPlan, Reason
+
+KIND = "CephCOSIDriver"
+IMAGE = "quay.io/ceph/cosi:v0.1.4"
+SIDECAR_IMAGE = "gcr.io/k8s-staging-sig-storage/objectstorage-sidecar:v0.2.2"
+_LONGEST_NAME = 63
+"""The name becomes the value of a label."""
+
+
+def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
+    instead = "COSI is an interface of Kubernetes. An ObjectBucketClaim gives a bucket here"
+    return workloads.plan_each(
+        wanted.of(KIND), facts, lambda child: _plan_driver(child, wanted, facts), instead
+    )
+
+
+def _plan_driver(child: Child[CosiDriverSpec], wanted: Objects, facts: Facts) -> ObjectPlan:
+    spec = child.spec
+    if spec.deployment_strategy == "Never":
+        return _without_driver(child, facts, "its deploymentStrategy is Never")
+    if problem := _problem(child, wanted, facts):
+        text = f"{workloads.label(child)}: {problem}"
+        return ObjectPlan(blocked=(Reason(code="WorkloadImpossible", message=text),))
+    unused = not wanted.of("CephObjectStore") and not workloads.existing(child, facts)
+    if spec.deployment_strategy == "Auto" and unused:
+        return _without_driver(child, facts, "it starts with the first CephObjectStore")
+    images = {
+        "image": spec.image or IMAGE,
+        "sidecar_image": spec.object_provisioner_image or SIDECAR_IMAGE,
+    }
+    return workloads.plan(child, [workloads.describe(child, child.key.name, images)], facts)
+
+
+def _without_driver(child: Child[CosiDriverSpec], facts: Facts, why: str) -> ObjectPlan:
+    found = workloads.plan(child, (), facts)
+    notice = Reason(code="CosiDriverOff", message=f"{workloads.label(child)} does not run: {why}")
+    return replace(found, notices=found.notices or (notice,))
+
+
+def _problem(child: Child[CosiDriverSpec], wanted: Objects, facts: Facts) -> str:
+    """All drivers would have the same name in COSI, so only one may run."""
+    if len(child.key.name) > _LONGEST_NAME:
+        return f"its name has more than {_LONGEST_NAME} characters; shorten it"
+    every = (*wanted.of(KIND), *(one for one in wanted.peers if one.key.kind == KIND))
+    first = min(
+        (one for one in every if one.spec.deployment_strategy != "Never"),
+        key=lambda one: (not workloads.existing(one, facts), one.key.name),
+    )
+    text = f"only one driver may run, and that is {first.key.name}; delete one of them"
+    return "" if first.key == child.key else text

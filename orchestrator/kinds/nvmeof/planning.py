@@ -1,0 +1,85 @@
+"""Plans the gateways of a CephNVMeOFGateway. Each has its own Deployment."""
+
+from collections.abc import Iterator
+from typing import Any
+
+from orchestrator.kinds import workloads
+from orchestrator.kinds.nvmeof import config
+from orchestrator.kinds.nvmeof.spec import NvmeofGatewaySpec
+from orchestrator.model.facts import Facts
+from orchestrator.model.names import daemon_letter
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.plan import ObjectPlan, Reason
+from orchestrator.planning.upgrades import turns
+
+KIND = "CephNVMeOFGateway"
+_IMAGE_OPTION = "mgr/cephadm/container_image_nvmeof"
+_LONGEST_SERVICE = 63
+
+
+def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
+    instead = "the gateway exists only as a container. Clients can map RBD images directly"
+    return workloads.plan_each(
+        wanted.of(KIND), facts, lambda child: _plan_gateways(child, wanted, facts), instead
+    )
+
+
+def _plan_gateways(child: Child[NvmeofGatewaySpec], wanted: Objects, facts: Facts) -> ObjectPlan:
+    if blocked := tuple(_blocking_reasons(child, facts)):
+        return ObjectPlan(blocked=blocked)
+    shared = _cluster_settings(child.spec, wanted, facts)
+    entries = [
+        workloads.describe(child, _name(child, index), _settings(child, index), shared)
+        for index in range(child.spec.instances)
+    ]
+    # In an upgrade, mons, mgrs and OSDs get the new image first.
+    return workloads.plan(child, entries, facts, may_restart=not turns.is_image_ahead(facts))
+
+
+def _name(child: Child[NvmeofGatewaySpec], index: int) -> str:
+    return f"rook-ceph-nvmeof-{child.key.name}-{daemon_letter(index)}"
+
+
+def _blocking_reasons(child: Child[NvmeofGatewaySpec], facts: Facts) -> Iterator[Reason]:
+    label, service = workloads.label(child), _name(child, child.spec.instances - 1)
+    if "." in service or len(service) > _LONGEST_SERVICE:
+        text = f"{label}: {service} cannot be a Service; choose a short name without dots"
+        yield Reason(code="WorkloadImpossible", message=text)
+    pools = (facts.cluster and facts.cluster.pools) or ()
+    if not any(pool.name == child.spec.pool for pool in pools):
+        text = f"{label} waits for the pool {child.spec.pool}; a CephBlockPool makes it"
+        yield Reason(code="WorkloadWaits", message=text, transient=True)
+
+
+def _cluster_settings(spec: NvmeofGatewaySpec, wanted: Objects, facts: Facts) -> object:
+    cluster, options = wanted.cluster.spec, facts.cluster.config if facts.cluster else ()
+    return (
+        cluster.ceph_version.image,
+        cluster.ceph_version.image_pull_policy,
+        cluster.network.provider == "host" or cluster.network.host_network,
+        [one.value for one in options if one.name == _IMAGE_OPTION and not spec.image],
+    )
+
+
+def _settings(child: Child[NvmeofGatewaySpec], index: int) -> dict[str, Any]:
+    spec = child.spec
+    return {
+        "id": str(daemon_letter(index)),
+        "image": spec.image,
+        "pool": spec.pool,
+        "group": spec.group,
+        "ports": {name.removesuffix("_port"): port for name, port in spec.ports},
+        "host_network": spec.host_network,
+        "liveness_probe": _liveness_probe(spec),
+        "config": "" if spec.config_map_ref else config.text(_name(child, index), spec),
+        "config_map": spec.config_map_ref,
+    }
+
+
+def _liveness_probe(spec: NvmeofGatewaySpec) -> dict[str, Any] | None:
+    """The fields that differ from the default probe. None if there is no probe."""
+    given = spec.liveness_probe
+    if given is None or given.disabled:
+        return None
+    probe = given.probe
+    return probe.model_dump(mode="json", by_alias=True, exclude_unset=True) if probe else {}

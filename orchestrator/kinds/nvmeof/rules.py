@@ -1,0 +1,49 @@
+"""Finds fields of a CephNVMeOFGateway that would break its pods or its configuration file."""
+
+import re
+from collections.abc import Iterator
+
+from orchestrator.kinds.nvmeof.spec import NvmeofGatewaySpec
+from orchestrator.model.manifest import resource_rules
+from orchestrator.model.manifest.problems import Finding
+from orchestrator.model.manifest.rule import Rule
+
+_NAME = re.compile(r"[\w.-]+", re.ASCII)
+_USE = "use letters, digits, and any of . _ -"
+
+
+def _check_ports(spec: NvmeofGatewaySpec) -> Iterator[Finding]:
+    seen: dict[int, str] = {}
+    for name, port in spec.ports.model_dump(by_alias=True).items():
+        if seen.setdefault(port, name) != name:
+            yield Finding(("ports", name), f"is also the {seen[port]}", "use another port", port)
+
+
+def _check_options(spec: NvmeofGatewaySpec) -> Iterator[Finding]:
+    for section, options in spec.nvmeof_config.items():
+        path = ("nvmeofConfig", section)
+        if not _NAME.fullmatch(section):
+            yield Finding(path, "is not the name of a section", _USE)
+        for name, value in options.items():
+            if not _NAME.fullmatch(name):
+                yield Finding((*path, name), "is not the name of an option", _USE)
+            elif not value.isprintable():
+                yield Finding((*path, name), "must be one line of text", "join the lines", value)
+
+
+def _check_resources(spec: NvmeofGatewaySpec) -> Iterator[Finding]:
+    return resource_rules.check_limits(("resources",), spec.resources)
+
+
+def _warn_unused_options(spec: NvmeofGatewaySpec) -> Iterator[Finding]:
+    if spec.config_map_ref and spec.nvmeof_config:
+        remedy = "write these options into the ConfigMap"
+        yield Finding(("nvmeofConfig",), "has no effect beside configMapRef", remedy)
+
+
+REFUSALS: tuple[Rule[NvmeofGatewaySpec], ...] = (
+    Rule(_check_ports, ("ports.**",)),
+    Rule(_check_options, ("nvmeofConfig.**",)),
+    Rule(_check_resources, ("resources.**",)),
+)
+WARNINGS: tuple[Rule[NvmeofGatewaySpec], ...] = (Rule(_warn_unused_options),)

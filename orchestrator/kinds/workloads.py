@@ -1,0 +1,126 @@
+"""Plans the Deployments of COSI drivers and NVMe-oF gateways. Only Kubernetes has them."""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from typing import Any
+
+from orchestrator.kinds import pod_daemons
+from orchestrator.model.facts import Facts
+from orchestrator.model.objects import Child, Children
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.workloads import Workload
+from orchestrator.planning.options.records import config_hash
+
+_WANTED = "workloads_wanted"
+
+Entry = Mapping[str, Any]
+"""One workload as input for the Ansible module `ceph_kubernetes_workload`."""
+
+
+def plan_each(
+    children: Children, facts: Facts, plan_one: Callable[[Child[Any]], ObjectPlan], instead: str
+) -> ObjectPlan:
+    """Join the plans of all resources. On hosts, a notice names each, and `instead` says why."""
+    staying = [one for one in children if not one.deleting]
+    if not facts.in_kubernetes:
+        return ObjectPlan(notices=tuple(_no_equivalent(one, instead) for one in staying))
+    plans = [plan_one(one) for one in staying]
+    entries = [entry for one in plans for role in one.roles.values() for entry in role[_WANTED]]
+    return ObjectPlan(
+        changes=tuple(change for one in plans for change in one.changes),
+        roles=_roles(entries),
+        blocked=tuple(reason for one in plans for reason in one.blocked),
+        notices=tuple(reason for one in plans for reason in one.notices),
+    )
+
+
+def _roles(entries: Sequence[Entry]) -> dict[str, dict[str, Any]]:
+    return {"workloads": {_WANTED: list(entries)}} if entries else {}
+
+
+def _no_equivalent(child: Child[Any], instead: str) -> Reason:
+    text = f"{label(child)} has no equivalent on hosts, so nothing is made of it: {instead}"
+    return Reason(code="NoEquivalentOnHosts", message=text)
+
+
+def label(child: Child[Any]) -> str:
+    return f"{child.key.kind} {child.key.name}"
+
+
+def describe(child: Child[Any], name: str, settings: Entry, depends_on: object = None) -> Entry:
+    """Describe a workload. `depends_on` has the settings of the cluster that shape its pod."""
+    owner = pod_daemons.describe_owner(child, child.spec, 0)
+    entry = {"name": name, "object": owner, "settings": dict(settings)}
+    return {**entry, "record": config_hash(**entry, cluster=depends_on)}
+
+
+def existing(child: Child[Any], facts: Facts) -> dict[str, Workload]:
+    every = (one for host in facts.hosts.values() for one in host.workloads)
+    return {
+        one.name: one for one in every if (one.kind, one.owner) == (child.key.kind, child.key.name)
+    }
+
+
+def plan(
+    child: Child[Any], wanted: Sequence[Entry], facts: Facts, *, may_restart: bool = True
+) -> ObjectPlan:
+    """Plan that the resource has just these workloads. It waits until their pods are ready."""
+    there = existing(child, facts)
+    due = list(_due(child, wanted, there, may_restart=may_restart))
+    surplus = there.keys() - {one["name"] for one in wanted}
+    due += [_removal(child, name) for name in sorted(surplus) if not there[name].held]
+    return ObjectPlan(
+        changes=tuple(change for change, _ in due),
+        roles=_roles([entry for _, entry in due]),
+        blocked=() if due else tuple(_waiting(one) for one in there.values() if _is_starting(one)),
+        notices=tuple(_left_alone(one) for one in there.values() if one.held),
+    )
+
+
+def plan_removal(child: Child[Any], facts: Facts) -> ObjectPlan:
+    due = [_removal(child, name) for name in existing(child, facts)]
+    return ObjectPlan(
+        changes=tuple(change for change, _ in due), roles=_roles([entry for _, entry in due])
+    )
+
+
+def _due(
+    child: Child[Any], wanted: Sequence[Entry], there: Mapping[str, Workload], *, may_restart: bool
+) -> Iterator[tuple[Change, Entry]]:
+    """A ready pod restarts only while all others are ready, so that clients keep a path."""
+    may_stop = not any(_is_starting(there[one["name"]]) for one in wanted if one["name"] in there)
+    for entry in wanted:
+        found = there.get(entry["name"])
+        if found is None:
+            yield _change(Action.CREATE, entry["name"], f"{label(child)} asks for it"), entry
+        elif (why := _difference(found, entry)) and may_restart and (may_stop or found.problem):
+            may_stop = False
+            yield _change(Action.UPDATE, entry["name"], why), entry
+
+
+def _difference(found: Workload, entry: Entry) -> str:
+    changed = () if found.record == entry["record"] else ("its description changed",)
+    return "" if found.held else ", ".join((*changed, *found.drifted))
+
+
+def _removal(child: Child[Any], name: str) -> tuple[Change, Entry]:
+    owner = {"kind": child.key.kind, "name": child.key.name}
+    change = _change(Action.REMOVE, name, f"{label(child)} does not ask for it")
+    return change, {"name": name, "object": owner, "state": "absent"}
+
+
+def _change(action: Action, name: str, reason: str) -> Change:
+    return Change(action=action, subject=f"Deployment {name}", reason=reason)
+
+
+def _is_starting(workload: Workload) -> bool:
+    return bool(workload.problem) and not workload.held
+
+
+def _waiting(workload: Workload) -> Reason:
+    text = f"the pod of Deployment {workload.name} is not ready: {workload.problem}"
+    return Reason(code="WorkloadWaits", message=text, transient=True)
+
+
+def _left_alone(workload: Workload) -> Reason:
+    text = f"Deployment {workload.name} is marked do-not-reconcile, so it stays as it is"
+    return Reason(code="WorkloadLeftAlone", message=text)

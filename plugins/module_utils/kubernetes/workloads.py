@@ -1,0 +1,107 @@
+"""Reports the Deployments of COSI drivers and NVMe-oF gateways.
+
+These programs are not daemons of Ceph: they have their own images, and no user or version in Ceph.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cosi as kubernetes_cosi,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    drift as kubernetes_drift,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    nvmeof as kubernetes_nvmeof,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping, Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.api import Api
+
+    Object = Mapping[str, Any]
+
+
+def owner_of(live: Object) -> tuple[str, str] | None:
+    """Return kind and name of the resource for which we or Rook made this object.
+
+    The labels tell, because Rook gives the Deployment of a COSI driver no owner.
+    """
+    labels = live["metadata"].get("labels") or {}
+    component = labels.get("app.kubernetes.io/component")
+    if component == kubernetes_cosi.COMPONENT:
+        return kubernetes_cosi.KIND, str(labels.get("app"))
+    if component == kubernetes_nvmeof.COMPONENT:
+        return kubernetes_nvmeof.KIND, str(labels.get("app.kubernetes.io/part-of"))
+    return None
+
+
+def report(api: Api, deployments: Sequence[Object], pods: Sequence[Object]) -> list[Object]:
+    """Report each workload among the Deployments. Without one, no request is sent."""
+    return [
+        {
+            "name": one["metadata"]["name"],
+            "kind": owner[0],
+            "owner": owner[1],
+            "record": kubernetes_cluster.record(one),
+            "held": kubernetes_cluster.has_do_not_reconcile(one),
+            "drifted": list(_drift(api, one)),
+            "problem": _problem(one, pods),
+        }
+        for one in deployments
+        if (owner := owner_of(one))
+    ]
+
+
+def _drift(api: Api, deployment: Object) -> Iterator[str]:
+    name, template = deployment["metadata"]["name"], deployment["spec"]["template"]
+    yield from kubernetes_drift.describe_missing_or_edited("Deployment", [name], {name: deployment})
+    mark = (template["metadata"].get("annotations") or {}).get(kubernetes_nvmeof.KEY_MARK)
+    if mark is None:
+        return
+    for kind, needed in _supporting_objects(name, template["spec"]):
+        live = api.get(kind, needed)
+        found = {needed: live} if live else {}
+        yield from kubernetes_drift.describe_missing_or_edited(kind, [needed], found)
+    if mark != kubernetes_nvmeof.key_mark(api.get("Secret", kubernetes_identity.ADMIN_KEYRING)):
+        yield "the admin's key has changed"
+
+
+def _supporting_objects(name: str, pod: Object) -> Iterator[tuple[str, str]]:
+    yield "Service", name
+    own = kubernetes_nvmeof.config_map_name(name)
+    if any((one.get("configMap") or {}).get("name") == own for one in pod.get("volumes") or ()):
+        yield "ConfigMap", own
+
+
+def _problem(deployment: Object, pods: Sequence[Object]) -> str:
+    """Say why the newest pod of a Deployment is not ready. Return "" if it is ready."""
+    status = deployment.get("status") or {}
+    current = status.get("observedGeneration") == deployment["metadata"].get("generation")
+    counts = {status.get(name) for name in ("replicas", "updatedReplicas", "readyReplicas")}
+    if current and counts == {1}:
+        return ""
+    selector = deployment["spec"]["selector"]["matchLabels"].items()
+    own = (one for one in pods if selector <= (one["metadata"].get("labels") or {}).items())
+    reasons = (reason for pod in own for reason in _pod_problems(pod.get("status") or {}))
+    refused = (one for one in status.get("conditions") or () if one["type"] == "ReplicaFailure")
+    return next(reasons, "") or next((str(one["message"]) for one in refused), "it starts")
+
+
+def _pod_problems(status: Object) -> Iterator[str]:
+    for one in status.get("conditions") or ():
+        if one["type"] == "PodScheduled" and one["status"] == "False":
+            yield str(one.get("reason") or "Unschedulable")
+    for part in ("initContainerStatuses", "containerStatuses"):
+        for one in status.get(part) or ():
+            if waiting := (one.get("state") or {}).get("waiting"):
+                yield f"container {one['name']}: {waiting.get('reason')}"

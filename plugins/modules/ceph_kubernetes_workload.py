@@ -1,0 +1,232 @@
+"""Writes and removes the Kubernetes objects of COSI drivers and NVMe-oF gateways."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_kubernetes_workload
+short_description: Run Ceph's COSI driver and NVMe-oF gateways in Kubernetes
+version_added: 0.2.0
+extends_documentation_fragment: [ceph_orchestrator.ceph.kubernetes, ceph_orchestrator.ceph.changing]
+description:
+  - Writes the Deployment of a COSI driver, and the ConfigMap, Service and Deployment of an NVMe-oF
+    gateway. The names are those of Rook. It does not wait for the pods.
+  - An object that was not made for the same resource is never changed or removed.
+  - If one workload fails, the others are still written. The module then fails and names it.
+options:
+  workloads:
+    description: The drivers and gateways.
+    type: list
+    elements: dict
+    required: true
+    suboptions:
+      name:
+        description: The name of the Deployment.
+        type: str
+        required: true
+      object:
+        description:
+          - The C(kind), C(name) and C(uid) of the CephCOSIDriver or CephNVMeOFGateway.
+          - Its C(settings) have the fields about pods, such as C(placement) and C(resources).
+        type: dict
+        required: true
+      settings:
+        description:
+          - For a driver, C(image) and C(sidecar_image).
+          - For a gateway, C(id), C(image), C(pool), C(group), C(ports), C(host_network),
+            C(liveness_probe), and the text C(config) or the name C(config_map). Without an image,
+            Ceph's option C(mgr/cephadm/container_image_nvmeof) names it.
+        type: dict
+        default: {}
+      record:
+        description: A text that is stored with the Deployment. Later runs compare it.
+        type: str
+        default: ""
+      state:
+        description: Whether the objects must exist.
+        type: str
+        choices: [present, absent]
+        default: present
+attributes:
+  diff_mode:
+    description: There is no diff. The result names the objects.
+    support: none
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Remove a COSI driver
+  ceph_orchestrator.ceph.ceph_kubernetes_workload:
+    cluster: "{{ daemon_cluster }}"
+    workloads:
+      - name: ceph-cosi-driver
+        object: {kind: CephCOSIDriver, name: ceph-cosi-driver}
+        state: absent
+"""
+
+RETURN = r"""
+objects:
+  description: What was done, or would be done in check mode.
+  returned: success
+  type: list
+  elements: str
+  sample: [Deployment ceph-cosi-driver removed]
+"""
+
+
+from typing import TYPE_CHECKING, Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import ceph_client
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    client_conf as kubernetes_client_conf,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cosi as kubernetes_cosi,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    nvmeof as kubernetes_nvmeof,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    workloads as kubernetes_workloads,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.api import (
+    KubernetesError,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+    Object = dict[str, Any]
+
+_IMAGE_OPTION = "mgr/cephadm/container_image_nvmeof"
+
+
+class Workloads:
+    """Writes and removes workloads. Each method yields what it has changed."""
+
+    def __init__(self, cluster: kubernetes_cluster.Cluster, *, check: bool) -> None:
+        self._cluster, self._check = cluster, check
+        self._api = kubernetes_api.Api(cluster.namespace)
+
+    def write(self, workload: Mapping[str, Any]) -> Iterator[str]:
+        is_driver = workload["object"]["kind"] == kubernetes_cosi.KIND
+        wanted = self._driver(workload) if is_driver else self._gateway(workload)
+        found = [self._api.get(one["kind"], one["metadata"]["name"]) for one in wanted]
+        for one, live in zip(wanted, found):
+            if live and not _belongs_to(live, workload):
+                raise KubernetesError(
+                    f"{one['kind']} {one['metadata']['name']} was made for something else, so it "
+                    "stays as it is. Delete it, or choose another name"
+                )
+        for one, live in zip(wanted, found):
+            yield from self._ensure(one, live)
+
+    def remove(self, workload: Mapping[str, Any]) -> Iterator[str]:
+        """The Deployment goes last. As long as it exists, a later run finds the rest."""
+        name = workload["name"]
+        config = kubernetes_nvmeof.config_map_name(name)
+        for kind, called in (("ConfigMap", config), ("Service", name), ("Deployment", name)):
+            live = self._api.get(kind, called)
+            if live and _belongs_to(live, workload):
+                if not self._check:
+                    self._api.delete(kind, called, live["metadata"]["uid"])
+                yield f"{kind} {called} removed"
+
+    def _ensure(self, wanted: Object, live: Object | None) -> Iterator[str]:
+        kind, name = wanted["kind"], wanted["metadata"]["name"]
+        if live and _is_headless(live) != _is_headless(wanted) and not self._check:
+            self._api.delete(kind, name)  # Kubernetes cannot change the address of a Service
+        keep = kubernetes_api.SERVICE_KEEPS if kind == "Service" else ("selector",)
+        if done := self._api.ensure(wanted, keep=keep, check=self._check):
+            yield f"{kind} {name} {done}"
+
+    def _driver(self, workload: Mapping[str, Any]) -> list[Object]:
+        if self._cluster.namespace != (needed := self._cluster.operator_namespace):
+            raise KubernetesError(
+                f"the driver has its rights only in the operator's namespace. Create it in {needed}"
+            )
+        return kubernetes_cosi.objects(self._cluster, workload)
+
+    def _gateway(self, workload: Mapping[str, Any]) -> list[Object]:
+        identity, _ = kubernetes_client_conf.load_and_write_conf(self._api)
+        settings = workload["settings"]
+        settings = {**settings, "image": settings["image"] or _default_image(identity.user)}
+        keyring = self._api.get("Secret", kubernetes_identity.ADMIN_KEYRING)
+        return kubernetes_nvmeof.objects(
+            self._cluster,
+            {**workload, "settings": settings},
+            identity.fsid,
+            kubernetes_nvmeof.key_mark(keyring),
+        )
+
+
+def _default_image(user: str) -> str:
+    try:
+        with ceph_client.CephClient(name=user) as client:
+            image, why = client.command("config get", who="mgr", key=_IMAGE_OPTION), "it is empty"
+    except ceph_client.CephError as error:
+        image, why = "", error.message
+    if not image:
+        raise KubernetesError(
+            f"Ceph's option {_IMAGE_OPTION} names no image ({why}). Set spec.image"
+        )
+    return str(image).strip()
+
+
+def _belongs_to(live: Mapping[str, Any], workload: Mapping[str, Any]) -> bool:
+    owner = workload["object"]
+    return kubernetes_workloads.owner_of(live) == (owner["kind"], owner["name"])
+
+
+def _is_headless(one: Mapping[str, Any]) -> bool:
+    return (one.get("spec") or {}).get("clusterIP") == "None"
+
+
+def _reconcile(parameters: dict[str, Any], *, check: bool) -> dict[str, Any]:
+    workloads = Workloads(kubernetes_cluster.parse(parameters["cluster"]), check=check)
+    done: list[str] = []
+    failures = []
+    for one in parameters["workloads"]:
+        try:
+            done += workloads.write(one) if one["state"] == "present" else workloads.remove(one)
+        except KubernetesError as error:  # noqa: PERF203 - the others go on
+            failures.append(f"Deployment {one['name']}: {error}")
+    if failures:
+        raise KubernetesError("; ".join(failures))
+    return {"changed": bool(done), "objects": done}
+
+
+def main() -> None:
+    workload = {
+        "name": {"type": "str", "required": True},
+        "object": {"type": "dict", "required": True},
+        "settings": {"type": "dict", "default": {}},
+        "record": {"type": "str", "default": ""},
+        "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
+    }
+    module = AnsibleModule(
+        argument_spec={
+            "cluster": {"type": "dict", "required": True},
+            "workloads": {
+                "type": "list",
+                "elements": "dict",
+                "required": True,
+                "options": workload,
+            },
+        },
+        supports_check_mode=True,
+    )
+    kubernetes_api.run_and_exit(module, _reconcile)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,9 @@
+---
+- name: Write or remove the objects of drivers and gateways
+  ceph_orchestrator.ceph.ceph_kubernetes_workload:
+    cluster: "{{ daemon_cluster }}"
+    workloads: "{{ workloads_wanted }}"
+  delegate_to: "{{ ceph_admin_host | default((groups['mons'] | default([inventory_hostname]))[0]) }}"
+  run_once: true
+  when: workloads_wanted | length > 0
+  tags: workloads_run

@@ -1,0 +1,137 @@
+"""The COSI driver and NVMe-oF gateways of docs/cosi-and-nvmeof.md.
+
+The lab does not have their images. So the pods first fit no node, and then run the image `pause`.
+The container that prepares a gateway is the real one. The tests follow each other.
+"""
+
+import configparser
+import json
+from collections.abc import Iterator
+from typing import Any
+
+import pytest
+import yaml
+
+from lab.kubernetes.pods import PAUSE
+from tests import guides
+from tests.kubernetes.site import Site
+from tests.waiting import eventually
+
+pytestmark = [pytest.mark.kubernetes, pytest.mark.usefixtures("lab", "applied")]
+
+DRIVER, GATEWAYS = "cephcosidriver/ceph-cosi-driver", "cephnvmeofgateway/blocks"
+A, B = "rook-ceph-nvmeof-blocks-a", "rook-ceph-nvmeof-blocks-b"
+GROUP = ("nvmeof", "group-a")
+NOWHERE = {
+    "nodeAffinity": {
+        "requiredDuringSchedulingIgnoredDuringExecution": {
+            "nodeSelectorTerms": [{"matchExpressions": [{"key": "no-node", "operator": "Exists"}]}]
+        }
+    }
+}
+
+
+@pytest.fixture(scope="module")
+def applied(built: Site) -> Iterator[None]:
+    documents = guides.manifests("cosi-and-nvmeof.md")
+    for one in documents:
+        if one["kind"] != "CephBlockPool":
+            one["spec"]["placement"] = NOWHERE
+    text = yaml.safe_dump_all(documents)
+    built.kubectl("apply", "--filename", "-", stdin=text)
+    yield
+    built.kubectl("delete", DRIVER, GATEWAYS, "--ignore-not-found")
+    for name in registered(built):
+        built.toolbox("ceph", "nvme-gw", "delete", name, *GROUP)
+    built.kubectl("delete", "--ignore-not-found", "--filename", "-", stdin=text)
+
+
+def registered(site: Site) -> list[str]:
+    shown = site.ceph("nvme-gw", "show", *GROUP)
+    return sorted(one["gw-id"] for one in shown.get("Created Gateways:", ()))
+
+
+def patch(site: Site, name: str, **spec: Any) -> None:
+    site.kubectl("patch", name, "--type", "merge", "--patch", json.dumps({"spec": spec}))
+
+
+def until_status(site: Site, name: str, phase: str, words: str = "") -> None:
+    def reached(found: dict[str, Any]) -> bool:
+        status = found.get("status") or {}
+        current = status.get("observedGeneration") == found["metadata"]["generation"]
+        told = words in json.dumps(status.get("conditions"))
+        return status.get("phase") == phase and told and (current or phase != "Ready")
+
+    eventually(lambda: site.get(name), good=reached, tell=lambda one: one.get("status"), pause=1)
+
+
+def pod_of(site: Site, deployment: str) -> dict[str, Any]:
+    return dict(site.get(f"deployment/{deployment}")["spec"]["template"]["spec"])
+
+
+def objects(site: Site) -> list[str]:
+    selector = "app in (rook-ceph-nvmeof,ceph-cosi-driver)"
+    found = site.get("deployments,services,configmaps", "--selector", selector)["items"]
+    return sorted(f"{one['kind']} {one['metadata']['name']}" for one in found)
+
+
+def test_the_objects_are_those_of_rook_and_the_status_says_what_waits(built: Site) -> None:
+    until_status(built, DRIVER, "Progressing", "Unschedulable")
+    until_status(built, GATEWAYS, "Progressing", "Unschedulable")
+    driver, gateway = pod_of(built, "ceph-cosi-driver"), pod_of(built, A)
+
+    assert objects(built) == [
+        *(f"ConfigMap {name}-config" for name in (A, B)),
+        *(f"Deployment {name}" for name in ("ceph-cosi-driver", A, B)),
+        *(f"Service {name}" for name in (A, B)),
+    ]
+    assert [(one["name"], one["args"]) for one in driver["containers"]] == [
+        ("ceph-cosi-driver", ["--driver-prefix=rook-ceph"]),
+        ("objectstorage-provisioner-sidecar", ["--v=5"]),
+    ]
+    assert driver["containers"][0]["image"] == "quay.io/ceph/cosi:v0.1.4"
+    assert gateway["containers"][0]["image"] == "quay.io/ceph/nvmeof:1.5"
+    assert driver["affinity"] == gateway["affinity"] == NOWHERE
+    ports = {one["name"]: one["port"] for one in built.get(f"service/{A}")["spec"]["ports"]}
+    assert ports == {"io": 4420, "gateway": 5500, "monitor": 5499, "discovery": 8009}
+    account = f"--as=system:serviceaccount:rook-ceph:{driver['serviceAccountName']}"
+    assert built.kubectl("auth", "can-i", "create", "secrets", "-A", account).strip() == "yes"
+
+
+def test_pods_get_ready_and_a_gateway_registers_with_ceph(built: Site) -> None:
+    limits = {"limits": {"memory": "512Mi"}}
+    patch(built, DRIVER, image=PAUSE, objectProvisionerImage=PAUSE, placement=None)
+    options = {"spdk": {"mem_size": "256"}}
+    changed = {"ports": {"gatewayPort": 5600}, "nvmeofConfig": options, "resources": limits}
+    patch(built, GATEWAYS, image=PAUSE, placement=None, instances=1, **changed)
+    until_status(built, DRIVER, "Ready")
+    until_status(built, GATEWAYS, "Ready")
+    config = configparser.ConfigParser()
+    config.read_string(built.get(f"configmap/{A}-config")["data"]["config"])
+
+    assert registered(built) == [A]
+    assert [name for name in objects(built) if B in name] == []
+    assert (config["gateway"]["port"], config["spdk"]["mem_size"]) == ("5600", "256")
+    assert pod_of(built, A)["containers"][0]["resources"]["limits"] == limits["limits"]
+
+
+@pytest.mark.long
+def test_a_deleted_service_comes_back_and_no_pod_restarts(built: Site) -> None:
+    pods = built.names("pods", "app=rook-ceph-nvmeof")
+    built.kubectl("delete", f"service/{A}")
+    eventually(lambda: f"Service {A}" in objects(built), pause=1)
+    assert built.names("pods", "app=rook-ceph-nvmeof") == pods
+
+
+@pytest.mark.long
+def test_the_network_of_the_node_makes_the_service_headless(built: Site) -> None:
+    patch(built, GATEWAYS, hostNetwork=True)
+    until_status(built, GATEWAYS, "Ready")
+    assert built.get(f"service/{A}")["spec"]["clusterIP"] == "None"
+
+
+def test_the_strategy_never_and_a_deletion_remove_the_objects(built: Site) -> None:
+    patch(built, DRIVER, deploymentStrategy="Never")
+    built.kubectl("delete", GATEWAYS)
+    until_status(built, DRIVER, "Ready", "does not run")
+    assert objects(built) == []

@@ -1,0 +1,152 @@
+"""What is planned for the COSI driver and for NVMe-oF gateways."""
+
+import configparser
+from dataclasses import replace
+
+import pytest
+import yaml
+
+from orchestrator.kinds import planning, workloads
+from orchestrator.kinds.table import CHILDREN
+from orchestrator.model.facts import Pool
+from orchestrator.model.objects import Objects
+from orchestrator.model.workloads import Workload
+from tests import guides
+from tests.fakes import facts, manifests
+
+DRIVER, _, GATEWAYS = guides.manifests("cosi-and-nvmeof.md")
+CLUSTER = manifests.whole({}) | {"metadata": {"name": "c", "namespace": "rook-ceph"}}
+A, B = "rook-ceph-nvmeof-blocks-a", "rook-ceph-nvmeof-blocks-b"
+
+
+def edited(document, name="", **spec):
+    metadata = document["metadata"] | ({"name": name} if name else {})
+    return document | {"metadata": metadata, "spec": document["spec"] | spec}
+
+
+def text(*documents):
+    return yaml.safe_dump_all([CLUSTER, *documents])
+
+
+def room(*there, pods=True, pools=("nvmeof",)):
+    view = facts.view(pools=tuple(Pool(id=1, name=name) for name in pools))
+    found = replace(facts.empty(), cluster=view)
+    return facts.changed(found, facts.host("node-a", pods=pods, workloads=there))
+
+
+def wanted(*documents):
+    found = manifests.parse(text(*documents), kinds=CHILDREN)
+    return Objects(cluster=found.cluster, children=found.children)
+
+
+def plan(*documents, on):
+    (found,) = planning.plan_each_kind(wanted(*documents), on)
+    return found
+
+
+def entries(found):
+    return found.roles["workloads"]["workloads_wanted"]
+
+
+def running(document):
+    return [
+        Workload(
+            name=one["name"],
+            kind=document["kind"],
+            owner=one["object"]["name"],
+            record=one["record"],
+        )
+        for one in entries(plan(document, on=room()))
+    ]
+
+
+def lines(found):
+    return [f"{one.action} {one.subject.removeprefix('Deployment ')}" for one in found.changes]
+
+
+@pytest.mark.parametrize("document", [DRIVER, GATEWAYS])
+def test_hosts_get_a_notice_and_nothing_else(document):
+    found = plan(document, on=room(pods=False))
+    assert (found.changes, found.blocked) == ((), ())
+    assert [one.code for one in found.notices] == ["NoEquivalentOnHosts"]
+
+
+@pytest.mark.parametrize("document", [DRIVER, GATEWAYS])
+def test_what_runs_needs_nothing(document):
+    found = plan(document, on=room(*running(document)))
+    assert (found.changes, found.blocked, found.notices) == ((), (), ())
+
+
+def test_gateways_restart_one_after_the_other():
+    changed = edited(GATEWAYS, image="other")
+    (old_a, old_b), (new_a, _) = running(GATEWAYS), running(changed)
+    assert lines(plan(changed, on=room(old_a, old_b))) == [f"update {A}"]
+    waiting = plan(changed, on=room(replace(new_a, problem="it starts"), old_b))
+    assert (waiting.changes, [one.transient for one in waiting.blocked]) == ((), [True])
+    assert lines(plan(changed, on=room(new_a, old_b))) == [f"update {B}"]
+
+
+def test_a_broken_gateway_is_changed_before_a_ready_one():
+    a, b = running(GATEWAYS)
+    found = plan(edited(GATEWAYS, image="other"), on=room(a, replace(b, problem="no image")))
+    assert lines(found) == [f"update {B}"]
+
+
+def test_a_marked_deployment_stays_as_it_is():
+    a, b = (replace(one, held=True) for one in running(GATEWAYS))
+    found = plan(edited(GATEWAYS, image="other", instances=1), on=room(a, b))
+    assert (found.changes, len(found.notices)) == ((), 2)
+
+
+def test_fewer_instances_and_a_deletion_remove_gateways():
+    there = room(*running(GATEWAYS))
+    assert lines(plan(edited(GATEWAYS, instances=1), on=there)) == [f"remove {B}"]
+    (child,) = wanted(GATEWAYS).children
+    assert lines(workloads.plan_removal(child, there)) == [f"remove {A}", f"remove {B}"]
+
+
+def test_gateways_wait_for_their_pool_and_need_a_name_for_a_service():
+    assert [one.code for one in plan(GATEWAYS, on=room(pools=())).blocked] == ["WorkloadWaits"]
+    (reason,) = plan(edited(GATEWAYS, "a.b"), on=room()).blocked
+    assert reason.code == "WorkloadImpossible"
+
+
+def test_options_and_ports_reach_the_configuration_file():
+    options = {"gateway": {"Enable_Auth": "True"}, "own": {"a": "b = c"}}
+    changed = edited(GATEWAYS, nvmeofConfig=options, ports={"discoveryPort": 9})
+    config = configparser.ConfigParser()
+    config.read_string(entries(plan(changed, on=room()))[1]["settings"]["config"])
+    assert (config["gateway"]["name"], config["gateway"]["enable_auth"]) == (B, "True")
+    assert (config["discovery"]["port"], config["own"]["a"]) == ("9", "b = c")
+
+
+@pytest.mark.parametrize(
+    ("spec", "words"),
+    [
+        ({"ports": {"ioPort": 5500}}, "is also the gatewayPort"),
+        ({"nvmeofConfig": {"a": {"b": "1\n[ceph]"}}}, "must be one line"),
+        ({"nvmeofConfig": {"a]": {"b": "1"}}}, "is not the name of a section"),
+        ({"group": "$(x)"}, "must be a plain name"),
+        ({"resources": {"limits": {"cpu": 1}, "requests": {"cpu": 2}}}, "raise the limit"),
+    ],
+)
+def test_wrong_gateways_are_refused(spec, words):
+    (problem,) = manifests.refusals(text(edited(GATEWAYS, **spec)), kinds=CHILDREN)
+    assert words in problem
+
+
+def test_the_strategy_decides_whether_the_driver_runs():
+    auto, never = (edited(DRIVER, deploymentStrategy=one) for one in ("Auto", "Never"))
+    store = guides.manifests("object-stores.md")[0]
+    assert plan(auto, on=room()).changes == ()
+    assert lines(planning.plan_each_kind(wanted(auto, store), room())[0]) == [
+        "create ceph-cosi-driver"
+    ]
+    assert plan(auto, on=room(*running(DRIVER))).changes == ()
+    assert lines(plan(never, on=room(*running(DRIVER)))) == ["remove ceph-cosi-driver"]
+
+
+def test_a_second_driver_is_refused_and_the_running_one_stays():
+    found = plan(edited(DRIVER, "another"), DRIVER, on=room(*running(DRIVER)))
+    assert found.changes == ()
+    assert [one.message.split(":")[0] for one in found.blocked] == ["CephCOSIDriver another"]

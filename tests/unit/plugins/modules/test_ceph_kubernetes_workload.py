@@ -1,0 +1,91 @@
+"""Which objects the module writes, and which it leaves alone."""
+
+import base64
+import copy
+from types import SimpleNamespace
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api,
+    drift,
+    workloads,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.modules import (
+    ceph_kubernetes_workload as module,
+)
+
+from tests.unit.kinds import test_workloads as planned
+from tests.unit.kinds.test_workloads import DRIVER, GATEWAYS, A
+
+CLUSTER = {"metadata": {"name": "c", "namespace": "rook-ceph"}, "spec": {}}
+
+
+class Objects(dict):
+    def get(self, kind, name):
+        return super().get((kind, name))
+
+    def ensure(self, wanted, **_options):
+        stored = copy.deepcopy(drift.with_last_applied(wanted))
+        stored["metadata"]["uid"] = "uid"
+        self[wanted["kind"], wanted["metadata"]["name"]] = stored
+        return "created"
+
+    def delete(self, kind, name, uid=""):
+        del self[kind, name]
+
+
+@pytest.fixture
+def objects(monkeypatch):
+    found = Objects()
+    identity = SimpleNamespace(fsid="fsid", user="client.admin")
+    monkeypatch.delenv("POD_NAMESPACE", raising=False)
+    monkeypatch.setattr(api, "Api", lambda _namespace: found)
+    monkeypatch.setattr(
+        module.kubernetes_client_conf, "load_and_write_conf", lambda _: (identity, 0)
+    )
+    return found
+
+
+def apply(document, state="present", **spec):
+    found = planned.plan(planned.edited(document, image="image", **spec), on=planned.room())
+    entry = planned.entries(found)[0] | {"state": state}
+    return module._reconcile({"cluster": CLUSTER, "workloads": [entry]}, check=False)
+
+
+def test_an_object_of_somebody_else_is_neither_changed_nor_removed(objects):
+    theirs = objects["Service", A] = {"metadata": {"name": A}}
+    with pytest.raises(api.KubernetesError, match=f"Service {A} was made for something else"):
+        apply(GATEWAYS)
+    assert not apply(GATEWAYS, "absent")["changed"]
+    assert list(objects.values()) == [theirs]
+
+
+def test_a_driver_outside_the_namespace_of_the_operator_is_refused(objects, monkeypatch):
+    monkeypatch.setenv("POD_NAMESPACE", "operators")
+    with pytest.raises(api.KubernetesError, match="Create it in operators"):
+        apply(DRIVER)
+
+
+def test_the_settings_of_the_pod_reach_the_deployment(objects):
+    probe = {"probe": {"periodSeconds": 7}}
+    marks = {"labels": {"team": "a", "app": "other"}, "annotations": {"note": "b"}}
+    apply(GATEWAYS, configMapRef="own", livenessProbe=probe, priorityClassName="high", **marks)
+    template = objects["Deployment", A]["spec"]["template"]
+    metadata, pod = template["metadata"], template["spec"]
+    assert sorted(objects) == [("Deployment", A), ("Service", A)]
+    assert (metadata["labels"]["team"], metadata["labels"]["app"]) == ("a", "rook-ceph-nvmeof")
+    assert (metadata["annotations"]["note"], pod["priorityClassName"]) == ("b", "high")
+    assert pod["volumes"][-1]["configMap"]["name"] == "own"
+    found = pod["containers"][0]["livenessProbe"]
+    assert (found["tcpSocket"], found["periodSeconds"]) == ({"port": 4420}, 7)
+
+
+def test_a_lost_object_and_a_new_key_of_the_admin_are_reported(objects):
+    def drifted():
+        return workloads.report(objects, [objects["Deployment", A]], [])[0]["drifted"]
+
+    apply(GATEWAYS)
+    assert drifted() == []
+    del objects["ConfigMap", f"{A}-config"]
+    objects["Secret", "rook-ceph-admin-keyring"] = {"data": {"keyring": base64.b64encode(b"new")}}
+    assert drifted() == [f"ConfigMap {A}-config: missing", "the admin's key has changed"]
