@@ -1,0 +1,91 @@
+"""The entries for CephBucketTopic and CephBucketNotification in the table of kinds."""
+
+from orchestrator.kinds.notifications import logins, planning, records, removal, rules, topics
+from orchestrator.kinds.notifications.spec import NotificationSpec, NotificationStatus
+from orchestrator.kinds.notifications.topic_spec import TopicSpec, TopicStatus
+from orchestrator.model.manifest.kind import Column, Kind
+from orchestrator.model.manifest.support import FieldEffects, Platform
+from orchestrator.model.manifest.surroundings import Raw, Surroundings, text_at, value_at
+
+_COLUMNS = (
+    Column(name="Phase", type="string", path=".status.phase"),
+    Column(name="Age", type="date", path=".metadata.creationTimestamp"),
+)
+_USUAL_CLUSTER = "rook-ceph"
+_PHASES = {"Progressing": "Reconciling", "Failure": "ReconcileFailed"}
+_OF_ENDPOINTS = {
+    "amqp": ("ackLevel", "exchange"),
+    "http": ("sendCloudEvents",),
+    "kafka": ("ackLevel", "mechanism", "passwordSecretRef", "useSSL", "userSecretRef"),
+}
+
+
+def _cluster_of_topic(raw: Raw | None, _around: Surroundings) -> str:
+    return text_at(raw, "spec", "objectStoreNamespace")
+
+
+def _cluster_of_notification(raw: Raw, around: Surroundings) -> str:
+    """The cluster of its topic. If a new one has no topic, the usual cluster tells it so."""
+    namespace, name = text_at(raw, "metadata", "namespace"), text_at(raw, "spec", "topic")
+    found = _cluster_of_topic(around.get(records.TOPIC, namespace, name), around)
+    new = around.platform is Platform.KUBERNETES and not value_at(raw, "metadata", "finalizers")
+    return found or (_USUAL_CLUSTER if new else "")
+
+
+TOPIC = Kind(
+    name=records.TOPIC,
+    short_names=("cephbt",),
+    about="A place to which an object store sends events: a web server, or a broker for AMQP or "
+    "Kafka.",
+    spec=TopicSpec,
+    status=TopicStatus,
+    columns=_COLUMNS,
+    refusals=rules.TOPIC_REFUSALS,
+    effects=FieldEffects(
+        everywhere=(
+            *("objectStoreName", "objectStoreNamespace", "opaqueData", "persistent"),
+            *(
+                f"endpoint.{section}.{name}"
+                for section, own in _OF_ENDPOINTS.items()
+                for name in ("disableVerifySSL", "uri", *own)
+            ),
+        )
+    ),
+    immutable=("objectStoreName", "objectStoreNamespace"),
+    phases=_PHASES,
+    cluster_namespace=_cluster_of_topic,
+    context=logins.read_context,
+    check_context=rules.check_topic_name,
+    plan=topics.plan,
+    remove=removal.plan_topic,
+    made=removal.created_topics,
+    called=removal.topic_name,
+    reported=topics.status_fields,
+)
+
+NOTIFICATION = Kind(
+    name=records.NOTIFICATION,
+    short_names=("cephbn",),
+    about="Says which events of buckets go to a topic. An ObjectBucketClaim joins with a label.",
+    spec=NotificationSpec,
+    status=NotificationStatus,
+    columns=_COLUMNS,
+    refusals=rules.REFUSALS,
+    warnings=rules.WARNINGS,
+    effects=FieldEffects(
+        everywhere=(
+            *("events", "topic"),
+            *(
+                f"filter.{section}Filters[].{name}"
+                for section in ("key", "metadata", "tag")
+                for name in ("name", "value")
+            ),
+        )
+    ),
+    phases=_PHASES,
+    cluster_namespace=_cluster_of_notification,
+    plan=planning.plan,
+    remove=removal.plan_notification,
+    made=removal.created_notifications,
+    called=removal.notification_name,
+)

@@ -1,0 +1,77 @@
+"""Finds the user and the password that a topic takes from Secrets. Plans know only digests."""
+
+import hashlib
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+
+from orchestrator.kinds.notifications.topic_spec import TopicSpec
+from orchestrator.kinds.object_stores.spec import SecretValue
+from orchestrator.model.facts import Facts
+from orchestrator.model.manifest.support import Platform
+from orchestrator.model.manifest.surroundings import Raw, Surroundings, text_at
+from orchestrator.model.objects import Child
+
+_PARTS = ("user", "password")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Seen:
+    """A value in a Secret of Kubernetes."""
+
+    digest: str
+    uid: str
+    version: str
+
+
+def read_context(raw: Raw, around: Surroundings) -> Mapping[str, Seen]:
+    """In Kubernetes, read the Secrets from the topic's own namespace."""
+    return dict(_seen(raw, around)) if around.platform is Platform.KUBERNETES else {}
+
+
+def _seen(raw: Raw, around: Surroundings) -> Iterator[tuple[str, Seen]]:
+    for part in _PARTS:
+        name, key = (
+            text_at(raw, "spec", "endpoint", "kafka", f"{part}SecretRef", field)
+            for field in ("name", "key")
+        )
+        namespace = text_at(raw, "metadata", "namespace")
+        secret = around.get("Secret", namespace, name) if is_secret_name(name) else None
+        if value := text_at(secret, "data", key):
+            uid, version = (text_at(secret, "metadata", one) for one in ("uid", "resourceVersion"))
+            digest = hashlib.sha256(f"{uid}/{value}".encode()).hexdigest()
+            yield part, Seen(digest=digest, uid=uid, version=version)
+
+
+def is_secret_name(name: str) -> bool:
+    """The name becomes a part of a URL of the API server."""
+    return name[:1].isalnum() and all(one.isalnum() or one in "._-" for one in name)
+
+
+def references(spec: TopicSpec) -> dict[str, SecretValue]:
+    kafka = spec.endpoint.kafka
+    named = (kafka.user_secret_ref, kafka.password_secret_ref) if kafka else ()
+    return {part: one for part, one in zip(_PARTS, named, strict=False) if one}
+
+
+def digests(topic: Child[TopicSpec], facts: Facts) -> dict[str, str]:
+    """A digest for each part of the login whose value exists."""
+    if facts.in_kubernetes:
+        return {part: seen.digest for part, seen in (topic.context or {}).items()}
+    return {
+        part: digest
+        for part, source in references(topic.spec).items()
+        for host in facts.hosts.values()
+        if (digest := host.secrets.get(source.name, {}).get(source.key))
+    }
+
+
+def for_status(topic: Child[TopicSpec]) -> list[dict[str, str]]:
+    sources = references(topic.spec)
+    found = {
+        sources[part].name: one for part, one in (topic.context or {}).items() if part in sources
+    }
+    namespace = topic.key.namespace
+    return [
+        {"name": name, "namespace": namespace, "resourceVersion": seen.version, "uid": seen.uid}
+        for name, seen in sorted(found.items())
+    ]

@@ -1,0 +1,167 @@
+"""Plans the work for CephBucketNotifications. A claim in the same namespace joins with a label."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Any
+
+from orchestrator.kinds.buckets import bindings
+from orchestrator.kinds.buckets import names as claim_names
+from orchestrator.kinds.buckets.bindings import Binding, Claim
+from orchestrator.kinds.notifications import records, topics, work
+from orchestrator.kinds.notifications.records import NOTIFICATION, TOPIC, Record
+from orchestrator.kinds.notifications.spec import NotificationSpec
+from orchestrator.kinds.notifications.work import Work
+from orchestrator.model.facts import Facts
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.plan import ObjectPlan, Reason
+from orchestrator.planning.options.records import config_hash
+
+
+def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
+    if records.are_unknown(facts):
+        return ObjectPlan(blocked=(records.UNKNOWN,))
+    known = list(records.read(NOTIFICATION, facts))
+    every = [
+        _Notification(child=one, known=known, wanted=wanted, facts=facts)
+        for one in wanted.of(NOTIFICATION)
+        if not one.deleting
+    ]
+    return work.to_plan(
+        (found for one in every for found in (*one.removals(), *one.additions())),
+        (notice for one in every for notice in one.notices()),
+    )
+
+
+@dataclass(frozen=True, kw_only=True)
+class _Notification:
+    """Compares one notification with the records of its buckets."""
+
+    child: Child[NotificationSpec]
+    known: Sequence[Record]
+    wanted: Objects
+    facts: Facts
+
+    @property
+    def _label(self) -> str:
+        return f"bucket-notification-{self.child.key.name}"
+
+    @cached_property
+    def _records(self) -> list[Record]:
+        own = (self.child.key.namespace, self.child.key.name)
+        return [one for one in self.known if (one.namespace, one.name) == own]
+
+    @cached_property
+    def _claims(self) -> list[Claim]:
+        return self._neighbours(claim_names.KIND)
+
+    @cached_property
+    def _joined(self) -> list[Claim]:
+        return [one for one in self._claims if one.labels.get(self._label) == self.child.key.name]
+
+    @cached_property
+    def _topic(self) -> topics.Topic | None:
+        return next(
+            (one for one in self._neighbours(TOPIC) if one.key.name == self.child.spec.topic), None
+        )
+
+    @cached_property
+    def _ready_topic(self) -> Record | None:
+        """The topic's record, if Ceph has the topic as its manifest describes it."""
+        if self._topic is None:
+            return None
+        found = topics.recorded(self._topic, list(records.read(TOPIC, self.facts)))
+        settings = topics.wanted_record(self._topic, self.facts).settings
+        return found if found and found.settings == settings else None
+
+    def _neighbours(self, kind: str) -> list[Child[Any]]:
+        namespace = self.child.key.namespace
+        return [
+            one
+            for one in self.wanted.of(kind)
+            if one.key.namespace == namespace and not one.deleting
+        ]
+
+    def additions(self) -> Iterator[Work | Reason]:
+        name = self.child.spec.topic
+        if self._topic is None:
+            yield self._impossible(f"its namespace has no valid topic {name}; correct spec.topic")
+        elif self._ready_topic is None:
+            yield self._waits(f"its topic {name}")
+        else:
+            for claim in self._joined:
+                yield from self._plan_claim(claim, self._ready_topic)
+
+    def _plan_claim(self, claim: Claim, topic: Record) -> Iterator[Work | Reason]:
+        bound, name = bindings.bound(claim, self.facts), claim.key.name
+        if bound is None:
+            yield self._waits(f"the bucket of claim {name}")
+        elif bound.store != topic.store:
+            stores = f"is in object store {bound.store}, and the topic is in {topic.store}"
+            yield self._impossible(f"the bucket of claim {name} {stores}; use one store")
+        elif bound.granted:
+            text = (
+                f"claim {name} does not own bucket {bound.bucket}; remove its label {self._label}"
+            )
+            yield self._impossible(text)
+        else:
+            yield from self._plan_bucket(claim, bound, topic)
+
+    def _plan_bucket(self, claim: Claim, bound: Binding, topic: Record) -> Iterator[Work]:
+        settings = {"user": bound.user, **_settings(self.child.spec)}
+        after = Record(
+            store=bound.store,
+            namespace=topic.namespace,
+            name=self.child.key.name,
+            topic=topic.name,
+            bucket=bound.bucket,
+            settings=config_hash(**settings, topic=topic.settings, claim=claim.uid),
+        )
+        place = (after.store, after.topic, after.bucket)
+        before = next(
+            (one for one in self._records if (one.store, one.topic, one.bucket) == place), None
+        )
+        if before is None or before.settings != after.settings:
+            entry = {**after.module_input(self.facts), **settings}
+            yield work.writing(self.child, before, after, entry, f"events go to topic {topic.name}")
+
+    def removals(self) -> Iterator[Work]:
+        """A claim that has a record and no valid manifest keeps its notifications."""
+        joined, described = self._buckets(self._joined), self._buckets(self._claims)
+        claimed = {(one.store, one.bucket) for _, _, one in bindings.all_recorded(self.facts)}
+        for record in self._records:
+            place = (record.store, record.bucket)
+            if place in joined:
+                if self._ready_topic and record.topic != self._ready_topic.name:
+                    yield work.removal(record, f"it leaves topic {record.topic}", self.facts)
+            elif place in described:
+                yield work.removal(record, f"the claim lacks the label {self._label}", self.facts)
+            elif place not in claimed:
+                yield work.removal(record, "the bucket's claim is deleted", self.facts)
+
+    def _buckets(self, claims: Sequence[Claim]) -> set[tuple[str, str]]:
+        found = (bindings.bound(one, self.facts) for one in claims)
+        return {(one.store, one.bucket) for one in found if one}
+
+    def notices(self) -> Iterator[Reason]:
+        name = self.child.key.name
+        for claim in self._claims:
+            if claim.labels.get(self._label, name) != name:
+                text = f"{self._subject}: claim {claim.key.name} does not join, because its label "
+                text += f"{self._label} has another value than {name}"
+                yield Reason(code="NotificationLabelIgnored", message=text)
+
+    @property
+    def _subject(self) -> str:
+        return f"notification {self.child.key.namespace}/{self.child.key.name}"
+
+    def _impossible(self, text: str) -> Reason:
+        return Reason(code="NotificationImpossible", message=f"{self._subject}: {text}")
+
+    def _waits(self, what: str) -> Reason:
+        text = f"{self._subject} waits for {what}"
+        return Reason(code="NotificationWaits", message=text, transient=True)
+
+
+def _settings(spec: NotificationSpec) -> Mapping[str, Any]:
+    return {"events": list(dict.fromkeys(spec.events)), **spec.filter.model_dump(mode="json")}

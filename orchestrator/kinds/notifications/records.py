@@ -1,0 +1,75 @@
+"""Reads our records of topics and notifications from the facts.
+
+A record counts only while its store has the same pool of metadata, because that pool has them.
+"""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from typing import Any
+
+from orchestrator.kinds import takeover
+from orchestrator.kinds.object_stores import found_gateways
+from orchestrator.model.facts import Facts
+from orchestrator.model.plan import Reason
+
+TOPIC, NOTIFICATION = "CephBucketTopic", "CephBucketNotification"
+UNKNOWN = Reason(
+    code="NotificationsUnknown",
+    message="Ceph did not tell which topics and notifications there are, so none is changed",
+    transient=True,
+)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Record:
+    """A topic, or a notification of one bucket. Only the latter has `topic` and `bucket`.
+
+    - `settings`: a hash of the settings, or `new` while the creation is unfinished
+    - `zonegroup`: a part of a topic's ARN
+    - `taken`: whether somebody else created it
+    """
+
+    store: str
+    namespace: str
+    name: str
+    topic: str = ""
+    bucket: str = ""
+    settings: str = ""
+    zonegroup: str = ""
+    taken: bool = False
+
+    @property
+    def subject(self) -> str:
+        """Its name in the plan, and in the errors of the module."""
+        if self.bucket:
+            return f"notification {self.namespace}/{self.name} of bucket {self.bucket}"
+        return f"topic {self.namespace}/{self.name} of object store {self.store}"
+
+    def module_input(self, facts: Facts) -> dict[str, Any]:
+        """The options of the module `ceph_bucket_notification` that say which one is meant."""
+        return {
+            "name": self.name,
+            "namespace": self.namespace,
+            "store": self.store,
+            **found_gateways.realm_input(self.store, facts),
+            **({"topic": self.topic, "bucket": self.bucket} if self.bucket else {}),
+        }
+
+
+def are_unknown(facts: Facts) -> bool:
+    return facts.cluster is not None and None in (facts.cluster.made, facts.cluster.pools)
+
+
+def read(kind: str, facts: Facts) -> Iterator[Record]:
+    cluster = facts.cluster
+    pools = {pool.name: str(pool.id) for pool in (cluster and cluster.pools) or ()}
+    for key, text in ((cluster and cluster.made) or {}).items():
+        found, *parts = key.split("/")
+        value, _, pool = text.rpartition("-")
+        if found == kind and pool == pools.get(f"{parts[0]}.rgw.meta"):
+            settings, _, zonegroup = value.removeprefix(takeover.TAKEN).partition(":")
+            names = dict(
+                zip(("store", "namespace", "name", "topic", "bucket"), parts, strict=False)
+            )
+            taken = value.startswith(takeover.TAKEN)
+            yield Record(**names, settings=settings, zonegroup=zonegroup, taken=taken)

@@ -1,0 +1,66 @@
+"""Plans what goes from Ceph when a CephBucketTopic or a CephBucketNotification is deleted."""
+
+from collections.abc import Iterator
+from typing import Any
+
+from orchestrator.kinds.notifications import records, topics, work
+from orchestrator.kinds.notifications.records import NOTIFICATION, TOPIC
+from orchestrator.kinds.notifications.spec import NotificationSpec
+from orchestrator.kinds.notifications.topic_spec import Endpoint, TopicSpec
+from orchestrator.model.facts import Facts
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Child
+from orchestrator.model.plan import ObjectPlan
+
+_NO_EVENTS = "the bucket no longer sends these events"
+
+
+def plan_topic(topic: topics.Topic, facts: Facts) -> ObjectPlan:
+    """Our notifications go with their topic. Before Ceph 19, they would go on sending."""
+    if facts.cluster is None or records.are_unknown(facts):
+        return ObjectPlan(blocked=(records.UNKNOWN,))
+    found = topics.recorded(topic, list(records.read(TOPIC, facts)))
+    if found is None:
+        return ObjectPlan()
+    users = (
+        work.removal(one, _NO_EVENTS, facts)
+        for one in records.read(NOTIFICATION, facts)
+        if (one.store, one.topic) == (found.store, found.name)
+    )
+    return work.to_plan((*users, work.removal(found, "events in its queue are lost", facts)))
+
+
+def plan_notification(child: Child[NotificationSpec], facts: Facts) -> ObjectPlan:
+    if facts.cluster is None or records.are_unknown(facts):
+        return ObjectPlan(blocked=(records.UNKNOWN,))
+    return work.to_plan(
+        work.removal(one, _NO_EVENTS, facts)
+        for one in records.read(NOTIFICATION, facts)
+        if (one.namespace, one.name) == (child.key.namespace, child.key.name)
+    )
+
+
+def topic_name(topic: topics.Topic) -> str:
+    return f"{topic.spec.object_store_name}/{notification_name(topic)}"
+
+
+def notification_name(child: Child[Any]) -> str:
+    return f"{child.key.namespace}/{child.key.name}"
+
+
+def created_topics(facts: Facts) -> Iterator[topics.Topic]:
+    for one in records.read(TOPIC, facts):
+        spec = TopicSpec(
+            endpoint=Endpoint(), object_store_name=one.store, object_store_namespace=facts.namespace
+        )
+        if not one.taken:
+            yield Child(key=ObjectKey(TOPIC, one.namespace, one.name), spec=spec)
+
+
+def created_notifications(facts: Facts) -> Iterator[Child[NotificationSpec]]:
+    """One that was taken over counts too: it holds no data, and a label removes it as well."""
+    found = {(one.namespace, one.name): one.topic for one in records.read(NOTIFICATION, facts)}
+    for (namespace, name), topic in found.items():
+        yield Child(
+            key=ObjectKey(NOTIFICATION, namespace, name), spec=NotificationSpec(topic=topic)
+        )

@@ -1,0 +1,104 @@
+"""Finds topics and notifications that Ceph would refuse, or that would never send an event.
+
+A finding never has the URI of an endpoint, because that may have a password.
+"""
+
+import re
+import warnings
+from collections.abc import Iterator
+from urllib.parse import SplitResult, urlsplit
+
+from orchestrator.kinds.notifications import logins
+from orchestrator.kinds.notifications.spec import NotificationSpec
+from orchestrator.kinds.notifications.topic_spec import TopicSpec
+from orchestrator.model.manifest.problems import Finding
+from orchestrator.model.manifest.rule import Rule
+from orchestrator.model.objects import Child
+
+_SCHEMES = {"amqp": ("amqp", "amqps"), "http": ("http", "https"), "kafka": ("kafka",)}
+_METADATA = re.compile(r"x-amz-[^A-Z]+")
+_LITERAL = re.compile(r"\\.|\[(?:\\.|[^\]])*\]|\{\d+(?:,\d*)?\}")
+_PYTHON_ONLY = re.compile(r"\(\?[^:=!]|\{")
+
+
+def _check_endpoint(spec: TopicSpec) -> Iterator[Finding]:
+    if len(spec.endpoint.targets) != 1:
+        yield Finding(("endpoint",), "must have exactly one of http, amqp and kafka", "keep one")
+    for name, target in spec.endpoint.targets.items():
+        path, parts = ("endpoint", name, "uri"), _split(target.uri)
+        if parts is None or parts.scheme not in _SCHEMES[name]:
+            forms = " or ".join(f"{one}://HOST:PORT" for one in _SCHEMES[name])
+            yield Finding(path, f"is not a URI for {name}", f"write {forms}")
+            continue
+        given = logins.references(spec)
+        if bool(parts.username or "user" in given) != bool(parts.password or "password" in given):
+            yield Finding(path, "has only one of user and password", "give both, or none")
+
+
+def _split(uri: str) -> SplitResult | None:
+    try:
+        parts = urlsplit(uri)
+        usable = parts.hostname and parts.port != 0 and uri.isprintable() and " " not in uri
+    except ValueError:
+        return None
+    return parts if usable else None
+
+
+def _check_secret_names(spec: TopicSpec) -> Iterator[Finding]:
+    for part, source in logins.references(spec).items():
+        if not logins.is_secret_name(source.name):
+            path = ("endpoint", "kafka", f"{part}SecretRef", "name")
+            yield Finding(path, "must be the name of a Secret", "write that name", source.name)
+
+
+def check_topic_name(topic: Child[TopicSpec]) -> Iterator[Finding]:
+    if not re.fullmatch("[A-Za-z0-9_-]+", topic.key.name):
+        remedy = "use letters, digits and -"
+        yield Finding(
+            ("metadata", "name"), "is refused by Ceph for a topic", remedy, topic.key.name
+        )
+
+
+def _check_repeated_filters(spec: NotificationSpec) -> Iterator[Finding]:
+    for field, filters in spec.filter.model_dump(by_alias=True).items():
+        names = [one["name"] for one in filters]
+        for index, name in enumerate(names):
+            if name in names[:index]:
+                yield Finding(("filter", field, index, "name"), "comes twice", "keep one", name)
+
+
+def _check_regex(spec: NotificationSpec) -> Iterator[Finding]:
+    """The gateway stores any text, and compiles it only when an object arrives."""
+    for index, one in enumerate(spec.filter.key_filters):
+        if one.name == "regex" and not _is_ecmascript(one.value):
+            path = ("filter", "keyFilters", index, "value")
+            message = "is not a regular expression of the gateway (ECMAScript)"
+            yield Finding(path, message, "correct the pattern", one.value)
+
+
+def _is_ecmascript(pattern: str) -> bool:
+    try:
+        with warnings.catch_warnings(action="ignore"):
+            re.compile(pattern)
+    except (re.error, OverflowError, RecursionError):
+        return False
+    return not _PYTHON_ONLY.search(_LITERAL.sub("x", pattern))
+
+
+def _warn_metadata_names(spec: NotificationSpec) -> Iterator[Finding]:
+    for index, one in enumerate(spec.filter.metadata_filters):
+        if not _METADATA.fullmatch(one.name):
+            path = ("filter", "metadataFilters", index, "name")
+            remedy = "write it in lower case, with x-amz-meta- in front"
+            yield Finding(path, "matches no object", remedy, one.name)
+
+
+TOPIC_REFUSALS: tuple[Rule[TopicSpec], ...] = (
+    Rule(_check_endpoint, ("endpoint.**",)),
+    Rule(_check_secret_names, ("endpoint.**",)),
+)
+REFUSALS: tuple[Rule[NotificationSpec], ...] = (
+    Rule(_check_repeated_filters, ("filter.**",)),
+    Rule(_check_regex, ("filter.**",)),
+)
+WARNINGS: tuple[Rule[NotificationSpec], ...] = (Rule(_warn_metadata_names, ("filter.**",)),)

@@ -1,0 +1,152 @@
+"""Plans the work for CephBucketTopics. Each topic waits for its object store."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+from urllib.parse import urlsplit
+
+from orchestrator.kinds.notifications import logins, records, work
+from orchestrator.kinds.notifications.records import TOPIC, Record
+from orchestrator.kinds.notifications.topic_spec import Amqp, Http, Kafka, Target, TopicSpec
+from orchestrator.kinds.object_stores import found_gateways
+from orchestrator.kinds.object_stores import planning as stores
+from orchestrator.kinds.object_stores.reported import is_external
+from orchestrator.model import adoption
+from orchestrator.model.facts import Facts
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.plan import ObjectPlan, Reason
+from orchestrator.planning.options.records import config_hash
+
+Topic = Child[TopicSpec]
+
+
+def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
+    if records.are_unknown(facts):
+        return ObjectPlan(blocked=(records.UNKNOWN,))
+    known, usable = list(records.read(TOPIC, facts)), stores.usability_by_store(wanted, facts)
+    topics = (one for one in wanted.of(TOPIC) if not one.deleting)
+    return work.to_plan(
+        found for one in topics for found in _plan_topic(one, known, usable, wanted, facts)
+    )
+
+
+def _plan_topic(
+    topic: Topic, known: Sequence[Record], usable: Mapping[str, bool], wanted: Objects, facts: Facts
+) -> Sequence[work.Work | Reason]:
+    before, after = recorded(topic, known), wanted_record(topic, facts)
+    if missing := list(_missing_secrets(topic, facts)):
+        return missing
+    if before and before.settings == after.settings:
+        return []
+    obstacles = [*_store_obstacles(topic, usable, wanted, facts), *_rivals(topic, known, wanted)]
+    entry = {**after.module_input(facts), **_settings(topic, facts)}
+    purpose = f"events go to {_public_address(topic.spec)}"
+    return obstacles or [work.writing(topic, before, after, entry, purpose)]
+
+
+def identity(topic: Topic) -> Record:
+    store = topic.spec.object_store_name
+    return Record(store=store, namespace=topic.key.namespace, name=topic.key.name)
+
+
+def recorded(topic: Topic, known: Sequence[Record]) -> Record | None:
+    own = (topic.spec.object_store_name, topic.key.namespace, topic.key.name)
+    return next((one for one in known if (one.store, one.namespace, one.name) == own), None)
+
+
+def wanted_record(topic: Topic, facts: Facts) -> Record:
+    settings = config_hash(**_settings(topic, facts), login=logins.digests(topic, facts))
+    return replace(identity(topic), settings=settings)
+
+
+def _settings(topic: Topic, facts: Facts) -> dict[str, Any]:
+    (target,) = topic.spec.endpoint.targets.values()
+    there = logins.digests(topic, facts)
+    sources = logins.references(topic.spec).items()
+    return {
+        "uri": target.uri,
+        "persistent": topic.spec.persistent,
+        "opaque_data": topic.spec.opaque_data,
+        "attributes": {"verify-ssl": _flag(not target.disable_verify_ssl), **_attributes(target)},
+        "login_from": {
+            part: {"name": one.name, "key": one.key} for part, one in sources if part in there
+        },
+    }
+
+
+def _attributes(target: Target) -> dict[str, str]:
+    match target:
+        case Http():
+            return {"cloudevents": _flag(target.send_cloud_events)}
+        case Amqp():
+            level = "routable" if target.ack_level == "routeable" else target.ack_level
+            return {"amqp-exchange": target.exchange, "amqp-ack-level": level}
+        case Kafka():
+            named = {"kafka-ack-level": target.ack_level, "mechanism": target.mechanism}
+            return {"use-ssl": _flag(target.use_ssl), **named}
+        case _:
+            raise AssertionError(f"{type(target).__name__} is not an endpoint")
+
+
+def _flag(value: object) -> str:
+    return "true" if value else "false"
+
+
+def _public_address(spec: TopicSpec) -> str:
+    """Only the scheme and the host. The path of a web hook is often a secret too."""
+    (target,) = spec.endpoint.targets.values()
+    parts = urlsplit(target.uri)
+    return f"{parts.scheme}://{parts.netloc.rpartition('@')[2]}"
+
+
+def _missing_secrets(topic: Topic, facts: Facts) -> Iterator[Reason]:
+    there = logins.digests(topic, facts)
+    place = f"the namespace {topic.key.namespace}"
+    place = place if facts.in_kubernetes else "ceph_secrets of the inventory"
+    for part, source in logins.references(topic.spec).items():
+        if part not in there and not source.optional:
+            text = f"{identity(topic).subject} takes its {part} from the key {source.key} of "
+            text += f"{source.name}, and {place} does not have it"
+            yield Reason(code="SecretMissing", message=text, transient=facts.in_kubernetes)
+
+
+def _store_obstacles(
+    topic: Topic, usable: Mapping[str, bool], wanted: Objects, facts: Facts
+) -> Iterator[Reason]:
+    name = topic.spec.object_store_name
+    store = next((one for one in wanted.of(stores.KIND) if one.key.name == name), None)
+    if store is None or name not in usable:
+        yield _impossible(topic, "no manifest describes this store; correct spec.objectStoreName")
+    elif is_external(store.spec):
+        yield _impossible(topic, "topics are not built for an external store")
+    elif adoption.daemon_ids(store.annotations) and not found_gateways.realm_input(name, facts):
+        yield _impossible(topic, "no adopted gateway is found; bring the gateway's host back")
+    elif not usable[name]:
+        text = f"{identity(topic).subject} waits for this store"
+        yield Reason(code="NotificationWaits", message=text, transient=True)
+
+
+def _rivals(topic: Topic, known: Sequence[Record], wanted: Objects) -> Iterator[Reason]:
+    """Ceph has no namespaces for topics. A second one would get the events of the first."""
+    own = identity(topic)
+    every = (one for one in (*wanted.children, *wanted.peers) if one.key.kind == TOPIC)
+    for candidates in (known, map(identity, every)):
+        same = [
+            one.namespace for one in candidates if (one.store, one.name) == (own.store, own.name)
+        ]
+        if same:
+            if min(same) != own.namespace:
+                yield _impossible(topic, "another namespace has this name; choose another name")
+            return
+
+
+def _impossible(topic: Topic, text: str) -> Reason:
+    return Reason(code="NotificationImpossible", message=f"{identity(topic).subject}: {text}")
+
+
+def status_fields(topic: Topic, facts: Facts) -> Mapping[str, Any]:
+    found = recorded(topic, list(records.read(TOPIC, facts)))
+    arn = (
+        {"ARN": f"arn:aws:sns:{found.zonegroup}::{found.name}"} if found and found.zonegroup else {}
+    )
+    return {**arn, "secrets": logins.for_status(topic)}

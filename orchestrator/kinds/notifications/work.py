@@ -1,0 +1,53 @@
+"""Joins the changes of topics and notifications into a plan for the role `notifications`."""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from orchestrator.kinds import takeover
+from orchestrator.kinds.notifications.records import Record
+from orchestrator.model.facts import Facts
+from orchestrator.model.objects import Child
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+
+
+@dataclass(frozen=True, slots=True)
+class Work:
+    """A line of the plan, and its input for the module `ceph_bucket_notification`."""
+
+    change: Change
+    entry: Mapping[str, Any]
+
+
+def writing(
+    child: Child[Any], before: Record | None, after: Record, entry: Mapping[str, Any], purpose: str
+) -> Work:
+    known = before is not None and before.settings != takeover.NEW
+    change = Change(
+        action=Action.UPDATE if known else Action.CREATE,
+        subject=after.subject,
+        reason=f"its description changed; {purpose}"
+        if known
+        else f"{purpose}; {takeover.if_exists_message(child)}",
+    )
+    return Work(change, {**entry, "record": after.settings, **takeover.module_option(child)})
+
+
+def removal(record: Record, reason: str, facts: Facts) -> Work:
+    change = Change(action=Action.REMOVE, subject=record.subject, reason=reason)
+    return Work(change, {**record.module_input(facts), "state": "absent"})
+
+
+def to_plan(found: Iterable[Work | Reason], notices: Iterable[Reason] = ()) -> ObjectPlan:
+    every = list(found)
+    due = [one for one in every if isinstance(one, Work)]
+    variables = {
+        "notifications_topics": [one.entry for one in due if "bucket" not in one.entry],
+        "notifications_wanted": [one.entry for one in due if "bucket" in one.entry],
+    }
+    return ObjectPlan(
+        changes=tuple(one.change for one in due),
+        roles={"notifications": variables} if due else {},
+        blocked=tuple(one for one in every if isinstance(one, Reason)),
+        notices=tuple(notices),
+    )

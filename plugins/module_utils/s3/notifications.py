@@ -1,0 +1,65 @@
+"""Builds and compares the XML that tells a bucket which events go to a topic.
+
+Pure: nothing is sent here.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+from xml.etree import ElementTree as ET
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+_NAMESPACE = "http://s3.amazonaws.com/doc/2006-03-01/"
+_FILTERS = {"key_filters": "S3Key", "metadata_filters": "S3Metadata", "tag_filters": "S3Tags"}
+_DEFAULT_EVENTS = {"s3:ObjectCreated:*", "s3:ObjectRemoved:*"}
+
+
+def configuration(wanted: Mapping[str, Any], topic_arn: str) -> ET.Element:
+    found = ET.Element("TopicConfiguration")
+    events = (("Event", one) for one in wanted["events"])
+    for tag, text in (("Id", wanted["name"]), ("Topic", topic_arn), *events):
+        ET.SubElement(found, tag).text = text
+    filters = ET.SubElement(found, "Filter")
+    for option in filter(wanted.get, _FILTERS):
+        group = ET.SubElement(filters, _FILTERS[option])
+        for rule in wanted[option]:
+            element = ET.SubElement(group, "FilterRule")
+            ET.SubElement(element, "Name").text = rule["name"]
+            ET.SubElement(element, "Value").text = rule["value"]
+    return found
+
+
+def body(one: ET.Element) -> bytes:
+    """The body of a request. Unlike Amazon's S3, Ceph keeps the bucket's other configurations."""
+    root = ET.Element("NotificationConfiguration", xmlns=_NAMESPACE)
+    root.append(one)
+    return ET.tostring(root, encoding="unicode").encode()
+
+
+def find(answer: ET.Element, name: str) -> ET.Element | None:
+    """Find the configuration with this id among all of a bucket."""
+    every = answer.iter("TopicConfiguration")
+    return next((one for one in every if one.findtext("Id") == name), None)
+
+
+def topic_of(one: ET.Element) -> str:
+    return (one.findtext("Topic") or "").rpartition(":")[2]
+
+
+def differences(wanted: ET.Element, existing: ET.Element) -> list[str]:
+    ours, theirs = _settings(wanted), _settings(existing)
+    return [name for name in ours if ours[name] != theirs[name]]
+
+
+def _settings(one: ET.Element) -> dict[str, object]:
+    filters = {
+        option.replace("_", " "): {
+            (rule.findtext("Name"), rule.findtext("Value"))
+            for rule in one.iterfind(f"Filter/{tag}/FilterRule")
+        }
+        for option, tag in _FILTERS.items()
+    }
+    events = {event.text or "" for event in one.iter("Event")} or _DEFAULT_EVENTS
+    return {"topic": topic_of(one), "events": events, **filters}

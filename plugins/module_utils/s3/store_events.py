@@ -1,0 +1,134 @@
+"""Reads and changes the topics of one object store, and the notifications of its buckets."""
+
+from __future__ import annotations
+
+from functools import cached_property
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    object_stores,
+    object_users,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import (
+    access,
+    client,
+    notifications,
+    topics,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+    from xml.etree import ElementTree as ET
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.signing import Keys
+
+OWNER = "rgw-admin-ops-user"
+"""The user who owns new topics. It is the same as in Rook, so that Rook can change them too."""
+
+_CAPS = "buckets=*;users=*;usage=read;metadata=read;zone=read"
+_ABSENT = ("(2) No such file or directory", "err=-2", "rc 2: ")
+_NEEDS_HTTPS = (
+    "Ceph takes a password only over HTTPS. Give the store a gateway.securePort, or set "
+    "rgw_allow_notification_secrets_in_cleartext in its gateway.rgwConfig"
+)
+
+
+class StoreEvents:
+    """Asks for the store's gateway and for each user's keys only once."""
+
+    def __init__(self, ceph: CephClient, store: Mapping[str, Any], namespace: str) -> None:
+        self._ceph, self._store, self._namespace = ceph, store, namespace
+        self._keys: dict[str, Keys] = {}
+        self._arns: dict[str, str] = {}
+
+    def topic(self, name: str) -> Mapping[str, Any] | None:
+        """Read a topic. The result may have a password, so users must not see it."""
+        found = self._query_if_exists("topic", "get", f"--topic={name}")
+        if not found:
+            return None
+        topic: Mapping[str, Any] = found.get("topic", found)  # older releases have it a level down
+        self._arns[name] = topic["arn"]
+        return topic
+
+    def arn(self, name: str) -> str:
+        if name not in self._arns and not self.topic(name):
+            raise HostError(f"the store has no topic {name}")
+        return self._arns[name]
+
+    def write_topic(
+        self, name: str, attributes: Mapping[str, str], existing: Mapping[str, Any] | None
+    ) -> None:
+        sns = self._as_owner_of(existing)
+        try:
+            answer = sns.sns("CreateTopic", topics.creation(name, attributes))
+        except client.S3Error as error:
+            has_login = "@" in attributes["push-endpoint"].split("/")[2]
+            if has_login and not sns.endpoint.tls and error.code == "InvalidArgument":
+                raise HostError(f"{error}. {_NEEDS_HTTPS}") from None
+            raise
+        self._arns[name] = answer.findtext(".//TopicArn") or ""
+
+    def remove_topic(self, existing: Mapping[str, Any]) -> None:
+        self._as_owner_of(existing).sns("DeleteTopic", {"TopicArn": existing["arn"]})
+
+    def bucket_owner(self, bucket: str) -> str:
+        """Return "" if the bucket does not exist."""
+        found = self._query_if_exists("metadata", "get", f"bucket:{bucket}")
+        return str(found["data"]["owner"]) if found else ""
+
+    def notification(self, user: str, bucket: str, name: str) -> ET.Element | None:
+        answer = self._as_user(user).bucket("GET", bucket, {"notification": ""})
+        return notifications.find(client.parse_xml(answer), name)
+
+    def write_notification(self, user: str, bucket: str, wanted: ET.Element) -> None:
+        self._as_user(user).bucket("PUT", bucket, {"notification": ""}, notifications.body(wanted))
+
+    def remove_notification(self, user: str, bucket: str, name: str) -> None:
+        if not name:
+            raise HostError("without a name, Ceph would remove all notifications of the bucket")
+        self._as_user(user).bucket("DELETE", bucket, {"notification": name})
+
+    def _as_owner_of(self, topic: Mapping[str, Any] | None) -> client.Client:
+        """Only its owner may change a topic. Older releases of Ceph call this field `user`."""
+        owner = (topic and (topic.get("owner") or topic.get("user"))) or OWNER
+        if owner == OWNER and owner not in self._keys:
+            self._keys[owner] = self._keys_of_new_or_existing_owner()
+        return self._as_user(owner)
+
+    def _keys_of_new_or_existing_owner(self) -> Keys:
+        try:
+            return access.user_keys(self._store, OWNER)
+        except HostError as error:
+            if object_users.UNKNOWN not in str(error):
+                raise
+        about = (f"--uid={OWNER}", "--display-name=RGW Admin Ops User", f"--caps={_CAPS}")
+        return access.keys_in(object_stores.query_for_user(self._store, ("user", "create", *about)))
+
+    def _as_user(self, user: str) -> client.Client:
+        if user not in self._keys:
+            self._keys[user] = access.user_keys(self._store, user)
+        if isinstance(self._endpoint, client.S3Error):
+            raise self._endpoint
+        return client.Client(self._endpoint, self._keys[user])
+
+    @cached_property
+    def _endpoint(self) -> client.Endpoint | client.S3Error:
+        """The error is kept too, so that only the first request waits for a gateway."""
+        try:
+            return access.find_endpoint(self._ceph, self._store, self._namespace)
+        except client.S3Error as error:
+            return error
+
+    def _query_if_exists(self, *words: str) -> Mapping[str, Any] | None:
+        try:
+            return dict(object_stores.query_for_user(self._store, words))
+        except HostError as error:
+            if any(one in str(error) for one in _ABSENT):
+                return None
+            raise

@@ -1,0 +1,67 @@
+"""Builds the requests for a topic, and compares a topic with its manifest.
+
+Pure: nothing is sent here. An endpoint may have a password, so messages never show one.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+from urllib.parse import quote, urlsplit
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+_DEFAULTS = {
+    "amqp-ack-level": "broker",
+    "cloudevents": "false",
+    "kafka-ack-level": "broker",
+    "mechanism": "PLAIN",
+    "use-ssl": "false",
+    "verify-ssl": "true",
+}
+_PLAIN_IN_LOGIN = "$&+,;="
+
+
+def with_login(uri: str, user: str | None, password: str | None) -> str:
+    """Put a user or a password into the URI. What is None stays as the URI has it."""
+    if user is None and password is None:
+        return uri
+    parts = urlsplit(uri)
+    login = (
+        (written or "") if given is None else quote(given, safe=_PLAIN_IN_LOGIN)
+        for given, written in ((user, parts.username), (password, parts.password))
+    )
+    return parts._replace(netloc=f"{':'.join(login)}@{parts.netloc.rpartition('@')[2]}").geturl()
+
+
+def attributes(topic: Mapping[str, Any], endpoint: str) -> dict[str, str]:
+    return {
+        **topic["attributes"],
+        "push-endpoint": endpoint,
+        "persistent": str(topic["persistent"]).lower(),
+        "OpaqueData": topic["opaque_data"],
+    }
+
+
+def creation(name: str, wanted: Mapping[str, str]) -> dict[str, str]:
+    """The parameters of `CreateTopic`, which also replaces the settings of an existing topic."""
+    parameters = {"Name": name}
+    for number, (key, value) in enumerate((one for one in wanted.items() if one[1]), start=1):
+        parameters[f"Attributes.entry.{number}.key"] = key
+        parameters[f"Attributes.entry.{number}.value"] = value
+    return parameters
+
+
+def differences(wanted: Mapping[str, str], existing: Mapping[str, Any]) -> list[str]:
+    """Name the attributes that differ. `existing` is the output of `radosgw-admin topic get`."""
+    target = existing.get("dest") or {}
+    pairs = (one.partition("=") for one in str(target.get("push_endpoint_args")).split("&"))
+    present = {
+        **_DEFAULTS,
+        **{name: value for name, _, value in pairs},
+        "push-endpoint": target.get("push_endpoint") or "",
+        "persistent": str(bool(target.get("persistent"))).lower(),
+        "OpaqueData": existing.get("opaqueData") or "",
+    }
+    changed = [name for name, value in wanted.items() if present.get(name) != value]
+    return [*changed, *(["Policy"] if existing.get("policy") else [])]

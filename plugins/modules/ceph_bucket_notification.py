@@ -1,0 +1,396 @@
+"""Creates, updates and removes the topics of object stores and the notifications of buckets."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_bucket_notification
+short_description: Keep topics, and the notifications that send the events of buckets to them
+version_added: 0.2.0
+description:
+  - Sends S3 and SNS requests to a gateway of the store. A bucket's other notifications stay.
+  - New topics belong to the user C(rgw-admin-ops-user), which is created if it is missing.
+  - The result has no keys and no URI of an endpoint.
+  - If one entry fails, the others are still done. The module then fails and names each that is not.
+extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
+options:
+  namespace:
+    description: In Kubernetes, the namespace of the cluster. Empty on hosts.
+    type: str
+    default: ""
+  secrets:
+    description: On hosts, the values for O(topics[].login_from), by name and key.
+    type: dict
+    default: {}
+  topics:
+    description: The topics.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      name: &name
+        description: The name in Ceph.
+        type: str
+        required: true
+      namespace: &namespace
+        description: The namespace of the object that describes it.
+        type: str
+        default: default
+      store: &store
+        description: The object store.
+        type: str
+        required: true
+      realm: &realm
+        description: The realm, if it is not named after the store. Empty for Ceph's default.
+        type: str
+      zonegroup: &zonegroup
+        description: The zone group, if it is not named after the store. Empty for Ceph's default.
+        type: str
+      zone: &zone
+        description: The zone, if it is not named after the store.
+        type: str
+      record: &record
+        description: A text that is stored in the cluster. Later runs compare it to notice changes.
+        type: str
+        default: ""
+      take_over: &take_over
+        description: Whether to change one that somebody else created with other settings.
+        type: bool
+        default: false
+      state: &state
+        description: Whether it must exist.
+        type: str
+        choices: [present, absent]
+        default: present
+      uri:
+        description: Where the events go. It may have a password.
+        type: str
+      login_from:
+        description:
+          - Replaces the C(user) or the C(password) in the URI. Each has the C(name) and C(key) of
+            an entry in O(secrets). In Kubernetes, it names a Secret in the topic's namespace.
+        type: dict
+        default: {}
+      persistent:
+        description: Whether the store queues the events.
+        type: bool
+        default: false
+      opaque_data:
+        description: A text that each event has.
+        type: str
+        default: ""
+      attributes:
+        description: Further attributes with Ceph's names, such as C(verify-ssl).
+        type: dict
+        default: {}
+  notifications:
+    description: The notifications, each for one bucket.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      name: *name
+      namespace: *namespace
+      store: *store
+      realm: *realm
+      zonegroup: *zonegroup
+      zone: *zone
+      record: *record
+      take_over: *take_over
+      state: *state
+      topic:
+        description: The name of the topic.
+        type: str
+        required: true
+      bucket:
+        description: The name of the bucket.
+        type: str
+        required: true
+      user:
+        description: The user who must own the bucket. A removal does not need it.
+        type: str
+      events:
+        description: The types of events. Without any, all created and all removed objects count.
+        type: list
+        elements: str
+        default: []
+      key_filters:
+        description: Rules for the object's key, each with C(name) and C(value).
+        type: list
+        elements: dict
+        default: []
+      metadata_filters:
+        description: Metadata that the object must have, each with C(name) and C(value).
+        type: list
+        elements: dict
+        default: []
+      tag_filters:
+        description: Tags that the object must have, each with C(name) and C(value).
+        type: list
+        elements: dict
+        default: []
+attributes:
+  diff_mode:
+    description: It shows what is written and what is removed.
+    support: full
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Send the events of a bucket to a web server
+  ceph_orchestrator.ceph.ceph_bucket_notification:
+    topics:
+      - {name: hook, store: objects, uri: "http://hook.example.com:8080"}
+    notifications:
+      - {name: changes, store: objects, topic: hook, bucket: photos, user: alice}
+"""
+
+RETURN = r"""
+commands:
+  description: What was done, or would be done in check mode.
+  returned: always
+  type: list
+  elements: str
+  sample: ["write topic default/hook of object store objects"]
+"""
+
+
+from typing import TYPE_CHECKING, Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_keys
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    cluster,
+    commands,
+    made_objects,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import (
+    notifications,
+    store_events,
+    topics,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping, Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+    Entry = Mapping[str, Any]
+
+TOPIC, NOTIFICATION = "CephBucketTopic", "CephBucketNotification"
+_COMMON: dict[str, dict[str, Any]] = {
+    "name": {"type": "str", "required": True},
+    "namespace": {"type": "str", "default": "default"},
+    "store": {"type": "str", "required": True},
+    "realm": {"type": "str"},
+    "zonegroup": {"type": "str"},
+    "zone": {"type": "str"},
+    "record": {"type": "str", "default": ""},
+    "take_over": {"type": "bool", "default": False},
+    "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
+}
+_TOPIC = {
+    **_COMMON,
+    "uri": {"type": "str", "no_log": True},
+    "login_from": {"type": "dict", "default": {}},
+    "persistent": {"type": "bool", "default": False},
+    "opaque_data": {"type": "str", "default": ""},
+    "attributes": {"type": "dict", "default": {}},
+}
+_RULES = {"type": "list", "elements": "dict", "default": [], "no_log": False}
+_NOTIFICATION = {
+    **_COMMON,
+    "topic": {"type": "str", "required": True},
+    "bucket": {"type": "str", "required": True},
+    "user": {"type": "str"},
+    "events": {"type": "list", "elements": "str", "default": []},
+    **dict.fromkeys(("key_filters", "metadata_filters", "tag_filters"), _RULES),
+}
+
+
+class Work:
+    """Applies the entries. Each method for one entry returns whether it has changed something."""
+
+    def __init__(self, ceph: CephClient, parameters: Entry, *, check: bool) -> None:
+        self._ceph, self._check = ceph, check
+        self._namespace, self._secrets = parameters["namespace"], parameters["secrets"]
+        self._pools = {one["pool_name"]: one["pool"] for one in ceph.command("osd dump")["pools"]}
+        self._stores: dict[str, store_events.StoreEvents] = {}
+        self._failed_topics: set[tuple[str, str]] = set()
+        self.done: list[str] = []
+        self.failures: list[str] = []
+
+    def apply(self, entries: Sequence[Entry], state: str, action: Callable[[Entry], bool]) -> None:
+        for entry in (one for one in entries if one["state"] == state):
+            try:
+                if action(entry):
+                    verb = "write" if state == "present" else "remove"
+                    self.done.append(f"{verb} {_subject(entry)}")
+            except (CephError, HostError, kubernetes_api.KubernetesError) as error:  # noqa: PERF203 - the others go on
+                self.failures.append(f"{_subject(entry)}: {error}")
+                if "bucket" not in entry:
+                    self._failed_topics.add((entry["store"], entry["name"]))
+
+    def write_topic(self, topic: Entry) -> bool:
+        if self._check and not self._pool(topic):
+            return True
+        store, wanted = self._store(topic), topics.attributes(topic, self._endpoint(topic))
+        found = store.topic(topic["name"])
+        differing = topics.differences(wanted, found) if found else []
+        record = self._claim(TOPIC, topic, exists=bool(found), differing=differing)
+        changed = bool(differing) or not found
+        if changed and not self._check:
+            store.write_topic(topic["name"], wanted, found)
+        if not self._check:  # the status shows the topic's ARN, which has the zone group
+            record.write(f"{topic['record']}:{store.arn(topic['name']).split(':')[3]}")
+        return changed
+
+    def remove_topic(self, topic: Entry) -> bool:
+        found = self._store(topic).topic(topic["name"]) if self._pool(topic) else None
+        if not self._check:
+            if found:
+                self._store(topic).remove_topic(found)
+            made_objects.delete_record(self._ceph, TOPIC, _record_name(topic))
+        return bool(found)
+
+    def write_notification(self, entry: Entry) -> bool:
+        if (entry["store"], entry["topic"]) in self._failed_topics:
+            raise HostError(f"its topic {entry['topic']} is not ready")
+        if self._check and not self._exists_already(entry):
+            return True
+        store, place = self._store(entry), (entry["user"], entry["bucket"])
+        wanted = notifications.configuration(entry, store.arn(entry["topic"]))
+        found = store.notification(*place, entry["name"])
+        differing = [] if found is None else notifications.differences(wanted, found)
+        record = self._claim(NOTIFICATION, entry, exists=found is not None, differing=differing)
+        # Before Ceph 19, a bucket has a copy of the topic. So a new record needs a write too.
+        changed = found is None or bool(differing) or not self._is_recorded(entry)
+        if changed and not self._check:
+            if "topic" in differing:
+                store.remove_notification(*place, entry["name"])
+            store.write_notification(*place, wanted)
+        record.write(entry["record"])
+        return changed
+
+    def remove_notification(self, entry: Entry) -> bool:
+        """A notification with the same id and another topic is not ours, so it stays."""
+        bucket, name = entry["bucket"], entry["name"]
+        owner = self._store(entry).bucket_owner(bucket) if self._pool(entry) else ""
+        found = self._store(entry).notification(owner, bucket, name) if owner else None
+        ours = found is not None and notifications.topic_of(found) == entry["topic"]
+        if not self._check:
+            if ours:
+                self._store(entry).remove_notification(owner, bucket, name)
+            made_objects.delete_record(self._ceph, NOTIFICATION, _record_name(entry))
+        return ours
+
+    def _exists_already(self, entry: Entry) -> bool:
+        """Whether store, topic and bucket exist. In check mode, earlier tasks did not make them."""
+        store = self._store(entry) if self._pool(entry) else None
+        return bool(store and store.topic(entry["topic"]) and store.bucket_owner(entry["bucket"]))
+
+    def _is_recorded(self, entry: Entry) -> bool:
+        key = f"{made_objects.PREFIX}{NOTIFICATION}/{_record_name(entry)}"
+        return entry["record"] in str(config_keys.get(self._ceph, key) or "")
+
+    def _claim(
+        self, kind: str, entry: Entry, *, exists: bool, differing: Sequence[str]
+    ) -> made_objects.Record:
+        name, pool = _record_name(entry), self._pool(entry)
+        record = made_objects.Record(self._ceph, kind, name, pool, check=self._check)
+        record.claim(exists=exists, differences=() if entry["take_over"] else differing)
+        return record
+
+    def _endpoint(self, topic: Entry) -> str:
+        sources = topic["login_from"].items()
+        login = {part: self._secret_value(topic["namespace"], one) for part, one in sources}
+        return topics.with_login(topic["uri"], login.get("user"), login.get("password"))
+
+    def _secret_value(self, namespace: str, source: Entry) -> str:
+        values = self._secrets.get(source["name"]) or {}
+        if self._namespace:
+            secret = kubernetes_api.Api(namespace).get("Secret", source["name"])
+            values = kubernetes_identity.secret_values(secret)
+        if values.get(source["key"]) in (None, ""):
+            raise HostError(f"the Secret {source['name']} has no value for {source['key']}")
+        return str(values[source["key"]])
+
+    def _pool(self, entry: Entry) -> int:
+        """The id of the pool with the store's users, or 0."""
+        return int(self._pools.get(f"{entry['zone'] or entry['store']}.rgw.meta", 0))
+
+    def _store(self, entry: Entry) -> store_events.StoreEvents:
+        if not self._pool(entry):  # radosgw-admin would create the pools
+            raise HostError(f"there is no object store {entry['store']}")
+        if entry["store"] not in self._stores:
+            found = store_events.StoreEvents(self._ceph, entry, self._namespace)
+            self._stores[entry["store"]] = found
+        return self._stores[entry["store"]]
+
+
+def _record_name(entry: Entry) -> str:
+    parts = ("store", "namespace", "name", "topic", "bucket")
+    return "/".join(entry[part] for part in parts if part in entry)
+
+
+def _subject(entry: Entry) -> str:
+    name = f"{entry['namespace']}/{entry['name']}"
+    if "bucket" in entry:
+        return f"notification {name} of bucket {entry['bucket']}"
+    return f"topic {name} of object store {entry['store']}"
+
+
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
+    given = module.params
+    if module.check_mode and cluster.lacks_connection_files():
+        every = (*given["topics"], *given["notifications"])
+        return commands.result(
+            [f"write {_subject(one)}" for one in every if one["state"] == "present"]
+        )
+    with cluster.connect(given) as ceph:
+        work = Work(ceph, given, check=module.check_mode)
+        work.apply(given["notifications"], "absent", work.remove_notification)
+        work.apply(given["topics"], "absent", work.remove_topic)
+        work.apply(given["topics"], "present", work.write_topic)
+        work.apply(given["notifications"], "present", work.write_notification)
+    return commands.result_or_fail(module, work.done, work.failures)
+
+
+def main() -> None:
+    entries = {"type": "list", "elements": "dict", "default": []}
+    module = AnsibleModule(
+        argument_spec={
+            **cluster.ARGUMENTS,
+            "namespace": {"type": "str", "default": ""},
+            "secrets": {"type": "dict", "default": {}, "no_log": True},
+            "topics": {
+                **entries,
+                "options": _TOPIC,
+                "required_if": [("state", "present", ["uri"])],
+            },
+            "notifications": {
+                **entries,
+                "options": _NOTIFICATION,
+                "required_if": [("state", "present", ["user"])],
+            },
+        },
+        supports_check_mode=True,
+    )
+    cluster.run_and_exit(module, _reconcile)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,26 @@
+---
+argument_specs:
+  main:
+    short_description: Keep the topics of object stores and the notifications of buckets
+    description:
+      - Makes what is missing and changes what differs. Only entries with the I(state) C(absent) are removed.
+    options:
+      ceph_fsid:
+        description: The cluster's fsid. By hand it is read from the hosts, or made with a new cluster.
+        type: str
+      ceph_admin_host:
+        description: The inventory host on which the cluster is asked and told, by default the first mon's.
+        type: str
+      ceph_secrets:
+        description: Users and passwords for the I(login_from) of topics, by name and key.
+        type: dict
+      notifications_topics:
+        description: The topics, with the options of M(ceph_orchestrator.ceph.ceph_bucket_notification).
+        type: list
+        elements: dict
+        default: []
+      notifications_wanted:
+        description: The notifications, with the options of M(ceph_orchestrator.ceph.ceph_bucket_notification).
+        type: list
+        elements: dict
+        default: []

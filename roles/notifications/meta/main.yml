@@ -1,0 +1,12 @@
+---
+galaxy_info:
+  role_name: notifications
+  author: The ceph-orchestrator authors
+  description: Keeps the topics of object stores and the notifications of buckets
+  license: Apache-2.0
+  min_ansible_version: "2.16"
+  platforms:
+    - name: Debian
+      versions: [bookworm, trixie, forky]
+  galaxy_tags: [ceph, storage]
+dependencies: []

@@ -1,0 +1,13 @@
+---
+# The module hides URIs and passwords. With no_log, its errors would be lost too.
+- name: Keep the topics and the notifications
+  ceph_orchestrator.ceph.ceph_bucket_notification:
+    fsid: "{{ ceph_fsid | default('') }}"
+    namespace: "{{ daemon_cluster.metadata.namespace | default('') }}"
+    secrets: "{{ _notifications_secrets }}"
+    topics: "{{ notifications_topics }}"
+    notifications: "{{ notifications_wanted }}"
+  delegate_to: "{{ ceph_admin_host | default((groups['mons'] | default([inventory_hostname]))[0]) }}"
+  run_once: true
+  when: (notifications_topics + notifications_wanted) | length > 0
+  tags: notifications_run

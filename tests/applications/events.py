@@ -1,0 +1,55 @@
+"""A web server that receives the events of buckets, and the manifests that send them there."""
+
+import copy
+import json
+from typing import Any
+
+from tests import guides
+
+PORT = 8099
+RECEIVER = f"""
+import http.server, json
+class Handler(http.server.BaseHTTPRequestHandler):
+    def do_POST(self):
+        body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+        for record in body["Records"]:
+            print(json.dumps(dict(record, login=self.headers["Authorization"])), flush=True)
+        self.send_response(200)
+        self.end_headers()
+    def log_message(self, *words):
+        pass
+server = http.server.HTTPServer(("", {PORT}), Handler)
+print("listening", flush=True)
+server.serve_forever()
+"""
+"""This program prints each event before it answers."""
+
+IN_URI, IN_SECRET = "pass-in-the-uri", "pass-in-a-secret"
+LOGIN = {"user": "producer", "password": IN_SECRET}
+
+
+def of_guide(address: str) -> dict[str, Any]:
+    """The guide's manifests by name, with the test's own server as their endpoints."""
+    store, storage_class = guides.manifests("buckets.md")[:2]
+    every = (store, storage_class, *guides.manifests("notifications.md"))
+    found = {one["metadata"]["name"]: one for one in every}
+    found["hook"]["spec"]["endpoint"]["http"]["uri"] = f"http://hook:{IN_URI}@{address}:{PORT}"
+    found["stream"]["spec"]["endpoint"]["kafka"]["uri"] = f"kafka://{address}:{PORT}"
+    return found | {"uploads": joining(found["uploads"], "changes", "pictures")}
+
+
+def joining(claim: dict[str, Any], *names: str) -> dict[str, Any]:
+    changed = copy.deepcopy(claim)
+    changed["metadata"]["labels"] = {f"bucket-notification-{name}": name for name in names}
+    return changed
+
+
+def parse(output: str) -> list[dict[str, Any]]:
+    return [json.loads(line) for line in output.splitlines() if line.startswith("{")]
+
+
+def keys_by_notification(output: str) -> dict[str, list[str]]:
+    found: dict[str, list[str]] = {}
+    for one in parse(output):
+        found.setdefault(one["s3"]["configurationId"], []).append(one["s3"]["object"]["key"])
+    return found

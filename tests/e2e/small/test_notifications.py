@@ -1,0 +1,162 @@
+"""The topics and notifications of docs/notifications.md on hosts. The tests follow each other."""
+
+import base64
+import copy
+import json
+import shlex
+from collections.abc import Iterator
+from typing import Any
+
+import pytest
+from tests.applications.buckets import Application
+
+from tests import guides
+from tests.applications import buckets, events
+from tests.e2e.site import checked
+from tests.e2e.small_clusters import SmallCluster
+from tests.waiting import eventually
+
+UNIT, OUTPUT = "event-receiver", "/run/received-events"
+ZONE = [f"--rgw-{part}=buckets" for part in ("realm", "zonegroup", "zone")]
+CLEARTEXT = {"rgw_allow_notification_secrets_in_cleartext": "true"}
+HOOK = "arn:aws:sns:buckets::hook"
+ONLY_IN_KUBERNETES = [
+    one for one in guides.manifests("cosi-and-nvmeof.md") if one["kind"] != "CephBlockPool"
+]
+
+
+@pytest.fixture(scope="module")
+def manifests(east: SmallCluster) -> dict[str, Any]:
+    found = events.of_guide(east.address)
+    found["buckets"]["spec"]["gateway"]["rgwConfig"] = CLEARTEXT
+    found["hook"]["spec"]["opaqueData"] = 'a&b=<"c +d">'
+    return found
+
+
+@pytest.fixture(scope="module", autouse=True)
+def first_run(east: SmallCluster, manifests: dict[str, Any]) -> Iterator[str]:
+    start = ("systemd-run", f"--unit={UNIT}", f"--property=StandardOutput=truncate:{OUTPUT}")
+    east.ssh(shlex.join((*start, "python3", "-c", events.RECEIVER)))
+    east.write_inventory(ceph_secrets={"kafka-login": events.LOGIN})
+    try:
+        yield east.run([*manifests.values(), *ONLY_IN_KUBERNETES])
+    finally:
+        east.ssh("systemctl", "stop", UNIT)
+        east.write_inventory()
+    topics = (f"cephbt/{name}" for name in topic_names(east))
+    delete(east, *topics, "obc/uploads", "CephObjectStore/buckets")
+
+
+@pytest.fixture(scope="module")
+def uploads(east: SmallCluster, first_run: str) -> Iterator[Application]:
+    found = Application(buckets.variables(east.ssh("cat", "/etc/ceph/buckets/default/uploads.env")))
+    eventually(lambda: "listening" in east.ssh("cat", OUTPUT), pause=0.5)
+    yield found
+    for one in found.s3.list_objects(Bucket=found.bucket).get("Contents", ()):
+        found.s3.delete_object(Bucket=found.bucket, Key=one["Key"])
+
+
+def admin(cluster: SmallCluster, *words: str) -> Any:
+    return json.loads(cluster.ssh("radosgw-admin", *words, *ZONE))
+
+
+def topic_names(cluster: SmallCluster) -> list[str]:
+    return sorted(one["name"] for one in admin(cluster, "topic", "list")["topics"])
+
+
+def delete(cluster: SmallCluster, *names: str) -> None:
+    checked(cluster.orchestrator("delete", "--yes", *names))
+
+
+def configured(application: Application) -> list[str]:
+    found = application.s3.get_bucket_notification_configuration(Bucket=application.bucket)
+    return sorted(one["Id"] for one in found.get("TopicConfigurations", ()))
+
+
+def configure(application: Application, name: str) -> None:
+    own = {"Id": name, "TopicArn": HOOK, "Events": ["s3:ObjectRemoved:*"]}
+    application.s3.put_bucket_notification_configuration(
+        Bucket=application.bucket, NotificationConfiguration={"TopicConfigurations": [own]}
+    )
+
+
+def test_the_server_receives_the_events_that_pass_the_filters(east, uploads):
+    for key, color, project in (
+        ("all.jpg", "blue", "sky"),
+        ("key.png", "blue", "sky"),
+        ("metadata.jpg", "red", "sky"),
+        ("tag.jpg", "blue", "sea"),
+    ):
+        marks = {"Metadata": {"color": color}, "Tagging": f"project={project}"}
+        uploads.s3.put_object(Bucket=uploads.bucket, Key=key, Body=b"x", **marks)
+
+    output = east.ssh("cat", OUTPUT)
+
+    assert events.keys_by_notification(output) == {
+        "changes": ["all.jpg", "key.png", "metadata.jpg", "tag.jpg"],
+        "pictures": ["all.jpg"],
+    }
+    first = events.parse(output)[0]
+    assert (first["eventName"], first["opaqueData"]) == ("ObjectCreated:Put", 'a&b=<"c +d">')
+    assert base64.b64decode(first["login"].split()[1]).decode() == f"hook:{events.IN_URI}"
+
+
+def test_passwords_reach_ceph_and_nothing_else(east, first_run):
+    stream = admin(east, "topic", "get", "--topic=stream")["dest"]
+    assert stream["push_endpoint"].startswith(f"kafka://producer:{events.IN_SECRET}@")
+    assert "use-ssl=true" in stream["push_endpoint_args"]
+    stored = (one.read_text(errors="replace") for one in east.state.rglob("*") if one.is_file())
+    on_host = east.ssh("journalctl --no-pager; ceph config-key dump; cat /var/log/ceph/*.log")
+    for text in (first_run, on_host, *stored):
+        assert not [one for one in (events.IN_URI, events.IN_SECRET) if one in text]
+
+
+def test_nothing_is_left_to_do_and_two_kinds_have_no_equivalent(east, manifests, first_run):
+    planned = east.orchestrator("plan", documents=[*manifests.values(), *ONLY_IN_KUBERNETES])
+    assert planned.code == 0, planned.text
+    for text in (" ".join(one.split()) for one in (planned.text, first_run)):
+        assert "CephCOSIDriver ceph-cosi-driver has no equivalent on hosts" in text
+        assert "CephNVMeOFGateway blocks has no equivalent on hosts" in text
+
+
+def test_a_removed_label_removes_only_its_own_configuration(east, manifests, uploads):
+    configure(uploads, "of-the-application")
+    manifests["uploads"] = events.joining(manifests["uploads"], "changes")
+    east.run(list(manifests.values()))
+    assert configured(uploads) == ["changes", "of-the-application"]
+
+
+@pytest.mark.long
+def test_changes_arrive_and_what_others_made_is_not_taken(east, manifests, uploads):
+    configure(uploads, "pictures")
+    east.write_inventory(ceph_secrets={"kafka-login": events.LOGIN | {"password": "changed"}})
+    manifests["hook"]["spec"] |= {"opaqueData": "queued", "persistent": True}
+    rival = copy.deepcopy(manifests["hook"])
+    rival["metadata"]["namespace"] = "another"
+    both = manifests | {"uploads": events.joining(manifests["uploads"], "changes", "pictures")}
+
+    rehearsed = east.orchestrator("plan", "--diff", documents=list(manifests.values()))
+    assert "write topic default/hook" in rehearsed.text
+    assert events.IN_URI not in rehearsed.text
+    assert admin(east, "topic", "get", "--topic=hook")["opaqueData"] != "queued"
+    done = east.orchestrator("run", "--output", "plain", documents=[*both.values(), rival])
+
+    assert done.code != 0
+    assert "it exists already and was not created here" in " ".join(done.text.split())
+    assert (
+        "producer:changed@"
+        in admin(east, "topic", "get", "--topic=stream")["dest"]["push_endpoint"]
+    )
+    uploads.put("later", b"x")
+    eventually(lambda: '"queued"' in east.ssh("cat", OUTPUT), pause=1)
+    both["pictures"]["metadata"]["annotations"] = {
+        "ceph-orchestrator/take-over": "yes-change-its-settings"
+    }
+    east.run(list(both.values()))
+    delete(east, "cephbn/pictures")
+
+
+def test_a_deleted_notification_and_a_deleted_topic_leave_ceph(east, uploads):
+    delete(east, "cephbn/changes", "cephbt/stream")
+    assert configured(uploads) == ["of-the-application"]
+    assert topic_names(east) == ["hook"]

@@ -1,0 +1,138 @@
+"""The topics and notifications of docs/notifications.md in Kubernetes.
+
+The store has HTTPS, because Ceph takes passwords only over it. The tests follow each other.
+"""
+
+import base64
+import json
+import os
+import subprocess
+import sys
+from collections.abc import Callable, Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+
+from lab import podman
+from lab.kubernetes import demo
+from lab.kubernetes.cluster import Cluster
+from tests.applications import events, put_object
+from tests.kubernetes.site import TOOLBOX, Site
+from tests.waiting import eventually
+
+pytestmark = [pytest.mark.kubernetes, pytest.mark.usefixtures("lab", "applied")]
+
+RECEIVER, CERTIFICATE = "pod/event-receiver", "certificate-of-buckets"
+TENANT = ("--namespace", "default")
+ZONE = [f"--rgw-{part}=buckets" for part in ("realm", "zonegroup", "zone")]
+OURS = ("cephbt/hook", "cephbt/stream", "cephbn/changes", "cephbn/pictures")
+
+Put = Callable[[str], list[str]]
+
+
+def start_receiver(site: Site) -> str:
+    """Return the address of its pod."""
+    image = site.get(TOOLBOX)["spec"]["template"]["spec"]["containers"][0]["image"]
+    program = ("--command", "--", "python3", "-c", events.RECEIVER)
+    site.kubectl("run", RECEIVER.removeprefix("pod/"), f"--image={image}", *program)
+    site.kubectl("wait", RECEIVER, "--for=condition=Ready", "--timeout=100s")
+    return str(site.get(RECEIVER)["status"]["podIP"])
+
+
+def create_secrets(site: Site, folder: Path) -> None:
+    key, certificate = folder / "key", folder / "certificate"
+    request = ("req", "-x509", "-nodes", "-newkey", "rsa:2048", "-subj", "/CN=buckets")
+    files = ("-keyout", str(key), "-out", str(certificate))
+    subprocess.run(["openssl", *request, *files], check=True, capture_output=True)
+    site.kubectl("create", "secret", "tls", CERTIFICATE, f"--cert={certificate}", f"--key={key}")
+    login = (f"--from-literal={name}={value}" for name, value in events.LOGIN.items())
+    site.kubectl("create", "secret", "generic", "kafka-login", *login, *TENANT)
+
+
+@pytest.fixture(scope="module")
+def applied(built: Site, tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
+    manifests = events.of_guide(start_receiver(built))
+    create_secrets(built, tmp_path_factory.mktemp("certificate"))
+    store, storage_class, *of_tenant = manifests.values()
+    store["spec"]["gateway"] |= {"securePort": 8443, "sslCertificateRef": CERTIFICATE}
+    admins, tenants = yaml.safe_dump_all([store, storage_class]), yaml.safe_dump_all(of_tenant)
+    built.kubectl("apply", "--filename", "-", stdin=admins)
+    built.kubectl("apply", "--filename", "-", *TENANT, stdin=tenants)
+    yield
+    built.kubectl("delete", RECEIVER, f"secret/{CERTIFICATE}", "--now", "--wait=false")
+    built.kubectl("delete", "--ignore-not-found", "--filename", "-", *TENANT, stdin=tenants)
+    built.kubectl("delete", "secret/kafka-login", *TENANT)
+    built.kubectl("delete", "--filename", "-", stdin=admins, timeout=300)
+
+
+@pytest.fixture
+def put(built: Site, lab: Cluster) -> Put:
+    """Puts an object, and returns the notifications that have sent an event about it."""
+
+    def put_and_look(key: str) -> list[str]:
+        secret = built.get("secret/uploads", *TENANT)["data"]
+        keys = {name: base64.b64decode(value).decode() for name, value in secret.items()}
+        url = f"http://{built.get('service/rook-ceph-rgw-buckets')['spec']['clusterIP']}:8081"
+        pid = podman.run("inspect", "--format", "{{.State.Pid}}", lab.lab.container(lab.nodes[0]))
+        inside = ("nsenter", "--target", pid.strip(), "--net", sys.executable, put_object.__file__)
+        subprocess.run([*inside, url, bucket(built), key], check=True, env=os.environ | keys)
+        found = eventually(lambda: received(built, key), 30, pause=0.5)
+        return sorted(found)
+
+    return put_and_look
+
+
+def received(site: Site, key: str) -> list[str]:
+    found = events.keys_by_notification(site.kubectl("logs", RECEIVER))
+    return [name for name, keys in found.items() if key in keys]
+
+
+def bucket(site: Site) -> str:
+    return str(site.get("configmap/uploads", *TENANT)["data"]["BUCKET_NAME"])
+
+
+def admin(site: Site, *words: str) -> Any:
+    return json.loads(site.toolbox("radosgw-admin", *words, *ZONE))
+
+
+def configured(site: Site) -> list[str]:
+    found = admin(site, "notification", "list", f"--bucket={bucket(site)}")["notifications"]
+    return sorted(one["Id"] for one in found)
+
+
+def statuses(site: Site) -> dict[str, Any]:
+    found = site.get(*OURS, *TENANT)["items"]
+    return {one["metadata"]["name"]: one.get("status", {}) for one in found}
+
+
+def test_a_pod_receives_an_event(built: Site, put: Put) -> None:
+    def ready(found: dict[str, Any]) -> bool:
+        return {one.get("phase") for one in found.values()} == {"Ready"}
+
+    found = eventually(lambda: statuses(built), 240, good=ready, pause=2)
+
+    assert found["hook"]["ARN"] == "arn:aws:sns:buckets::hook"
+    assert [one["name"] for one in found["stream"]["secrets"]] == ["kafka-login"]
+    assert put("first.jpg") == ["changes", "pictures"]
+
+
+def test_passwords_reach_ceph_and_nothing_else(built: Site) -> None:
+    stream = admin(built, "topic", "get", "--topic=stream")["dest"]
+    assert stream["push_endpoint"].startswith(f"kafka://producer:{events.IN_SECRET}@")
+    told = built.kubectl("get", "events", "--all-namespaces", "--output", "json")
+    for text in (told, built.kubectl("logs", demo.OPERATOR), json.dumps(statuses(built))):
+        assert not [one for one in (events.IN_URI, events.IN_SECRET) if one in text]
+
+
+def test_a_removed_label_stops_its_events(built: Site, put: Put) -> None:
+    built.kubectl("label", "obc/uploads", "bucket-notification-pictures-", *TENANT)
+    eventually(lambda: configured(built) == ["changes"], pause=2)
+    assert put("second.jpg") == ["changes"]
+
+
+def test_a_deleted_notification_and_a_deleted_topic_leave_ceph(built: Site) -> None:
+    built.kubectl("delete", "cephbn/changes", "cephbt/stream", *TENANT)
+    assert configured(built) == []
+    assert [one["name"] for one in admin(built, "topic", "list")["topics"]] == ["hook"]

@@ -1,0 +1,180 @@
+"""What is planned for topics and notifications, and which manifests are refused."""
+
+import copy
+import json
+from dataclasses import replace
+
+import pytest
+import yaml
+
+from orchestrator.kinds.notifications import planning, removal, topics
+from orchestrator.kinds.table import CHILDREN
+from orchestrator.model.manifest.support import Platform
+from orchestrator.model.objects import Objects
+from tests.applications import events
+from tests.fakes import manifests
+from tests.unit.kinds.object_stores.test_object_store_planning import POOLS, room
+
+CLUSTER = manifests.whole({}) | {"metadata": {"name": "c", "namespace": "rook-ceph"}}
+META = next(pool for pool in POOLS if pool.name == "objects.rgw.meta")
+BINDING = {"store": "objects", "bucket": "b", "user": "u", "ready": True}
+CLAIMED = {"ObjectBucketClaim/default/uploads": json.dumps(BINDING)}
+OURS = "notification default/changes of bucket b"
+
+
+@pytest.fixture
+def documents():
+    found = events.of_guide("192.0.2.9")
+    found["buckets"]["metadata"]["name"] = "objects"
+    found["bucket"]["parameters"]["objectStoreName"] = "objects"
+    found["hook"]["spec"]["objectStoreName"] = "objects"
+    del found["stream"], found["pictures"]
+    return found
+
+
+def text(documents):
+    return yaml.safe_dump_all([CLUSTER, *documents.values()])
+
+
+def wanted(documents):
+    found = manifests.parse(text(documents), kinds=CHILDREN, platform=Platform.HOSTS)
+    return Objects(cluster=found.cluster, children=found.children)
+
+
+def facts(made):
+    found = room(*POOLS)
+    return replace(found, cluster=replace(found.cluster, made=made))
+
+
+def applied(documents, made=CLAIMED):
+    """The records after runs without failures."""
+    made = dict(made)
+    for kind, plan in (("CephBucketTopic", topics.plan), ("CephBucketNotification", planning.plan)):
+        variables = plan(wanted(documents), facts(made)).roles.get("notifications", {})
+        for entry in (one for listed in variables.values() for one in listed):
+            parts = (entry.get(name) for name in ("store", "namespace", "name", "topic", "bucket"))
+            made["/".join((kind, *filter(None, parts)))] = f"{entry['record']}-{META.id}"
+    return made
+
+
+def lines(plan):
+    return [f"{one.action} {one.subject}" for one in plan.changes]
+
+
+def test_the_plan_shows_no_password_and_the_notification_waits_for_the_topic(documents):
+    (change,) = topics.plan(wanted(documents), facts(CLAIMED)).changes
+    assert change.reason.startswith("events go to http://192.0.2.9:8099;")
+    assert events.IN_URI not in repr(wanted(documents))
+    (reason,) = planning.plan(wanted(documents), facts(CLAIMED)).blocked
+    assert reason.transient
+
+
+@pytest.mark.parametrize("plan", [topics.plan, planning.plan])
+def test_what_was_applied_needs_nothing_and_unknown_is_not_empty(documents, plan):
+    found = plan(wanted(documents), facts(applied(documents)))
+    assert (found.changes, found.blocked, found.notices) == ((), (), ())
+    assert [one.code for one in plan(wanted(documents), facts(None)).blocked] == [
+        "NotificationsUnknown"
+    ]
+
+
+def test_a_second_namespace_does_not_get_the_name_of_a_topic(documents):
+    made = applied(documents)
+    documents["rival"] = copy.deepcopy(documents["hook"])
+    documents["rival"]["metadata"]["namespace"] = "another"
+    found = topics.plan(wanted(documents), facts(made))
+    assert found.changes == ()
+    assert [one.message.split(" of ")[0] for one in found.blocked] == ["topic another/hook"]
+    assert len(topics.plan(wanted(documents), facts({})).changes) == 1
+
+
+def test_a_claim_in_another_namespace_does_not_join(documents):
+    documents["uploads"]["metadata"]["namespace"] = "another"
+    made = applied(documents, {"ObjectBucketClaim/another/uploads": json.dumps(BINDING)})
+    assert [key for key in made if key.startswith("CephBucketNotification")] == []
+
+
+@pytest.mark.parametrize(
+    ("binding", "words"), [({"granted": True}, "does not own"), ({"store": "x"}, "use one store")]
+)
+def test_a_bucket_of_another_owner_or_store_is_refused(documents, binding, words):
+    made = applied(documents, {"ObjectBucketClaim/default/uploads": json.dumps(BINDING | binding)})
+    (reason,) = planning.plan(wanted(documents), facts(made)).blocked
+    assert words in reason.message
+
+
+def test_a_label_with_another_value_does_not_count(documents):
+    made = applied(documents)
+    documents["uploads"]["metadata"]["labels"]["bucket-notification-changes"] = "yes"
+    found = planning.plan(wanted(documents), facts(made))
+    assert lines(found) == [f"remove {OURS}"]
+    assert [one.code for one in found.notices] == ["NotificationLabelIgnored"]
+
+
+def test_a_claim_keeps_its_notification_until_it_is_deleted(documents):
+    made = applied(documents)
+    del documents["uploads"]
+    assert lines(planning.plan(wanted(documents), facts(made))) == []
+    del made["ObjectBucketClaim/default/uploads"]
+    assert lines(planning.plan(wanted(documents), facts(made))) == [f"remove {OURS}"]
+
+
+def test_a_notification_leaves_its_topic_only_when_the_next_is_there(documents):
+    made = applied(documents)
+    documents["changes"]["spec"]["topic"] = "next"
+    assert lines(planning.plan(wanted(documents), facts(made))) == []
+    documents["next"] = documents["hook"] | {"metadata": {"name": "next", "namespace": "default"}}
+    made |= applied(documents, {})
+    assert lines(planning.plan(wanted(documents), facts(made))) == [
+        f"remove {OURS}",
+        f"create {OURS}",
+    ]
+
+
+def test_a_deleted_topic_takes_our_notifications_with_it(documents):
+    found = facts(applied(documents))
+    (topic,) = removal.created_topics(found)
+    assert lines(removal.plan_topic(topic, found)) == [
+        f"remove {OURS}",
+        "remove topic default/hook of object store objects",
+    ]
+
+
+def test_a_missing_secret_is_named(documents):
+    login = {"passwordSecretRef": {"name": "login", "key": "password"}}
+    documents["hook"]["spec"]["endpoint"] = {"kafka": {"uri": "kafka://me@broker", **login}}
+    (reason,) = topics.plan(wanted(documents), facts({})).blocked
+    assert "the key password of login, and ceph_secrets" in reason.message
+
+
+@pytest.mark.parametrize(
+    ("endpoint", "words"),
+    [
+        ({}, "exactly one of"),
+        ("http://me:hidden@host", "spec.endpoint"),
+        ({"http": "http://me:hidden@host"}, "spec.endpoint.http"),
+        ({"http": {"uri": "amqp://me:hidden@host"}}, "is not a URI for http"),
+        ({"http": {"uri": "http://me:hidden/x@host"}}, "is not a URI for http"),
+        ({"http": {"uri": "http://me:hidden${X}@host"}}, "spec.endpoint.http.uri"),
+        ({"kafka": {"uri": "kafka://hidden@host"}}, "only one of user and password"),
+    ],
+)
+def test_a_wrong_endpoint_is_refused_without_its_password(documents, endpoint, words):
+    documents["hook"]["spec"]["endpoint"] = endpoint
+    told = "\n".join(manifests.refusals(text(documents), kinds=CHILDREN))
+    assert words in told
+    assert "hidden" not in told
+
+
+@pytest.mark.parametrize(
+    ("filters", "words"),
+    [
+        ({"keyFilters": [{"name": "regex", "value": "[a"}]}, "is not a regular expression"),
+        ({"keyFilters": [{"name": "regex", "value": "(?i)a"}]}, "is not a regular expression"),
+        ({"tagFilters": [{"name": "a", "value": one} for one in "12"]}, "comes twice"),
+    ],
+)
+def test_a_wrong_filter_is_refused(documents, filters, words):
+    documents["changes"]["spec"]["filter"] = filters
+    (problem,) = manifests.refusals(text(documents), kinds=CHILDREN)
+    assert words in problem
