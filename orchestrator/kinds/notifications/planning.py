@@ -1,7 +1,7 @@
 """Plans the work for CephBucketNotifications. A claim in the same namespace joins with a label."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any
 
@@ -27,9 +27,19 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         for one in wanted.of(NOTIFICATION)
         if not one.deleting
     ]
-    return work.to_plan(
+    found = work.to_plan(
         (found for one in every for found in (*one.removals(), *one.additions())),
         (notice for one in every for notice in one.notices()),
+    )
+    return found if facts.in_kubernetes else _without_waiting(found)
+
+
+def _without_waiting(found: ObjectPlan) -> ObjectPlan:
+    """On hosts, the same `run` makes topic and bucket, or says why not. Waiting would not help."""
+    return replace(
+        found,
+        blocked=tuple(one for one in found.blocked if not one.transient),
+        notices=(*found.notices, *(one for one in found.blocked if one.transient)),
     )
 
 

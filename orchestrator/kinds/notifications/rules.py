@@ -44,6 +44,12 @@ def _split(uri: str) -> SplitResult | None:
     return parts if usable else None
 
 
+def _check_exchange(spec: TopicSpec) -> Iterator[Finding]:
+    """Ceph stores the attributes of a topic as one text with these two signs between them."""
+    if spec.endpoint.amqp and set("&=") & set(spec.endpoint.amqp.exchange):
+        yield Finding(("endpoint", "amqp", "exchange"), "must not have & or =", "rename it")
+
+
 def _check_secret_names(spec: TopicSpec) -> Iterator[Finding]:
     for part, source in logins.references(spec).items():
         if not logins.is_secret_name(source.name):
@@ -95,6 +101,7 @@ def _warn_metadata_names(spec: NotificationSpec) -> Iterator[Finding]:
 
 TOPIC_REFUSALS: tuple[Rule[TopicSpec], ...] = (
     Rule(_check_endpoint, ("endpoint.**",)),
+    Rule(_check_exchange, ("endpoint.**",)),
     Rule(_check_secret_names, ("endpoint.**",)),
 )
 REFUSALS: tuple[Rule[NotificationSpec], ...] = (

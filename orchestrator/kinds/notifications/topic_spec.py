@@ -1,14 +1,14 @@
 """The fields of a CephBucketTopic, and those of its status."""
 
 from collections.abc import Mapping
-from typing import Annotated, Literal
+from typing import Literal
 
 from pydantic import Field
 
 from orchestrator.kinds.object_stores.spec import SecretValue, Text
 from orchestrator.kinds.object_stores.status import SeenKey
 from orchestrator.model.crd.status import Condition
-from orchestrator.model.spec.base import Int64, Section, matching
+from orchestrator.model.spec.base import Int64, Section
 
 
 class Target(Section):
@@ -23,7 +23,7 @@ class Http(Target):
 
 
 class Amqp(Target):
-    exchange: Annotated[str, matching("[^&=]+", "must be a name without & and =", "rename it")]
+    exchange: Text
     ack_level: Literal["none", "broker", "routable", "routeable"] = "broker"
 
 

@@ -9,7 +9,16 @@ from orchestrator.model.manifest.problems import Finding
 from orchestrator.model.manifest.rule import Rule
 
 _NAME = re.compile(r"[\w.-]+", re.ASCII)
+_MOST = 256
 _USE = "use letters, digits, and any of . _ -"
+
+
+def _check_group(spec: NvmeofGatewaySpec) -> Iterator[Finding]:
+    for field, name in (("group", spec.group), ("pool", spec.pool)):
+        if not _NAME.fullmatch(name) or name.startswith("-"):
+            yield Finding((field,), "must be a plain name", _USE, name)
+    if spec.instances > _MOST:
+        yield Finding(("instances",), "is too high", f"use {_MOST} or fewer", spec.instances)
 
 
 def _check_ports(spec: NvmeofGatewaySpec) -> Iterator[Finding]:
@@ -42,6 +51,7 @@ def _warn_unused_options(spec: NvmeofGatewaySpec) -> Iterator[Finding]:
 
 
 REFUSALS: tuple[Rule[NvmeofGatewaySpec], ...] = (
+    Rule(_check_group, ("group", "instances", "pool")),
     Rule(_check_ports, ("ports.**",)),
     Rule(_check_options, ("nvmeofConfig.**",)),
     Rule(_check_resources, ("resources.**",)),

@@ -6,19 +6,12 @@ from typing import Annotated
 from pydantic import Field
 
 from orchestrator.model.crd.status import Condition, Key
-from orchestrator.model.spec.base import Int64, Section, StringMap, matching
+from orchestrator.model.spec.base import Int64, Section, StringMap
 from orchestrator.model.spec.health import ProbeSpec
 from orchestrator.model.spec.kube import Placement, Resources
 
 Port = Annotated[int, Field(ge=1, le=65535)]
-Name = Annotated[
-    str,
-    matching(
-        "[a-zA-Z0-9_.][a-zA-Z0-9_.:-]*",
-        "must be a plain name",
-        "use letters, digits, and any of . _ : -",
-    ),
-]
+Name = Annotated[str, Field(min_length=1)]
 
 
 class Ports(Section):
@@ -30,7 +23,7 @@ class Ports(Section):
 
 class NvmeofGatewaySpec(Section):
     group: Name
-    instances: Annotated[int, Field(ge=1, le=256)]
+    instances: Annotated[int, Field(ge=1)]
     pool: Name
     annotations: StringMap = Field(default_factory=dict)
     config_map_ref: str = ""

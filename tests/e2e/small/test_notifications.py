@@ -8,10 +8,10 @@ from collections.abc import Iterator
 from typing import Any
 
 import pytest
-from tests.applications.buckets import Application
 
 from tests import guides
 from tests.applications import buckets, events
+from tests.applications.buckets import Application
 from tests.e2e.site import checked
 from tests.e2e.small_clusters import SmallCluster
 from tests.waiting import eventually

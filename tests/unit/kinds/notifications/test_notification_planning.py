@@ -65,8 +65,8 @@ def test_the_plan_shows_no_password_and_the_notification_waits_for_the_topic(doc
     (change,) = topics.plan(wanted(documents), facts(CLAIMED)).changes
     assert change.reason.startswith("events go to http://192.0.2.9:8099;")
     assert events.IN_URI not in repr(wanted(documents))
-    (reason,) = planning.plan(wanted(documents), facts(CLAIMED)).blocked
-    assert reason.transient
+    (reason,) = planning.plan(wanted(documents), facts(CLAIMED)).notices
+    assert reason.message == "notification default/changes waits for its topic hook"
 
 
 @pytest.mark.parametrize("plan", [topics.plan, planning.plan])
