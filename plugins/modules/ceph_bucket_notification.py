@@ -165,6 +165,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     cluster,
     commands,
     made_objects,
+    object_stores,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
@@ -330,7 +331,7 @@ class Work:
 
     def _pool(self, entry: Entry) -> int:
         """The id of the pool with the store's users, or 0."""
-        return int(self._pools.get(f"{entry['zone'] or entry['store']}.rgw.meta", 0))
+        return int(self._pools.get(object_stores.meta_pool(entry), 0))
 
     def _store(self, entry: Entry) -> store_events.StoreEvents:
         if not self._pool(entry):  # radosgw-admin would create the pools

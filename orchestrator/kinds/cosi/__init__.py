@@ -1,5 +1,6 @@
 """The entry for CephCOSIDriver in the table of kinds."""
 
+from orchestrator.kinds import workloads
 from orchestrator.kinds.cosi import planning
 from orchestrator.kinds.cosi.spec import CosiDriverSpec, CosiDriverStatus
 from orchestrator.model.manifest import resource_rules
@@ -28,4 +29,6 @@ COSI_DRIVER = Kind(
     ),
     effects=FieldEffects(in_pods=_FIELDS, in_plan=_FIELDS),
     plan=planning.plan,
+    remove=workloads.plan_removal,
+    has_finalizer=False,
 )

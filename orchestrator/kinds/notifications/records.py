@@ -7,9 +7,10 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any
 
-from orchestrator.kinds import takeover
+from orchestrator.kinds import sites, takeover
 from orchestrator.kinds.object_stores import found_gateways
 from orchestrator.model.facts import Facts
+from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Reason
 
 TOPIC, NOTIFICATION = "CephBucketTopic", "CephBucketNotification"
@@ -45,13 +46,13 @@ class Record:
             return f"notification {self.namespace}/{self.name} of bucket {self.bucket}"
         return f"topic {self.namespace}/{self.name} of object store {self.store}"
 
-    def module_input(self, facts: Facts) -> dict[str, Any]:
+    def module_input(self, facts: Facts, wanted: Objects | None = None) -> dict[str, Any]:
         """The options of the module `ceph_bucket_notification` that say which one is meant."""
         return {
             "name": self.name,
             "namespace": self.namespace,
             "store": self.store,
-            **found_gateways.realm_input(self.store, facts),
+            **found_gateways.realm_input(self.store, facts, wanted),
             **({"topic": self.topic, "bucket": self.bucket} if self.bucket else {}),
         }
 
@@ -66,7 +67,7 @@ def read(kind: str, facts: Facts) -> Iterator[Record]:
     for key, text in ((cluster and cluster.made) or {}).items():
         found, *parts = key.split("/")
         value, _, pool = text.rpartition("-")
-        if found == kind and pool == pools.get(f"{parts[0]}.rgw.meta"):
+        if found == kind and pool == pools.get(sites.meta_pool(parts[0], cluster)):
             settings, _, zonegroup = value.removeprefix(takeover.TAKEN).partition(":")
             names = dict(
                 zip(("store", "namespace", "name", "topic", "bucket"), parts, strict=False)

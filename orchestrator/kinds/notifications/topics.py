@@ -39,7 +39,7 @@ def _plan_topic(
     if before and before.settings == after.settings:
         return []
     obstacles = [*_store_obstacles(topic, usable, wanted, facts), *_rivals(topic, known, wanted)]
-    entry = {**after.module_input(facts), **_settings(topic, facts)}
+    entry = {**after.module_input(facts, wanted), **_settings(topic, facts)}
     purpose = f"events go to {_public_address(topic.spec)}"
     return obstacles or [work.writing(topic, before, after, entry, purpose)]
 
