@@ -135,4 +135,4 @@ def test_a_removed_label_stops_its_events(built: Site, put: Put) -> None:
 def test_a_deleted_notification_and_a_deleted_topic_leave_ceph(built: Site) -> None:
     built.kubectl("delete", "cephbn/changes", "cephbt/stream", *TENANT)
     assert configured(built) == []
-    assert [one["name"] for one in admin(built, "topic", "list")["topics"]] == ["hook"]
+    assert [one["name"] for one in admin(built, "topic", "list")] == ["hook"]

@@ -61,7 +61,7 @@ def admin(cluster: SmallCluster, *words: str) -> Any:
 
 
 def topic_names(cluster: SmallCluster) -> list[str]:
-    return sorted(one["name"] for one in admin(cluster, "topic", "list")["topics"])
+    return sorted(one["name"] for one in admin(cluster, "topic", "list"))
 
 
 def delete(cluster: SmallCluster, *names: str) -> None:
