@@ -45,7 +45,7 @@ def owner_of(live: Object) -> tuple[str, str] | None:
     return None
 
 
-def report(api: Api, deployments: Sequence[Object], pods: Sequence[Object]) -> list[Object]:
+def report(api: Api, deployments: Sequence[Object], pods: Sequence[Object]) -> list[dict[str, Any]]:
     """Report each workload among the Deployments. Without one, no request is sent."""
     return [
         {
