@@ -3,7 +3,8 @@ argument_specs:
   main:
     short_description: Run the COSI driver and NVMe-oF gateways in Kubernetes
     description:
-      - Writes or removes their Deployments, Services and ConfigMaps. The variable C(daemon_cluster) has the CephCluster.
+      - Writes or removes their Deployments, Services and ConfigMaps.
+      - The variable C(daemon_cluster) has the CephCluster.
     options:
       ceph_admin_host:
         description: The inventory host that connects to the API server. By default it is that of the first mon.
