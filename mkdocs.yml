@@ -69,6 +69,8 @@ nav:
       - Several sites: sites.md
       - Mirroring: mirroring.md
       - Daemons for mirroring: mirror-daemons.md
+      - Bucket notifications: notifications.md
+      - COSI and NVMe-oF: cosi-and-nvmeof.md
       - Access for applications: applications.md
   - Running it:
       - Connecting to hosts: connecting.md

@@ -10,8 +10,10 @@ resources:
   - crds/cephclients.ceph.rook.io.yaml
   - crds/cephfilesystems.ceph.rook.io.yaml
   - crds/cephfilesystemsubvolumegroups.ceph.rook.io.yaml
+  - crds/cephcosidrivers.ceph.rook.io.yaml
   - crds/cephfilesystemmirrors.ceph.rook.io.yaml
   - crds/cephnfses.ceph.rook.io.yaml
+  - crds/cephnvmeofgateways.ceph.rook.io.yaml
   - crds/cephobjectrealms.ceph.rook.io.yaml
   - crds/cephobjectzonegroups.ceph.rook.io.yaml
   - crds/cephobjectzones.ceph.rook.io.yaml
@@ -21,6 +23,8 @@ resources:
   - crds/objectbucketclaims.objectbucket.io.yaml
   - crds/objectbuckets.objectbucket.io.yaml
   - crds/cephrbdmirrors.ceph.rook.io.yaml
+  - crds/cephbuckettopics.ceph.rook.io.yaml
+  - crds/cephbucketnotifications.ceph.rook.io.yaml
   - rbac/tenants.yaml
   - rbac/operator.yaml
   - rbac/daemons.yaml

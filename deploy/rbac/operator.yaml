@@ -31,11 +31,15 @@ rules:
     resources:
       - cephblockpoolradosnamespaces
       - cephblockpools
+      - cephbucketnotifications
+      - cephbuckettopics
       - cephclients
+      - cephcosidrivers
       - cephfilesystemmirrors
       - cephfilesystems
       - cephfilesystemsubvolumegroups
       - cephnfses
+      - cephnvmeofgateways
       - cephobjectrealms
       - cephobjectstoreaccounts
       - cephobjectstores
@@ -54,11 +58,15 @@ rules:
     resources:
       - cephblockpoolradosnamespaces/status
       - cephblockpools/status
+      - cephbucketnotifications/status
+      - cephbuckettopics/status
       - cephclients/status
+      - cephcosidrivers/status
       - cephfilesystemmirrors/status
       - cephfilesystems/status
       - cephfilesystemsubvolumegroups/status
       - cephnfses/status
+      - cephnvmeofgateways/status
       - cephobjectrealms/status
       - cephobjectstoreaccounts/status
       - cephobjectstores/status
@@ -77,11 +85,15 @@ rules:
     resources:
       - cephblockpoolradosnamespaces/finalizers
       - cephblockpools/finalizers
+      - cephbucketnotifications/finalizers
+      - cephbuckettopics/finalizers
       - cephclients/finalizers
+      - cephcosidrivers/finalizers
       - cephfilesystemmirrors/finalizers
       - cephfilesystems/finalizers
       - cephfilesystemsubvolumegroups/finalizers
       - cephnfses/finalizers
+      - cephnvmeofgateways/finalizers
       - cephobjectrealms/finalizers
       - cephobjectstoreaccounts/finalizers
       - cephobjectstores/finalizers
@@ -95,12 +107,6 @@ rules:
     resources:
       - objectbucketclaims/finalizers
     verbs: [update]
-  # Such objects block the deletion of their cluster. The operator only lists them.
-  - apiGroups: [ceph.rook.io]
-    resources:
-      - cephbucketnotifications
-      - cephbuckettopics
-    verbs: [list]
   # Made by `make crds`: end.
   # Identity, keys and mon endpoints of the clusters.
   - apiGroups: [""]

@@ -8,14 +8,32 @@ metadata:
 rules:
   # Made by `make crds`: begin.
   # The operator makes what such objects describe, and sets their finalizers.
+  - apiGroups: [ceph.rook.io]
+    resources:
+      - cephbucketnotifications
+      - cephbuckettopics
+    verbs: [get, list, update, watch]
+  # The operator makes what such objects describe, and sets their finalizers.
   - apiGroups: [objectbucket.io]
     resources:
       - objectbucketclaims
     verbs: [get, list, update, watch]
   # It writes their status.
+  - apiGroups: [ceph.rook.io]
+    resources:
+      - cephbucketnotifications/status
+      - cephbuckettopics/status
+    verbs: [update]
+  # It writes their status.
   - apiGroups: [objectbucket.io]
     resources:
       - objectbucketclaims/status
+    verbs: [update]
+  # Some API servers ask for this right before such an object may own others.
+  - apiGroups: [ceph.rook.io]
+    resources:
+      - cephbucketnotifications/finalizers
+      - cephbuckettopics/finalizers
     verbs: [update]
   # Some API servers ask for this right before such an object may own others.
   - apiGroups: [objectbucket.io]

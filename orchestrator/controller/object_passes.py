@@ -178,10 +178,11 @@ class ObjectPasses:
             facts = turns.mark_daemons_for_upgrade(
                 cluster.spec, managed.beside.facts(), cluster.annotations
             )
-            if before and before != facts.upgrade and not failures:
-                return NEXT_PART_SECONDS  # the work that is due now is new, and has not failed
             valid, free = self._with_fresh_context(cluster, valid, free)
             wanted = replace(wanted, children=tuple(one.child for one in valid))
+            upgraded = before and before != facts.upgrade
+            if not failures and (upgraded or _is_new_work(_plan_step(wanted, free, facts), step)):
+                return NEXT_PART_SECONDS  # the work that is due now is new, and has not failed
         settled, profiles = _up_to_date_keys(valid, wanted, facts), self._profiles(valid)
         phases = {
             self._write_profile_and_status(
@@ -331,6 +332,12 @@ def _fresh_or_same(old: Found, fresh: Mapping[str, Found]) -> Found:
     """Keep the old reading if a user has deleted or spoiled the resource during the run."""
     new = fresh.get(old.child.uid, old)
     return new if new.deleting == old.deleting and (new.deleting or not new.problems) else old
+
+
+def _is_new_work(due: ObjectStep | None, done: ObjectStep) -> bool:
+    """Whether a run has only made other work possible, as a new bucket does for a notification."""
+    subjects = {one.subject for one in done.changes}
+    return due is not None and subjects.isdisjoint(one.subject for one in due.changes)
 
 
 def _up_to_date_keys(valid: Sequence[Found], wanted: Objects, facts: Facts) -> frozenset[ObjectKey]:

@@ -8,15 +8,17 @@ resources that block the deletion of a cluster.
 from orchestrator.kinds import (
     buckets,
     clients,
+    cosi,
     filesystems,
     mirror_daemons,
     nfs,
+    notifications,
+    nvmeof,
     object_stores,
     pools,
     zones,
 )
 from orchestrator.model.crd.cluster import CEPH_CLUSTER
-from orchestrator.model.manifest.kind import Kind
 
 KINDS = (
     CEPH_CLUSTER,
@@ -26,12 +28,10 @@ KINDS = (
     filesystems.FILESYSTEM,
     filesystems.SUB_VOLUME_GROUP,
     # Kinds without a `spec` are not supported yet. CONTRIBUTING.md says how to add support.
-    Kind(name="CephBucketNotification"),
-    Kind(name="CephBucketTopic"),
-    Kind(name="CephCOSIDriver", blocks_deletion=False),
+    cosi.COSI_DRIVER,
     mirror_daemons.FILESYSTEM_MIRROR,
     nfs.NFS,
-    Kind(name="CephNVMeOFGateway", blocks_deletion=False),
+    nvmeof.NVMEOF_GATEWAY,
     zones.REALM,
     zones.ZONE_GROUP,
     zones.ZONE,
@@ -40,6 +40,9 @@ KINDS = (
     object_stores.OBJECT_STORE_USER,
     buckets.CLAIM,
     mirror_daemons.RBD_MIRROR,
+    # Roles run in the order of this table, and these two need stores and claims.
+    notifications.TOPIC,
+    notifications.NOTIFICATION,
 )
 
 READ = tuple(kind for kind in KINDS if kind.spec)

@@ -22,6 +22,7 @@ from orchestrator.model.mirroring import Mirrored
 from orchestrator.model.names import DaemonName, Fsid, HostName, OsdId
 from orchestrator.model.packages import Packages, Policy
 from orchestrator.model.upgrade import Upgrade
+from orchestrator.model.workloads import Workload
 
 NO_FSID = Fsid("")
 
@@ -345,6 +346,7 @@ class Host:
     - `stranded`: daemons on unreachable nodes; this host reports them for those nodes
     - `user_secrets`: the Secrets with users' keys in the whole namespace; the first node reports
       them
+    - `workloads`: the COSI driver and the NVMe-oF gateways; the first node reports them
     - `data_dirs`: the folders in which mons of the cluster have their data, read from their pods
     - `other_mons`: mons of other clusters whose data is on this node; only gathered before the
       first mons are created
@@ -396,6 +398,7 @@ class Host:
     keyrings: tuple[Keyring, ...] = ()
     bucket_files: Mapping[str, str] = field(default_factory=dict)
     user_secrets: tuple[UserSecret, ...] = ()
+    workloads: tuple[Workload, ...] = ()
     labels: Mapping[str, str] = field(default_factory=dict)
     taints: tuple[Taint, ...] = ()
     mgr_modules: tuple[str, ...] = ()

@@ -118,7 +118,7 @@ def test_the_operator_may(server: Path, verb: str, what: str):
         ("patch", "deployments.apps"),
         ("patch", "leases.coordination.k8s.io"),
         ("list", "leases.coordination.k8s.io"),
-        ("list", "cephnvmeofgateways.ceph.rook.io"),
+        ("delete", "cephnvmeofgateways.ceph.rook.io"),
         ("patch", "cephclusters.ceph.rook.io"),
         ("delete", "cephclusters.ceph.rook.io"),
         ("delete", "cephblockpools.ceph.rook.io"),

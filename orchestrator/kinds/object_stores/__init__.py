@@ -73,6 +73,7 @@ OBJECT_STORE = Kind(
         "CephObjectStoreAccount": "store",
         "CephObjectStoreUser": "store",
         "ObjectBucketClaim": "objectStoreName",
+        "CephBucketTopic": "objectStoreName",
     },
     refers_to=_referred_name,
     replicas=".spec.gateway.instances",

@@ -15,7 +15,10 @@ _SHOWN = 60
 _PLAIN_KEY = re.compile(r"[A-Za-z0-9_-]+|\*")
 # Messages never show values below these paths. They may be secrets, and messages appear in logs and
 # in the status.
-_HIDDEN = ("spec.security.kms",)
+_HIDDEN = (
+    "spec.endpoint",
+    "spec.security.kms",
+)
 
 IN_QUOTES = "write it in quotes"
 """The remedy for a number or boolean where a string is required. The quoted value is appended."""

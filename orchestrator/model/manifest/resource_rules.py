@@ -41,6 +41,11 @@ def check_daemon_resources(
     yield from _check_limits_vs_requests(path, resources, Resources())
 
 
+def check_limits(path: Path, resources: Resources) -> Iterator[Finding]:
+    """Check the limits and requests of a program that is not a daemon of Ceph."""
+    return _check_limits_vs_requests(path, resources, Resources())
+
+
 def _check_minimum_memory(
     path: Path, daemon: Description | None, limits: Amounts
 ) -> Iterator[Finding]:

@@ -63,6 +63,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     user_secrets as kubernetes_user_secrets,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    workloads as kubernetes_workloads,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import monmap
 
 if TYPE_CHECKING:
@@ -260,6 +263,7 @@ def collect(parameters: Mapping[str, Any]) -> Object:
     config = _config(api)
     nodes = parameters.get("nodes") or {}
     once = {"user_secrets": kubernetes_user_secrets.report_secrets(objects.secrets)}
+    once["workloads"] = kubernetes_workloads.report(api, objects.deployments, objects.pods)
     hosts = {
         name: {
             **node_facts(known, name, node, config),
