@@ -44,7 +44,8 @@ def first_run(east: SmallCluster, manifests: dict[str, Any]) -> Iterator[str]:
         east.ssh("systemctl", "stop", UNIT)
         east.write_inventory()
     topics = (f"cephbt/{name}" for name in topic_names(east))
-    delete(east, *topics, "obc/uploads", "CephObjectStore/buckets")
+    delete(east, *topics, "obc/uploads")
+    delete(east, "CephObjectStore/buckets")
 
 
 @pytest.fixture(scope="module")
