@@ -70,18 +70,20 @@ def find(kind: str, name: str, wanted: Objects) -> Child[Any] | None:
 
 
 def of_zone(zone: str, cluster: Cluster | None, wanted: Objects | None = None) -> Site | None:
-    """Where a zone is, or where the manifest puts a new one."""
-    if record := records(ZONE, cluster).get(zone):
-        return Site(record.words[1], record.words[2], zone)
+    """Where a zone is. For a zone that is not finished, the manifest may correct the record."""
+    record = records(ZONE, cluster).get(zone)
+    known = Site(record.words[1], record.words[2], zone) if record else None
+    if record and record.finished:
+        return known
     child = find(ZONE, zone, wanted) if wanted else None
     group = find(GROUP, child.spec.zone_group, wanted) if child and wanted else None
-    return Site(group.spec.realm, group.key.name, zone) if group else None
+    return Site(group.spec.realm, group.key.name, zone) if group else known
 
 
 def of_store(store: str, cluster: Cluster | None, wanted: Objects | None = None) -> Site | None:
     """The zone that a store serves. None for a store that has a zone of its own."""
     if record := records(STORE, cluster).get(store):
-        return Site(*record.words)
+        return of_zone(record.words[-1], cluster, wanted) or Site(*record.words)
     child = find("CephObjectStore", store, wanted) if wanted else None
     return of_zone(child.spec.zone.name, cluster, wanted) if child else None
 

@@ -89,7 +89,7 @@ def of_zone(zone: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]
 def _moved(child: Child[Any], word: int, parent: str, facts: Facts) -> Iterator[Reason]:
     """Refuse another parent than the one in the record."""
     record = sites.records(child.key.kind, facts.cluster).get(child.key.name)
-    if record and record.words[word] != parent:
+    if record and record.finished and record.words[word] != parent:
         text = (
             f"{NOUNS[child.key.kind]} {child.key.name} belongs to {record.words[word]}, and cannot "
             f"move to {parent}. Write {record.words[word]} again, or delete it first"

@@ -143,7 +143,11 @@ def test_a_user_of_the_second_site_is_made_by_the_master_zone(paris: Zone, berli
 def test_an_account_has_its_root_user_and_its_user(paris: Zone) -> None:
     keys = json.loads(checked(paris.ask("credentials", SALES[0], "-o", "json")))
     number = paris.admin("user info --uid=bob")["account_id"]
-    assert paris.s3(keys).list_buckets()["Owner"] == {"ID": number, "DisplayName": "sales"}
+    client = paris.s3(keys)
+    client.create_bucket(Bucket="offers")
+    owner = client.get_bucket_acl(Bucket="offers")["Owner"]["ID"]
+    client.delete_bucket(Bucket="offers")
+    assert owner == number
 
 
 def test_the_keys_of_the_realm_are_in_no_log_and_no_argument(

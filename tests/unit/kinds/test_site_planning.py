@@ -152,6 +152,16 @@ def test_nothing_moves_to_another_parent(index, change, words):
     assert words in planned(documents, facts).blocked[0].message
 
 
+def test_a_mistyped_realm_can_be_corrected_after_the_first_run_has_failed():
+    made = {
+        "CephObjectZone/paris": "new/wrold/erope/x-1",
+        "ZoneStore/paris-s3": "wrold/erope/paris-1",
+    }
+    (step,) = planned(guide.first_site(), seen(*ZONE_POOLS, made=made)).steps
+    assert step.roles["zones"]["zones_wanted"][0]["record"].split("/")[1:3] == ["world", "europe"]
+    assert step.roles["object_users"]["object_users_wanted"][0].items() >= PARIS.items()
+
+
 def test_an_ordinary_store_neither_takes_nor_deletes_a_zone_of_its_name():
     store = {"kind": "CephObjectStore", "metadata": {"name": "paris"}, "spec": SMALLEST}
     pools = [replace(one, owner="CephObjectStore=paris") for one in ZONE_POOLS]
