@@ -5,8 +5,7 @@ from collections.abc import Iterator
 
 from orchestrator.adoption.documents import Document, Fields, without_empty
 from orchestrator.kinds.clients import rules as client_rules
-from orchestrator.kinds.object_stores import found_gateways, gateways
-from orchestrator.kinds.object_stores import planning as stores
+from orchestrator.kinds.object_stores import found_gateways, gateways, zone_pools
 from orchestrator.kinds.pools import statistics
 from orchestrator.kinds.pools.spec import PoolSpec
 from orchestrator.model.facts import Cluster, CrushRule, Daemon, DaemonType, Facts, Host, Pool
@@ -90,7 +89,7 @@ def _object_stores(facts: Facts, cluster: Cluster) -> Iterator[Document]:
         if gateway.zone and gateway.daemon.running:
             zones.setdefault(gateway.zone, []).append(gateway)
     for zone, found in zones.items():
-        *names, data = stores.pool_names(zone)
+        *names, data = zone_pools.pool_names(zone)
         metadata = [_pool(pools[name], cluster) for name in names if name in pools]
         daemons = tuple(one.daemon.name for one in found)
         added = (one.name for _, one in gateways.existing_gateways(zone, facts))
