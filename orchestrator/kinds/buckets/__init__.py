@@ -25,7 +25,7 @@ OBJECT_BUCKET = Kind(
         _PHASE,
         _AGE,
     ),
-    opened=frozenset({""}),
+    opened=frozenset({"", "additionalState", "claimRef", "endpoint.additionalConfig"}),
     effects=FieldEffects(everywhere=("reclaimPolicy",)),
 )
 
@@ -39,6 +39,7 @@ CLAIM = Kind(
     spec=ClaimSpec,
     status=ClaimStatus,
     columns=(_CLASS, _PHASE, _AGE),
+    opened=frozenset({"additionalConfig"}),
     effects=FieldEffects(
         everywhere=("additionalConfig", "bucketName", "generateBucketName", "storageClassName"),
         in_pods=("objectBucketName",),

@@ -1,13 +1,18 @@
 """The fields of an ObjectBucketClaim and of its ObjectBucket."""
 
-from pydantic import Field
+from typing import Annotated
+
+from pydantic import Field, WithJsonSchema
 
 from orchestrator.model.crd.status import Condition
 from orchestrator.model.spec.base import Int32, Int64, Section, StringMap
 
+FreeMap = Annotated[StringMap, WithJsonSchema({"type": "object"})]
+"""Rook's CRDs take any values here, so stored objects may have them."""
+
 
 class ClaimSpec(Section):
-    additional_config: StringMap = Field(default_factory=dict)
+    additional_config: FreeMap = Field(default_factory=dict)
     bucket_name: str = ""
     generate_bucket_name: str = ""
     object_bucket_name: str = ""
@@ -21,7 +26,7 @@ class ClaimStatus(Section):
 
 
 class Endpoint(Section):
-    additional_config: StringMap = Field(default_factory=dict)
+    additional_config: FreeMap = Field(default_factory=dict)
     bucket_host: str = ""
     bucket_name: str = ""
     bucket_port: Int32 = 0
@@ -30,8 +35,8 @@ class Endpoint(Section):
 
 
 class ObjectBucketSpec(Section):
-    additional_state: StringMap = Field(default_factory=dict)
-    claim_ref: StringMap = Field(default_factory=dict)
+    additional_state: FreeMap = Field(default_factory=dict)
+    claim_ref: FreeMap = Field(default_factory=dict)
     endpoint: Endpoint = Endpoint()
     reclaim_policy: str = ""
     storage_class_name: str = ""
