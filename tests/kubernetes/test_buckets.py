@@ -101,7 +101,11 @@ def served(built: Site) -> Iterator[Site]:
         built.kubectl("delete", "storageclass", *names, "--ignore-not-found")
         built.kubectl("delete", "obc", "--all", *TENANT, timeout=300)
         built.kubectl("delete", "secret", "taken", *TENANT, "--ignore-not-found")
-        built.toolbox("radosgw-admin", "bucket", "rm", "--bucket=archive", "--purge-objects", *ZONE)
+        if "archive" in admin(built, "bucket", "list"):
+            purge = ("bucket", "rm", "--bucket=archive", "--purge-objects")
+            built.toolbox("radosgw-admin", *purge, *ZONE)
+        retained = "ceph-orchestrator/made/RetainedBucket/default/buckets/archive"
+        built.toolbox("ceph", "config-key", "rm", retained)
         with suppress(LabError):  # an edit ends the wait after a refusal
             built.kubectl("label", "cephobjectstore", "buckets", "empty=now", "--overwrite")
         built.kubectl("delete", "cephobjectstore", "buckets", "--ignore-not-found", timeout=300)

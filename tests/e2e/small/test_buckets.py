@@ -40,6 +40,9 @@ def cluster(east: SmallCluster) -> Iterator[SmallCluster]:
     yield east
     for name in admin(east, "bucket", "list"):
         admin(east, "bucket", "rm", f"--bucket={name}", "--purge-objects")
+    east.ssh(
+        "ceph", "config-key", "rm", "ceph-orchestrator/made/RetainedBucket/shop/buckets/archive"
+    )
     left = east.ceph("config-key", "dump", "ceph-orchestrator/made/ObjectBucketClaim/")
     names = [key.partition("made/")[2] for key in left]
     checked(east.orchestrator("delete", "--yes", *names, "CephObjectStore/buckets"))
