@@ -50,8 +50,7 @@ spec:
               properties:
                 additionalConfig:
                   type: object
-                  additionalProperties:
-                    type: string
+                  x-kubernetes-preserve-unknown-fields: true
                   nullable: true
                   description: 'Settings that may change later: `maxObjects` and `maxSize`. If the operator
                     allows them, also `bucketMaxObjects`, `bucketMaxSize`, `bucketPolicy` and `bucketLifecycle`.

@@ -60,21 +60,18 @@ spec:
               properties:
                 additionalState:
                   type: object
-                  additionalProperties:
-                    type: string
+                  x-kubernetes-preserve-unknown-fields: true
                   nullable: true
                 claimRef:
                   type: object
-                  additionalProperties:
-                    type: string
+                  x-kubernetes-preserve-unknown-fields: true
                   nullable: true
                 endpoint:
                   type: object
                   properties:
                     additionalConfig:
                       type: object
-                      additionalProperties:
-                        type: string
+                      x-kubernetes-preserve-unknown-fields: true
                       nullable: true
                     bucketHost:
                       type: string

@@ -47,7 +47,7 @@ def test_the_committed_files_are_what_the_models_say():
 
 def test_no_definition_is_left_of_a_kind_that_is_not_read():
     assert {path.stem for path in (objects.DEPLOY / "crds").iterdir()} == {
-        kind.crd for kind in READ
+        kind.crd for kind in objects.DEFINED
     }
 
 
@@ -55,7 +55,7 @@ def test_no_definition_is_left_of_a_kind_that_is_not_read():
 @each_kind
 def test_names_columns_and_subresources_are_rooks(kind, rooks):
     ours, theirs = crd(kind), rooks
-    if kind.name == "CephCOSIDriver":  # Rook gives it no status, so it has no columns there
+    if kind.name in {"CephCOSIDriver", "ObjectBucketClaim"}:  # Rook gives these no columns
         ours["spec"]["versions"][0]["additionalPrinterColumns"] = []
 
     def columns(raw):

@@ -6,6 +6,7 @@ import yaml
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model import manifest
 from tests.contract.paths import ROOKS, beside_rooks
+from tests.fakes.bucket_claims import storage_class
 
 pytestmark = beside_rooks
 
@@ -35,7 +36,9 @@ FOUND = [
 @pytest.mark.parametrize("raw", FOUND)
 def test_rooks_manifest_gives_no_warning(raw):
     cluster = {**CLUSTER, "metadata": {"name": "any", "namespace": raw["metadata"]["namespace"]}}
-    text = yaml.safe_dump_all([cluster, raw])
+    named = raw["spec"].get("storageClassName") if raw["kind"] == "ObjectBucketClaim" else None
+    classes = [storage_class(metadata={"name": named})] if named else []
+    text = yaml.safe_dump_all([cluster, raw, *classes])
     found = manifest.parse_manifest(text, source="f.yaml", kinds=CHILDREN)
 
     assert [child.key.name for child in found.children] == [raw["metadata"]["name"]]
