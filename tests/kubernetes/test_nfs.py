@@ -31,7 +31,7 @@ def objects(site: Site, server: str) -> list[str]:
 
 def url(site: Site, server: str, path: str) -> str:
     address = site.get("service", f"rook-ceph-nfs-{server}")["spec"]["clusterIP"]
-    return f"nfs://{address}{path}?version=4"
+    return f"nfs://{address}{path}?version=4&uid=0&gid=0"  # the toolbox does not run as root
 
 
 def scale(site: Site, active: int) -> None:
@@ -53,13 +53,14 @@ def served(built: Site) -> Iterator[Site]:
     finally:
         built.kubectl("delete", "cephnfs", "--all", timeout=300)
         built.kubectl("delete", "cephfilesystem", "files", timeout=300)
+        built.toolbox("ceph", "osd", "pool", "rm", ".nfs", ".nfs", "--yes-i-really-really-mean-it")
 
 
 def test_a_client_writes_and_reads_a_file_through_the_service(served: Site) -> None:
     file = url(served, "shares-a", "/files/greeting")
     writing = f"printf hello >/tmp/greeting; until nfs-cp /tmp/greeting '{file}'; do sleep 1; done"
 
-    served.toolbox("timeout", "100", "sh", "-c", writing)  # a new server has a short grace period
+    served.toolbox("timeout", "60", "sh", "-c", writing)  # a new server has a short grace period
 
     assert served.toolbox("nfs-cat", file) == "hello"
     assert objects(served, "shares-a") == list(KINDS)
