@@ -40,8 +40,13 @@ def scale(site: Site, active: int) -> None:
     until_ready(site, "shares")
 
 
-def grace(site: Site) -> str:
-    return site.toolbox("ganesha-rados-grace", "--pool", ".nfs", "--ns", "shares", "dump")
+def members(site: Site) -> list[str]:
+    return site.toolbox("rados", "-p", ".nfs", "-N", "shares", "listomapkeys", "grace").split()
+
+
+def is_in_grace(site: Site) -> bool:
+    epochs = site.toolbox("sh", "-c", "rados -p .nfs -N shares get grace - | od -A n -t u8")
+    return epochs.split()[1] != "0"
 
 
 @pytest.fixture(scope="module")
@@ -72,14 +77,14 @@ def test_a_client_writes_and_reads_a_file_through_the_service(served: Site) -> N
 def test_a_second_server_comes_and_goes(served: Site) -> None:
     scale(served, 2)
 
-    until(lambda: "rec=0" in grace(served), 120, "the grace period has ended")
+    until(lambda: not is_in_grace(served), 120, "the grace period has ended")
     assert served.toolbox("nfs-cat", url(served, "shares-b", "/by-hand/greeting")) == "hello"
 
     scale(served, 1)
 
     assert objects(served, "shares-b") == []
-    assert "shares.b" not in grace(served)
-    assert "rec=0" in grace(served)
+    assert members(served) == ["shares.a"]
+    assert not is_in_grace(served)
 
 
 @pytest.mark.long

@@ -167,7 +167,10 @@ def supporting_objects(cluster: Cluster, daemon: Mapping[str, Any]) -> list[Obje
             for one, port in ports.items()
         ],
     }
-    parts = {"Service": {"spec": service}, "ConfigMap": {"data": {"config": _config(daemon)}}}
+    parts: dict[str, Object] = {
+        "Service": {"spec": service},
+        "ConfigMap": {"data": {"config": _config(daemon)}},
+    }
     return [
         {"apiVersion": "v1", "kind": kind, "metadata": cluster.metadata(name, labels), **part}
         for kind, part in parts.items()

@@ -101,7 +101,7 @@ argument_specs:
         elements: dict
         default: []
       nfs_former_servers:
-        description: The ids of removed servers of all hosts. They lose their user and their entry in the grace database.
+        description: The ids of removed servers of all hosts. They lose their user and leave the grace database.
         type: list
         elements: str
         default: []

@@ -57,7 +57,9 @@ def served(east: SmallCluster) -> Iterator[SmallCluster]:
     east.run([FILESYSTEM, SMALLEST])
     assert east.ssh(PACKAGED) == before
     yield east
-    east.orchestrator("delete", "CephNFS/shares", "CephFilesystem/files", "--yes")
+    for name in ("CephNFS/shares", "CephFilesystem/files"):  # a test may have deleted the first
+        east.orchestrator("delete", name, "--yes")
+    east.ssh("ceph osd pool rm .nfs .nfs --yes-i-really-really-mean-it")
 
 
 def test_a_client_writes_and_reads_a_file(served: SmallCluster) -> None:
@@ -127,7 +129,7 @@ def test_a_second_cephnfs_needs_a_free_port_and_can_have_kerberos(served: SmallC
     assert Client(served, 2050).read("/files/greeting") == "hello"
     assert "NFS_KRB5" in served.ssh("rados -p .nfs -N secure get kerberos -")
     assert "1073741824" in served.ssh("systemctl show -p MemoryMax ceph-nfs@secure.a")
-    run(2051)
+    assert "converged" in run(2051)
     assert ":2051" in served.ssh("ss -Htln")
     checked(served.orchestrator("delete", "CephNFS/secure", "--yes"))
 
@@ -139,7 +141,8 @@ def test_a_deletion_leaves_only_files_and_exports_of_ceph_nfs(served: SmallClust
     assert served.ssh("find /etc/systemd /var/lib/ceph* /etc/ceph -name '*shares*'") == ""
     assert "shares" not in served.ssh("cat /etc/ceph/ceph.conf")
     assert "nfs-ganesha" not in served.ssh("ceph auth ls | grep ^client")
-    grace = served.ssh("ganesha-rados-grace --pool .nfs --ns shares dump")
-    assert "rec=0" in grace
-    assert "shares.a" not in grace
+    assert served.ssh("rados -p .nfs -N shares listomapkeys grace") == ""
+    epochs = served.ssh("rados -p .nfs -N shares get grace - | od -A n -t u8").split()
+    assert epochs[1] == "0", "the grace period that the server asked for has ended"
     assert served.ssh("rados -p files-data ls")
+    served.ssh("ceph nfs export rm shares /by-hand")
