@@ -93,7 +93,7 @@ class Checks:
         return [
             state
             for state in states
-            if "active" not in state.split("+") or any(word in state for word in _INCOMPLETE)
+            if _is_inactive(state) or any(word in state for word in _INCOMPLETE)
         ]
 
     def _objection_during_recovery(self, request: Request) -> str:
@@ -103,7 +103,7 @@ class Checks:
         after the OSD stops.
         """
         for state in self._incomplete_states if self.osds[request["id"]]["up"] else ():
-            if "recover" in state or "active" not in state.split("+"):
+            if "recover" in state or _is_inactive(state):
                 return f"placement groups are {state}, and it may have their last copy"
         return ""
 
@@ -122,7 +122,7 @@ class Checks:
         pgmap = self._client.command("status")["pgmap"]
         for one in pgmap.get("pgs_by_state") or ():
             state = one["state_name"]
-            if "active" not in state.split("+") or "stale" in state or "unfound" in state:
+            if _is_inactive(state) or "stale" in state or "unfound" in state:
                 return f"placement groups are {state}, and it may have their last copy"
         if pgmap.get("unfound_objects"):
             return "objects are unfound, and it may have their last copy"
@@ -173,6 +173,10 @@ class Checks:
             "lacks_noout": bool(bucket and osds) and not self.has_noout(bucket),
             "restarted": bool(restarted) and all(restarted),
         }
+
+
+def _is_inactive(state: str) -> bool:
+    return "active" not in state.split("+")
 
 
 def request_states(client: CephClient, stored: Any, dump: Any, mgrs: Any) -> dict[str, Any]:  # noqa: ANN401 - JSON
