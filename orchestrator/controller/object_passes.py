@@ -25,6 +25,7 @@ from orchestrator.model.objects import Objects
 from orchestrator.model.outcome import Failure
 from orchestrator.model.plan import ObjectStep, Plan
 from orchestrator.model.spec import CephCluster
+from orchestrator.planning.keys import members
 from orchestrator.planning.upgrades import turns
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes import client_profiles, objects
@@ -197,7 +198,7 @@ class ObjectPasses:
         gone = [self._release_if_removed(one, facts, failures) for one in free]
         if Phase.PROGRESSING in phases:  # for example, a pool waits for the first OSD
             return WAITING_SECONDS
-        if key_generations.is_rotating(facts, "mds", "rgw"):  # no event tells of its end
+        if key_generations.is_rotating(facts, *members.OF_RESOURCES):  # no event tells of its end
             return WAITING_SECONDS
         polls = (one.kind.poll_seconds(one.child) or RESYNC_SECONDS for one in (*valid, *free))
         again = min(polls, default=RESYNC_SECONDS)
