@@ -17,7 +17,8 @@
     claims: "{{ buckets_files }}"
     removed: "{{ buckets_files_removed }}"
     # A host gets only the keys of its own files.
-    secrets: "{{ _buckets_served.secrets | default({}) | dict2items | selectattr('key', 'in', buckets_files) | items2dict }}"
+    secrets: >-
+      {{ _buckets_served.secrets | default({}) | dict2items | selectattr('key', 'in', buckets_files) | items2dict }}
     variables: "{{ _buckets_served.variables | default({}) }}"
   register: _buckets_filed
   no_log: true
@@ -62,5 +63,6 @@
     msg: "{{ _buckets_failed | map(attribute='msg', default='a task for bucket claims failed') | join('; ') }}"
   vars:
     _buckets_failed: >-
-      {{ [_buckets_served, _buckets_filed, _buckets_delivered, _buckets_ended, _buckets_marked] | select('failed') | list }}
+      {{ [_buckets_served, _buckets_filed, _buckets_delivered, _buckets_ended, _buckets_marked]
+         | select('failed') | list }}
   when: _buckets_failed | length > 0
