@@ -146,3 +146,19 @@ def test_a_deletion_leaves_only_files_and_exports_of_ceph_nfs(served: SmallClust
     assert epochs[1] == "0", "the grace period that the server asked for has ended"
     assert served.ssh("rados -p files-data ls")
     served.ssh("ceph nfs export rm shares /by-hand")
+
+
+@pytest.mark.long
+def test_missing_packages_are_installed_and_their_own_server_stays_off(
+    served: SmallCluster,
+) -> None:
+    served.ssh("DEBIAN_FRONTEND=noninteractive apt-get purge --yes 'nfs-ganesha*' rpcbind")
+    served.write_inventory(ceph_packages="managed")
+    try:
+        served.run([FILESYSTEM, SMALLEST])
+    finally:
+        served.write_inventory()
+
+    states = "systemctl show --value -p ActiveState,UnitFileState nfs-ganesha rpcbind.socket"
+    assert set(served.ssh(states).split()) == {"inactive", "disabled"}
+    assert Client(served).wait_for("/files/greeting", "hello") == "hello"
