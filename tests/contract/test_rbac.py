@@ -27,7 +27,7 @@ def rights() -> Iterator[tuple[str, str, frozenset[str]]]:
 def resource_of(kind: Kind) -> tuple[str, str]:
     group, _, version = kind.api_version.rpartition("/")
     assert version
-    return group, f"{kind.name.lower()}s"
+    return group, kind.name.lower() + ("es" if kind.name.endswith(("s", "S")) else "s")
 
 
 def test_the_operator_may_watch_only_what_it_needs() -> None:
