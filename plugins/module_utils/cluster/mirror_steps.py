@@ -53,12 +53,14 @@ class Session:
             try:
                 answer = self.client.command(prefix, target="mgr", **arguments)
             except CephError as error:  # noqa: PERF203 - it is tried again
-                if self.check and _is_not_ready(error):
+                if self.check and _is_not_ready(error) and error.refused:
                     return {}  # the real run turns the module on first
                 self._until = self._until or time.monotonic() + _PATIENCE_SECONDS
                 if not _is_not_ready(error) or time.monotonic() > self._until:
                     raise
                 time.sleep(_PAUSE_SECONDS)
+                if error.errno == errno.ETIMEDOUT:
+                    self.client.reconnect()
             else:
                 return answer
 

@@ -106,6 +106,14 @@ def test_a_run_that_is_cut_off_has_claimed_its_schedules(run, ceph, rbd, records
     assert (found["unfinished"], found["taken"], found["schedules"]) == (True, False, [hourly])
 
 
+def test_a_command_that_hangs_while_the_mgr_restarts_is_sent_on_a_new_connection(run, ceph):
+    listing, hourly = "rbd mirror snapshot schedule list", {"interval": "1h", "start": ""}
+    ceph.answers[listing] = refusal(errno.ETIMEDOUT, "no answer")
+    ceph.reconnect = lambda: ceph.answers.update({listing: {}})
+    result = run(ceph_mirroring, mirrored=[{"name": IMAGES, "schedules": [hourly]}])
+    assert result["commands"] == ["rbd mirror snapshot schedule add level_spec=images/ interval=1h"]
+
+
 def test_no_peer_is_removed_while_a_token_is_missing(run, rbd, records):
     records[f"mirroring/{IMAGES}"] = {**OURS, "peers": [PEER]}
     run(ceph_mirroring, mirrored=[{"name": IMAGES, "peers": [{"secret": "renamed"}]}])
