@@ -97,6 +97,11 @@ class CephClient:
     ) -> None:
         self.close()
 
+    def reconnect(self) -> None:
+        """Open a new connection. A command that hangs has ended the old one."""
+        self.close()
+        self.__enter__()
+
     def close(self) -> None:
         if self._child:
             self._child.stop()
