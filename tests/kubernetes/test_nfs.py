@@ -65,7 +65,7 @@ def test_a_client_writes_and_reads_a_file_through_the_service(served: Site) -> N
     file = url(served, "shares-a", "/files/greeting")
     writing = f"printf hello >/tmp/greeting; until nfs-cp /tmp/greeting '{file}'; do sleep 1; done"
 
-    served.toolbox("timeout", "60", "sh", "-c", writing)  # a new server has a short grace period
+    served.toolbox("timeout", "110", "sh", "-c", writing)  # a new server has a short grace period
 
     assert served.toolbox("nfs-cat", file) == "hello"
     assert objects(served, "shares-a") == list(KINDS)
