@@ -207,12 +207,15 @@ def test_a_run_that_was_cut_off_before_its_commit_is_finished(paris: Zone, berli
     west.run(berlin.documents)
 
 
-def promote(zone: Zone) -> None:
-    """Run the commands of the guide for this zone."""
+def promote(new: Zone, old: Zone) -> None:
+    """Run the commands of the guide, which promotes berlin in place of paris."""
     page = (ROOT / "docs" / sites.PAGE).read_text()
-    script = "\n".join(re.findall(r"^radosgw-admin .*", page, re.MULTILINE))
-    script = script.replace("http://berlin.example.com:8000", zone.url)
-    zone.cluster.ssh(f"set -e\n{script.replace('berlin', zone.name)}")
+    *_, at_new, at_old = re.findall(r"^```sh\n(.*?)^```", page, re.MULTILINE | re.DOTALL)
+    at_new = at_new.replace("http://berlin.example.com:8000", new.url)
+    new.cluster.ssh(f"set -e\n{at_new.replace('berlin', new.name)}")
+    master = new.admin("zone get")["id"]
+    eventually(lambda: old.admin("period get")["master_zone"] == master, pause=2)
+    old.cluster.ssh(f"set -e\n{at_old.replace('paris', old.name)}")
 
 
 @pytest.mark.long
@@ -222,9 +225,7 @@ def test_another_zone_is_promoted_as_the_guide_says(
     for new, old in ((berlin, paris), (paris, berlin)):
         status = f"radosgw-admin sync status --rgw-realm=world --rgw-zone={new.name}"
         eventually(lambda: "metadata is caught up" in new.cluster.ssh(status), 300, pause=3)  # noqa: B023
-        promote(new)
-        master = new.admin("zone get")["id"]
-        eventually(lambda: old.admin("period get")["master_zone"] == master, pause=2)  # noqa: B023
+        promote(new, old)
         sites.once_synced(lambda: new.s3(marie).create_bucket(Bucket=f"of-{new.name}"))  # noqa: B023
         sites.once_synced(lambda: old.s3(marie).head_bucket(Bucket=f"of-{new.name}"))  # noqa: B023
         assert "nothing to do" in checked(old.ask("plan"))
