@@ -58,7 +58,7 @@ def _turn_on(child: Pool, wanted: Objects, facts: Facts) -> ObjectPlan:
     target, section = pool_target(child), child.spec.mirroring
     own = peers.secret_names(child)[:1]
     older = () if own else peers.from_daemons(target.name, wanted, facts)[:1]
-    entry = {
+    entry: dict[str, Any] = {
         "mode": section.mode,
         "remote_namespace": "",
         "cluster_namespace": child.key.namespace,
