@@ -37,6 +37,22 @@ _NEEDS_HTTPS = (
     "Ceph takes a password only over HTTPS. Give the store a gateway.securePort, or set "
     "rgw_allow_notification_secrets_in_cleartext in its gateway.rgwConfig"
 )
+_TRIAL = "ceph-orchestrator-trial"
+
+
+def _require_passwords_over_http(sns: client.Client) -> None:
+    """Raise HostError unless the gateway takes passwords over HTTP.
+
+    It refuses a password only after that has crossed the network. So we try with a worthless one.
+    """
+    attributes = {"push-endpoint": "http://nobody:nothing@trial.invalid"}
+    try:
+        answer = sns.sns("CreateTopic", topics.creation(_TRIAL, attributes))
+    except client.S3Error as error:
+        if error.code == "InvalidArgument":
+            raise HostError(_NEEDS_HTTPS) from None
+        raise
+    sns.sns("DeleteTopic", {"TopicArn": answer.findtext(".//TopicArn") or ""})
 
 
 class StoreEvents:
@@ -65,13 +81,9 @@ class StoreEvents:
         self, name: str, attributes: Mapping[str, str], existing: Mapping[str, Any] | None
     ) -> None:
         sns = self._as_owner_of(existing)
-        try:
-            answer = sns.sns("CreateTopic", topics.creation(name, attributes))
-        except client.S3Error as error:
-            has_login = "@" in attributes["push-endpoint"].split("/")[2]
-            if has_login and not sns.endpoint.tls and error.code == "InvalidArgument":
-                raise HostError(f"{error}. {_NEEDS_HTTPS}") from None
-            raise
+        if "@" in attributes["push-endpoint"].split("/")[2] and not sns.endpoint.tls:
+            _require_passwords_over_http(sns)
+        answer = sns.sns("CreateTopic", topics.creation(name, attributes))
         self._arns[name] = answer.findtext(".//TopicArn") or ""
 
     def remove_topic(self, existing: Mapping[str, Any]) -> None:
