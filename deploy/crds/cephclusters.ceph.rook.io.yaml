@@ -741,8 +741,7 @@ spec:
                     failureDomainLabel:
                       type: string
                       nullable: true
-                      description: The node label whose values are the names in `zones`. This release
-                        does not act on it.
+                      description: The node label whose values are the names in `zones`.
                     floatingMon:
                       type: object
                       required:
@@ -769,13 +768,12 @@ spec:
                         failureDomainLabel:
                           type: string
                           nullable: true
-                          description: The node label whose values are the names in `zones`. This release
-                            does not act on it.
+                          description: The node label whose values are the names in `zones`.
                         subFailureDomain:
                           type: string
                           nullable: true
                           description: The CRUSH type over which copies are spread within a zone, such
-                            as `host`. This release does not act on it.
+                            as `host`.
                         zones:
                           type: array
                           items:
@@ -784,13 +782,11 @@ spec:
                               arbiter:
                                 type: boolean
                                 nullable: true
-                                description: Marks the zone that has the tiebreaker mon and no data. This
-                                  release does not act on it.
+                                description: Marks the zone that has the tiebreaker mon and no data.
                               name:
                                 type: string
                                 nullable: true
-                                description: The zone's name, as in the label of its nodes. This release
-                                  does not act on it.
+                                description: The zone's name, as in the label of its nodes.
                               volumeClaimTemplate:
                                 type: object
                                 properties:
@@ -925,11 +921,10 @@ spec:
                                 description: A PersistentVolumeClaim for the data of each mon in this
                                   zone. This release does not act on it.
                           nullable: true
-                          description: Exactly three zones, of which one is the arbiter. This release
-                            does not act on it.
+                          description: Exactly three zones, of which one is the arbiter.
                       nullable: true
                       description: Spreads the cluster over two sites for data, and a third for a mon
-                        that breaks ties. This release does not act on it.
+                        that breaks ties.
                     volumeClaimTemplate:
                       type: object
                       properties:
@@ -1076,8 +1071,7 @@ spec:
                           name:
                             type: string
                             nullable: true
-                            description: The zone's name, as in the label of its nodes. This release does
-                              not act on it.
+                            description: The zone's name, as in the label of its nodes.
                           volumeClaimTemplate:
                             type: object
                             properties:
@@ -1213,7 +1207,7 @@ spec:
                               This release does not act on it.
                       nullable: true
                       description: The zones over which the mons are spread. There must not be more zones
-                        than mons. This release does not act on it.
+                        than mons.
                   nullable: true
                   description: The monitors (mons), which keep the cluster's maps. The cluster works only
                     while a majority of them is up.

@@ -67,11 +67,17 @@ def _mons(step: MonStep) -> list[tuple[HostName, dict[str, Any]]]:
                 "id": target.id,
                 "address": mons[target.id].address,
                 "addrs": mons[target.id].addrs,
+                **_location_argument(mons[target.id].location),
                 **_daemon(target),
             },
         )
         for target in step.targets
     ]
+
+
+def _location_argument(location: str) -> dict[str, Any]:
+    """A mon can join a stretch cluster only with its location. Ceph has no option for that."""
+    return {"environment": {"CEPH_ARGS": f"--set-crush-location={location}"}} if location else {}
 
 
 def _mgrs(step: MgrStep) -> dict[HostName, dict[str, Any]]:

@@ -25,6 +25,7 @@ from orchestrator.model.objects import Objects
 from orchestrator.model.outcome import Failure
 from orchestrator.model.plan import ObjectStep, Plan
 from orchestrator.model.spec import CephCluster
+from orchestrator.planning import stretch
 from orchestrator.planning.keys import members
 from orchestrator.planning.upgrades import turns
 from orchestrator.stores import StoreError
@@ -169,7 +170,7 @@ class ObjectPasses:
         facts = turns.mark_daemons_for_upgrade(
             cluster.spec, managed.beside.facts(), cluster.annotations
         )
-        if facts.cluster is None:
+        if facts.cluster is None or (valid and stretch.holds_resources(cluster.spec, facts)):
             return WAITING_SECONDS
         failures: tuple[Failure, ...] = ()
         step = _plan_step(wanted, free, facts)

@@ -12,6 +12,7 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.objects import Children, Objects
 from orchestrator.model.plan import ObjectPlan, ObjectStep, OsdStep, Plan, Reason, Step
+from orchestrator.planning import stretch
 
 Name = TypeVar("Name", bound=str)
 
@@ -22,6 +23,8 @@ def plan(wanted: Objects, facts: Facts, cluster: Plan) -> Plan:
     The step is not added if no host can run `ceph` commands. The cluster's plan already reports
     that problem.
     """
+    if stretch.holds_resources(wanted.cluster.spec, facts):
+        return cluster  # its plan says that they wait
     found = plan_each_kind(wanted, facts)
     work = merge_into_step(found, cluster)
     return replace(

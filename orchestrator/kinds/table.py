@@ -27,7 +27,6 @@ KINDS = (
     clients.CLIENT,
     filesystems.FILESYSTEM,
     filesystems.SUB_VOLUME_GROUP,
-    # Kinds without a `spec` are not supported yet. CONTRIBUTING.md says how to add support.
     cosi.COSI_DRIVER,
     mirror_daemons.FILESYSTEM_MIRROR,
     nfs.NFS,

@@ -429,11 +429,15 @@ class Host:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MonMember:
-    """A member of the monmap, with `addrs` such as `v2:10.0.0.1:3300/0`."""
+    """A member of the monmap, with `addrs` such as `v2:10.0.0.1:3300/0`.
+
+    In a stretch cluster it has a `location`, such as `zone=a`.
+    """
 
     name: str
     rank: int
     addrs: tuple[str, ...] = ()
+    location: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -665,6 +669,7 @@ class Cluster:
     - `dashboard`: None if its module is off or unknown
     - `ok_to_stop`: None if Ceph was not asked which OSDs may be stopped
     - `ciphers`: types of keys that the mons accept; empty if Ceph only has one type
+    - `tiebreaker`: the name of the tiebreaker mon; empty unless stretch mode is on
     - `pools`, `filesystems`: None if unknown
     - `intents`: records of work that takes longer than one run, by "topic/name"; None if unknown
     - `made`: our records of RGW users and other created resources that the mons cannot list; maps
@@ -695,6 +700,7 @@ class Cluster:
     dashboard: Dashboard | None = None
     auth: tuple[AuthEntity, ...] = ()
     ciphers: tuple[str, ...] = ()
+    tiebreaker: str = ""
     locks: tuple[Lock, ...] = ()
     intents: Mapping[str, Mapping[str, Any]] | None = None
     made: Mapping[str, str] | None = None

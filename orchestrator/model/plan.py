@@ -72,6 +72,8 @@ class PlacedMon:
 
     - `served`: the mon gets its address from a Kubernetes Service; until then, the address is empty
     - `heard`: the mon's current ports; only set if the ports will change
+    - `zone`: only set if the manifest spreads the mons over zones
+    - `location`: the zone in Ceph's form, such as `zone=a`; only set in a stretch cluster
     """
 
     name: str
@@ -80,6 +82,8 @@ class PlacedMon:
     ports: Ports = endpoints.BOTH
     served: bool = False
     heard: Ports | None = None
+    zone: str = ""
+    location: str = ""
 
     @property
     def addrs(self) -> str:

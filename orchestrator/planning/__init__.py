@@ -17,6 +17,7 @@ from orchestrator.planning import (
     firewall,
     joined_steps,
     locks,
+    stretch,
     takeover,
     unbuilt,
 )
@@ -87,6 +88,7 @@ def plan(
     usable, excluded = foreign_hosts.exclude(facts)
     known = frozenset(reason.host for reason in excluded)
     found = _plan_create_or_update(spec, in_service.hide_out_of_service(usable), known, despite)
+    found = stretch.add_to_plan(spec, found, usable)
     found = retirement_plan.add_to_plan(spec, found, usable)
     found = upgrade_restarts.mark_plain_restarts(found, usable)
     found = upgrade_reasons.add_to_plan(found, usable)

@@ -16,7 +16,6 @@ CLAIMS = (
 )
 SETS = "OSDs can only be made of disks of nodes; name disks in spec.storage instead"
 MULTUS = "pods can only use the network of Kubernetes or of their host; leave it out, or say host"
-STRETCH = "mons are not placed by zones yet; leave it out, or let Rook keep this cluster"
 
 
 def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
@@ -35,10 +34,10 @@ def _unsupported_fields(spec: CephClusterSpec) -> Iterator[tuple[str, str]]:
     mon, storage = spec.mon, spec.storage
     if mon.volume_claim_template:
         yield "spec.mon.volumeClaimTemplate", CLAIMS
-    if mon.stretch_cluster and mon.stretch_cluster.zones:
-        yield "spec.mon.stretchCluster", STRETCH
-    if mon.zones:
-        yield "spec.mon.zones", STRETCH
+    if mon.stretch_cluster and any(one.volume_claim_template for one in mon.stretch_cluster.zones):
+        yield "spec.mon.stretchCluster.zones[].volumeClaimTemplate", CLAIMS
+    if any(one.volume_claim_template for one in mon.zones):
+        yield "spec.mon.zones[].volumeClaimTemplate", CLAIMS
     if storage.storage_class_device_sets:
         yield "spec.storage.storageClassDeviceSets", SETS
     if storage.volume_claim_templates:

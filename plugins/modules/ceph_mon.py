@@ -202,6 +202,8 @@ def apply(
     staying, done = set(current.quorum), []
     for name in changes.removals:
         staying.discard(name)
+        if successor := _next_tiebreaker(client.command("mon dump"), name, staying):
+            _change_monmap(client, "mon set_new_tiebreaker", {"name": successor}, staying, timeout)
         _change_monmap(client, "mon rm", {"name": name}, staying, timeout)
     for name, addrs in changes.addresses.items():
         arguments = {"name": name, "addrs": addrs}
@@ -210,6 +212,17 @@ def apply(
         if _wait_for_quorum(client, epoch, {name}, min(timeout, _REJOIN_SECONDS)):
             return done, [name]
     return done, []
+
+
+def _next_tiebreaker(monmap: Mapping[str, Any], leaving: str, in_quorum: set[str]) -> str:
+    """Return another mon of the same site if `leaving` is a stretch cluster's tiebreaker, or "".
+
+    Ceph refuses to remove the tiebreaker.
+    """
+    if not monmap.get("stretch_mode") or monmap.get("tiebreaker_mon") != leaving:
+        return ""
+    sites = {mon["name"]: mon["crush_location"] for mon in monmap["mons"]}
+    return next((name for name in sorted(in_quorum) if sites[name] == sites[leaving]), "")
 
 
 def _change_monmap(

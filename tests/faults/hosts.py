@@ -19,13 +19,15 @@ def kill_daemon(site: Site, host: str, unit: str) -> None:
 
 
 @contextmanager
-def power_cut(site: Site, host: str) -> Iterator[None]:
-    hosts.vanish(Lab.at(site.folder), host)
+def power_cut(site: Site, *names: str) -> Iterator[None]:
+    for host in names:
+        hosts.vanish(Lab.at(site.folder), host)
     try:
         until_ceph_warns(site, "MON_DOWN")
         yield
     finally:
-        site.lab("start", host)
+        for host in names:
+            site.lab("start", host)
 
 
 @contextmanager

@@ -10,15 +10,15 @@ CHECK_SECONDS = 60.0
 def lose_a_node(site: Site) -> str:
     """Switch off a node that has neither the operator nor the toolbox."""
     assert site.cluster is not None
-    used = {_node_of(site, selector) for selector in (OPERATORS, "app=rook-ceph-tools")}
+    used = {node_of(site, selector) for selector in (OPERATORS, "app=rook-ceph-tools")}
     free = [node for node in site.cluster.nodes if node not in used]
     # Rather not the first mon's: other tests look for what it has on its node.
-    node = min(free, key=lambda one: one == _node_of(site, "mon=a"))
+    node = min(free, key=lambda one: one == node_of(site, "mon=a"))
     hosts.kill(site.cluster.lab, node)
     return node
 
 
-def _node_of(site: Site, selector: str) -> str:
+def node_of(site: Site, selector: str) -> str:
     return str(site.get("pods", "--selector", selector)["items"][0]["spec"]["nodeName"])
 
 

@@ -6,6 +6,8 @@ domains of one type.
 """
 
 from orchestrator.kinds.pools.spec import PoolSpec
+from orchestrator.model.facts import Cluster
+from orchestrator.planning import stretch
 
 EMIT = "emit"
 
@@ -36,6 +38,23 @@ def rule_steps(spec: PoolSpec) -> tuple[str, ...]:
             EMIT,
         )
     return ()
+
+
+def in_stretch_mode(spec: PoolSpec, cluster: Cluster | None) -> PoolSpec:
+    """The spec with the failure domains of a stretch cluster's rule. Other clusters change nothing.
+
+    With any other rule, a site could have too few copies of a pool to go on alone.
+    """
+    rules = cluster.crush_rules if cluster and cluster.tiebreaker else ()
+    rule = next((one for one in rules if one.name == stretch.RULE and one.steps), None)
+    if rule is None:
+        return spec
+    in_zone = {
+        "replicas_per_failure_domain": stretch.COPIES_IN_ZONE,
+        "sub_failure_domain": rule.steps[-2].split()[-1],
+    }
+    copies = spec.replicated.model_copy(update=in_zone)
+    return spec.model_copy(update={"failure_domain": rule.failure_domain, "replicated": copies})
 
 
 def rule_name_suffix(spec: PoolSpec) -> str:

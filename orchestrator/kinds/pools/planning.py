@@ -93,6 +93,7 @@ def plan_pools(wanted: list[WantedPool], cluster: Cluster | None) -> ObjectPlan:
         return ObjectPlan(blocked=(UNKNOWN,))
     if cluster is not None and wanted and not any(osd.up and osd.in_ for osd in cluster.osds):
         return ObjectPlan(blocked=(NO_OSDS,))
+    wanted = [replace(one, spec=crush_steps.in_stretch_mode(one.spec, cluster)) for one in wanted]
     pools = {pool.name: pool for pool in (cluster.pools or () if cluster else ())}
     found = [_Judged(one, pools.get(one.name), cluster) for one in wanted]
     added = _reserve_placement_groups(found, pools, Budget(cluster)) if cluster else 0

@@ -7,6 +7,7 @@ are harmful in Rook. Warnings are for manifests that work, but perhaps not as in
 import posixpath
 from collections.abc import Iterator, Mapping
 
+from orchestrator.model import mon_zones
 from orchestrator.model.manifest import (
     config_rules,
     daemon_kinds,
@@ -40,8 +41,18 @@ def _check_stretch_cluster(spec: CephClusterSpec) -> Iterator[Finding]:
             f"must have exactly {_STRETCH_ZONES} zones, not {len(stretch.zones)}",
             "name two zones for data and one for the arbiter",
         )
+    elif len({zone.name for zone in stretch.zones} - {""}) != _STRETCH_ZONES:
+        yield Finding(path, "must have three different names", "name each zone as its label does")
     elif sum(zone.arbiter for zone in stretch.zones) != 1:
         yield Finding(path, "must have exactly one arbiter", "set arbiter: true on one zone")
+    label = stretch.failure_domain_label
+    if label and label not in mon_zones.TOPOLOGY_LABELS.values():
+        yield Finding(
+            ("mon", "stretchCluster", "failureDomainLabel"),
+            "is no label that places OSDs in the CRUSH map",
+            f"use one of {', '.join(mon_zones.TOPOLOGY_LABELS.values())}",
+            label,
+        )
     if spec.mon.count not in _STRETCH_COUNTS:
         yield Finding(
             ("mon", "count"),

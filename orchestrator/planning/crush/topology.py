@@ -7,24 +7,14 @@ and an admin decides.
 
 from collections.abc import Collection, Iterator, Mapping
 
-from orchestrator.model import wording
+from orchestrator.model import mon_zones, wording
 from orchestrator.model.facts import Facts, Host
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.crush.crush_names import Buckets, crush_name
 
-ROOK = "topology.rook.io/"
-LEVELS: Mapping[str, str] = {
-    "region": "topology.kubernetes.io/region",
-    "zone": "topology.kubernetes.io/zone",
-    **{
-        level: f"{ROOK}{level}"
-        for level in ("datacenter", "room", "pod", "pdu", "row", "rack", "chassis")
-    },
-}
-"""CRUSH levels above a host, widest first, and the label that names the bucket of each level."""
-
+LEVELS = mon_zones.TOPOLOGY_LABELS
 ROOT = "default"
 
 

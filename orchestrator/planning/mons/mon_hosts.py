@@ -1,14 +1,15 @@
 """Decides which hosts may get a mon, and which address and ports the mon gets there."""
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 
-from orchestrator.model import endpoints
+from orchestrator.model import endpoints, mon_zones
 from orchestrator.model.endpoints import MSGR1_PORT, MSGR2_PORT, Ports
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.plan import PlacedMon, Reason
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.planning.mons import mon_spreading
 from orchestrator.planning.mons.mon_networks import MonNetworks
 from orchestrator.planning.network import addresses, network_options
 from orchestrator.planning.placement import host_choice, host_rules
@@ -35,6 +36,14 @@ class Places:
     def candidates(self) -> tuple[Host, ...]:
         return host_choice.eligible_hosts(self.facts, DaemonType.MON)
 
+    @cached_property
+    def zones(self) -> mon_zones.Zones | None:
+        return mon_zones.from_spec(self.spec)
+
+    def _rules_for(self, host: Host, rules: Rules) -> Rules:
+        spec = mon_spreading.spec_for_host(self.spec, host)
+        return rules if spec is self.spec else replace(rules, spec=spec)
+
     def rules(self, placed_mons: Sequence[PlacedMon] = (), existing: Collection[str] = ()) -> Rules:
         """The rules that decide which hosts may get a new mon.
 
@@ -54,7 +63,7 @@ class Places:
 
     def evicted(self, host: Host) -> str:
         """The reason why a mon must leave this host. Empty if it may stay."""
-        why = self.rules().eviction(host)
+        why = self._rules_for(host, self.rules()).eviction(host)
         return f"its host {host.name} may not keep it: {why}" if why else ""
 
     def excluded(
@@ -109,7 +118,7 @@ class Places:
         """The network of the mons. It is chosen so that it suits all hosts that may get a mon."""
         rules = self.rules()
         able = (host for host in self.candidates if _has_programs(host) and not host.pods)
-        hosts = [host for host in able if not rules.unfit(host)]
+        hosts = [host for host in able if not self._rules_for(host, rules).unfit(host)]
         cluster = self.facts.cluster
         return MonNetworks(
             hosts=hosts,
@@ -129,38 +138,54 @@ class Places:
         placed_mons: Sequence[PlacedMon],
         existing: Collection[str] = (),
         only: Host | None = None,
+        leaving: Collection[str] = (),
     ) -> PlacedMon | None:
         """The host, address and ports for one more mon. None if no host is left.
 
         The list `placed_mons` has the mons that are already assigned to a host. The list `existing`
         has the names of mons that are already created. The argument `only` restricts the choice to
-        one host.
+        one host. The mons in `leaving` will be removed, so they do not count for their zones.
         """
         ready = [host for host in self.candidates if self._unfit_reason(host) is None]
         ready.sort(key=self.networks.is_on_other_network)
         if only is not None:
             ready = [host for host in ready if host.name == only.name]
-        hosts = [mon.host for mon in placed_mons]
-        per_host = None if self.spec.mon.allow_multiple_per_node else 1
-        chosen = host_choice.choose(
-            1,
-            ready,
-            load=lambda host: hosts.count(host.name),
-            per_host=per_host,
-            rules=self.rules(placed_mons, existing),
+        hosts, rules = [mon.host for mon in placed_mons], self.rules(placed_mons, existing)
+        staying = [mon for mon in placed_mons if mon.name not in leaving]
+        choices = (
+            host_choice.choose(
+                1,
+                group,
+                load=lambda host: hosts.count(host.name),
+                per_host=None if self.spec.mon.allow_multiple_per_node else 1,
+                rules=self._rules_for(group[0], rules),
+            )
+            for group in self._by_open_zone(ready, staying)
+            if group
         )
+        chosen = next(filter(None, choices), ())
         address = self.address(chosen[0]) if chosen else None
         if not chosen or address is None:
             return None
         served = chosen[0].mon_services
         beside = [] if served else [mon.ports for mon in placed_mons if mon.address == address]
-        return PlacedMon(
+        mon = PlacedMon(
             name=name,
             host=chosen[0].name,
             address=address,
             ports=self.ports(beside),
             served=served,
         )
+        return mon_spreading.with_zone(self.zones, self.facts, mon)
+
+    def _by_open_zone(self, hosts: Sequence[Host], mons: Sequence[PlacedMon]) -> list[list[Host]]:
+        """The hosts of each zone that may get a mon. Without zones, all hosts are one group."""
+        if (zones := self.zones) is None:
+            return [list(hosts)]
+        return [
+            [host for host in hosts if zones.of(host.labels) == zone]
+            for zone in mon_spreading.open_zones(zones, mons)
+        ]
 
     def ports(self, used: Collection[Ports]) -> Ports:
         """Chooses ports for a new mon. Ports of other mons at the same address are avoided.

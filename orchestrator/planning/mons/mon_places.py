@@ -13,7 +13,13 @@ from orchestrator.model.plan import PlacedMon, Reason
 from orchestrator.model.resources import UNLIMITED, DaemonResources
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.identity.identity import Fresh, Known
-from orchestrator.planning.mons import mon_faults, mon_maintenance, mon_members, mon_peers
+from orchestrator.planning.mons import (
+    mon_faults,
+    mon_maintenance,
+    mon_members,
+    mon_peers,
+    mon_spreading,
+)
 from orchestrator.planning.mons.mon_hosts import MOST_MONS, Places
 from orchestrator.planning.mons.mon_peers import KeptOut
 from orchestrator.planning.mons.monmap_order import (
@@ -76,7 +82,8 @@ def locate(spec: CephClusterSpec, facts: Facts, identity: Known | Fresh) -> Mons
 
 
 def of_existing_cluster(spec: CephClusterSpec, facts: Facts) -> Mons:
-    places, found = Places(spec=spec, facts=facts), mon_members.members(facts)
+    places, members = Places(spec=spec, facts=facts), mon_members.members(facts)
+    found = tuple(mon_spreading.with_zone(places.zones, facts, mon) for mon in members)
     return _mark_mons_without_data(
         facts, _plan_monmap_changes(places, found) if facts.cluster else Mons(placed=found)
     )
@@ -105,7 +112,8 @@ def _mons_of_new_cluster(places: Places) -> Mons:
         mon = places.place(name, found)
         if mon is None:
             why = (_too_few_hosts_reason(places.spec, len(found)), *places.excluded(found, ()))
-            return Mons(blocked=places.unlabelled() or why)
+            zones = mon_spreading.missing_host_reasons(places.zones, found)
+            return Mons(blocked=(*zones, *(places.unlabelled() or why)))
         found.append(_reuse_earlier_address(places, mon))
     stray = (*_stray_mon_reasons(places, found), *_mixed_family_reasons(places.spec, found))
     if stray:
@@ -165,6 +173,7 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
         return Mons(placed=members)  # a monmap that cannot be read is not changed
     judge = mon_faults.Judge(spec=spec, facts=facts, evicted=places.evicted)
     faults = judge.faults(members)
+    faults = {**faults, **mon_spreading.misplaced(places.zones, members, faults)}
     seats = Seats(members=members, quorum=_expected_quorum(facts, members, faults), faults=faults)
     names = iter(host_choice.next_daemon_ids(2 * MOST_MONS, _used_ids(facts, members)))
     begun = _unjoined_mons(facts, members)
@@ -188,7 +197,10 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
     why = places.unlabelled() if stuck else ()
     blocked = (_too_few_hosts_reason(spec, len(members) + len(added)),) if short and not why else ()
     if stuck and not why:
-        why = places.excluded((*members, *added), places.members)
+        why = (
+            *mon_spreading.missing_host_reasons(places.zones, (*seats.good, *added)),
+            *places.excluded((*members, *added), places.members),
+        )
     return Mons(
         placed=spoken,
         readdressed=tuple(mon for mon in spoken if mon not in staying),
@@ -261,9 +273,9 @@ def _place_next_mon(
     """
     kept = [mon for mon in seats.members if not _frees_its_host(places, seats, mon)]
     for name, host in unjoined_mons:
-        if found := places.place(name, kept, places.members, only=host):
+        if found := places.place(name, kept, places.members, host, seats.faults):
             return found
-    found = places.place("", kept, places.members)
+    found = places.place("", kept, places.members, leaving=seats.faults)
     return replace(found, name=next(names)) if found else None
 
 

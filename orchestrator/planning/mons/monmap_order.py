@@ -131,10 +131,13 @@ def _mon_to_remove(seats: Seats) -> PlacedMon:
     """The mon to remove first.
 
     Mons with a fault are removed first, then mons that are out of quorum, then mons that share
-    their host, and then the newest mon.
+    their host, and then the newest mon. If a new mon has just joined a zone, a faulty mon of that
+    zone goes before other faulty mons.
     """
     faulty = [mon for mon in seats.members if mon.name in seats.faults]
-    candidates = faulty or list(seats.members)
+    newest = max(seats.members, key=lambda mon: (len(mon.name), mon.name))
+    replaced = [mon for mon in faulty if mon.zone and mon.zone == newest.zone]
+    candidates = replaced or faulty or list(seats.members)
     hosts = [mon.host for mon in seats.members]
 
     def order(mon: PlacedMon) -> tuple[bool, bool, tuple[int, str]]:

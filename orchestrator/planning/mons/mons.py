@@ -344,10 +344,12 @@ def _target(mons: Mons, mon: PlacedMon) -> PlacedDaemon:
 
 
 def mon_record(mon: PlacedMon, limits: DaemonResources = UNLIMITED) -> str:
-    """The hash of a mon's configuration: its name, its address and its resources.
+    """The hash of a mon's configuration: its name, address, location and resources.
 
     The ports are not included: they are in the monmap, and a mon follows the monmap by itself. The
     IP of a Kubernetes Service is not included either.
     """
     address = {} if mon.served else {"address": mon.address}
-    return config_hash(type="mon", id=mon.name, **address, **resources.config_hash_fields(limits))
+    location = {"location": mon.location} if mon.location else {}
+    fields = {**address, **location, **resources.config_hash_fields(limits)}
+    return config_hash(type="mon", id=mon.name, **fields)

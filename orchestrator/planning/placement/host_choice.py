@@ -6,6 +6,8 @@ others a score (host_rules.py). The next daemon goes to the host with the fewest
 type. If several hosts have the same number, the highest score decides. After that, mgrs prefer the
 hosts of mons. Finally, the order in the inventory decides. So the same input always gives the same
 result.
+
+In a stretch cluster, the site with the fewest daemons of the type comes before all that.
 """
 
 from collections.abc import Callable, Collection, Sequence
@@ -68,6 +70,7 @@ def _best_host(
     return min(
         candidates,
         key=lambda host: (
+            rules.daemons_in_site(host, chosen_hosts),
             _daemon_count(host, chosen_hosts, load),
             -scores[host.name],
             rules.is_unusual(host),

@@ -6,11 +6,12 @@ with NoExecute. Rook would also move a daemon for such reasons. A group with a n
 such as `ceph_osd` instead of `osds`, restricts only new daemons.
 """
 
+import math
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 
-from orchestrator.model import inventory_groups, retirement
+from orchestrator.model import inventory_groups, mon_zones, retirement
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.inventory_groups import GROUPS
 from orchestrator.model.plan import Reason
@@ -83,6 +84,18 @@ class Rules:
         if self.kind is not DaemonType.MGR or self.group or self.alike:
             return False
         return bool(inventory_groups.exclusion_message(host, self._mon_groups))
+
+    def daemons_in_site(self, host: Host, added: Sequence[Host]) -> float:
+        """How many daemons of this type the host's site has. It is 0 unless the cluster stretches.
+
+        A site without data is the last choice. Mons have their own rules for zones.
+        """
+        zones = mon_zones.of_stretch_cluster(self.spec)
+        if zones is None or self.kind is DaemonType.MON:
+            return 0
+        site, there = zones.of(host.labels), (at for at, _ in self.facts.daemons(self.kind))
+        count = sum(zones.of(one.labels) == site for one in (*there, *added))
+        return count if site in zones.with_data else math.inf
 
     @cached_property
     def _mon_groups(self) -> tuple[str, ...]:
@@ -201,6 +214,10 @@ def osd_refusal(spec: CephClusterSpec, host: Host) -> str:
     Both placements, `osd` and `prepareosd`, must allow the host. Pod affinities and spread
     constraints are ignored, because an OSD must be where its disk is.
     """
+    zones = mon_zones.of_stretch_cluster(spec)
+    if zones and zones.of(host.labels) not in zones.with_data:
+        sites = " or ".join(zones.with_data)
+        return f"a stretch cluster has OSDs only where {zones.label} is {sites}"
     always = spec.storage.schedule_always
     taints = [one for one in host.taints if not (always and one.key == UNSCHEDULABLE)]
     for name, placement in (

@@ -168,12 +168,17 @@ def run_queries(
 
 
 def from_mon(view: MonView) -> dict[str, Any]:
-    members = [{"name": m.name, "rank": m.rank, "addrs": list(m.addrs)} for m in view.members]
+    members = [
+        {"name": one.name, "rank": one.rank, "addrs": list(one.addrs)}
+        | ({"location": one.location} if one.location else {})
+        for one in view.members
+    ]
     return {
         "fsid": view.fsid,
         "quorum_names": view.quorum_names,
         "mons": members,
         **({"ciphers": list(view.ciphers)} if view.ciphers else {}),
+        **({"tiebreaker": view.tiebreaker} if view.tiebreaker else {}),
     }
 
 

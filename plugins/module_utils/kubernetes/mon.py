@@ -109,8 +109,9 @@ def deployment(
     mounted = [*kubernetes_pod.mounts(KEYRING), {"name": _DATA, "mountPath": data}]
     arguments = _arguments(cluster, mon, fsid, address)
     home = f"{cluster.data_dir}/mon-{mon}"
+    variables = daemon.get("environment") or {}
     pod = {
-        **kubernetes_scheduling.placement(cluster, "mon"),
+        **kubernetes_scheduling.mon_placement(cluster, variables.get("CEPH_ARGS", "")),
         **kubernetes_pod.network(cluster),
         **kubernetes_scheduling.priority(cluster, "mon"),
         "serviceAccountName": "rook-ceph-default",
@@ -134,6 +135,10 @@ def deployment(
         "containers": [
             {
                 **kubernetes_pod.container(cluster, "mon", mounted),
+                "env": [
+                    *kubernetes_pod.environment(cluster),
+                    *({"name": name, "value": value} for name, value in variables.items()),
+                ],
                 "command": ["ceph-mon"],
                 "args": [
                     *arguments,

@@ -374,6 +374,8 @@ def _type_specific_settings(cluster: Cluster, kind: str) -> Object:
     hours = cluster.section("storage").get("flappingRestartIntervalHours")
     if kind == "osd" and hours:
         found["flapping"] = hours
+    if kind == "mon" and section.get("stretchCluster"):
+        found["arbiter"] = dict(cluster.section("placement", "arbiter"))
     if kind == "mgr":
         found["several"] = cluster.count("mgr", 1) > 1
         found["network"] = section.get("hostNetwork")

@@ -18,6 +18,8 @@ if TYPE_CHECKING:
 
     Object = dict[str, Any]
 
+_ARBITER = "arbiter"
+_ZONE = "topology.kubernetes.io/zone"
 _UNREACHABLE = {
     "key": "node.kubernetes.io/unreachable",
     "operator": "Exists",
@@ -37,7 +39,8 @@ def placement(cluster: Cluster, daemon_type: str) -> Object:
     combined from both.
     """
     found = cluster.section("placement")
-    general, own = found.get("all") or {}, found.get(daemon_type) or {}
+    general = {} if daemon_type == _ARBITER else found.get("all") or {}
+    own = found.get(daemon_type) or {}
     merged = {**general, **{name: value for name, value in own.items() if value}}
     tolerations = [*(general.get("tolerations") or []), *(own.get("tolerations") or [])]
     affinity = {
@@ -51,6 +54,17 @@ def placement(cluster: Cluster, daemon_type: str) -> Object:
         **({"tolerations": tolerations} if tolerations else {}),
         **({"topologySpreadConstraints": spread} if spread else {}),
     }
+
+
+def mon_placement(cluster: Cluster, arguments: str) -> Object:
+    """Return the placement of a mon. `arguments` may end with its location, such as `zone=a`.
+
+    The tiebreaker of a stretch cluster has its own placement, if the manifest has one for it.
+    """
+    zones = cluster.section("mon", "stretchCluster").get("zones") or ()
+    arbiters = (str(one["name"]).replace(".", "-") for one in zones if one.get(_ARBITER))
+    own = arguments.rpartition("=")[2] in arbiters and _ARBITER in cluster.section("placement")
+    return placement(cluster, _ARBITER if own else "mon")
 
 
 def with_fast_eviction(placement: Object) -> Object:
@@ -93,6 +107,11 @@ def with_anti_affinity(
         if required
         else {liked: [*(own.get(liked) or []), {"weight": 50, "podAffinityTerm": term}]}
     )
+    stretch = cluster.section("mon", "stretchCluster")
+    if stretch and daemon_type != "mon":  # a standby in the other site survives the loss of a site
+        site = {**term, "topologyKey": stretch.get("failureDomainLabel") or _ZONE}
+        earlier = more.get(liked) or own.get(liked) or []
+        more[liked] = [*earlier, {"weight": 100, "podAffinityTerm": site}]
     return {**spec, "affinity": {**affinity, "podAntiAffinity": {**own, **more}}}
 
 

@@ -44,6 +44,7 @@ class Member:
     name: str
     rank: int
     addrs: tuple[str, ...]
+    location: str = ""
 
     @property
     def address(self) -> str:
@@ -66,6 +67,7 @@ class MonView:
     quorum: tuple[int, ...] = ()
     modified: str = ""
     ciphers: tuple[str, ...] = ()
+    tiebreaker: str = ""
 
     @property
     def leads(self) -> bool:
@@ -120,7 +122,19 @@ def parse_status(status: dict[str, Any]) -> MonView:
         quorum=tuple(status.get("quorum") or ()),
         modified=str(monmap.get("modified", "")),
         ciphers=tuple(cephx_keys.accepted_types(monmap)),
+        tiebreaker=str(monmap.get("tiebreaker_mon") or "") if monmap.get("stretch_mode") else "",
     )
+
+
+def location_of(mon: dict[str, Any]) -> str:
+    """Return the CRUSH location of a mon in the monmap, such as `zone=a`, or "".
+
+    Ceph 20 prints a list of pairs. Older releases print a text such as `{zone=a}`.
+    """
+    found = mon.get("crush_location") or ""
+    if isinstance(found, list):
+        return ",".join(f"{one['key']}={one['val']}" for one in found)
+    return str(found).strip("{}")
 
 
 def _member(mon: dict[str, Any]) -> Member:
@@ -131,6 +145,7 @@ def _member(mon: dict[str, Any]) -> Member:
         name=str(mon.get("name", "")),
         rank=int(mon.get("rank", -1)),
         addrs=addrs or ((str(legacy),) if legacy else ()),
+        location=location_of(mon),
     )
 
 

@@ -74,6 +74,9 @@ argument_specs:
           resources:
             description: Its resource limits, as documented for the module ceph_systemd_daemon.
             type: dict
+          environment:
+            description: Variables for its process. In a stretch cluster, C(CEPH_ARGS) has its location.
+            type: dict
       mon_new_cluster:
         description:
           - Whether the mons form a new cluster. This fails if one of them has been in a quorum.

@@ -10,7 +10,7 @@ from tests.fakes import facts
 
 CLAIM = {"metadata": {"name": "data"}, "spec": {"storageClassName": "fast"}}
 SET = {"name": "set1", "count": 3, "volumeClaimTemplates": [CLAIM]}
-ZONES = [{"name": name, "arbiter": name == "a"} for name in "abc"]
+ZONES = [{"name": name, "arbiter": name == "a", "volumeClaimTemplate": CLAIM} for name in "abc"]
 
 
 def in_pods():
@@ -20,8 +20,11 @@ def in_pods():
 
 ASKED = [
     ({"mon": {"count": 3, "volumeClaimTemplate": CLAIM}}, "spec.mon.volumeClaimTemplate"),
-    ({"mon": {"count": 3, "stretchCluster": {"zones": ZONES}}}, "spec.mon.stretchCluster"),
-    ({"mon": {"count": 3, "zones": ZONES}}, "spec.mon.zones"),
+    (
+        {"mon": {"count": 3, "stretchCluster": {"zones": ZONES}}},
+        "spec.mon.stretchCluster.zones[].volumeClaimTemplate",
+    ),
+    ({"mon": {"count": 3, "zones": ZONES}}, "spec.mon.zones[].volumeClaimTemplate"),
     ({"storage": {"storageClassDeviceSets": [SET]}}, "spec.storage.storageClassDeviceSets"),
     ({"storage": {"volumeClaimTemplates": [CLAIM]}}, "spec.storage.volumeClaimTemplates"),
     (

@@ -172,3 +172,8 @@ def test_the_store_is_opened_as_cephs_own_user(monkeypatch: pytest.MonkeyPatch) 
     assert extract[:7] == ["ceph-mon", "--id", "a", "--setuser", "ceph", "--setgroup", "ceph"]
     assert "--log-flush-on-exit=true" in extract
     assert show[0] == "monmaptool"
+
+
+@pytest.mark.parametrize("printed", ["{zone=a}", [{"key": "zone", "val": "a"}]])
+def test_the_location_of_a_mon_is_read_in_both_forms(printed):
+    assert monmap.location_of({"crush_location": printed}) == "zone=a"

@@ -1,0 +1,64 @@
+"""The zones over which `spec.mon` spreads the mons: `zones`, or those of a stretch cluster."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+
+from orchestrator.model.spec import CephClusterSpec
+
+TOPOLOGY_LABELS: Mapping[str, str] = {
+    "region": "topology.kubernetes.io/region",
+    "zone": "topology.kubernetes.io/zone",
+    **{
+        level: f"topology.rook.io/{level}"
+        for level in ("datacenter", "room", "pod", "pdu", "row", "rack", "chassis")
+    },
+}
+"""CRUSH levels above a host, widest first, and the label that names the bucket of each level."""
+
+DEFAULT_LABEL = TOPOLOGY_LABELS["zone"]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Zones:
+    """The zones that the manifest names.
+
+    - `label`: the label of a host whose value is its zone
+    - `seats`: the most mons that each zone may have
+    - `arbiter`: the zone of the tiebreaker mon; empty unless this is a stretch cluster
+    """
+
+    label: str
+    seats: Mapping[str, int]
+    arbiter: str = ""
+
+    @property
+    def level(self) -> str:
+        """The type of the zones' buckets in the CRUSH map, such as `zone` or `datacenter`."""
+        return self.label.rpartition("/")[2]
+
+    @property
+    def with_data(self) -> tuple[str, ...]:
+        return tuple(name for name in self.seats if name != self.arbiter)
+
+    def of(self, labels: Mapping[str, str]) -> str:
+        return labels.get(self.label, "")
+
+
+def from_spec(spec: CephClusterSpec) -> Zones | None:
+    mon, stretch = spec.mon, spec.mon.stretch_cluster
+    if stretch and stretch.zones:
+        arbiter = next(zone.name for zone in stretch.zones if zone.arbiter)
+        seats = {arbiter: 1} | {
+            one.name: mon.count // 2 for one in stretch.zones if not one.arbiter
+        }
+        label = stretch.failure_domain_label or DEFAULT_LABEL
+        return Zones(label=label, seats=seats, arbiter=arbiter)
+    if not mon.zones:
+        return None
+    seats = {zone.name: -(-mon.count // len(mon.zones)) for zone in mon.zones}
+    return Zones(label=mon.failure_domain_label or DEFAULT_LABEL, seats=seats)
+
+
+def of_stretch_cluster(spec: CephClusterSpec) -> Zones | None:
+    zones = from_spec(spec)
+    return zones if zones and zones.arbiter else None

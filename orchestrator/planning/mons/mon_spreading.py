@@ -1,0 +1,82 @@
+"""Spreads mons over the zones of `spec.mon.zones` or `spec.mon.stretchCluster`."""
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+
+from orchestrator.model import mon_zones
+from orchestrator.model.facts import Facts, Host
+from orchestrator.model.mon_zones import Zones
+from orchestrator.model.plan import PlacedMon, Reason
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.planning.crush.crush_names import crush_name
+from orchestrator.planning.placement import placing
+
+ARBITER = "arbiter"
+"""The key in `spec.placement` for the tiebreaker mon."""
+
+
+def with_zone(zones: Zones | None, facts: Facts, mon: PlacedMon) -> PlacedMon:
+    """The mon with its zone. The monmap decides, and then the label of the mon's host."""
+    if zones is None:
+        return mon
+    host = facts.hosts.get(mon.host) if mon.host else None
+    listed = {one.name: one.location for one in facts.cluster.mons} if facts.cluster else {}
+    by_location = {_location(zones, zone): zone for zone in zones.seats}
+    zone = by_location.get(listed.get(mon.name, "")) or (zones.of(host.labels) if host else "")
+    in_stretch = zones.arbiter and zone in zones.seats
+    return replace(mon, zone=zone, location=_location(zones, zone) if in_stretch else "")
+
+
+def _location(zones: Zones, zone: str) -> str:
+    return f"{zones.level}={crush_name(zone)}"
+
+
+def open_zones(zones: Zones, mons: Sequence[PlacedMon]) -> list[str]:
+    """The zones that may get one more mon. Those with the fewest mons come first."""
+    taken = Counter(mon.zone for mon in mons)
+    free = (zone for zone, seats in zones.seats.items() if taken[zone] < seats)
+    return sorted(free, key=lambda zone: taken[zone])
+
+
+def misplaced(
+    zones: Zones | None, mons: Sequence[PlacedMon], faults: Mapping[str, str]
+) -> dict[str, str]:
+    """For each mon that must move to another zone, the reason. Older mons stay.
+
+    Mons with other faults are skipped, and so are mons whose zone is unknown.
+    """
+    found: dict[str, str] = {}
+    taken: Counter[str] = Counter()
+    for mon in sorted(mons, key=lambda mon: (len(mon.name), mon.name)):
+        if zones is None or mon.name in faults or not (mon.zone or mon.host):
+            continue
+        taken[mon.zone] += 1
+        if mon.zone not in zones.seats:
+            found[mon.name] = f"its host is in none of the zones {', '.join(zones.seats)}"
+        elif taken[mon.zone] > zones.seats[mon.zone]:
+            found[mon.name] = f"zone {mon.zone} has more than {zones.seats[mon.zone]} mon(s)"
+    return found
+
+
+def spec_for_host(spec: CephClusterSpec, host: Host) -> CephClusterSpec:
+    """The spec by which a mon is placed on this host.
+
+    In the arbiter's zone, `placement.arbiter` replaces `placement.mon` and `placement.all`.
+    """
+    zones = mon_zones.of_stretch_cluster(spec)
+    if not (zones and ARBITER in spec.placement and zones.of(host.labels) == zones.arbiter):
+        return spec
+    own = {**spec.placement, placing.ALL: placing.NONE, "mon": spec.placement[ARBITER]}
+    return spec.model_copy(update={"placement": own})
+
+
+def missing_host_reasons(zones: Zones | None, mons: Sequence[PlacedMon]) -> tuple[Reason, ...]:
+    """Names the zones that need one more host for a mon."""
+    if zones is None or not (free := open_zones(zones, mons)):
+        return ()
+    text = (
+        f"no host is free for a mon in zone {' or '.join(free)}; add a host with the label "
+        f"{zones.label}={free[0]}"
+    )
+    return (Reason(code="MonZone", message=text),)

@@ -1,0 +1,119 @@
+"""Decides when Ceph's stretch mode is turned on.
+
+In stretch mode each pool has two copies in each of two sites, and the cluster goes on if one site
+fails. Turning it on gives all pools a new CRUSH rule. So we do that only while no user has a pool,
+and no pool is made before.
+"""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from orchestrator.model import mon_zones
+from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.mon_zones import Zones
+from orchestrator.model.plan import Action, Change, ObjectStep, Plan, Reason
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.planning.crush import topology
+from orchestrator.planning.crush.crush_names import crush_name
+
+RULE = "default_stretch_cluster_rule"
+COPIES_IN_ZONE = 2
+_POOLS_OF_MGR = (".mgr", "device_health_metrics")
+
+NOT_IN_MANIFEST = Reason(
+    code="StretchNotInManifest",
+    message="Ceph is in stretch mode, but the manifest has no spec.mon.stretchCluster; add it, "
+    "because a new mon cannot join without its zone",
+)
+HAS_POOLS = Reason(
+    code="StretchHasPools",
+    message="stretch mode is not turned on, because the cluster has pools and all their data would "
+    "move. The mons are spread over the zones. Turn it on yourself with "
+    "`ceph mon enable_stretch_mode`",
+)
+
+
+def holds_resources(spec: CephClusterSpec, facts: Facts) -> bool:
+    """Whether pools and all other child resources must wait for stretch mode."""
+    cluster = facts.cluster
+    is_too_late = cluster is not None and bool(cluster.tiebreaker or _has_pools_of_users(cluster))
+    return mon_zones.of_stretch_cluster(spec) is not None and not is_too_late
+
+
+def _has_pools_of_users(cluster: Cluster) -> bool:
+    return any(pool.name not in _POOLS_OF_MGR for pool in cluster.pools or ())
+
+
+def add_to_plan(spec: CephClusterSpec, plan: Plan, facts: Facts) -> Plan:
+    zones, cluster = mon_zones.of_stretch_cluster(spec), facts.cluster
+    if cluster and cluster.tiebreaker:
+        return plan if zones else replace(plan, notices=(*plan.notices, NOT_IN_MANIFEST))
+    if zones is None or plan.admin_host is None:
+        return plan
+    if not holds_resources(spec, facts):
+        return replace(plan, blocked=(*plan.blocked, HAS_POOLS))
+    missing = next(_missing_conditions(spec, zones, plan, cluster), "")
+    if not missing:
+        return replace(plan, steps=(*plan.steps, _step(spec, zones, plan)))
+    text = f"stretch mode is turned on, and pools are made, when {missing}"
+    if plan.steps:
+        return replace(plan, notices=(*plan.notices, Reason(code="StretchWaits", message=text)))
+    return replace(plan, blocked=(*plan.blocked, Reason(code="StretchWaits", message=text)))
+
+
+def _missing_conditions(
+    spec: CephClusterSpec, zones: Zones, plan: Plan, cluster: Cluster | None
+) -> Iterator[str]:
+    if cluster is None or cluster.pools is None:
+        yield "the mons and OSDs run"
+        return
+    seats = sorted(zone for zone, count in zones.seats.items() for _ in range(count))
+    names = {mon.name for mon in plan.mons}
+    if sorted(mon.zone for mon in plan.mons) != seats or names != set(cluster.quorum_names):
+        yield f"the mons in quorum are in these zones: {', '.join(seats)}"
+    buckets = {above.get(zones.level, "") for above in cluster.crush_hosts.values()}
+    if others := sorted(buckets - {crush_name(zone) for zone in zones.with_data}):
+        where = f"{zones.level} {others[0]}" if others[0] else f"no {zones.level}"
+        yield f"all OSDs are in the zones {' and '.join(zones.with_data)}; some are in {where}"
+    below = _level_in_zone(spec)
+    for zone in zones.with_data:
+        if len(_places_for_copies(cluster, zones.level, zone, below)) < COPIES_IN_ZONE:
+            yield f"zone {zone} has OSDs that are up for two copies, each in another {below}"
+
+
+def _level_in_zone(spec: CephClusterSpec) -> str:
+    stretch = spec.mon.stretch_cluster
+    return (stretch.sub_failure_domain if stretch else "") or "host"
+
+
+def _places_for_copies(cluster: Cluster, level: str, zone: str, below: str) -> set[str]:
+    """The buckets of the type `below` that have a working OSD in the zone."""
+    places = (
+        {**cluster.crush_hosts.get(osd.host, {}), "host": osd.host, "osd": str(osd.id)}
+        for osd in cluster.osds
+        if osd.up and osd.in_
+    )
+    return {one[below] for one in places if one.get(level) == crush_name(zone) and below in one}
+
+
+def _step(spec: CephClusterSpec, zones: Zones, plan: Plan) -> ObjectStep:
+    assert plan.admin_host is not None  # noqa: S101 - the caller has checked it
+    tiebreaker = next(mon.name for mon in plan.mons if mon.zone == zones.arbiter)
+    reason = (
+        f"each pool gets two copies in each of the zones {' and '.join(zones.with_data)}; "
+        f"mon.{tiebreaker} is the tiebreaker"
+    )
+    variables = {
+        "stretch_locations": {mon.name: mon.location for mon in plan.mons},
+        "stretch_tiebreaker": tiebreaker,
+        "stretch_rule": RULE,
+        "stretch_root": topology.root(spec),
+        "stretch_sub_failure_domain": _level_in_zone(spec),
+    }
+    return ObjectStep(
+        changes=(Change(action=Action.SET, subject="stretch mode", reason=reason),),
+        fsid=plan.fsid,
+        mons=plan.mons,
+        admin_host=plan.admin_host,
+        roles={"stretch": variables},
+    )

@@ -1,0 +1,12 @@
+---
+galaxy_info:
+  role_name: stretch
+  author: The ceph-orchestrator authors
+  description: Turns on the stretch mode of a Ceph cluster
+  license: Apache-2.0
+  min_ansible_version: "2.16"
+  platforms:
+    - name: Debian
+      versions: [bookworm, trixie, forky]
+  galaxy_tags: [ceph, storage]
+dependencies: []

@@ -1,0 +1,77 @@
+"""The stretch cluster of docs/stretch.md on hosts. The tests follow each other."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from functools import partial
+
+import pytest
+import yaml
+
+from tests import guides
+from tests.applications import witness
+from tests.e2e.retirement import ask
+from tests.e2e.site import Site, checked, thrown_away
+from tests.faults import hosts
+from tests.faults.cluster import until_ceph_warns
+
+pytestmark = pytest.mark.long
+
+DISK = {"name": "/dev/disk/by-id/lab-disk-a"}
+ZONES = {"ceph-1": "b", "ceph-2": "b", "ceph-3": "c", "ceph-4": "c", "ceph-5": "a", "ceph-6": "a"}
+
+
+@pytest.fixture(scope="module")
+def stretched() -> Iterator[Site]:
+    with thrown_away("stretch", "--hosts", str(len(ZONES)), "--disks", "1") as lab:
+        inventory = yaml.safe_load(lab.inventory.read_text())
+        del inventory["all"]["children"]
+        for name, zone in ZONES.items():
+            inventory["all"]["hosts"][name]["ceph_labels"] = {"topology.kubernetes.io/zone": zone}
+        lab.inventory.write_text(yaml.safe_dump(inventory))
+
+        cluster, pool = guides.manifests("stretch.md")
+        for_lab = yaml.safe_load(lab.manifest.read_text())["spec"]
+        cluster["spec"] |= {name: for_lab[name] for name in ("cephConfig", "healthCheck")}
+        cluster["spec"]["storage"] = {"useAllNodes": True, "devices": [DISK]}  # a loop device
+        site = replace(lab, manifest=lab.folder / "stretched.yaml")
+        site.manifest.write_text(yaml.safe_dump_all([cluster, pool]))
+        checked(site.orchestrator("run", "--timeout", "300"))
+        yield site
+
+
+def mon_zones(site: Site) -> tuple[str, dict[str, str]]:
+    monmap = site.ceph("mon", "dump")
+    zones = {one["name"]: one["crush_location"][0]["val"] for one in monmap["mons"]}
+    return monmap["tiebreaker_mon"], zones
+
+
+def test_mons_mgrs_and_copies_are_in_both_sites(stretched: Site) -> None:
+    stretched.healthy(300)
+    assert mon_zones(stretched) == ("a", {"a": "a", "b": "b", "c": "c", "d": "b", "e": "c"})
+    assert {ZONES[one["hostname"]] for one in stretched.ceph("mgr", "metadata")} == {"b", "c"}
+    osds = {one["id"]: ZONES[one["hostname"]] for one in stretched.ceph("osd", "metadata")}
+    copies = stretched.ceph("osd", "map", "images", "any")["acting"]
+    assert sorted(osds[one] for one in copies) == sorted(osds.values()) == ["b", "b", "c", "c"]
+    assert checked(stretched.orchestrator("plan")).strip() == "rook-ceph/stretched: nothing to do"
+
+
+def test_no_write_is_lost_while_a_site_is_off(stretched: Site, record_property) -> None:
+    before = mon_zones(stretched)
+    with witness.writing(partial(stretched.ssh, "ceph-1"), "images") as client:
+        with hosts.power_cut(stretched, "ceph-3", "ceph-4"):
+            until_ceph_warns(stretched, "DEGRADED_STRETCH_MODE")
+            client.wait_for_a_write()
+            assert stretched.orchestrator("run", "--timeout", "5").code == 3  # two hosts are off
+            assert mon_zones(stretched) == before
+        checked(stretched.orchestrator("run", "--timeout", "300"))
+        stretched.healthy(600)
+    record_property("longest_pause", client.longest_pause)
+    assert mon_zones(stretched) == before
+
+
+def test_the_tiebreaker_moves_within_its_zone(stretched: Site) -> None:
+    checked(ask(stretched, "host drain ceph-5 --yes --wait"))
+    tiebreaker, zones = mon_zones(stretched)
+    assert (tiebreaker, zones["f"], "a" in zones) == ("f", "a", False)
+    assert stretched.ceph("mon", "metadata", "f")["hostname"] == "ceph-6"
+    stretched.healthy(300)

@@ -1,0 +1,121 @@
+"""Mons by zones, and when stretch mode is turned on."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator import planning
+from orchestrator.kinds.pools import crush_steps
+from orchestrator.kinds.pools.spec import PoolSpec, Replicated
+from orchestrator.model.facts import CrushRule, Facts, Osd, Pool, Taint
+from orchestrator.model.plan import PlacedMon, Plan
+from orchestrator.planning import stretch
+from orchestrator.planning.mons import mon_places
+from orchestrator.planning.mons.monmap_order import Add
+from tests.fakes import clusters, facts
+
+LABEL = "topology.kubernetes.io/zone"
+SITES = [{"name": "x", "arbiter": True}, {"name": "y"}, {"name": "z"}]
+TAINT = {"key": "control-plane", "operator": "Exists"}
+
+
+def stretched(count=5, **more):
+    return clusters.cluster(mon={"count": count, "stretchCluster": {"zones": SITES}}, **more).spec
+
+
+def labelled(zones, start=None):
+    """Hosts store-a, store-b and so on, one for each letter of `zones`."""
+    known = start.hosts if start else {}
+    names = (f"store-{letter}" for letter in "abcdefgh")
+    found = (
+        replace(known.get(name) or facts.host(name), labels={LABEL: zone})
+        for name, zone in zip(names, zones, strict=False)
+    )
+    return facts.changed(start or Facts(hosts={}), *found)
+
+
+def test_a_new_cluster_gets_one_tiebreaker_and_two_mons_in_each_site():
+    plan = planning.plan(stretched(), labelled("yyyzzxx"))
+    assert [(mon.host[-1], mon.location) for mon in plan.mons] == [
+        ("f", "zone=x"),
+        ("a", "zone=y"),
+        ("d", "zone=z"),
+        ("b", "zone=y"),
+        ("e", "zone=z"),
+    ]
+
+
+def test_a_site_with_too_few_hosts_is_named():
+    plan = planning.plan(stretched(), labelled("yyyzx"))
+    assert plan.steps == ()
+    assert plan.blocked[0].message == (
+        f"no host is free for a mon in zone z; add a host with the label {LABEL}=z"
+    )
+
+
+def test_only_the_tiebreaker_uses_the_placement_of_the_arbiter():
+    found = labelled("yzx")
+    taints = (Taint(key="control-plane", effect="NoSchedule"),)
+    found = facts.changed(found, replace(found.hosts["store-c"], taints=taints))
+    assert planning.plan(stretched(3), found).mons == ()
+    tolerant = stretched(3, placement={"arbiter": {"tolerations": [TAINT]}})
+    assert planning.plan(tolerant, found).mons[0].host == "store-c"
+
+
+def test_a_second_mon_of_a_zone_moves_to_the_zone_without_one():
+    spec = clusters.cluster(mon={"zones": [{"name": name} for name in "xyz"]}).spec
+    moves = mon_places.of_existing_cluster(spec, labelled("xxyxz", facts.healthy())).moves
+    assert [(isinstance(one, Add), one.mon.host) for one in moves] == [
+        (True, "store-e"),
+        (False, "store-b"),
+    ]
+    assert moves[0].mon.location == ""
+
+
+def ready(osd_zones="yyzz", **view):
+    osds = [Osd(id=n, uuid="", up=True, in_=True, host=f"h{n}") for n in range(len(osd_zones))]
+    above = {osd.host: {"zone": zone} for osd, zone in zip(osds, osd_zones, strict=True)}
+    return Facts(
+        hosts={}, cluster=facts.view(osds=osds, crush_hosts=above, **{"pools": (), **view})
+    )
+
+
+def planned(found):
+    mons = tuple(
+        PlacedMon(name=name, host="store-a", address="", zone=zone, location=f"zone={zone}")
+        for name, zone in zip("abc", "yxz", strict=True)
+    )
+    return stretch.add_to_plan(stretched(3), Plan(mons=mons, admin_host="store-a"), found)
+
+
+def test_stretch_mode_is_turned_on_when_both_sites_have_osds():
+    (step,) = planned(ready()).steps
+    assert step.roles["stretch"]["stretch_tiebreaker"] == "b"
+    assert stretch.holds_resources(stretched(), ready())
+    assert planned(ready(tiebreaker="b")).steps == ()
+    assert not stretch.holds_resources(stretched(), ready(tiebreaker="b"))
+
+
+@pytest.mark.parametrize(
+    ("found", "words"),
+    [
+        (ready("yyz"), "zone z has OSDs that are up for two copies, each in another host"),
+        (ready("yyzzx"), "some are in zone x"),
+        (ready(quorum_names=("a", "b")), "the mons in quorum are in these zones: x, y, z"),
+        (ready(pools=None), "the mons and OSDs run"),
+        (ready(pools=(Pool(id=1, name="data"),)), "all their data would move"),
+    ],
+)
+def test_otherwise_the_plan_says_what_is_missing(found, words):
+    plan = planned(found)
+    assert plan.steps == ()
+    assert words in plan.blocked[0].message
+
+
+def test_a_pool_gets_two_copies_in_each_site_whatever_its_failure_domain():
+    steps = ("take default", "choose firstn 0 type zone", "chooseleaf firstn 2 type osd", "emit")
+    rule = CrushRule(name=stretch.RULE, failure_domain="zone", steps=steps)
+    spec = PoolSpec(replicated=Replicated(size=4))
+    cluster = facts.view(crush_rules=(rule,), tiebreaker="a")
+    assert crush_steps.rule_steps(crush_steps.in_stretch_mode(spec, cluster)) == steps
+    assert crush_steps.in_stretch_mode(spec, replace(cluster, tiebreaker="")) is spec
