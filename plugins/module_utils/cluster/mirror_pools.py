@@ -176,7 +176,9 @@ class _Peers(mirror_steps.Peers):
         """rbd-mirror deletes each copy whose image the peer lacks, such as a rebuilt cluster."""
         ours = self.record.listed("peers")
         known = {self.record.values.get("last_site"), *(one["site"] for one in ours)}
-        if sites <= known or set(self.uuids()) - {one["uuid"] for one in ours}:
+        # A peer's daemon lists itself as tx-only. We receive nothing from such a peer yet.
+        sending = {one["uuid"] for one in self._listed() if one.get("direction") != "tx-only"}
+        if sites <= known or sending - {one["uuid"] for one in ours}:
             return  # beside a peer of somebody else, Ceph imports only that peer's token
         if copy := next(_copies(self.name), None):
             raise HostError(

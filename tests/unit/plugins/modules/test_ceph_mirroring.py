@@ -142,7 +142,9 @@ def test_a_bad_token_is_named_by_its_secret_and_removes_no_peer(run, rbd, record
     assert (words in message, given["token"] in message, rbd.changes) == (True, False, [])
 
 
-def test_copies_are_not_given_to_another_peer(run, rbd, records):
+@pytest.mark.parametrize("listed", [[], [{"uuid": "rebuilt", "direction": "tx-only"}]])
+def test_copies_are_not_given_to_another_peer(run, rbd, records, listed):
+    rbd.info["peers"] += listed
     records[f"mirroring/{IMAGES}"], rbd.images = {**OURS, "peers": [PEER]}, [{"name": "disk"}]
     message = with_peer(run, token=token(fsid="rebuilt"))["msg"]
     assert ("would delete copies such as images/disk" in message, rbd.changes) == (True, [])
