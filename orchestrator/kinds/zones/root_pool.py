@@ -6,9 +6,10 @@ from orchestrator.kinds.object_stores import zone_pools
 from orchestrator.kinds.pools import owners
 from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.pools.spec import PoolSpec, Replicated
-from orchestrator.model.facts import Facts
+from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import ObjectPlan
+from orchestrator.planning import stretch
 
 _COPIES = 3
 
@@ -23,13 +24,20 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 
 
 def _settings(wanted: Objects, facts: Facts) -> PoolSpec:
-    """The first `metadataPool` of a zone or store. Without one, as safe as the OSDs allow."""
+    """The first `metadataPool` of a zone or store. Without one, Ceph's default size."""
     for one in (*wanted.of(sites.ZONE), *wanted.of(stores.KIND)):
         if described := dict(zone_pools.pools_in_spec(one.spec)).get("metadataPool"):
             return described
     if facts.cluster is None:
         return PoolSpec(replicated=Replicated(size=_COPIES))
     hosts = [osd.host for osd in facts.cluster.osds if osd.in_]
-    copies = Replicated(size=max(1, min(_COPIES, len(hosts))), require_safe_replica_size=False)
+    copies = Replicated(size=_default_size(facts.cluster), require_safe_replica_size=False)
     domain = "host" if len(set(hosts)) >= copies.size else "osd"
     return PoolSpec(failure_domain=domain, replicated=copies)
+
+
+def _default_size(cluster: Cluster) -> int:
+    if cluster.tiebreaker:
+        return 2 * stretch.COPIES_IN_ZONE
+    sizes = (one.value for one in cluster.config if one.name == "osd_pool_default_size")
+    return next((int(one) for one in sizes if one.isdecimal() and int(one)), _COPIES)
