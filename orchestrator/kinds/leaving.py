@@ -10,6 +10,7 @@ from dataclasses import replace
 from typing import Any
 
 from orchestrator.kinds import planning
+from orchestrator.kinds.references import referenced_names
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.facts import Facts
 from orchestrator.model.manifest.kind import Kind
@@ -149,7 +150,8 @@ def _refuse_if_depended_on(
             label(other)
             for other in staying
             if other.key.kind in fields
-            and _kind(other).refers_to(other, fields[other.key.kind]) == child.key.name
+            and child.key.name
+            in referenced_names(_kind(other).refers_to(other, fields[other.key.kind]))
             and _removal_plan(other, facts).changes
         ]
         if plan.changes and names:

@@ -9,6 +9,7 @@ from typing import Any
 from orchestrator import condition_times
 from orchestrator.kinds import immutable, states
 from orchestrator.kinds.buckets import names as bucket_names
+from orchestrator.kinds.references import referenced_names
 from orchestrator.kinds.states import Phase, State
 from orchestrator.kinds.table import CHILDREN, KINDS
 from orchestrator.model.manifest import children
@@ -139,7 +140,7 @@ class Objects:
         key, reference = key_of(resource.raw), resource.kind.needed_by[other.name]
         for one in self._list_objects(other, key.namespace):
             spec = immutable.with_original_values(other, one).get("spec") or {}
-            if key.name in _referenced_names(spec.get(reference)):
+            if key.name in referenced_names(spec.get(reference)):
                 yield key_of(one).name
 
     def hold(self, found: Found) -> bool:
@@ -300,27 +301,6 @@ def _dependents_anywhere(
                 yield one.child.key.name
             elif resource.kind.cluster_namespace is None:
                 yield str(key_of(one.raw))
-
-
-def _referenced_names(value: Any) -> Iterator[str]:  # noqa: ANN401 - JSON
-    """Yield the names of the resources that a field of a spec refers to.
-
-    A string is itself the name. In a mapping or a list, the names are the values of the `*PoolName`
-    fields. A mapping with only a `name` is a reference too.
-    """
-    if isinstance(value, str):
-        yield value
-    elif isinstance(value, dict) and set(value) == {"name"}:
-        yield value["name"]
-    elif isinstance(value, list):
-        yield from (
-            name for one in value if isinstance(one, dict) for name in _referenced_names(one)
-        )
-    elif isinstance(value, dict):
-        for key, one in value.items():
-            yield from (
-                _referenced_names(one) if key.endswith("PoolName") or isinstance(one, list) else ()
-            )
 
 
 def _cluster_id(raw: Object) -> str:
