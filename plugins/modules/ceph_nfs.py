@@ -98,7 +98,7 @@ if TYPE_CHECKING:
         CephClient,
     )
 
-KIND = "CephNFS"
+KIND, SERVER = "CephNFS", "NfsServer"
 _CLUSTER: dict[str, dict[str, Any]] = {
     "name": {"type": "str", "required": True},
     "servers": {"type": "list", "elements": "str", "default": []},
@@ -150,6 +150,8 @@ def _ensure_clusters(client: CephClient, given: Mapping[str, Any], *, check: boo
         if pool and wanted["record"]:
             record = made_objects.Record(client, KIND, wanted["name"], pool["pool_id"], check=check)
             record.write(wanted["record"])
+            for server in () if check else wanted["servers"]:
+                made_objects.write_record(client, SERVER, server, wanted["name"])
     return done
 
 
@@ -157,6 +159,8 @@ def _remove(client: CephClient, given: Mapping[str, Any], *, check: bool) -> lis
     done: list[str] = []
     for server in given["former_servers"] if given["former_servers"] and _find_pool(client) else ():
         done += client.call(partial(_remove_server, server=server, check=check))
+    for server in () if check else given["former_servers"]:
+        made_objects.delete_record(client, SERVER, server)
     for name in () if check else given["former_clusters"]:
         made_objects.delete_record(client, KIND, name)
     return done

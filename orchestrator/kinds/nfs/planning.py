@@ -144,7 +144,7 @@ class _Nfs:
         self._members = sorted(ids - set(leaving))
         known = {*ids, *servers.unseen(self._name, own.facts)}
         self.is_possible = bool(known)
-        self._gone = [one for one in servers.with_keys(self._name, own.facts) if one not in known]
+        self._gone = [one for one in servers.recorded(self._name, own.facts) if one not in known]
         self.former = [*leaving, *self._gone]
 
     @property

@@ -27,7 +27,7 @@ def plan(child: Child[NfsSpec], facts: Facts) -> ObjectPlan:
     work = [servers.removal(one, host, reason) for one, (host, _) in present.items()]
     if facts.in_kubernetes:
         work = [replace(one, host=pod_daemons.ansible_host(facts)) for one in work]
-    gone = [one for one in servers.with_keys(name, facts) if one not in present]
+    gone = [one for one in servers.recorded(name, facts) if one not in present]
     exported = list(exports.to_remove(name, (), facts))
     changes = [*(one.change for one in exported), *(one.change for one in work)]
     changes += map(planning.user_removal, gone)

@@ -45,6 +45,12 @@ def with_keys(name: str, facts: Facts) -> list[str]:
     return [one for one in ids if belongs_to(name, one)]
 
 
+def recorded(name: str, facts: Facts) -> list[str]:
+    """The ids of the servers that have a user in Ceph, and that we have set up."""
+    made = (facts.cluster.made if facts.cluster else None) or {}
+    return [one for one in with_keys(name, facts) if f"NfsServer/{one}" in made]
+
+
 def unseen(name: str, facts: Facts) -> list[str]:
     """The ids of servers that may be on a host that does not answer."""
     if facts.in_kubernetes or all(host.reachable for host in facts.hosts.values()):

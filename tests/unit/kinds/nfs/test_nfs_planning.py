@@ -227,3 +227,12 @@ def test_a_deletion_removes_servers_and_exports_of_the_manifest():
         "remove NFS cluster shares",
     ]
     assert removal.plan(known, fresh()).changes == ()
+
+
+@pytest.mark.parametrize(("made", "expected"), [({}, 0), ({"NfsServer/shares.b": "shares"}, 1)])
+def test_a_user_without_a_server_is_removed_only_if_we_made_it(made, expected):
+    found = served()
+    auth = (*found.cluster.auth, AuthEntity(entity="client.nfs-ganesha.shares.b", caps={}))
+    found = with_view(found, auth=auth, made={**found.cluster.made, **made})
+
+    assert len(planned(found).changes) == expected
