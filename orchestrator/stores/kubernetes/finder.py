@@ -41,9 +41,10 @@ class Finder:
         try:
             return [(raw, self._prepared(kind, raw)) for raw in self.objects(kind)]
         except ForbiddenError as error:
-            if kind.cluster_namespace is None:
+            if kind.cluster_namespace is None and kind.blocks_deletion:
                 raise
-            # An admin may withhold the rights in other namespaces. Pools must work without them.
+            # An admin may withhold the rights in other namespaces, and the Role of version 0.1 has
+            # none for kinds that block no deletion. Pools must work without them.
             self.warn(f"{kind.plural} are not served: {error}")
             return []
 
@@ -76,10 +77,17 @@ class Finder:
         if kind := claims.WITHOUT_NAMESPACE.get(kind_name):
             return self._list_if_served(kind, "").get(("", name))
         if kind := claims.DELIVERED.get(kind_name):
-            labelled = self._list(kind, "", labels=claims.LABEL)
+            labelled = self._labelled(kind)
             return labelled.get((namespace, name)) or self.connection.get(kind, namespace, name)
         table_kind = next(one for one in KINDS if one.name == kind_name)
         return self._of_table(table_kind, namespace).get((namespace, name))
+
+    def _labelled(self, kind: Kind) -> Listing:
+        """The objects of claims. Empty if we may not list them: the list only saves requests."""
+        try:
+            return self._list(kind, "", labels=claims.LABEL)
+        except ForbiddenError:
+            return self._lists.setdefault((kind, ""), {})
 
     def _of_table(self, kind: TableKind, namespace: str) -> Listing:
         asked = Kind(kind.api_version, kind.name)

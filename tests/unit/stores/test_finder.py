@@ -24,8 +24,12 @@ def test_a_claim_stays_with_the_cluster_that_holds_it():
 
 def test_a_missing_right_is_told_and_stops_no_other_kind():
     told = []
-    assert store_of(bound_by_rook(), ("Secret",), told.append).found(cluster()) == ()
-    assert told == ["ObjectBucketClaims are not served: cannot list Secret: 403"]
+    assert store_of(bound_by_rook(), ("StorageClass",), told.append).found(cluster()) == ()
+    assert told == ["ObjectBucketClaims are not served: cannot list StorageClass: 403"]
+
+
+def test_secrets_are_read_one_by_one_if_they_may_not_be_listed_everywhere():
+    assert len(store_of(bound_by_rook(), ("Secret",)).found(cluster())) == 1
 
 
 def test_a_store_waits_for_the_claims_of_all_namespaces():
