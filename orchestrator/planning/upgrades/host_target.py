@@ -8,7 +8,7 @@ from an example.
 import re
 from collections.abc import Iterable
 
-from orchestrator.model.facts import DaemonType, Facts, Host
+from orchestrator.model.facts import Facts, Host
 from orchestrator.model.packages import Policy
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.upgrades import releases
@@ -61,8 +61,9 @@ def upgrade_version(spec: CephClusterSpec, facts: Facts) -> Version | None:
     asked = image_tag(spec)
     hosts = [host for host in facts.hosts.values() if host.daemons]
     running = versions(daemon.version for host in hosts for daemon in host.daemons)
+    kinds = {*releases.ALWAYS_UPGRADED, *(one.type for host in hosts for one in host.daemons)}
     running |= {
-        one for kind in DaemonType for one in releases.count_daemons_by_version(facts.cluster, kind)
+        one for kind in kinds for one in releases.count_daemons_by_version(facts.cluster, kind)
     }
     if running == matching(asked, running):
         return None

@@ -9,6 +9,9 @@ from orchestrator.model.facts import Cluster, DaemonType
 Version = tuple[int, int, int]
 
 NAMES = {15: "octopus", 16: "pacific", 17: "quincy", 18: "reef", 19: "squid", 20: "tentacle"}
+ALWAYS_UPGRADED = (DaemonType.MON, DaemonType.MGR, DaemonType.OSD, DaemonType.MDS, DaemonType.RGW)
+"""All daemons of these types count for an upgrade. Of the other types, only our own count."""
+
 _VERSION = re.compile(r"(?:ceph version )?(\d+)\.(\d+)\.(\d+)")
 
 

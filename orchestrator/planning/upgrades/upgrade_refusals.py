@@ -3,6 +3,7 @@
 A refusal stops the whole plan, because every daemon that starts might get the refused version.
 """
 
+from collections import Counter
 from collections.abc import Collection, Iterator
 
 from orchestrator.model.facts import Cluster, DaemonType, Facts
@@ -13,9 +14,6 @@ from orchestrator.planning.upgrades.releases import Version, format_release, for
 
 LONGEST_JUMP = 2
 """Ceph supports upgrades from the two previous releases."""
-
-NEVER_REFUSED = frozenset({"overall", "mon", "mgr", "osd", "mds", "rgw"})
-"""Daemons in these sections of `ceph versions` may run during an upgrade, whoever manages them."""
 
 
 def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
@@ -104,10 +102,7 @@ def _refuse_if_previous_unfinished(
 def _refuse_if_unmanaged_daemons(
     spec: CephClusterSpec, facts: Facts, newest: Version, wanted: Version
 ) -> Reason | None:
-    daemons = ((host, one) for host in facts.hosts.values() for one in host.daemons)
-    managed = {one.type.about.service for host, one in daemons if parts.is_managed(host, one)}
-    listed = facts.cluster.versions if facts.cluster else {}
-    left = sorted({name for name, some in listed.items() if some} - NEVER_REFUSED - managed)
+    left = sorted(_services_of_others(facts))
     if not left or wanted[0] == newest[0] or spec.skip_upgrade_checks:
         return None
     text = (
@@ -117,6 +112,17 @@ def _refuse_if_unmanaged_daemons(
         "spec.skipUpgradeChecks and upgrade them yourself after the OSDs"
     )
     return Reason(code="UpgradeRefused", message=text)
+
+
+def _services_of_others(facts: Facts) -> Iterator[str]:
+    """The sections of `ceph versions` that list more daemons than we would upgrade."""
+    daemons = ((host, one) for host in facts.hosts.values() for one in host.daemons)
+    ours = Counter(one.type.about.service for host, one in daemons if parts.is_managed(host, one))
+    for name in facts.cluster.versions if facts.cluster else ():
+        listed = releases.count_daemons_by_version(facts.cluster, name).total()
+        are_replicas = facts.in_kubernetes and ours[name]  # a Deployment counts as one daemon
+        if name not in {"overall", *releases.ALWAYS_UPGRADED} and not are_replicas:
+            yield from [name] if listed > ours[name] else ()
 
 
 def _refuse_if_unhealthy(

@@ -32,6 +32,7 @@ class DaemonType:
     - `aliased`: the unit file has an alias that fits only one daemon, so `systemctl enable` refuses
       these units
     - `own_target`: Ceph's packages have a systemd target for this type
+    - `needs_record`: only daemons that we have set up are reported; others are left to their admin
     """
 
     name: str
@@ -44,6 +45,7 @@ class DaemonType:
     own_secret: bool = True
     aliased: bool = False
     own_target: bool = True
+    needs_record: bool = False
 
     @property
     def folder(self) -> str:
@@ -112,6 +114,7 @@ TYPES = {
         units=f"ceph-rbd-mirror@rbd-mirror.{ANY}.service",
         entities=f"client.rbd-mirror.{ANY}",
         ports=(),
+        needs_record=True,
     ),
     # Rook has a single daemon of this type. Its id is `fs-mirror` too.
     "fs-mirror": replace(
@@ -121,6 +124,7 @@ TYPES = {
         entities=f"client.{ANY}",
         deployments=f"rook-ceph-{ANY}",
         ports=(),
+        needs_record=True,
     ),
     "nfs": replace(
         with_standard_names("nfs"),

@@ -104,9 +104,14 @@ def collect(errors: list[str]) -> tuple[list[Daemon], dict[str, monmap.MonView]]
     daemons = [
         _daemon(kind, daemon_id, states) for kind, daemon_id in _all_identities(known, states)
     ]
+    daemons = [one for one in daemons if one.record or not _needs_record(one)]
     idle = _stopped_mon_ids(daemons, states)
     views = {mon.id: _fill_mon_status(mon, idle, errors) for mon in daemons if isinstance(mon, Mon)}
     return daemons, {mon_id: view for mon_id, view in views.items() if view.state}
+
+
+def _needs_record(daemon: Daemon) -> bool:
+    return daemon_types.by_name(daemon.type).needs_record
 
 
 def _show_after_start(names: set[str]) -> dict[str, unit_states.Unit]:

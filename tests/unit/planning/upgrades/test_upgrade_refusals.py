@@ -150,3 +150,7 @@ def test_our_own_mirroring_daemons_do_not_stop_an_upgrade():
     ours = facts.daemon(facts.DaemonType.FS_MIRROR, "fs-mirror", record="set up")
     host = replace(host, daemons=(*host.daemons, ours))
     assert codes(facts.changed(found, host, cluster=cluster)) == []
+
+    two = {**cluster.versions, "cephfs-mirror": dict.fromkeys(one, 2)}
+    beside_another = facts.changed(found, host, cluster=replace(cluster, versions=two))
+    assert codes(beside_another) == ["UpgradeRefused"]

@@ -261,3 +261,10 @@ def test_an_osd_needs_a_single_matching_label_for_its_uuid(labels: list[dict[str
     daemon = osd("0")
     found_daemons.fill_osd_uuids([daemon], labels, OURS)
     assert daemon.osd_uuid == ""
+
+
+def test_a_mirroring_daemon_that_somebody_else_set_up_is_not_reported(host: Host) -> None:
+    host.put("rbd-mirror/ceph-theirs/keyring")
+    host.put("rbd-mirror/ceph-a/keyring")
+    (host.records / "rbd-mirror.a.json").write_text('{"record": "set up"}')
+    assert [one.id for one in found_daemons.collect([])[0]] == ["a"]
