@@ -165,6 +165,8 @@ _EVERYWHERE = (
         mon_rules.check_multiple_per_node,
         ("network.provider", "network.hostNetwork", "mon.allowMultiplePerNode", "mon.count"),
     ),
+    Rule(mon_rules.check_zone_count, ("mon.zones", "mon.count")),
+    Rule(_check_stretch_cluster, ("mon.stretchCluster.**", "mon.count")),
     Rule(_check_node_names, ("storage.nodes.*.name",)),
     Rule(
         _check_device_names,
@@ -186,8 +188,6 @@ _EVERYWHERE = (
 )
 # Rules for fields that only Kubernetes uses. On hosts, these fields only cause a warning.
 _IN_PODS = (
-    Rule(mon_rules.check_zone_count, ("mon.zones", "mon.count")),
-    Rule(_check_stretch_cluster, ("mon.stretchCluster.**", "mon.count")),
     Rule(
         mon_rules.check_network_provider,
         ("network.provider", "network.selectors.**", "network.hostNetwork"),

@@ -227,6 +227,29 @@ REFUSED = [
         "  storage: {devices: [{nam: sdb, name: sdb}]}\n",
         'spec.storage.devices[0].nam: "sdb": is not a field of CephCluster',
     ),
+    (
+        "  mon: {count: 1, zones: [{name: a}, {name: b}]}\n",
+        "spec.mon.zones: has 2 zones for 1 mons",
+    ),
+    (
+        "  mon: {stretchCluster: {zones: [{name: a}]}}\n",
+        "spec.mon.stretchCluster.zones: must have exactly 3 zones, not 1",
+    ),
+    (
+        "  mon: {stretchCluster: {zones: [{name: a}, {name: b}, {name: c}]}}\n",
+        "spec.mon.stretchCluster.zones: must have exactly one arbiter",
+    ),
+    (
+        (
+            "  mon: {count: 1, stretchCluster: {zones: [{name: a, arbiter: true}, {name: b},"
+            " {name: c}]}}\n"
+        ),
+        "spec.mon.count: 1: must be 3 or 5 in a stretch cluster",
+    ),
+    (
+        "  mon: {stretchCluster: {zones: [{name: a, arbiter: true}, {name: b}, {name: b}]}}\n",
+        "spec.mon.stretchCluster.zones: must have three different names",
+    ),
 ]
 
 REFUSED_FOR_PODS = [
@@ -263,22 +286,6 @@ REFUSED_FOR_PODS = [
     (
         "  mon: {floatingMon: {name: a}}\n",
         "spec.mon.floatingMon.configmapName: is required; remedy: add configmapName",
-    ),
-    (
-        "  mon: {count: 1, zones: [{name: a}, {name: b}]}\n",
-        "spec.mon.zones: has 2 zones for 1 mons",
-    ),
-    (
-        "  mon: {stretchCluster: {zones: [{name: a}]}}\n",
-        "spec.mon.stretchCluster.zones: must have exactly 3 zones, not 1",
-    ),
-    (
-        "  mon: {stretchCluster: {zones: [{name: a}, {name: b}, {name: c}]}}\n",
-        "spec.mon.stretchCluster.zones: must have exactly one arbiter",
-    ),
-    (
-        "  mon: {count: 1, stretchCluster: {zones: [{name: a, arbiter: true}, {name: b}, {}]}}\n",
-        "spec.mon.count: 1: must be 3 or 5 in a stretch cluster",
     ),
     (
         "  network: {provider: multus}\n",

@@ -40,7 +40,7 @@ def test_rooks_defaults_cause_no_warning():
                     kind: {"tolerations": ({"key": "a"},)} for kind in ("arbiter", "cleanup")
                 }
             },
-            ["placement.arbiter", "placement.cleanup"],
+            ["placement.cleanup"],
         ),
         (
             {"resources": {"prepareosd": {"limits": {"memory": "1Gi"}}}},
