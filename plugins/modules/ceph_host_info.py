@@ -477,6 +477,7 @@ cluster:
     intents: {}
     made: {CephObjectStoreUser/objects/alice: 41f484b412b23624}
     safe_to_destroy: [7]
+    mirroring: {}
     request_states: {host/store-a: {objection: "", lacks_noout: false, restarted: false}}
     grown_osds: [{id: 0, weight: 0.4366, size: 0.8732}]
     full_ratios: {nearfull: 0.85, backfillfull: 0.9, full: 0.95}

@@ -75,7 +75,8 @@ def test_a_field_for_pods_is_named_only_on_hosts(kind, spec):
     assert "priorityClassName" not in warnings(kind, spec, Platform.KUBERNETES)
 
 
-@pytest.mark.parametrize("kind", KINDS)
+# A claim is valid only beside its StorageClass. The tests of buckets parse both.
+@pytest.mark.parametrize("kind", [kind for kind in KINDS if kind != "ObjectBucketClaim"])
 def test_a_plain_object_gets_no_warning(kind):
     assert "does not act on" not in warnings(kind, {}, Platform.HOSTS)
 

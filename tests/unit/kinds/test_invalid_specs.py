@@ -24,7 +24,8 @@ ONE_IN_A_CLUSTER = ("CephRBDMirror", "CephFilesystemMirror")
 
 def document(kind, **rest):
     meta = {"name": "x", "namespace": "rook-ceph", "generation": 1}
-    return {"apiVersion": "ceph.rook.io/v1", "kind": kind, "metadata": meta, **rest}
+    version = KINDS[kind].api_version if kind in KINDS else "ceph.rook.io/v1"
+    return {"apiVersion": version, "kind": kind, "metadata": meta, **rest}
 
 
 def parsed(kind, platform=Platform.HOSTS, **rest):
@@ -45,7 +46,10 @@ def errors(kind, **rest):
 @pytest.mark.parametrize("kind", KINDS)
 @pytest.mark.parametrize("rest", [{}, {"spec": None}, {"spec": []}, {"spec": "text"}])
 def test_an_object_without_a_spec_is_refused(kind, rest):
-    assert "spec" in errors(kind, **rest)[0]
+    if KINDS[kind].needs_spec or rest.get("spec") is not None:
+        assert "spec" in "".join(errors(kind, **rest))
+    else:
+        assert errors(kind, **rest) == []
 
 
 @pytest.mark.parametrize("kind", KINDS)

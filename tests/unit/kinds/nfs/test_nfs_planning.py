@@ -49,6 +49,9 @@ def served(child=None, *, pods=False, **values):
     made |= {
         f"NfsExport/shares{e['pseudo_path']}": f"{e['record']}-7" for e in given["nfs_exports"]
     }
+    made |= {
+        f"NfsServer/{name}": "shares" for one in given["nfs_clusters"] for name in one["servers"]
+    }
     users = []
     for name, own in plan.hosts.items():
         state = {"running_seconds": 9.0, **values}

@@ -5,6 +5,7 @@ from dataclasses import replace
 import pytest
 
 from orchestrator import planning
+from orchestrator.model.packages import Policy
 from orchestrator.planning.upgrades import turns, upgrade_refusals
 from tests.fakes import facts
 
@@ -143,14 +144,17 @@ def test_an_upgrade_is_unfinished_until_the_last_osd_has_the_release(image, osds
 
 
 def test_our_own_mirroring_daemons_do_not_stop_an_upgrade():
-    found = running("19.2.3", image="20.2.4")
+    found = running("19.2.3", image="20.2.4", pods=False)
+    spec = {"cephVersion": {"image": "ceph:v20.2.4"}}
+    managed = (replace(one, package_policy=Policy.MANAGED) for one in found.hosts.values())
+    found = facts.changed(found, *managed)
     one = {"ceph version 19.2.3 (0123) squid (stable)": 1}
     cluster = replace(found.cluster, versions={**found.cluster.versions, "cephfs-mirror": one})
     host = next(iter(found.hosts.values()))
     ours = facts.daemon(facts.DaemonType.FS_MIRROR, "fs-mirror", record="set up")
     host = replace(host, daemons=(*host.daemons, ours))
-    assert codes(facts.changed(found, host, cluster=cluster)) == []
+    assert codes(facts.changed(found, host, cluster=cluster), **spec) == []
 
     two = {**cluster.versions, "cephfs-mirror": dict.fromkeys(one, 2)}
     beside_another = facts.changed(found, host, cluster=replace(cluster, versions=two))
-    assert codes(beside_another) == ["UpgradeRefused"]
+    assert codes(beside_another, **spec) == ["UpgradeRefused"]

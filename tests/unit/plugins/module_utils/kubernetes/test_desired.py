@@ -15,5 +15,5 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 def test_an_unknown_type_is_refused():
     cluster = kubernetes_cluster.Cluster(name="rook-ceph", namespace="rook-ceph")
     known = kubernetes_desired.Daemons(cluster=cluster, fsid="f", node="node-1")
-    with pytest.raises(HostError, match=r"nfs\.share-a: no Deployment is made of this type yet"):
-        known.deployment({"type": "nfs", "id": "share-a"})
+    with pytest.raises(HostError, match=r"smb\.share-a: no Deployment is made of this type yet"):
+        known.deployment({"type": "smb", "id": "share-a"})

@@ -87,6 +87,9 @@ def test_one_command_covers_all_units(monkeypatch: pytest.MonkeyPatch) -> None:
         "ceph-osd@*.service",
         "ceph-mds@*.service",
         "ceph-radosgw@rgw.*.service",
+        "ceph-rbd-mirror@rbd-mirror.*.service",
+        "cephfs-mirror@*.service",
+        "ceph-nfs@*.service",
     ]
 
 
