@@ -94,12 +94,15 @@ spec:
                         nullable: true
                         description: The name of the condition.
                   nullable: true
+                  description: Aspects of the state, such as `Ready`, each with its reason.
                 observedGeneration:
                   type: integer
                   format: int64
                   nullable: true
+                  description: The `metadata.generation` that this status is for.
                 phase:
                   type: string
                   nullable: true
+                  description: The state in one word. It is `Ready` when the spec has been applied.
               x-kubernetes-preserve-unknown-fields: true
               description: The state of the CephObjectRealm that the operator last observed.

@@ -89,15 +89,19 @@ spec:
                 accountID:
                   type: string
                   nullable: true
+                  description: The id of the account in the object store.
                 observedGeneration:
                   type: integer
                   format: int64
                   nullable: true
+                  description: The `metadata.generation` that this status is for.
                 phase:
                   type: string
                   nullable: true
+                  description: The state in one word. It is `Ready` when the spec has been applied.
                 rootAccountSecretName:
                   type: string
                   nullable: true
+                  description: The Secret with the keys of the account's root user.
               x-kubernetes-preserve-unknown-fields: true
               description: The state of the CephObjectStoreAccount that the operator last observed.

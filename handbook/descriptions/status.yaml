@@ -194,3 +194,14 @@ kinds.object_stores.status.SeenKey:
   namespace: The namespace of the Secret.
   resourceVersion: The version of the Secret that was read.
   uid: The uid of the Secret.
+
+kinds.object_stores.account_spec.AccountStatus:
+  accountID: The id of the account in the object store.
+  observedGeneration: *generation
+  phase: *phase
+  rootAccountSecretName: The Secret with the keys of the account's root user.
+
+kinds.zones.spec.SiteStatus:
+  conditions: *conditions
+  observedGeneration: *generation
+  phase: *phase
