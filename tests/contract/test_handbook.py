@@ -40,7 +40,7 @@ def test_fields_have_the_types_defaults_and_effects_of_the_models() -> None:
     assert on(hosts, "mgr.hostNetwork") == fields.Effect(acted_on=False, given="true")
     assert on(hosts, "cephVersion.imagePullPolicy") == fields.Effect(acted_on=False)
     assert on(pods, "cephVersion.imagePullPolicy") == fields.Effect(acted_on=True)
-    assert on(hosts, "placement").keys == ("all", "mgr", "mon", "osd", "prepareosd")
+    assert on(hosts, "placement").keys == ("all", "arbiter", "mgr", "mon", "osd", "prepareosd")
     assert on(hosts, "labels").keys == ("all", "mgr", "mon", "osd")
     assert on(hosts, "annotations") == fields.Effect(acted_on=False)
     kinds = (

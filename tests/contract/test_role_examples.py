@@ -19,7 +19,7 @@ FENCE = re.compile(r"```yaml\n(.*?)```", re.DOTALL)
 PREFIX = "ceph_orchestrator.ceph."
 # Variables of the inventory that every role may get.
 CLUSTER = "ceph_"
-GROUPS = ("mons", "mgrs", "osds", "rgws")
+GROUPS = ("mons", "mgrs", "osds", "rgws", "nfss")
 HOST = {"localhost": {"ansible_connection": "local"}}
 
 
