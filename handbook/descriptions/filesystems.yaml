@@ -31,7 +31,8 @@ kinds.filesystems.spec.DirectorySchedule:
   interval: The time between two snapshots, such as `1h`, `7d`, `1w` or `1M`.
 
 kinds.filesystems.spec.FilesystemMirroring:
-  enabled: Turns mirroring on. The annotation `ceph-orchestrator/mirrored-directories` says which directories are copied.
+  enabled: Turns mirroring on. The annotation `ceph-orchestrator/mirrored-directories` says which directories
+    are copied.
   peers: The clusters to mirror to.
   snapshotRetention: How long scheduled snapshots are kept.
   snapshotSchedules: When snapshots are taken.

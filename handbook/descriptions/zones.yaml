@@ -11,8 +11,8 @@ kinds.zones.spec.ZoneGroupSpec:
   realm: The name of a CephObjectRealm. It cannot change.
 
 kinds.zones.spec.ZoneSpec:
-  customEndpoints: The URLs at which other zones reach this one. Without them, these are the addresses of its gateways on
-    hosts, and the names of their Services in Kubernetes.
+  customEndpoints: The URLs at which other zones reach this one. Without them, these are the addresses of its gateways
+    on hosts, and the names of their Services in Kubernetes.
   dataPool: The pool for the contents of objects. Without this section it must exist already.
   metadataPool: The settings of the pools for bucket indexes, users and logs. Without this section they must exist
     already.

@@ -49,7 +49,8 @@ argument_specs:
             required: true
             choices: [rbd-mirror, fs-mirror]
           id:
-            description: The daemon's id. Its user is C(client.rbd-mirror.ID) for rbd-mirror, and C(client.ID) for fs-mirror.
+            description: >-
+              The daemon's id. Its user is C(client.rbd-mirror.ID) for rbd-mirror, and C(client.ID) for fs-mirror.
             type: str
             required: true
           record:
@@ -75,7 +76,8 @@ argument_specs:
             required: true
             choices: [rbd-mirror, fs-mirror]
           id:
-            description: The daemon's id. Its user is C(client.rbd-mirror.ID) for rbd-mirror, and C(client.ID) for fs-mirror.
+            description: >-
+              The daemon's id. Its user is C(client.rbd-mirror.ID) for rbd-mirror, and C(client.ID) for fs-mirror.
             type: str
             required: true
       mirror_daemons_removed_users:

@@ -5,7 +5,8 @@
     - name: Make the users of the daemons
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ ceph_fsid | default('') }}"
-        users: "{{ _mirror_daemons_of_type | ceph_orchestrator.ceph.filled(_mirror_daemons_users[_mirror_daemons_type]) }}"
+        users: >-
+          {{ _mirror_daemons_of_type | ceph_orchestrator.ceph.filled(_mirror_daemons_users[_mirror_daemons_type]) }}
       register: _mirror_daemons_auth
       delegate_to: "{{ _mirror_daemons_admin_host }}"
       no_log: true

@@ -11,7 +11,8 @@
   ignore_errors: "{{ object_users_secrets | length > 0 }}"
   delegate_to: "{{ ceph_admin_host | default((groups['mons'] | default([inventory_hostname]))[0]) }}"
   run_once: true
-  when: (object_users_wanted + object_users_removed + object_users_accounts + object_users_removed_accounts) | length > 0
+  when: >-
+    (object_users_wanted + object_users_removed + object_users_accounts + object_users_removed_accounts) | length > 0
   tags: object_users_run
 
 - name: Give applications the keys of their users
