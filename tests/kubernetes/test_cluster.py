@@ -76,6 +76,11 @@ def prepare_pods(site: Site) -> list[Any]:
     return pods
 
 
+def test_the_operator_has_the_program_for_rules_with_steps_of_their_own(built: Site):
+    said = built.kubectl("exec", "deployment/rook-ceph-operator", "--", "crushtool", "--help")
+    assert "--compile" in said
+
+
 def test_a_client_needs_only_rooks_secrets_to_write_and_read(built: Site):
     built.toolbox("ceph", "osd", "pool", "create", "bench", "8")
     built.toolbox("ceph", "osd", "pool", "application", "enable", "bench", "rados")
