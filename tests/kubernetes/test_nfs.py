@@ -10,7 +10,7 @@ from tests.kubernetes.deletion import apply
 from tests.kubernetes.site import Site, until
 from tests.waiting import eventually
 
-pytestmark = pytest.mark.kubernetes
+pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
 FILESYSTEM = guides.manifests("filesystems.md")[0]
 SMALLEST, _, KERBEROS = guides.manifests("nfs.md")
@@ -73,7 +73,6 @@ def test_a_client_writes_and_reads_a_file_through_the_service(served: Site) -> N
     assert sorted(served.ceph("nfs", "export", "ls", "shares")) == ["/by-hand", "/files"]
 
 
-@pytest.mark.long
 def test_a_second_server_comes_and_goes(served: Site) -> None:
     scale(served, 2)
 
@@ -87,7 +86,6 @@ def test_a_second_server_comes_and_goes(served: Site) -> None:
     assert not is_in_grace(served)
 
 
-@pytest.mark.long
 def test_a_server_gets_the_files_for_kerberos(served: Site) -> None:
     def named(kind: str, name: str, **content: dict[str, str]) -> dict:
         metadata = {"name": name, "namespace": "rook-ceph"}

@@ -22,7 +22,7 @@ from tests.applications import events, put_object
 from tests.kubernetes.site import TOOLBOX, Site
 from tests.waiting import eventually
 
-pytestmark = [pytest.mark.kubernetes, pytest.mark.usefixtures("lab", "applied")]
+pytestmark = [pytest.mark.kubernetes, pytest.mark.long, pytest.mark.usefixtures("lab", "applied")]
 
 RECEIVER, CERTIFICATE = "pod/event-receiver", "certificate-of-buckets"
 TENANT = ("--namespace", "default")
@@ -126,7 +126,6 @@ def test_passwords_reach_ceph_and_nothing_else(built: Site) -> None:
         assert not [one for one in (events.IN_URI, events.IN_SECRET) if one in text]
 
 
-@pytest.mark.long
 def test_a_removed_label_stops_its_events(built: Site, put: Put) -> None:
     built.kubectl("label", "obc/uploads", "bucket-notification-pictures-", *TENANT)
     eventually(lambda: configured(built) == ["changes"], pause=2)

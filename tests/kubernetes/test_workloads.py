@@ -17,7 +17,7 @@ from tests import guides
 from tests.kubernetes.site import Site
 from tests.waiting import eventually
 
-pytestmark = [pytest.mark.kubernetes, pytest.mark.usefixtures("lab", "applied")]
+pytestmark = [pytest.mark.kubernetes, pytest.mark.long, pytest.mark.usefixtures("lab", "applied")]
 
 DRIVER, GATEWAYS = "cephcosidriver/ceph-cosi-driver", "cephnvmeofgateway/blocks"
 A, B = "rook-ceph-nvmeof-blocks-a", "rook-ceph-nvmeof-blocks-b"
@@ -115,7 +115,6 @@ def test_pods_get_ready_and_a_gateway_registers_with_ceph(built: Site) -> None:
     assert pod_of(built, A)["containers"][0]["resources"]["limits"] == limits["limits"]
 
 
-@pytest.mark.long
 def test_a_deleted_service_comes_back_and_no_pod_restarts(built: Site) -> None:
     pods = built.names("pods", "app=rook-ceph-nvmeof")
     built.kubectl("delete", f"service/{A}")
@@ -123,7 +122,6 @@ def test_a_deleted_service_comes_back_and_no_pod_restarts(built: Site) -> None:
     assert built.names("pods", "app=rook-ceph-nvmeof") == pods
 
 
-@pytest.mark.long
 def test_the_network_of_the_node_makes_the_service_headless(built: Site) -> None:
     patch(built, GATEWAYS, hostNetwork=True)
     until_status(built, GATEWAYS, "Ready")

@@ -20,6 +20,8 @@ from tests.e2e.site import checked
 from tests.e2e.small_clusters import Documents, SmallCluster
 from tests.waiting import eventually
 
+pytestmark = pytest.mark.long
+
 PORT = 8000
 REALM = ("CephObjectZoneGroup/europe", "CephObjectRealm/world")
 PARIS = ("CephObjectStore/paris-s3", "CephObjectZone/paris", *REALM)
@@ -171,7 +173,6 @@ def test_a_master_zone_with_peers_is_not_deleted(paris: Zone, berlin: Zone) -> N
     assert sorted(paris.endpoints()) == [berlin.name, paris.name]
 
 
-@pytest.mark.long
 def test_wrong_keys_are_named_and_change_nothing(
     paris: Zone, berlin: Zone, realm_keys: dict[str, str]
 ) -> None:
@@ -185,7 +186,6 @@ def test_wrong_keys_are_named_and_change_nothing(
     west.run(berlin.documents)
 
 
-@pytest.mark.long
 def test_a_run_that_was_cut_off_before_its_commit_is_finished(paris: Zone, berlin: Zone) -> None:
     documents = copy.deepcopy(list(berlin.documents))
     documents[2]["spec"]["customEndpoints"] = wanted = [berlin.url, f"{berlin.url}/"]
@@ -218,7 +218,6 @@ def promote(new: Zone, old: Zone) -> None:
     old.cluster.ssh(f"set -e\n{at_old.replace('paris', old.name)}")
 
 
-@pytest.mark.long
 def test_another_zone_is_promoted_as_the_guide_says(
     paris: Zone, berlin: Zone, marie: dict[str, str]
 ) -> None:
@@ -231,7 +230,6 @@ def test_another_zone_is_promoted_as_the_guide_says(
         assert "nothing to do" in checked(old.ask("plan"))
 
 
-@pytest.mark.long
 def test_an_account_of_the_second_site_stays_while_it_has_buckets(
     paris: Zone, berlin: Zone
 ) -> None:
@@ -272,7 +270,6 @@ def test_a_secondary_zone_is_deleted_and_then_the_master(
     paris.cluster.ssh("; ".join(f"ceph osd pool rm {name} {name} {sure}" for name in kept))
 
 
-@pytest.mark.long
 def test_a_deleted_zone_comes_back_in_shared_pools(east: SmallCluster) -> None:
     """The realm's period still names the deleted zone as its master."""
     first, shared = sites.first_site(), guides.manifests(sites.PAGE)[10:13]
