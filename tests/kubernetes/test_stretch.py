@@ -21,6 +21,7 @@ pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
 ZONE = "topology.kubernetes.io/zone"
 POOL = "cephblockpool/images"
+ONE_HOST_REPORTS = {"mon_osd_reporter_subtree_level": "osd"}
 
 
 def destroy_cluster(site: Site) -> None:
@@ -46,7 +47,9 @@ def zones(site: Site) -> Iterator[dict[str, str]]:
     guide, pool = guides.manifests("stretch.md")
     stretch = {**guide["spec"]["mon"]["stretchCluster"], "subFailureDomain": "osd"}
     spec = yaml.safe_load(demo.EXAMPLE.read_text())["spec"]
-    apply(site, manifest({**spec, "mon": {"count": 3, "stretchCluster": stretch}}), pool)
+    spec["mon"] = {"count": 3, "stretchCluster": stretch}
+    spec.setdefault("cephConfig", {}).setdefault("mon", {}).update(ONE_HOST_REPORTS)
+    apply(site, manifest(spec), pool)
     until_ready(site, demo.NAME, POOL)
     site.kubectl("apply", "--filename", str(MANIFESTS / "toolbox.yaml"))
     site.renew_toolbox()
