@@ -109,6 +109,7 @@ def served(built: Site) -> Iterator[Site]:
         with suppress(LabError):  # an edit ends the wait after a refusal
             built.kubectl("label", "cephobjectstore", "buckets", "empty=now", "--overwrite")
         built.kubectl("delete", "cephobjectstore", "buckets", "--ignore-not-found", timeout=300)
+    built.healthy()
 
 
 def test_an_application_needs_only_the_secret_and_the_config_map(served, lab):

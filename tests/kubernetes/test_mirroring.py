@@ -31,6 +31,7 @@ def mirrored(built: Site) -> Iterator[None]:
         built.kubectl("delete", "--ignore-not-found", "secret/cluster-peer-token-rook-ceph")
     assert not [one for one in built.ceph("config-key", "ls") if "intents/mirroring" in one]
     built.toolbox("sh", "-c", "ceph auth rm client.mirror; ceph auth rm client.rbd-mirror-peer")
+    built.healthy()
 
 
 def status(site: Site, name: str) -> dict[str, Any]:

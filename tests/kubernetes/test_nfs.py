@@ -59,6 +59,7 @@ def served(built: Site) -> Iterator[Site]:
         built.kubectl("delete", "cephnfs", "--all", timeout=300)
         built.kubectl("delete", "cephfilesystem", "files", timeout=300)
         built.toolbox("ceph", "osd", "pool", "rm", ".nfs", ".nfs", "--yes-i-really-really-mean-it")
+    built.healthy()
 
 
 def test_a_client_writes_and_reads_a_file_through_the_service(served: Site) -> None:

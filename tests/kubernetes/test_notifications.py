@@ -65,6 +65,7 @@ def applied(built: Site, tmp_path_factory: pytest.TempPathFactory) -> Iterator[N
     built.kubectl("delete", "--ignore-not-found", "--filename", "-", *TENANT, stdin=tenants)
     built.kubectl("delete", "secret/kafka-login", *TENANT)
     built.kubectl("delete", "--filename", "-", stdin=admins, timeout=300)
+    built.healthy()
 
 
 @pytest.fixture

@@ -66,6 +66,7 @@ def created(built: Site) -> Iterator[None]:
             "delete", "--filename=-", "--ignore-not-found", stdin=manifests(), timeout=300
         )
         built.toolbox("bash", "-c", CLEANUP)
+    built.healthy()
 
 
 def test_the_zone_has_its_service_as_endpoint_and_the_keys_of_the_secret(built: Site) -> None:

@@ -44,6 +44,7 @@ def applied(built: Site) -> Iterator[None]:
     for name in registered(built):
         built.toolbox("ceph", "nvme-gw", "delete", name, *GROUP)
     built.kubectl("delete", "--ignore-not-found", "--filename", "-", stdin=text)
+    built.healthy()
 
 
 def registered(site: Site) -> list[str]:
