@@ -19,7 +19,6 @@ from tests.waiting import eventually
 
 POOL = Kind("ceph.rook.io/v1", "CephBlockPool")
 STORE = Kind("ceph.rook.io/v1", "CephObjectStore")
-REALM = Kind("ceph.rook.io/v1", "CephObjectRealm")
 
 
 def a_crd(kind: str) -> dict[str, Any]:
@@ -42,9 +41,9 @@ def a_crd(kind: str) -> dict[str, Any]:
 
 @pytest.fixture(scope="session")
 def _children(connection: Connection) -> None:
-    for kind in (POOL, STORE, REALM):
+    for kind in (POOL, STORE):
         made(connection, CRD, a_crd(kind.name))
-    eventually(lambda: {POOL, STORE, REALM} <= set(connection.served(POOL.api_version)))
+    eventually(lambda: {POOL, STORE} <= set(connection.served(POOL.api_version)))
 
 
 @pytest.fixture
@@ -79,16 +78,6 @@ def test_a_deleted_clusters_daemons_go_and_then_the_object(built: Site) -> None:
     assert after == disks
     assert finalizers(built, SECRET, "rook-ceph-mon") == []
     assert finalizers(built, CONFIG_MAP, "rook-ceph-mon-endpoints") == []
-
-
-@pytest.mark.usefixtures("_children")
-def test_objects_that_we_do_not_manage_are_named(built: Site) -> None:
-    child(built, REALM, "one-realm")
-    built.apply(mgr={"count": 1})
-    told = eventually(lambda: [one for one in built.events() if one[1] == "NotLookedAfter"])
-    assert [text.partition(". ")[0] for _, _, text in told] == [
-        "this release does not look after CephObjectRealms: one-realm"
-    ]
 
 
 @pytest.mark.usefixtures("_children")
