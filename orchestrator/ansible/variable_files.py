@@ -23,6 +23,8 @@ Modules need the package `rados`, which belongs to /usr/bin/python3. By default 
 the newest Python that it finds.
 """
 
+SHELL = "ceph_orchestrator.ceph.quick_sh"
+
 
 def write_variables(
     folder: Path, overlay: Overlay | None, extra_vars: Mapping[str, Any]
@@ -48,7 +50,7 @@ def write_default_inventory(folder: Path) -> str:
     Ansible must read it first, so that the user's inventories can override these values.
     """
     path = folder / "usual.yml"
-    variables = {"ansible_interpreter_python_fallback": list(PYTHONS)}
+    variables = {"ansible_interpreter_python_fallback": list(PYTHONS), "ansible_shell_type": SHELL}
     path.write_text(yaml.safe_dump({"all": {"vars": variables}}))
     return str(path)
 
