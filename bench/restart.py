@@ -29,6 +29,8 @@ def membership(cluster: rados.Rados, kind: str, name: str) -> object:
 
 
 def main(kind: str, name: str) -> None:
+    # Ceph's units allow only a few starts in half an hour.
+    subprocess.run(["/bin/systemctl", "reset-failed", f"ceph-{kind}@{name}"], check=True)
     with rados.Rados(conffile="") as cluster:
         before, start = membership(cluster, kind, name), time.monotonic()
         subprocess.run(["/bin/systemctl", "restart", f"ceph-{kind}@{name}"], check=True)

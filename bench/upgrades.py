@@ -7,6 +7,7 @@ this, run `python -m bench.upgrades`.
 import json
 import re
 import shlex
+import statistics
 import tempfile
 from collections.abc import Iterator
 from datetime import datetime
@@ -23,6 +24,14 @@ from orchestrator.report import tasks
 HERE = Path(__file__).parent
 OLD, NEW = 18, 20
 SHORTEST_TASK_SHOWN = 0.1
+ROUNDS = 3
+"""The restart of one OSD takes between 4 and 10 seconds, so one round is not enough."""
+
+MGR_POOL = (
+    "ceph osd pool create .mgr 1 --autoscale-mode off --yes-i-really-mean-it; "
+    "ceph osd pool application enable .mgr mgr"
+)
+"""Every cluster has this pool, but Debian's Ceph 18 fails to make it."""
 
 
 def measure(folder: str = ".lab-bench-upgrade") -> dict[str, float]:
@@ -43,13 +52,15 @@ def _measure(hosts: floor.Hosts, state: str) -> dict[str, float]:
     hosts.lab.inventory.write_text(yaml.safe_dump(inventory))
     orchestrator.seconds("run", _manifest(state, OLD), hosts.lab, state)
     hosts.plain("ceph osd pool create data 8 --autoscale-mode off; rbd pool init data")
+    hosts.plain(MGR_POOL)
     packages = _install_packages(hosts)
     upgrade = orchestrator.seconds("run", _manifest(state, NEW), hosts.lab, state)
     print("\n".join(_time_by_playbook(Path(state))))
     running = json.loads(_on(hosts, "ceph-1", "ceph", "versions"))["overall"]
     if not all(text.startswith(f"ceph version {NEW}.") for text in running):
         raise LabError(f"the cluster was not upgraded: {running}")
-    each = dict(_plain_restarts(hosts))
+    rounds = [dict(_plain_restarts(hosts)) for _ in range(ROUNDS)]
+    each = {name: statistics.mean(one[name] for one in rounds) for name in rounds[0]}
     print("plain restarts:", ", ".join(f"{name} {time:.1f} s" for name, time in each.items()))
     restarts = sum(each.values())
     return {
