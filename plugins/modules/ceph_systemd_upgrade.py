@@ -9,6 +9,7 @@ version_added: 0.1.0
 description:
   - Restarts the daemons together, and waits until their new processes answer. A daemon that runs
     the installed version already is not restarted.
+  - If the election of a restarted mon is stuck, it calls one new election.
   - It writes no file, and does not ask Ceph whether the daemons may stop.
 extends_documentation_fragment: [ceph_orchestrator.ceph.changing]
 options:
@@ -54,7 +55,10 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import daemon_upgrade
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
+    daemon_upgrade,
+    readiness,
+)
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
@@ -66,6 +70,8 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         daemon_upgrade.restart(units, seconds)
     if not (module.check_mode or module.params["only_ended"]):
         daemon_upgrade.wait_for_installed_version(daemons, seconds)
+        for mon in (one for one in daemons if units and one.startswith("mon.")):
+            readiness.hasten_election_once(mon.removeprefix("mon."))
     actions = [f"restart {unit}" for unit in units]
     diff = {"before": "", "after": "".join(f"{one}\n" for one in actions)}
     return {"changed": bool(units), "actions": actions, "diff": diff}

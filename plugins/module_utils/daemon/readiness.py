@@ -94,9 +94,25 @@ class Hastener:
         if now - self._since.setdefault(mon_id, now) < _ELECTION_SECONDS:
             return
         self._since[mon_id] = now
-        with contextlib.suppress(CephError):
-            path = str(monmap.socket_of(mon_id))
-            admin_socket.send_command(path, {"prefix": "quorum enter"}, _SOCKET_SECONDS)
+        _call_election(mon_id)
+
+
+def hasten_election_once(mon_id: str) -> None:
+    """Call a new election if the first one of a restarted mon is stuck.
+
+    A peer can miss the first vote of a restarted mon. Ceph then has no quorum for 5 seconds.
+    One new election is enough. More would delay an election that must wait for a dead mon.
+    """
+    wait_until_ready(lambda: check_local_quorum([mon_id], ""), _ELECTION_SECONDS)
+    view = _read_mon_view(mon_id)
+    if view and view.state == "electing":
+        _call_election(mon_id)
+
+
+def _call_election(mon_id: str) -> None:
+    with contextlib.suppress(CephError):
+        path = str(monmap.socket_of(mon_id))
+        admin_socket.send_command(path, {"prefix": "quorum enter"}, _SOCKET_SECONDS)
 
 
 def check_mons(dump: Mapping[str, Any], names: Sequence[str]) -> Look:

@@ -98,3 +98,13 @@ def test_a_restarted_osd_is_ready_after_its_next_boot(epoch: int, missing: list[
     osd = {"osd": 0, "uuid": "u", "up": 1, "in": 1, "up_from": epoch}
     wanted = [{"id": 0, "uuid": "u", "joined": False, "booted_after": 10}]
     assert readiness.check_osds({"osds": [osd]}, wanted).missing == missing
+
+
+@pytest.mark.parametrize(("state", "calls"), [("electing", 1), ("synchronizing", 0), ("peon", 0)])
+def test_only_a_stuck_election_of_a_restarted_mon_is_called_again(mons, monkeypatch, state, calls):
+    asked = []
+    monkeypatch.setattr(admin_socket, "send_command", lambda _path, words, _s: asked.append(words))
+    monkeypatch.setattr(readiness, "_ELECTION_SECONDS", 0.2)
+    mons["a"] = view(state)
+    readiness.hasten_election_once("a")
+    assert asked == [{"prefix": "quorum enter"}] * calls
