@@ -10,7 +10,7 @@ description:
   - Waits until the daemons work and Ceph lists them with O(version). When the time is up, it fails
     and names the others.
   - Then it waits up to O(settle) seconds until one of O(next_osds) may stop. It does not fail if
-    none may, so ask Ceph again before you stop one.
+    none may, so ask Ceph again before you stop one. Meanwhile it asks OSDs to report early.
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.reading]
 options:
   daemons:
@@ -72,9 +72,10 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
 )
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
+    from collections.abc import Callable, Mapping, Sequence
 
 _PAUSE = 0.2
+_SECONDS_BETWEEN_REPORTS = 0.5
 
 
 def _wait(given: Mapping[str, Any], check: Callable[[CephClient], str], seconds: float) -> str:
@@ -96,6 +97,19 @@ def _wait(given: Mapping[str, Any], check: Callable[[CephClient], str], seconds:
         time.sleep(_PAUSE)
 
 
+class _NextOsds:
+    def __init__(self, restarted: Sequence[str], osds: Sequence[int]) -> None:
+        self._restarted, self._osds = restarted, osds
+        self._next_request = 0.0
+
+    def why_waiting(self, client: CephClient) -> str:
+        reason = upgrade_checks.why_next_osds_wait(client, self._restarted, self._osds)
+        if reason and time.monotonic() >= self._next_request:
+            upgrade_checks.ask_for_reports(client, self._restarted)
+            self._next_request = time.monotonic() + _SECONDS_BETWEEN_REPORTS
+        return reason
+
+
 def _wait_for_daemons(module: AnsibleModule) -> dict[str, Any]:
     given, start = module.params, time.monotonic()
     daemons, version, next_osds = given["daemons"], given["version"], given["next_osds"]
@@ -106,11 +120,7 @@ def _wait_for_daemons(module: AnsibleModule) -> dict[str, Any]:
     if problem:
         module.fail_json(msg=f"not ready after {waited:.0f} s: {problem}")
     if next_osds:
-        _wait(
-            given,
-            lambda client: upgrade_checks.why_next_osds_wait(client, daemons, next_osds),
-            given["settle"],
-        )
+        _wait(given, _NextOsds(daemons, next_osds).why_waiting, given["settle"])
     return {"changed": False, "waited": round(waited, 2)}
 
 

@@ -117,7 +117,7 @@ class CephClient:
         """Send a command to the cluster and return its answer.
 
         A JSON answer is parsed. Any other answer stays text. Raise CephError if the command fails.
-        The command goes to a mon, or to the active mgr if `target` is "mgr".
+        The command goes to a mon. With `target` it goes to "mgr", or to an OSD such as "osd.3".
         """
         given = {"inbuf": inbuf, "target": target, **arguments}
         (answer,) = self.together([(prefix, given)])
@@ -234,9 +234,10 @@ def _execute_one(
     text: str,
     inbuf: bytes,
 ) -> bytes | CephError:
-    send = cluster.mgr_command if target == "mgr" else cluster.mon_command
+    kind, _, name = target.partition(".")
+    send = getattr(cluster, f"{kind}_command")
     try:
-        code, output, message = send(text, inbuf)
+        code, output, message = send(int(name), text, inbuf) if name else send(text, inbuf)
     except Exception as error:  # noqa: BLE001 - rados' tree of errors is only known after its import
         return CephError(getattr(error, "errno", 0) or errno.EIO, str(error))
     if code == 0:

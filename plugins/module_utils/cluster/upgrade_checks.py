@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
     restart_checks,
@@ -56,13 +56,24 @@ def why_next_osds_wait(client: CephClient, restarted: Sequence[str], osds: Seque
     return str(stoppable.check_until_ok(client, osds, 1, _ASKING_SECONDS)[-1]["reason"])
 
 
-def _has_fresh_reports(client: CephClient, osd: str) -> bool:
-    """Return whether the OSD is up and all its placement groups reported since its start.
+def ask_for_reports(client: CephClient, restarted: Sequence[str]) -> None:
+    """Make the placement groups of restarted OSDs report now, and not within 5 seconds.
 
-    OSDs report every few seconds. Before these reports arrive, `ok-to-stop` uses data from
-    before the restart.
+    An OSD that refuses only makes the wait longer.
     """
+    osds = [one for one in restarted if one.startswith("osd.")]
+    primaries = {group["acting_primary"] for osd in osds for group in _groups(client, osd)}
+    targets = {*osds, *(f"osd.{one}" for one in primaries if one >= 0)}
+    client.together([("flush_pg_stats", {"target": one}) for one in sorted(targets)])
+
+
+def _has_fresh_reports(client: CephClient, osd: str) -> bool:
+    """Return whether the OSD is up and all its placement groups reported since its start."""
     boots = [int(epoch) for epoch in restart_checks.instances(client, osd)]
-    number = int(osd.partition(".")[2])
-    groups = client.command("pg ls-by-osd", target="mgr", osd=number).get("pg_stats", ())
+    groups = _groups(client, osd)
     return bool(boots) and all(int(one["reported_epoch"]) >= boots[0] for one in groups)
+
+
+def _groups(client: CephClient, osd: str) -> list[dict[str, Any]]:
+    answer = client.command("pg ls-by-osd", target="mgr", osd=int(osd.removeprefix("osd.")))
+    return list(answer.get("pg_stats", ()))

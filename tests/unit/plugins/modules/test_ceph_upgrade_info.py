@@ -48,8 +48,10 @@ def test_no_answer_is_a_failure(run, ceph):
 )
 def test_the_next_osd_waits_for_consent_from_fresh_reports(run, ceph, epoch, ok, expected):
     ceph.answers.update(answers())
-    ceph.answers["pg ls-by-osd"] = {"pg_stats": [{"reported_epoch": epoch}]}
+    ceph.answers["pg ls-by-osd"] = {"pg_stats": [{"reported_epoch": epoch, "acting_primary": 4}]}
     ceph.answers["osd ok-to-stop"] = {"ok_to_stop": ok, "osds": [1]}
     assert upgrade_checks.why_next_osds_wait(ceph, ["osd.0"], [1]) == expected
     result = run(ceph_upgrade_info, daemons=["osd.0"], version="20.2.4", next_osds=[1], settle=0)
     assert "waited" in result
+    asked = [given["target"] for prefix, given in ceph.sent if prefix == "flush_pg_stats"]
+    assert asked == (["osd.0", "osd.4"] if expected else [])

@@ -61,6 +61,9 @@ class Rados:
     def mgr_command(self, text: str, inbuf: bytes) -> tuple[int, bytes, str]:
         return 0, b'"from the mgr"', ""
 
+    def osd_command(self, osd: int, text: str, inbuf: bytes) -> tuple[int, bytes, str]:
+        return 0, b"from OSD %d" % osd, ""
+
 
 @pytest.fixture
 def conf(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> str:
@@ -89,10 +92,11 @@ def test_mon_host_replaces_a_missing_conf(conf: str) -> None:
     assert (answer["conffile"], answer["mon_host"]) == (None, mons)
 
 
-def test_text_and_the_mgr_s_answers(conf: str) -> None:
+def test_text_and_the_answers_of_other_daemons(conf: str) -> None:
     with ceph_client.CephClient(conf=conf) as client:
         assert client.command("plain") == "just text"
         assert client.command("any", target="mgr") == "from the mgr"
+        assert client.command("any", target="osd.0") == "from OSD 0"
 
 
 def test_commands_are_sent_together_and_each_has_its_own_answer(
