@@ -2,12 +2,10 @@
 
 from orchestrator.kinds.buckets import access, context, names, planning, removal, rules
 from orchestrator.kinds.buckets.spec import ClaimSpec, ClaimStatus, ObjectBucketSpec
-from orchestrator.model.manifest.kind import Column, Kind
+from orchestrator.model.manifest.kind import AGE, PHASE, Column, Kind
 from orchestrator.model.manifest.support import FieldEffects
 
 _CLASS = Column(name="StorageClass", type="string", path=".spec.storageClassName")
-_PHASE = Column(name="Phase", type="string", path=".status.phase")
-_AGE = Column(name="Age", type="date", path=".metadata.creationTimestamp")
 
 OBJECT_BUCKET = Kind(
     name="ObjectBucket",
@@ -22,8 +20,8 @@ OBJECT_BUCKET = Kind(
         Column(name="ClaimNamespace", type="string", path=".spec.claimRef.namespace"),
         Column(name="ClaimName", type="string", path=".spec.claimRef.name"),
         Column(name="ReclaimPolicy", type="string", path=".spec.reclaimPolicy"),
-        _PHASE,
-        _AGE,
+        PHASE,
+        AGE,
     ),
     opened=frozenset({"", "additionalState", "claimRef", "endpoint.additionalConfig"}),
     effects=FieldEffects(everywhere=("reclaimPolicy",)),
@@ -38,7 +36,7 @@ CLAIM = Kind(
     about="Asks for a bucket in an object store, and for the keys that reach it.",
     spec=ClaimSpec,
     status=ClaimStatus,
-    columns=(_CLASS, _PHASE, _AGE),
+    columns=(_CLASS, PHASE, AGE),
     opened=frozenset({"additionalConfig"}),
     effects=FieldEffects(
         everywhere=("additionalConfig", "bucketName", "generateBucketName", "storageClassName"),

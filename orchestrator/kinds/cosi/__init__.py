@@ -4,7 +4,7 @@ from orchestrator.kinds import workloads
 from orchestrator.kinds.cosi import planning
 from orchestrator.kinds.cosi.spec import CosiDriverSpec, CosiDriverStatus
 from orchestrator.model.manifest import resource_rules
-from orchestrator.model.manifest.kind import Column, Kind
+from orchestrator.model.manifest.kind import AGE, PHASE, Kind
 from orchestrator.model.manifest.rule import Rule
 from orchestrator.model.manifest.support import FieldEffects
 
@@ -17,10 +17,7 @@ COSI_DRIVER = Kind(
     about="Ceph's driver for COSI, the interface with which pods in Kubernetes ask for buckets.",
     spec=CosiDriverSpec,
     status=CosiDriverStatus,
-    columns=(
-        Column(name="Phase", type="string", path=".status.phase"),
-        Column(name="Age", type="date", path=".metadata.creationTimestamp"),
-    ),
+    columns=(PHASE, AGE),
     refusals=(
         Rule(
             lambda spec: resource_rules.check_limits(("resources",), spec.resources),

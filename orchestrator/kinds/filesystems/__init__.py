@@ -14,7 +14,7 @@ from orchestrator.kinds.filesystems.spec import FilesystemSpec
 from orchestrator.kinds.filesystems.status import FilesystemStatus
 from orchestrator.kinds.mirroring import peers, reported
 from orchestrator.model import key_generations
-from orchestrator.model.manifest.kind import Column, Kind
+from orchestrator.model.manifest.kind import AGE, PHASE, Column, Kind
 
 FILESYSTEM = Kind(
     name="CephFilesystem",
@@ -30,8 +30,8 @@ FILESYSTEM = Kind(
             path=".spec.metadataServer.activeCount",
             description="How many MDS are wanted that are active",
         ),
-        Column(name="Age", type="date", path=".metadata.creationTimestamp"),
-        Column(name="Phase", type="string", path=".status.phase"),
+        AGE,
+        PHASE,
     ),
     refusals=rules.REFUSALS,
     warnings=rules.WARNINGS,
@@ -60,7 +60,7 @@ SUB_VOLUME_GROUP = Kind(
     spec=group_spec.GroupSpec,
     status=group_spec.GroupStatus,
     columns=(
-        Column(name="Phase", type="string", path=".status.phase"),
+        PHASE,
         Column(
             name="Filesystem",
             type="string",
@@ -69,7 +69,7 @@ SUB_VOLUME_GROUP = Kind(
         ),
         Column(name="Quota", type="string", path=".spec.quota"),
         Column(name="Pinning", type="string", path=".status.info.pinning", wide=True),
-        Column(name="Age", type="date", path=".metadata.creationTimestamp"),
+        AGE,
     ),
     refusals=group_spec.REFUSALS,
     effects=field_effects.SUB_VOLUME_GROUP,

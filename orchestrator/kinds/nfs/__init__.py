@@ -4,7 +4,7 @@ from orchestrator.kinds.nfs import effects, planning, removal, rules
 from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.kinds.nfs.status import NfsStatus
 from orchestrator.model import key_generations
-from orchestrator.model.manifest.kind import Column, Kind
+from orchestrator.model.manifest.kind import AGE, PHASE, Kind
 
 NFS = Kind(
     name="CephNFS",
@@ -14,10 +14,7 @@ NFS = Kind(
     "and the directories that they export.",
     spec=NfsSpec,
     status=NfsStatus,
-    columns=(
-        Column(name="Phase", type="string", path=".status.phase"),
-        Column(name="Age", type="date", path=".metadata.creationTimestamp"),
-    ),
+    columns=(PHASE, AGE),
     opened=frozenset(
         {
             "security.kerberos.configFiles.volumeSource",

@@ -3,16 +3,11 @@
 from orchestrator.kinds.notifications import logins, planning, records, removal, rules, topics
 from orchestrator.kinds.notifications.spec import NotificationSpec, NotificationStatus
 from orchestrator.kinds.notifications.topic_spec import TopicSpec, TopicStatus
-from orchestrator.model.manifest.kind import Column, Kind
+from orchestrator.model.manifest.kind import AGE, PHASE, RECONCILE_PHASES, Kind
 from orchestrator.model.manifest.support import FieldEffects, Platform
 from orchestrator.model.manifest.surroundings import Raw, Surroundings, text_at, value_at
 
-_COLUMNS = (
-    Column(name="Phase", type="string", path=".status.phase"),
-    Column(name="Age", type="date", path=".metadata.creationTimestamp"),
-)
 _USUAL_CLUSTER = "rook-ceph"
-_PHASES = {"Progressing": "Reconciling", "Failure": "ReconcileFailed"}
 _OF_ENDPOINTS = {
     "amqp": ("ackLevel", "exchange"),
     "http": ("sendCloudEvents",),
@@ -39,7 +34,7 @@ TOPIC = Kind(
     "Kafka.",
     spec=TopicSpec,
     status=TopicStatus,
-    columns=_COLUMNS,
+    columns=(PHASE, AGE),
     refusals=rules.TOPIC_REFUSALS,
     effects=FieldEffects(
         everywhere=(
@@ -52,7 +47,7 @@ TOPIC = Kind(
         )
     ),
     immutable=("objectStoreName", "objectStoreNamespace"),
-    phases=_PHASES,
+    phases=RECONCILE_PHASES,
     cluster_namespace=_cluster_of_topic,
     context=logins.read_context,
     check_context=rules.check_topic_name,
@@ -69,7 +64,7 @@ NOTIFICATION = Kind(
     about="Says which events of buckets go to a topic. An ObjectBucketClaim joins with a label.",
     spec=NotificationSpec,
     status=NotificationStatus,
-    columns=_COLUMNS,
+    columns=(PHASE, AGE),
     refusals=rules.REFUSALS,
     warnings=rules.WARNINGS,
     effects=FieldEffects(
@@ -82,7 +77,7 @@ NOTIFICATION = Kind(
             ),
         )
     ),
-    phases=_PHASES,
+    phases=RECONCILE_PHASES,
     cluster_namespace=_cluster_of_notification,
     plan=planning.plan,
     remove=removal.plan_notification,

@@ -3,7 +3,7 @@
 from orchestrator.kinds import workloads
 from orchestrator.kinds.nvmeof import planning, rules
 from orchestrator.kinds.nvmeof.spec import NvmeofGatewaySpec, NvmeofGatewayStatus
-from orchestrator.model.manifest.kind import Column, Kind
+from orchestrator.model.manifest.kind import AGE, PHASE, Kind
 from orchestrator.model.manifest.support import FieldEffects
 
 _FIELDS = (
@@ -20,10 +20,7 @@ NVMEOF_GATEWAY = Kind(
     about="Gateways that serve block devices (RBD images) with the protocol NVMe over TCP.",
     spec=NvmeofGatewaySpec,
     status=NvmeofGatewayStatus,
-    columns=(
-        Column(name="Phase", type="string", path=".status.phase"),
-        Column(name="Age", type="date", path=".metadata.creationTimestamp"),
-    ),
+    columns=(PHASE, AGE),
     refusals=rules.REFUSALS,
     warnings=rules.WARNINGS,
     effects=FieldEffects(in_pods=_FIELDS, in_plan=_FIELDS),

@@ -19,7 +19,7 @@ from orchestrator.kinds.object_stores.account_spec import AccountSpec, AccountSt
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.status import ObjectStoreStatus, ObjectStoreUserStatus
 from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
-from orchestrator.model.manifest.kind import Column, Kind
+from orchestrator.model.manifest.kind import AGE, PHASE, RECONCILE_PHASES, Column, Kind
 from orchestrator.model.manifest.support import FieldEffects
 from orchestrator.model.objects import Child
 
@@ -38,10 +38,10 @@ OBJECT_STORE = Kind(
     spec=ObjectStoreSpec,
     status=ObjectStoreStatus,
     columns=(
-        Column(name="Phase", type="string", path=".status.phase"),
+        PHASE,
         Column(name="Endpoint", type="string", path=".status.info.endpoint"),
         Column(name="SecureEndpoint", type="string", path=".status.info.secureEndpoint"),
-        Column(name="Age", type="date", path=".metadata.creationTimestamp"),
+        AGE,
     ),
     opened=frozenset(
         {
@@ -87,12 +87,9 @@ OBJECT_STORE_USER = Kind(
     about="A user of an object store: what the user may do, and how much the user may store.",
     spec=ObjectStoreUserSpec,
     status=ObjectStoreUserStatus,
-    columns=(
-        Column(name="Phase", type="string", path=".status.phase"),
-        Column(name="Age", type="date", path=".metadata.creationTimestamp"),
-    ),
+    columns=(PHASE, AGE),
     effects=field_effects.OBJECT_STORE_USER,
-    phases={"Progressing": "Reconciling", "Failure": "ReconcileFailed"},
+    phases=RECONCILE_PHASES,
     plan=users.plan,
     remove=user_removal.plan,
     made=user_removal.created_users,
@@ -109,12 +106,12 @@ OBJECT_STORE_ACCOUNT = Kind(
     "user manages them with the IAM API.",
     spec=AccountSpec,
     status=AccountStatus,
-    columns=OBJECT_STORE_USER.columns,
+    columns=(PHASE, AGE),
     effects=FieldEffects(
         everywhere=("accountID", "name", "rootUser.displayName", "rootUser.skipCreate", "store")
     ),
     immutable=("store",),
-    phases=OBJECT_STORE_USER.phases,
+    phases=RECONCILE_PHASES,
     plan=accounts.plan,
     remove=accounts.plan_removal,
     made=accounts.created_accounts,

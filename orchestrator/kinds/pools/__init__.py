@@ -6,7 +6,7 @@ from orchestrator.kinds.mirroring import peers, reported
 from orchestrator.kinds.pools import mirroring, namespace_spec, namespaces, planning, removal, rules
 from orchestrator.kinds.pools.spec import BlockPoolSpec
 from orchestrator.kinds.pools.status import BlockPoolStatus
-from orchestrator.model.manifest.kind import Column, Kind
+from orchestrator.model.manifest.kind import AGE, PHASE, Column, Kind
 
 BLOCK_POOL = Kind(
     name="CephBlockPool",
@@ -16,7 +16,7 @@ BLOCK_POOL = Kind(
     spec=BlockPoolSpec,
     status=BlockPoolStatus,
     columns=(
-        Column(name="Phase", type="string", path=".status.phase"),
+        PHASE,
         Column(name="Type", type="string", path=".status.info.type"),
         Column(name="FailureDomain", type="string", path=".status.info.failureDomain"),
         Column(name="Replication", type="integer", path=".spec.replicated.size", wide=True),
@@ -29,7 +29,7 @@ BLOCK_POOL = Kind(
         Column(
             name="EC-DataChunks", type="integer", path=".spec.erasureCoded.dataChunks", wide=True
         ),
-        Column(name="Age", type="date", path=".metadata.creationTimestamp"),
+        AGE,
     ),
     opened=frozenset({"parameters", "statusCheck"}),
     refusals=rules.REFUSALS,
@@ -61,14 +61,14 @@ RADOS_NAMESPACE = Kind(
     spec=namespace_spec.NamespaceSpec,
     status=namespace_spec.NamespaceStatus,
     columns=(
-        Column(name="Phase", type="string", path=".status.phase"),
+        PHASE,
         Column(
             name="BlockPool",
             type="string",
             path=".spec.blockPoolName",
             description="The name of the CephBlockPool",
         ),
-        Column(name="Age", type="date", path=".metadata.creationTimestamp"),
+        AGE,
     ),
     refusals=namespace_spec.REFUSALS,
     warnings=namespace_spec.WARNINGS,
