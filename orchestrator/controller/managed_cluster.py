@@ -19,9 +19,6 @@ class ManagedCluster:
     """The operator's in-memory state for one CephCluster.
 
     A re-created CephCluster has a new uid, so it gets a new ManagedCluster.
-
-    `children_changed` tells the next reconcile pass to check again for child resources of
-    unsupported kinds. The pass warns about such resources.
     """
 
     source: OneCluster
@@ -30,7 +27,6 @@ class ManagedCluster:
     health: Callable[[], Mapping[str, Any] | None]
     rights: Rights
     beside: Beside
-    children_changed: bool = False
     stopped: threading.Event = field(default_factory=threading.Event)
 
     @property

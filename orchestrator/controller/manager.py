@@ -218,10 +218,7 @@ class Manager:
             self._informer(nodes, self._on_node),
             self._informer(found, self._on_discovery),
             *(self._informer(one, self._on_owned) for one in owned),
-            *(
-                self._informer(one, partial(self._on_child, kind))
-                for kind, one in zip(CHILDREN, children, strict=True)
-            ),
+            *(self._informer(one, self._on_child) for one in children),
             *(
                 self._informer(replace(one, namespace=""), partial(self._on_child_anywhere, kind))
                 for kind, one in zip(CHILDREN, children, strict=True)
@@ -331,21 +328,15 @@ class Manager:
             if key.namespace == namespace and (lane := self.lanes.get(managed.uid)):
                 lane.wake()
 
-    def _on_child(self, kind: kinds.Kind, change: News, raw: Raw) -> None:
+    def _on_child(self, change: News, raw: Raw) -> None:
         """Reconcile a namespace's child resources after one of them, such as a pool, changed.
 
-        In two cases, a reconcile pass is also queued for the CephCluster:
-
-        - The CephCluster is being deleted. The deletion may be waiting for this resource to
-          disappear.
-        - The operator does not support the resource's kind. The pass then writes a warning.
+        If the CephCluster is being deleted, it gets a reconcile pass too. The deletion may be
+        waiting for this resource to disappear.
         """
         del change
         for key, managed in tuple(self.managed_clusters.items()):
-            if key.namespace != key_of(raw).namespace:
-                continue
-            if not kind.is_kept_in_kubernetes or is_being_deleted(managed.source.latest):
-                managed.children_changed = True
+            if key.namespace == key_of(raw).namespace and is_being_deleted(managed.source.latest):
                 self.queue.nudge(key)
         self._wake_child_reconcilers(key_of(raw).namespace)
         if is_being_deleted(raw):

@@ -6,7 +6,7 @@ command line does, and reports the result.
 """
 
 from collections.abc import Callable
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 
 import structlog
 
@@ -24,7 +24,6 @@ from orchestrator.controller.object_changes import (
 from orchestrator.controller.tokens import Token
 from orchestrator.controller.verdict import Ending, Verdict
 from orchestrator.converge import Patience, converge
-from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.facts import Cluster
 from orchestrator.model.manifest import SpecError, parse_object
 from orchestrator.model.plan import Plan, Reason
@@ -69,7 +68,6 @@ class Passes:
     tell: Tell
     profiles: ClientProfiles
     patience_seconds: float = 0.0
-    _told_of_children: set[tuple[str, int]] = field(init=False, default_factory=set)
 
     def run(self, managed: ManagedCluster, token: Token) -> Verdict:
         """Run one pass. Raises CanceledError or StoreError; any other exception is a bug."""
@@ -246,26 +244,6 @@ class Passes:
         elif pass_result.ending is Ending.CONVERGED:
             text = f'successfully configured CephCluster "{managed.key}"'
             self.tell(raw, NORMAL, "ReconcileSucceeded", text)
-            self._warn_unsupported_kinds(managed, raw)
-
-    def _warn_unsupported_kinds(self, managed: ManagedCluster, raw: Raw) -> None:
-        """Write a Warning Event that lists the namespace's resources of unsupported kinds."""
-        this = (managed.uid, cluster_view(raw).generation)
-        changed, managed.children_changed = managed.children_changed, False
-        if this in self._told_of_children and not changed:
-            return
-        made = {kind.plural for kind in CHILDREN if kind.is_kept_in_kubernetes}
-        found = dependents.children(self.connection, managed.key.namespace)
-        listed = "; ".join(
-            f"{kind}: {', '.join(names)}" for kind, names in found if kind not in made
-        )
-        if listed:
-            text = (
-                f"this release does not look after {listed}. What they describe runs on; changes "
-                "of them have no effect, and deleting one waits until its finalizers are removed"
-            )
-            self.tell(raw, WARNING, "NotLookedAfter", text)
-        self._told_of_children.add(this)
 
     def _write_failure_event(self, raw: Object, text: str) -> None:
         message = f'failed to reconcile CephCluster "{key_of(raw)}". {text}'

@@ -11,7 +11,6 @@ from orchestrator.controller.metrics import Metrics
 from orchestrator.controller.object_changes import News
 from orchestrator.controller.queue import NUDGE_SECONDS
 from orchestrator.kinds.buckets import CLAIM
-from orchestrator.kinds.pools import BLOCK_POOL
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.facts import DaemonType
 from orchestrator.model.names import ClusterKey
@@ -109,15 +108,15 @@ def test_disks_are_reported_in_the_operators_namespace(given, clusters, disks):
 def test_a_pool_wakes_the_lane_of_its_namespace_and_a_cluster_that_is_being_deleted(manager, news):
     managed, woken = manager.managed_clusters[KEY], []
     manager.lanes["1"] = SimpleNamespace(wake=lambda: woken.append(1))
-    manager._on_child(BLOCK_POOL, news, {"metadata": {"namespace": "other", "name": "images"}})
+    manager._on_child(news, {"metadata": {"namespace": "other", "name": "images"}})
     assert woken == []
 
     images = {"metadata": {"namespace": "ns", "name": "images"}}
-    manager._on_child(BLOCK_POOL, news, images)
+    manager._on_child(news, images)
     assert (woken, due(manager, NUDGE_SECONDS)) == ([1], None)
 
     managed.source.latest = {"metadata": {"deletionTimestamp": "2026-01-01T00:00:00Z"}}
-    manager._on_child(BLOCK_POOL, news, images)
+    manager._on_child(news, images)
     assert due(manager, NUDGE_SECONDS) == KEY
 
 
@@ -129,13 +128,6 @@ def test_an_upgrade_wakes_the_lane_when_it_is_the_turn_of_its_daemons(manager, c
     manager.lanes["1"] = SimpleNamespace(wake=lambda: woken.append(1))
     assert manager.worker.make_pass(manager.managed_clusters[KEY], None) is found
     assert woken == expected
-
-
-def test_a_kind_without_effect_wakes_the_pass_that_tells_so(manager):
-    raw = {"metadata": {"namespace": "ns", "name": "images"}}
-    manager._on_child(replace(BLOCK_POOL, plan=None), News.ADDED, raw)
-    assert due(manager, NUDGE_SECONDS) == KEY
-    assert manager.managed_clusters[KEY].children_changed
 
 
 @pytest.mark.parametrize("news", [News.CHANGED, News.DELETED])
