@@ -3,10 +3,12 @@
 The mons cannot list these things. So the role that makes one leaves a record in the mons.
 """
 
+from collections.abc import Iterator
 from dataclasses import dataclass
+from functools import cache, partial
 from typing import Any
 
-from orchestrator.kinds import takeover
+from orchestrator.kinds import known, takeover
 from orchestrator.model.facts import Cluster
 from orchestrator.model.objects import Child, Objects
 
@@ -52,16 +54,25 @@ class Record:
 
 
 def records(kind: str, cluster: Cluster | None) -> dict[str, Record]:
-    """Our records of one kind, by name. They are void once the pool `.rgw.root` was deleted."""
-    pools = (cluster.pools if cluster else None) or ()
-    root = next((str(pool.id) for pool in pools if pool.name == ROOT), None)
-    found = {}
-    for key, stored in ((cluster.made if cluster and root else None) or {}).items():
-        text, _, pool = stored.rpartition("-")
-        if key.startswith(f"{kind}/") and pool == root:
+    """Our records of one kind, by name. They do not count after `.rgw.root` was deleted."""
+    root, found = known.pools(cluster).get(ROOT), {}
+    for name, stored in known.records(kind, cluster).items():
+        if (text := known.valid_text(stored, root)) is not None:
             own = text if kind == STORE else text.removeprefix(takeover.TAKEN)
-            found[key.partition("/")[2]] = Record(tuple(own.split("/")), taken=own != text)
+            found[name] = Record(tuple(own.split("/")), taken=own != text)
     return found
+
+
+def records_in_stores(kind: str, cluster: Cluster | None) -> Iterator[tuple[str, str, bool]]:
+    """Yield (name, text, taken over) for our records of things in object stores, such as users.
+
+    Each name begins with `<store>/`. A record does not count after its store was deleted.
+    """
+    pools, pool_of = known.pools(cluster), cache(partial(meta_pool, cluster=cluster))
+    for name, stored in known.records(kind, cluster).items():
+        text = known.valid_text(stored, pools.get(pool_of(name.partition("/")[0])))
+        if text is not None:
+            yield name, text.removeprefix(takeover.TAKEN), text.startswith(takeover.TAKEN)
 
 
 def find(kind: str, name: str, wanted: Objects) -> Child[Any] | None:
@@ -72,12 +83,12 @@ def find(kind: str, name: str, wanted: Objects) -> Child[Any] | None:
 def of_zone(zone: str, cluster: Cluster | None, wanted: Objects | None = None) -> Site | None:
     """Where a zone is. For a zone that is not finished, the manifest may correct the record."""
     record = records(ZONE, cluster).get(zone)
-    known = Site(record.words[1], record.words[2], zone) if record else None
+    recorded = Site(record.words[1], record.words[2], zone) if record else None
     if record and record.finished:
-        return known
+        return recorded
     child = find(ZONE, zone, wanted) if wanted else None
     group = find(GROUP, child.spec.zone_group, wanted) if child and wanted else None
-    return Site(group.spec.realm, group.key.name, zone) if group else known
+    return Site(group.spec.realm, group.key.name, zone) if group else recorded
 
 
 def of_store(store: str, cluster: Cluster | None, wanted: Objects | None = None) -> Site | None:

@@ -9,6 +9,7 @@ from dataclasses import dataclass, field, replace
 
 from pydantic import TypeAdapter, ValidationError
 
+from orchestrator.kinds import known, takeover
 from orchestrator.kinds.buckets import additional_config, names
 from orchestrator.kinds.buckets.context import BucketClass, Context, ObjectBucket
 from orchestrator.kinds.buckets.spec import ClaimSpec
@@ -87,9 +88,9 @@ def recorded(claim: Claim, facts: Facts) -> Binding | None:
 
 def all_recorded(facts: Facts) -> Iterator[tuple[str, str, Binding]]:
     """Yield namespace, name and binding of each claim that has a record."""
-    for key in (facts.cluster.made or {}) if facts.cluster else ():
-        if key.startswith(f"{names.KIND}/") and (found := _read(key, facts)):
-            namespace, _, name = key.partition("/")[2].partition("/")
+    for key, text in known.records(names.KIND, facts.cluster).items():
+        if found := _parse(text):
+            namespace, _, name = key.partition("/")
             yield namespace, name, found
 
 
@@ -118,7 +119,10 @@ def retained(claim: Claim, store: str, bucket: str, facts: Facts) -> Binding | N
 
 
 def _read(key: str, facts: Facts) -> Binding | None:
-    text = (facts.cluster.made or {}).get(key) if facts.cluster else None
+    return _parse(takeover.stored_record(key, facts.cluster))
+
+
+def _parse(text: str) -> Binding | None:
     try:
         return _RECORD.validate_json(text) if text else None
     except ValidationError:

@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator
 
-from orchestrator.kinds.object_stores import found_gateways, gateways, options
+from orchestrator.kinds.object_stores import addresses, found_gateways, gateways, options
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
-from orchestrator.model.facts import Facts, Host
+from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child
 
 Endpoint = tuple[str, str]
@@ -37,11 +37,7 @@ def _endpoints(store: Child[ObjectStoreSpec], facts: Facts) -> Iterator[Endpoint
 def _on_hosts(store: Child[ObjectStoreSpec], facts: Facts) -> Iterator[Endpoint]:
     for found in found_gateways.find_gateways(facts):
         if found.zone == store.key.name:
-            yield found.bound_address or _address(found.host), str(found.ports[0])
+            yield found.bound_address or addresses.of_host(found.host), str(found.ports[0])
     made = gateways.existing_gateways(store.key.name, facts)
     for host, _ in sorted(made, key=lambda pair: not pair[1].running):
-        yield _address(host), str(options.http_port(store.spec))
-
-
-def _address(host: Host) -> str:
-    return host.address or host.reached_at or str(host.name)
+        yield addresses.of_host(host), str(options.http_port(store.spec))

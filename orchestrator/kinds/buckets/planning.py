@@ -11,7 +11,6 @@ from orchestrator.kinds.object_stores import found_gateways
 from orchestrator.kinds.object_stores import planning as stores
 from orchestrator.kinds.object_stores.reported import is_external
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
-from orchestrator.model import adoption
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import HostName, ObjectKey
 from orchestrator.model.objects import Child, Objects
@@ -215,7 +214,7 @@ def _store_obstacles(
         yield _impossible(claim, f"no valid CephObjectStore describes its object store {name}")
     elif is_external(store.spec):
         yield _impossible(claim, f"claims are not built for a store like {name}, which is external")
-    elif adoption.daemon_ids(store.annotations) and not found_gateways.realm_input(name, facts):
+    elif found_gateways.is_realm_unknown(store, facts):
         text = f"no adopted gateway of the zone {name} is found: bring the gateway's host back"
         yield _impossible(claim, text)
     elif not usable[name]:

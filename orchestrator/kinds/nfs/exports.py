@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from orchestrator.kinds import takeover
+from orchestrator.kinds import known, takeover
 from orchestrator.kinds.nfs import shared_pool
 from orchestrator.kinds.nfs.spec import Export, NfsSpec
 from orchestrator.model.facts import Facts
@@ -28,16 +28,16 @@ class Work:
 
 def records(name: str, facts: Facts) -> dict[str, str]:
     """The record of each export of a CephNFS, by pseudo path."""
-    made, prefix = (facts.cluster.made if facts.cluster else None) or {}, f"{RECORDS}/{name}"
-    return {key[len(prefix) :]: one for key, one in made.items() if key.startswith(f"{prefix}/")}
+    found = known.records(f"{RECORDS}/{name}", facts.cluster)
+    return {f"/{path}": text for path, text in found.items()}
 
 
 def to_write(child: Child[NfsSpec], facts: Facts, filesystems: Collection[str]) -> Iterator[Work]:
     name = child.key.name
-    known = records(name, facts)
+    stored = records(name, facts)
     for export in child.spec.exports:
         entry = _entry(name, export)
-        record, found = config_hash(**entry), known.get(export.pseudo_path, "")
+        record, found = config_hash(**entry), stored.get(export.pseudo_path, "")
         current = found.removeprefix(takeover.TAKEN) == shared_pool.record(record, facts)
         if export.filesystem_name in filesystems and not current:
             reason = f"{export.path} of filesystem {export.filesystem_name}"

@@ -6,7 +6,7 @@ Files, the pool `.nfs` and exports that `ceph nfs export` made stay.
 from collections.abc import Iterator
 from dataclasses import replace
 
-from orchestrator.kinds import pod_daemons, takeover
+from orchestrator.kinds import known, pod_daemons, takeover
 from orchestrator.kinds.nfs import exports, planning, servers
 from orchestrator.kinds.nfs.servers import KIND
 from orchestrator.kinds.nfs.spec import NfsSpec, Server
@@ -48,8 +48,6 @@ def plan(child: Child[NfsSpec], facts: Facts) -> ObjectPlan:
 
 def created(facts: Facts) -> Iterator[Child[NfsSpec]]:
     """Yield a CephNFS for each one that has a record in the mons."""
-    for key in (facts.cluster.made if facts.cluster else None) or ():
-        kind, _, name = key.partition("/")
-        if kind == KIND:
-            spec = NfsSpec(server=Server(active=1))
-            yield Child(key=ObjectKey(KIND, facts.namespace, name), spec=spec)
+    for name in known.records(KIND, facts.cluster):
+        spec = NfsSpec(server=Server(active=1))
+        yield Child(key=ObjectKey(KIND, facts.namespace, name), spec=spec)

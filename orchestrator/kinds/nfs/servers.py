@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
+from orchestrator.kinds import known
 from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.names import HostName
@@ -47,8 +48,8 @@ def with_keys(name: str, facts: Facts) -> list[str]:
 
 def recorded(name: str, facts: Facts) -> list[str]:
     """The ids of the servers that have a user in Ceph, and that we have set up."""
-    made = (facts.cluster.made if facts.cluster else None) or {}
-    return [one for one in with_keys(name, facts) if f"NfsServer/{one}" in made]
+    made = known.records("NfsServer", facts.cluster)
+    return [one for one in with_keys(name, facts) if one in made]
 
 
 def unseen(name: str, facts: Facts) -> list[str]:

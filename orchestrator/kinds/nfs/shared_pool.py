@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+from orchestrator.kinds import known
 from orchestrator.kinds.pools import planning as pools
 from orchestrator.model.facts import Facts, Pool
 from orchestrator.model.objects import Objects
@@ -11,8 +12,7 @@ NAME = ".nfs"
 
 
 def existing(facts: Facts) -> Pool | None:
-    there = (facts.cluster.pools if facts.cluster else None) or ()
-    return next((one for one in there if one.name == NAME), None)
+    return known.pools(facts.cluster).get(NAME)
 
 
 def record(settings_hash: str, facts: Facts) -> str:

@@ -7,13 +7,15 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any
 
-from orchestrator.kinds import sites, takeover
+from orchestrator.kinds import sites
 from orchestrator.kinds.object_stores import found_gateways
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Reason
 
 TOPIC, NOTIFICATION = "CephBucketTopic", "CephBucketNotification"
+
+_NAME_PARTS = ("store", "namespace", "name", "topic", "bucket")
 UNKNOWN = Reason(
     code="NotificationsUnknown",
     message="Ceph did not tell which topics and notifications there are, so none is changed",
@@ -62,15 +64,7 @@ def are_unknown(facts: Facts) -> bool:
 
 
 def read(kind: str, facts: Facts) -> Iterator[Record]:
-    cluster = facts.cluster
-    pools = {pool.name: str(pool.id) for pool in (cluster and cluster.pools) or ()}
-    for key, text in ((cluster and cluster.made) or {}).items():
-        found, *parts = key.split("/")
-        value, _, pool = text.rpartition("-")
-        if found == kind and pool == pools.get(sites.meta_pool(parts[0], cluster)):
-            settings, _, zonegroup = value.removeprefix(takeover.TAKEN).partition(":")
-            names = dict(
-                zip(("store", "namespace", "name", "topic", "bucket"), parts, strict=False)
-            )
-            taken = value.startswith(takeover.TAKEN)
-            yield Record(**names, settings=settings, zonegroup=zonegroup, taken=taken)
+    for name, text, taken in sites.records_in_stores(kind, facts.cluster):
+        settings, _, zonegroup = text.partition(":")
+        parts = dict(zip(_NAME_PARTS, name.split("/"), strict=False))
+        yield Record(**parts, settings=settings, zonegroup=zonegroup, taken=taken)

@@ -11,7 +11,6 @@ from orchestrator.kinds.notifications.topic_spec import Amqp, Http, Kafka, Targe
 from orchestrator.kinds.object_stores import found_gateways
 from orchestrator.kinds.object_stores import planning as stores
 from orchestrator.kinds.object_stores.reported import is_external
-from orchestrator.model import adoption
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import ObjectPlan, Reason
@@ -119,7 +118,7 @@ def _store_obstacles(
         yield _impossible(topic, "no manifest describes this store; correct spec.objectStoreName")
     elif is_external(store.spec):
         yield _impossible(topic, "topics are not built for an external store")
-    elif adoption.daemon_ids(store.annotations) and not found_gateways.realm_input(name, facts):
+    elif found_gateways.is_realm_unknown(store, facts):
         yield _impossible(topic, "no adopted gateway is found; bring the gateway's host back")
     elif not usable[name]:
         text = f"{identity(topic).subject} waits for this store"

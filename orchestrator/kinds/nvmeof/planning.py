@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import Any
 
-from orchestrator.kinds import workloads
+from orchestrator.kinds import known, workloads
 from orchestrator.kinds.nvmeof import config
 from orchestrator.kinds.nvmeof.spec import NvmeofGatewaySpec
 from orchestrator.model.facts import Facts
@@ -45,8 +45,7 @@ def _blocking_reasons(child: Child[NvmeofGatewaySpec], facts: Facts) -> Iterator
     if "." in service or len(service) > _LONGEST_SERVICE:
         text = f"{label}: {service} cannot be a Service; choose a short name without dots"
         yield Reason(code="WorkloadImpossible", message=text)
-    pools = (facts.cluster and facts.cluster.pools) or ()
-    if not any(pool.name == child.spec.pool for pool in pools):
+    if child.spec.pool not in known.pools(facts.cluster):
         text = f"{label} waits for the pool {child.spec.pool}; a CephBlockPool makes it"
         yield Reason(code="WorkloadWaits", message=text, transient=True)
 

@@ -34,14 +34,10 @@ def qualified_name(account: Account) -> str:
 
 def records(cluster: Cluster | None) -> dict[str, Record]:
     """Our records by `<store>/<name>`. Their words are a hash, the id, and the root user's id."""
-    pools = {pool.name: str(pool.id) for pool in (cluster.pools if cluster else None) or ()}
-    found = {}
-    for key, stored in ((cluster.made if cluster else None) or {}).items():
-        (kind, _, name), (text, _, pool) = key.partition("/"), stored.rpartition("-")
-        if kind == KIND and pool == pools.get(sites.meta_pool(name.partition("/")[0], cluster)):
-            own = text.removeprefix(takeover.TAKEN)
-            found[name] = Record(tuple(own.split("/")), taken=own != text)
-    return found
+    return {
+        name: Record(tuple(text.split("/")), taken=taken)
+        for name, text, taken in sites.records_in_stores(KIND, cluster)
+    }
 
 
 def ids(account: Account, facts: Facts) -> tuple[str, str]:

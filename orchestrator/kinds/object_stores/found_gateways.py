@@ -3,12 +3,14 @@
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
+from typing import Any
 
 from orchestrator.kinds import sites
 from orchestrator.kinds.object_stores.gateways import RGW, belongs_to_store
 from orchestrator.kinds.object_stores.options import FRONTENDS
+from orchestrator.model import adoption
 from orchestrator.model.facts import Cluster, Daemon, Facts, Host
-from orchestrator.model.objects import Objects
+from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Reason
 from orchestrator.planning.adoption import file_options
 
@@ -76,6 +78,11 @@ def realm_input(store: str, facts: Facts, wanted: Objects | None = None) -> dict
     if found is None:
         return {}
     return {name.removeprefix("rgw_"): found.options.get(name, "") for name in REALM_OPTIONS}
+
+
+def is_realm_unknown(store: Child[Any], facts: Facts) -> bool:
+    """Whether the store is adopted, and no gateway is found that could tell its realm."""
+    return bool(adoption.daemon_ids(store.annotations)) and not realm_input(store.key.name, facts)
 
 
 def new_realm_obstacles(subject: str, facts: Facts) -> Iterator[Reason]:

@@ -5,7 +5,7 @@ from dataclasses import replace
 from functools import cached_property
 from typing import Any
 
-from orchestrator.kinds import sites, takeover
+from orchestrator.kinds import known, sites, takeover
 from orchestrator.kinds.object_stores import (
     addresses,
     found_gateways,
@@ -35,8 +35,7 @@ ROLE = "object_stores"
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     """The plan for all CephObjectStores."""
-    children = [one for one in wanted.of(KIND) if not one.deleting]
-    found = list(_compare_stores(children, wanted, facts))
+    found = list(_compare_stores(wanted, facts))
     due = [one for one in found if one.changes and not one.blocked]
     return ObjectPlan(
         changes=tuple(change for one in due for change in one.changes),
@@ -50,29 +49,26 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 
 def usability_by_store(wanted: Objects, facts: Facts) -> Mapping[str, bool]:
     """Map the name of each store in the manifest to whether it will exist after this run."""
-    children = [one for one in wanted.of(KIND) if not one.deleting]
-    return {one.name: not one.blocked for one in _compare_stores(children, wanted, facts)}
+    return {one.name: not one.blocked for one in _compare_stores(wanted, facts)}
 
 
 def zone_endpoints(zone: str, wanted: Objects, facts: Facts) -> list[str]:
     """The URLs of the gateways that sync this zone after the run. Empty if they are not known."""
-    children = [one for one in wanted.of(KIND) if not one.deleting]
     found = [
         one.endpoints
-        for one in _compare_stores(children, wanted, facts)
+        for one in _compare_stores(wanted, facts)
         if one.spec.zone.name == zone and not one.spec.gateway.disable_multisite_sync_traffic
     ]
     return [] if None in found else sorted({url for urls in found for url in urls or ()})
 
 
-def _compare_stores(
-    children: list[Child[ObjectStoreSpec]], wanted: Objects, facts: Facts
-) -> Iterator["_Store"]:
+def _compare_stores(wanted: Objects, facts: Facts) -> Iterator["_Store"]:
     """Compares each CephObjectStore with its current state in the cluster.
 
     Two gateways on one host need different ports. So each comparison also gets the hosts on which
     other stores use the same port.
     """
+    children = [one for one in wanted.of(KIND) if not one.deleting]
     ports: dict[HostName, set[int]] = {}
     for child in children:
         ids = adoption.daemon_ids(child.annotations)
@@ -222,7 +218,7 @@ def _adopted_pools(
 
     They get only the settings in the manifest, without our default for `pg_num_min`.
     """
-    there = {pool.name for pool in facts.cluster.pools or ()} if facts.cluster else set()
+    there = known.pools(facts.cluster)
     for pool in own:
         if pool.name in there:
             yield pool if pool.name.endswith(DATA) else replace(pool, spec=spec.metadata_pool)

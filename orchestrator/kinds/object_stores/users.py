@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Iterator, Mapping
-from functools import cache, partial
 from typing import Any
 
 from orchestrator.kinds import sites, takeover
@@ -11,7 +10,6 @@ from orchestrator.kinds.object_stores.account_spec import IAM_NAME
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
 from orchestrator.kinds.user_secrets import Work
-from orchestrator.model import adoption
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
@@ -100,15 +98,7 @@ def stored_records(cluster: Cluster) -> dict[str, str]:
 
     A user is left out if the pool `<store>.rgw.meta` was deleted, because that pool held the user.
     """
-    pools = {pool.name: pool.id for pool in cluster.pools or ()}
-    meta_pool = cache(partial(sites.meta_pool, cluster=cluster))
-    found = {}
-    for name, text in (cluster.made or {}).items():
-        kind, _, user = name.partition("/")
-        known, _, pool = text.rpartition("-")
-        if kind == KIND and pool == str(pools.get(meta_pool(user.partition("/")[0]))):
-            found[name] = known.removeprefix(takeover.TAKEN)
-    return found
+    return {f"{KIND}/{name}": text for name, text, _ in sites.records_in_stores(KIND, cluster)}
 
 
 def record_key(child: Child[ObjectStoreUserSpec]) -> str:
@@ -136,9 +126,7 @@ def _blocking_reasons(
     if store is None:
         text = f"{user}: no manifest describes its object store {spec.store or '(none is named)'}"
         yield Reason(code="ObjectUserImpossible", message=f"{text}; correct spec.store")
-    elif adoption.daemon_ids(store.annotations) and not found_gateways.realm_input(
-        spec.store, facts
-    ):
+    elif found_gateways.is_realm_unknown(store, facts):
         text = f"{user}: no adopted gateway of the zone {spec.store} is found, so its realm is "
         text += "unknown; bring the gateway's host back, or set its rgw_zone"
         yield Reason(code="ObjectUserImpossible", message=text)

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Any
 
-from orchestrator.kinds import sites, takeover, user_secrets
+from orchestrator.kinds import known, sites, takeover, user_secrets
 from orchestrator.kinds.object_stores import found_gateways, shared_pools, zone_pools
 from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.pools.planning import WantedPool
@@ -74,10 +74,9 @@ def of_zone(zone: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]
     yield from _moved(zone, 2, zone.spec.zone_group, facts)
     yield from wait_for(subject, GROUP, zone.spec.zone_group, wanted, facts)
     yield from pools.plan_pools(described, facts.cluster).blocked
-    there = (facts.cluster.pools if facts.cluster else None) or ()
-    known = {pool.name for pool in there} | {pool.name for pool in described}
-    known |= set(map(pools.pool_name, wanted.of(pools.KIND)))
-    if missing := [name for name in needed_pools(zone) if name not in known]:
+    there = {*known.pools(facts.cluster), *(pool.name for pool in described)}
+    there |= set(map(pools.pool_name, wanted.of(pools.KIND)))
+    if missing := [name for name in needed_pools(zone) if name not in there]:
         shared = bool(set(missing) & set(shared_pools.pool_names(zone.spec.shared_pools)))
         text = (
             f"{subject}: the pools {', '.join(missing)} are not there, and no manifest describes "
@@ -131,6 +130,5 @@ def _served_zone(store: str, facts: Facts) -> str:
     """The zone that the store serves now. Empty for a new store."""
     if site := sites.of_store(store, facts.cluster):
         return site.zone
-    there = (facts.cluster.pools if facts.cluster else None) or ()
-    own = any(pool.name == f"{store}.rgw.meta" for pool in there)
+    own = f"{store}.rgw.meta" in known.pools(facts.cluster)
     return store if own and store not in sites.records(ZONE, facts.cluster) else ""

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from typing import Protocol
 
+from orchestrator.kinds import known
 from orchestrator.kinds.pools import owners
 from orchestrator.kinds.pools.planning import WantedPool
 from orchestrator.kinds.pools.spec import PoolSpec
@@ -60,9 +61,8 @@ def metadata_pool(name: str, spec: PoolSpec, owner: str) -> WantedPool:
 
 def missing_pools(zone: str, described: list[WantedPool], facts: Facts) -> list[str]:
     """The pools that a zone needs, and that are neither in Ceph nor in the manifest."""
-    there = (facts.cluster.pools if facts.cluster else None) or ()
-    known = {pool.name for pool in there} | {pool.name for pool in described}
-    return [name for name in pool_names(zone) if name not in known]
+    there = {*known.pools(facts.cluster), *(pool.name for pool in described)}
+    return [name for name in pool_names(zone) if name not in there]
 
 
 def has_root(facts: Facts) -> bool:

@@ -7,7 +7,7 @@ facts without `rbd`, which must read a pool to list its namespaces.
 from collections.abc import Iterator
 from dataclasses import replace
 
-from orchestrator.kinds import takeover
+from orchestrator.kinds import known, takeover
 from orchestrator.kinds.mirroring.changes import after_deletion, join
 from orchestrator.kinds.pools import mirroring, planning
 from orchestrator.kinds.pools.namespace_spec import NamespaceSpec
@@ -135,8 +135,7 @@ def _blocking_reasons(
 ) -> Iterator[Reason]:
     pool, name = pool_and_namespace(child)
     parent = next((one for one in wanted.of(planning.KIND) if one.key.name == pool), None)
-    pools = (facts.cluster.pools if facts.cluster else None) or ()
-    found = next((one for one in pools if one.name == pool), None)
+    found = known.pools(facts.cluster).get(pool)
     if parent is None:
         text = f"{_subject(pool, name)}: no CephBlockPool describes its pool. Add one with the "
         yield Reason(

@@ -6,7 +6,7 @@ The plan refuses a pool that could never work, because Ceph itself does not chec
 from dataclasses import dataclass, replace
 from typing import Any
 
-from orchestrator.kinds import takeover
+from orchestrator.kinds import known, takeover
 from orchestrator.kinds.mirroring.changes import join
 from orchestrator.kinds.pools import changes, crush_steps, feasible, mirroring, owners, statistics
 from orchestrator.kinds.pools.placement_groups import Budget
@@ -53,7 +53,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     """The plan for all CephBlockPools."""
     stored, cluster = plan_without_mirroring(wanted, facts), facts.cluster
     names = {one["name"] for one in stored.roles.get(ROLE, {}).get(VARIABLE, ())}
-    for pool in (cluster.pools or ()) if cluster else ():
+    for pool in known.pools(cluster).values():
         if cluster and not owners.is_foreign(owners.build_tag(KIND, pool.name), pool, cluster):
             names.add(pool.name)
     usable = [child for child in wanted.of(KIND) if pool_name(child) in names]
@@ -94,7 +94,7 @@ def plan_pools(wanted: list[WantedPool], cluster: Cluster | None) -> ObjectPlan:
     if cluster is not None and wanted and not any(osd.up and osd.in_ for osd in cluster.osds):
         return ObjectPlan(blocked=(NO_OSDS,))
     wanted = [replace(one, spec=crush_steps.in_stretch_mode(one.spec, cluster)) for one in wanted]
-    pools = {pool.name: pool for pool in (cluster.pools or () if cluster else ())}
+    pools = known.pools(cluster)
     found = [_Judged(one, pools.get(one.name), cluster) for one in wanted]
     added = _reserve_placement_groups(found, pools, Budget(cluster)) if cluster else 0
     due = [one for one in found if one.changes and not one.blocked]

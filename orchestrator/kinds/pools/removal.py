@@ -6,7 +6,7 @@ The plan removes the pool, its CRUSH rule and its erasure code profile.
 from collections.abc import Collection, Iterator, Mapping
 from typing import Any
 
-from orchestrator.kinds import takeover
+from orchestrator.kinds import known, takeover
 from orchestrator.kinds.mirroring import tokens
 from orchestrator.kinds.mirroring.changes import after_deletion
 from orchestrator.kinds.pools import mirroring, owners, planning
@@ -94,11 +94,10 @@ def _has_leftovers(name: str, cluster: Cluster) -> bool:
 def status_fields(child: Child[BlockPoolSpec], facts: Facts) -> Mapping[str, Any]:
     """The fields of the status that only pools have."""
     name, spec = planning.pool_name(child), child.spec
-    pools = (facts.cluster.pools if facts.cluster else None) or ()
-    known = next((pool.id for pool in pools if pool.name == name), None)
+    pool = known.pools(facts.cluster).get(name)
     kind = "Erasure Coded" if spec.is_erasure_coded else "Replicated"
     info = {"type": kind, "failureDomain": spec.failure_domain}
     if tokens.has_secret(child, facts):
         info["rbdMirrorBootstrapPeerSecretName"] = tokens.secret_name(child)
     own = {"info": info, **mirroring.pool_status(child, facts)}
-    return own if known is None else {**own, "poolID": known}
+    return own if pool is None else {**own, "poolID": pool.id}
