@@ -28,14 +28,8 @@ def _pools_with_paths(spec: FilesystemSpec) -> Iterator[tuple[Path, NamedPool]]:
             yield ("dataPools", index), pool
 
 
-def _prefix_path(path: Path, finding: Finding) -> Finding:
-    return Finding((*path, *finding.path), finding.message, finding.remedy, finding.value)
-
-
 def _check_pools(spec: FilesystemSpec) -> Iterator[Finding]:
-    for path, pool in _pools_with_paths(spec):
-        for rule in pools.POOL_REFUSALS:
-            yield from (_prefix_path(path, found) for found in rule.check(pool))
+    return pools.check_nested(_pools_with_paths(spec), pools.POOL_REFUSALS)
 
 
 def _check_replicated_pools(spec: FilesystemSpec) -> Iterator[Finding]:
@@ -68,10 +62,7 @@ def _check_resources(spec: FilesystemSpec) -> Iterator[Finding]:
 
 
 def check_against_cluster(spec: FilesystemSpec, cluster: CephClusterSpec) -> Iterator[Finding]:
-    for path, pool in _pools_with_paths(spec):
-        yield from (
-            _prefix_path(path, found) for found in pools.check_against_cluster(pool, cluster)
-        )
+    return pools.check_nested_against_cluster(_pools_with_paths(spec), cluster)
 
 
 def _warn_unnamed_pools(spec: FilesystemSpec) -> Iterator[Finding]:
@@ -90,9 +81,7 @@ def _warn_unnamed_pools(spec: FilesystemSpec) -> Iterator[Finding]:
 def _pool_warnings(spec: FilesystemSpec) -> Iterator[Finding]:
     if not spec.data_pools and spec.metadata_pool.model_fields_set:
         yield Finding(("metadataPool",), "has no effect without dataPools", "add dataPools")
-    for path, pool in _pools_with_paths(spec):
-        for rule in pools.WARNINGS:
-            yield from (_prefix_path(path, found) for found in rule.check(pool))
+    yield from pools.check_nested(_pools_with_paths(spec), pools.WARNINGS)
 
 
 def _check_schedules(spec: FilesystemSpec) -> Iterator[Finding]:

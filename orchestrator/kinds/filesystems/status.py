@@ -5,62 +5,51 @@ The status schema in the CRD is generated from these models.
 
 from collections.abc import Mapping
 
-from pydantic import ConfigDict, Field
+from pydantic import Field
 
+from orchestrator.kinds.pools.status import CephOutput, Checked
 from orchestrator.model.crd.status import Condition, Key
 from orchestrator.model.spec.base import Int64, Section
-
-
-class _Cephs(Section):
-    """Base class for status sections that hold Ceph's output. Field names stay in snake_case."""
-
-    model_config = ConfigDict(alias_generator=None)
-
-
-class _Checked(Section):
-    details: str = ""
-    last_changed: str = ""
-    last_checked: str = ""
 
 
 class Cephx(Section):
     daemon: Key = Key()
 
 
-class Remote(_Cephs):
+class Remote(CephOutput):
     client_name: str = ""
     cluster_name: str = ""
     fs_name: str = ""
 
 
-class PeerStats(_Cephs):
+class PeerStats(CephOutput):
     failure_count: int = 0
     recovery_count: int = 0
 
 
-class MirrorPeer(_Cephs):
+class MirrorPeer(CephOutput):
     remote: Remote = Remote()
     stats: PeerStats = PeerStats()
     uuid: str = ""
 
 
-class MirroredFilesystem(_Cephs):
+class MirroredFilesystem(CephOutput):
     directory_count: int = 0
     filesystem_id: int = 0
     name: str = ""
     peers: tuple[MirrorPeer, ...] = ()
 
 
-class MirrorDaemon(_Cephs):
+class MirrorDaemon(CephOutput):
     daemon_id: int = 0
     filesystems: tuple[MirroredFilesystem, ...] = ()
 
 
-class MirroringStatus(_Checked):
+class MirroringStatus(Checked):
     daemons_status: tuple[MirrorDaemon, ...] = ()
 
 
-class Schedule(_Cephs):
+class Schedule(CephOutput):
     fs: str = ""
     path: str = ""
     rel_path: str = ""
@@ -68,7 +57,7 @@ class Schedule(_Cephs):
     schedule: str = ""
 
 
-class Schedules(_Checked):
+class Schedules(Checked):
     snapshot_schedules: tuple[Schedule, ...] = ()
 
 

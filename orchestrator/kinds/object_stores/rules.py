@@ -9,23 +9,22 @@ from typing import Any
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.zone_pools import WithPools, pools_in_spec
 from orchestrator.kinds.pools import rules as pools
+from orchestrator.kinds.pools.spec import PoolSpec
 from orchestrator.model.daemon_types import DaemonType
 from orchestrator.model.manifest import resource_rules
-from orchestrator.model.manifest.problems import Finding
+from orchestrator.model.manifest.problems import Finding, Path
 from orchestrator.model.manifest.rule import Rule
 from orchestrator.model.spec import CephClusterSpec
 
 _HIGHEST_PORT = 65535
 
 
-def _prefix_path(name: str, finding: Finding) -> Finding:
-    return Finding((name, *finding.path), finding.message, finding.remedy, finding.value)
+def _pools_with_paths(spec: WithPools) -> Iterator[tuple[Path, PoolSpec]]:
+    return (((name,), pool) for name, pool in pools_in_spec(spec))
 
 
 def _check_pools(spec: WithPools) -> Iterator[Finding]:
-    for name, pool in pools_in_spec(spec):
-        for rule in pools.POOL_REFUSALS:
-            yield from (_prefix_path(name, found) for found in rule.check(pool))
+    return pools.check_nested(_pools_with_paths(spec), pools.POOL_REFUSALS)
 
 
 def _check_metadata_pool(spec: WithPools) -> Iterator[Finding]:
@@ -65,16 +64,11 @@ def _check_resources(spec: ObjectStoreSpec) -> Iterator[Finding]:
 
 
 def check_against_cluster(spec: WithPools, cluster: CephClusterSpec) -> Iterator[Finding]:
-    for name, pool in pools_in_spec(spec):
-        yield from (
-            _prefix_path(name, found) for found in pools.check_against_cluster(pool, cluster)
-        )
+    return pools.check_nested_against_cluster(_pools_with_paths(spec), cluster)
 
 
 def _pool_warnings(spec: WithPools) -> Iterator[Finding]:
-    for name, pool in pools_in_spec(spec):
-        for rule in pools.WARNINGS:
-            yield from (_prefix_path(name, found) for found in rule.check(pool))
+    return pools.check_nested(_pools_with_paths(spec), pools.WARNINGS)
 
 
 def _warn_dashboard_enabled(spec: ObjectStoreSpec) -> Iterator[Finding]:

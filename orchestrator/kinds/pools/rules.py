@@ -4,7 +4,8 @@ Rook refuses such manifests too. The failure domains and roots in a manifest are
 the CRUSH map here.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from typing import Any
 
 from orchestrator.kinds.pools.spec import (
@@ -14,7 +15,7 @@ from orchestrator.kinds.pools.spec import (
     SnapshotSchedule,
     StatusCheck,
 )
-from orchestrator.model.manifest.problems import Finding
+from orchestrator.model.manifest.problems import Finding, Path
 from orchestrator.model.manifest.rule import Rule
 from orchestrator.model.spec import CephClusterSpec
 
@@ -189,6 +190,21 @@ def warn_rbd_schedules(schedules: Sequence[SnapshotSchedule]) -> Iterator[Findin
             path = ("mirroring", "snapshotSchedules", index, "path")
             message = "has no effect: only a CephFilesystem has paths"
             yield Finding(path, message, "remove it", schedule.path)
+
+
+def check_nested(
+    pools: Iterable[tuple[Path, PoolSpec]], rules: Sequence[Rule[PoolSpec]]
+) -> Iterator[Finding]:
+    """Check the pools inside a filesystem or an object store. Each comes with its field's path."""
+    for path, pool in pools:
+        for found in (one for rule in rules for one in rule.check(pool)):
+            yield replace(found, path=(*path, *found.path))
+
+
+def check_nested_against_cluster(
+    pools: Iterable[tuple[Path, PoolSpec]], cluster: CephClusterSpec
+) -> Iterator[Finding]:
+    return check_nested(pools, (Rule(lambda pool: check_against_cluster(pool, cluster)),))
 
 
 POOL_REFUSALS: tuple[Rule[PoolSpec], ...] = (

@@ -11,13 +11,13 @@ from orchestrator.model.crd.status import Condition, Key
 from orchestrator.model.spec.base import Int64, Section
 
 
-class _Cephs(Section):
+class CephOutput(Section):
     """Base class for status sections that hold Ceph's output. Field names stay in snake_case."""
 
     model_config = ConfigDict(alias_generator=None)
 
 
-class _Checked(Section):
+class Checked(Section):
     details: str = ""
     last_changed: str = ""
     last_checked: str = ""
@@ -27,7 +27,7 @@ class Cephx(Section):
     peer_token: Key = Key()
 
 
-class Peer(_Cephs):
+class Peer(CephOutput):
     client_name: str = ""
     direction: str = ""
     mirror_uuid: str = ""
@@ -35,13 +35,13 @@ class Peer(_Cephs):
     uuid: str = ""
 
 
-class MirroringInfo(_Checked):
+class MirroringInfo(Checked):
     mode: str = ""
     peers: tuple[Peer, ...] = ()
     site_name: str = Field(default="", alias="site_name")
 
 
-class States(_Cephs):
+class States(CephOutput):
     """The number of images, or of groups of images, in each state."""
 
     error: int = 0
@@ -53,7 +53,7 @@ class States(_Cephs):
     unknown: int = 0
 
 
-class Summary(_Cephs):
+class Summary(CephOutput):
     daemon_health: str = ""
     group_health: str = ""
     group_states: States = States()
@@ -63,11 +63,11 @@ class Summary(_Cephs):
     states: States = States()
 
 
-class MirroringStatus(_Checked):
+class MirroringStatus(Checked):
     summary: Summary = Summary()
 
 
-class Start(_Cephs):
+class Start(CephOutput):
     interval: str = ""
     start_time: str = ""
 
@@ -79,7 +79,7 @@ class Scheduled(Section):
     pool: str = ""
 
 
-class Schedules(_Checked):
+class Schedules(Checked):
     snapshot_schedules: tuple[Scheduled, ...] = ()
 
 
