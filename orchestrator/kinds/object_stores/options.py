@@ -11,6 +11,7 @@ from collections.abc import Iterator, Mapping
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.sites import Site
 from orchestrator.model.names import ObjectKey
+from orchestrator.model.option_spelling import with_underscores
 
 FRONTENDS = "rgw_frontends"
 SERVING_CERTIFICATE = "service.beta.openshift.io/serving-cert-secret-name"
@@ -96,8 +97,7 @@ def health_probe_path(spec: ObjectStoreSpec) -> str:
 
 
 def _normalize_names(options: Mapping[str, str]) -> dict[str, str]:
-    """Normalize the names of Ceph options: `rgw-enable-apis` becomes `rgw_enable_apis`."""
-    return {name.replace("-", "_").replace(" ", "_"): value for name, value in options.items()}
+    return {with_underscores(name): value for name, value in options.items()}
 
 
 def _zone_and_api_options(

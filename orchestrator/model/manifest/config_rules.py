@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from orchestrator.model import mclock
 from orchestrator.model.manifest import fields
 from orchestrator.model.manifest.problems import Finding
+from orchestrator.model.option_spelling import with_underscores
 from orchestrator.model.spec import CephClusterSpec
 
 _TYPES = ("global", "mon", "mgr", "osd", "mds", "client")
@@ -82,7 +83,7 @@ def _refuse_unstorable_options(
     field: str, section: str, options: Mapping[str, object]
 ) -> Iterator[Finding]:
     for name in options:
-        if re.sub(r"[ -]", "_", name) in _NEVER_STORED:
+        if with_underscores(name) in _NEVER_STORED:
             path = (field, section, name)
             yield Finding(path, "is an option that Ceph's mons do not store", "leave it out")
 
@@ -94,7 +95,7 @@ def warn_mclock_options(spec: CephClusterSpec) -> Iterator[Finding]:
     would have to set them again.
     """
     named = {
-        _canonical(name): value
+        with_underscores(name): value
         for values in spec.ceph_config.values()
         for name, value in values.items()
     }
@@ -102,14 +103,10 @@ def warn_mclock_options(spec: CephClusterSpec) -> Iterator[Finding]:
         return
     for section, values in spec.ceph_config.items():
         for name in values:
-            if _canonical(name) in mclock.LIMITS:
+            if with_underscores(name) in mclock.LIMITS:
                 yield Finding(
                     ("cephConfig", section, name),
                     "is removed again by OSDs since Ceph 17, because their scheduler sets it",
                     f'also set {mclock.OVERRIDE}: "true", or remove the option',
                     values[name],
                 )
-
-
-def _canonical(name: str) -> str:
-    return name.replace(" ", "_").replace("-", "_")
