@@ -11,23 +11,22 @@ description:
   - A bucket that belongs to another user is never taken or deleted.
   - If one claim fails, the others are still served. The module then fails and names each.
   - The result for O(claims) has keys, so use C(no_log).
-extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
+extends_documentation_fragment:
+  - ceph_orchestrator.ceph.cluster
+  - ceph_orchestrator.ceph.changing
+  - ceph_orchestrator.ceph.gateways
 options:
-  namespace:
-    description: In Kubernetes, the namespace of the cluster. The store's Service is there.
-    type: str
-    default: ""
   claims:
     description: The claims that must have their bucket.
     type: list
     elements: dict
     default: []
     suboptions:
-      claim:
+      claim: &claim
         description: The claim, as C(NAMESPACE/NAME).
         type: str
         required: true
-      binding:
+      binding: &binding
         description:
           - The record of the claim, which is stored in the mons.
           - C(store), C(bucket) and C(user) are required. With C(granted) the bucket must exist,
@@ -35,7 +34,7 @@ options:
             never changed. Without C(retain) the bucket is deleted with the claim.
         type: dict
         required: true
-      location:
+      location: &location
         description: The C(realm), C(zonegroup) and C(zone), if they are not named after the store.
         type: dict
         default: {}
@@ -61,22 +60,9 @@ options:
     elements: dict
     default: []
     suboptions:
-      claim:
-        description: The claim, as C(NAMESPACE/NAME).
-        type: str
-        required: true
-      binding:
-        description:
-          - The record of the claim, which is stored in the mons.
-          - C(store), C(bucket) and C(user) are required. With C(granted) the bucket must exist,
-            and the user gets only access to it. Without C(own_user) the user must exist, and is
-            never changed. Without C(retain) the bucket is deleted with the claim.
-        type: dict
-        required: true
-      location:
-        description: The C(realm), C(zonegroup) and C(zone), if they are not named after the store.
-        type: dict
-        default: {}
+      claim: *claim
+      binding: *binding
+      location: *location
 attributes:
   diff_mode:
     description: It shows the changes.

@@ -8,7 +8,9 @@ short_description: Keep the files from which applications read how to reach thei
 version_added: 0.2.0
 description:
   - The file of a claim is C(/etc/ceph/buckets/NAMESPACE/NAME.env). Only root can read it.
-extends_documentation_fragment: [ceph_orchestrator.ceph.changing]
+extends_documentation_fragment:
+  - ceph_orchestrator.ceph.changing
+  - ceph_orchestrator.ceph.served_claims
 options:
   claims:
     description: The claims that have a file on this host, each as C(NAMESPACE/NAME).
@@ -20,14 +22,6 @@ options:
     type: list
     elements: str
     default: []
-  secrets:
-    description: The result C(secrets) of M(ceph_orchestrator.ceph.ceph_bucket_claim).
-    type: dict
-    default: {}
-  variables:
-    description: The result C(variables) of that module. A claim without them is skipped.
-    type: dict
-    default: {}
 attributes:
   diff_mode:
     description: It shows the names of the files.

@@ -11,12 +11,11 @@ description:
   - New topics belong to the user C(rgw-admin-ops-user), which is created if it is missing.
   - The result has no keys and no URI of an endpoint.
   - If one entry fails, the others are still done. The module then fails and names each that is not.
-extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
+extends_documentation_fragment:
+  - ceph_orchestrator.ceph.cluster
+  - ceph_orchestrator.ceph.changing
+  - ceph_orchestrator.ceph.gateways
 options:
-  namespace:
-    description: In Kubernetes, the namespace of the cluster. Empty on hosts.
-    type: str
-    default: ""
   secrets:
     description: On hosts, the values for O(topics[].login_from), by name and key.
     type: dict
@@ -177,6 +176,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
     identity as kubernetes_identity,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import (
+    arguments,
     notifications,
     store_events,
     topics,
@@ -195,10 +195,7 @@ TOPIC, NOTIFICATION = "CephBucketTopic", "CephBucketNotification"
 _COMMON: dict[str, dict[str, Any]] = {
     "name": {"type": "str", "required": True},
     "namespace": {"type": "str", "default": "default"},
-    "store": {"type": "str", "required": True},
-    "realm": {"type": "str"},
-    "zonegroup": {"type": "str"},
-    "zone": {"type": "str"},
+    **arguments.STORE,
     "record": {"type": "str", "default": ""},
     "take_over": {"type": "bool", "default": False},
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},

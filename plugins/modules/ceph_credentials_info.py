@@ -106,6 +106,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import arguments
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import (
     realm_keys,
     user_commands,
@@ -166,10 +167,7 @@ def main() -> None:
                 "default": [],
                 "options": {
                     "name": {"type": "str", "required": True},
-                    "store": {"type": "str", "required": True},
-                    "realm": {"type": "str"},
-                    "zonegroup": {"type": "str"},
-                    "zone": {"type": "str"},
+                    **arguments.STORE,
                 },
             },
             "realms": {"type": "list", "elements": "str", "default": []},

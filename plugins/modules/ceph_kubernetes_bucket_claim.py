@@ -10,7 +10,9 @@ description:
   - The Secret and the ConfigMap have the name and the namespace of their claim. An object of that
     name is never changed if the claim does not own it.
   - If one claim fails, the others are still served. The module then fails and names each.
-extends_documentation_fragment: [ceph_orchestrator.ceph.changing]
+extends_documentation_fragment:
+  - ceph_orchestrator.ceph.changing
+  - ceph_orchestrator.ceph.served_claims
 options:
   claims:
     description: The claims whose objects are written.
@@ -57,14 +59,6 @@ options:
     type: list
     elements: str
     default: []
-  secrets:
-    description: The result C(secrets) of M(ceph_orchestrator.ceph.ceph_bucket_claim).
-    type: dict
-    default: {}
-  variables:
-    description: The result C(variables) of that module. A claim without them is skipped.
-    type: dict
-    default: {}
 attributes:
   diff_mode:
     description: It shows which objects change.

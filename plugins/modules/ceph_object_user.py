@@ -19,21 +19,21 @@ options:
     elements: dict
     default: []
     suboptions:
-      name:
+      name: &name
         description: The user's id.
         type: str
         required: true
-      store:
+      store: &store
         description: The object store.
         type: str
         required: true
-      realm:
+      realm: &realm
         description: The realm, if it is not named after the store. Empty for Ceph's default.
         type: str
-      zonegroup:
+      zonegroup: &zonegroup
         description: The zone group, if it is not named after the store. Empty for Ceph's default.
         type: str
-      zone:
+      zone: &zone
         description: The zone, if the store serves a zone of a realm with several sites.
         type: str
       display_name:
@@ -64,7 +64,7 @@ options:
         description: How many objects the user may store. -1 sets no limit.
         type: int
         default: -1
-      record:
+      record: &record
         description: A text that is stored in the cluster. Later runs compare it to notice changes.
         type: str
         default: ""
@@ -80,51 +80,30 @@ options:
     elements: dict
     default: []
     suboptions:
-      name:
-        description: The user's id.
-        type: str
-        required: true
-      store:
-        description: The object store.
-        type: str
-        required: true
-      realm:
-        description: The realm, if it is not named after the store. Empty for Ceph's default.
-        type: str
-      zonegroup:
-        description: The zone group, if it is not named after the store. Empty for Ceph's default.
-        type: str
-      zone:
-        description: The zone, if the store serves a zone of a realm with several sites.
-        type: str
+      name: *name
+      store: *store
+      realm: *realm
+      zonegroup: *zonegroup
+      zone: *zone
   accounts:
     description: The accounts that the object stores must have. They need Ceph 19 or newer.
     type: list
     elements: dict
     default: []
     suboptions:
-      name:
+      name: &account_name
         description: Our name for the account.
         type: str
         required: true
-      store:
-        description: The object store.
-        type: str
-        required: true
-      realm:
-        description: The realm, if it is not named after the store. Empty for Ceph's default.
-        type: str
-      zonegroup:
-        description: The zone group, if it is not named after the store. Empty for Ceph's default.
-        type: str
-      zone:
-        description: The zone, if the store serves a zone of a realm with several sites.
-        type: str
-      id:
+      store: *store
+      realm: *realm
+      zonegroup: *zonegroup
+      zone: *zone
+      id: &id
         description: The account's id, which is C(RGW) and 17 digits.
         type: str
         required: true
-      root_user:
+      root_user: &root_user
         description: The id of its root user.
         type: str
         required: true
@@ -136,10 +115,7 @@ options:
         description: The root user's name for people. Without it, the account has no root user.
         type: str
         default: ""
-      record:
-        description: A text that is stored in the cluster. Later runs compare it to notice changes.
-        type: str
-        default: ""
+      record: *record
       take_over:
         description: Whether to change an account that somebody else created.
         type: bool
@@ -150,31 +126,13 @@ options:
     elements: dict
     default: []
     suboptions:
-      name:
-        description: Our name for the account.
-        type: str
-        required: true
-      store:
-        description: The object store.
-        type: str
-        required: true
-      realm:
-        description: The realm, if it is not named after the store. Empty for Ceph's default.
-        type: str
-      zonegroup:
-        description: The zone group, if it is not named after the store. Empty for Ceph's default.
-        type: str
-      zone:
-        description: The zone, if the store serves a zone of a realm with several sites.
-        type: str
-      id:
-        description: The account's id, which is C(RGW) and 17 digits.
-        type: str
-        required: true
-      root_user:
-        description: The id of its root user.
-        type: str
-        required: true
+      name: *account_name
+      store: *store
+      realm: *realm
+      zonegroup: *zonegroup
+      zone: *zone
+      id: *id
+      root_user: *root_user
 attributes:
   diff_mode:
     description: It shows the commands.
@@ -222,6 +180,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import arguments
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import (
     accounts,
     user_commands,
@@ -237,10 +196,7 @@ if TYPE_CHECKING:
 KIND = "CephObjectStoreUser"
 _USER: dict[str, dict[str, Any]] = {
     "name": {"type": "str", "required": True},
-    "store": {"type": "str", "required": True},
-    "realm": {"type": "str"},
-    "zonegroup": {"type": "str"},
-    "zone": {"type": "str"},
+    **arguments.STORE,
     "display_name": {"type": "str", "default": ""},
     "account_id": {"type": "str", "default": ""},
     "caps": {"type": "dict", "default": {}},
@@ -251,7 +207,7 @@ _USER: dict[str, dict[str, Any]] = {
     "record": {"type": "str", "default": "", "no_log": False},
     "take_over": {"type": "bool", "default": False},
 }
-_REMOVED = {name: _USER[name] for name in ("name", "store", "realm", "zonegroup", "zone")}
+_REMOVED = {name: _USER[name] for name in ("name", *arguments.STORE)}
 _REMOVED_ACCOUNT = {**_REMOVED, "id": _USER["name"], "root_user": _USER["name"]}
 _ACCOUNT = {
     **_REMOVED_ACCOUNT,
@@ -422,8 +378,8 @@ def _read_user(user: Mapping[str, Any]) -> Mapping[str, Any] | None:
     return found
 
 
-def _format_command(user: Mapping[str, Any], arguments: Collection[str]) -> str:
-    return f"{user['store']}: {' '.join(arguments)}"
+def _format_command(user: Mapping[str, Any], words: Collection[str]) -> str:
+    return f"{user['store']}: {' '.join(words)}"
 
 
 def main() -> None:

@@ -1,0 +1,12 @@
+"""The options with which modules select an object store."""
+
+from __future__ import annotations
+
+from typing import Any
+
+STORE: dict[str, dict[str, Any]] = {
+    "store": {"type": "str", "required": True},
+    "realm": {"type": "str"},
+    "zonegroup": {"type": "str"},
+    "zone": {"type": "str"},
+}
