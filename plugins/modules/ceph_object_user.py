@@ -187,7 +187,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites impor
 )
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator, Mapping
+    from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 
     from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
         CephClient,
@@ -261,10 +261,8 @@ def _keep_account(
     command_log: list[str],
 ) -> Iterator[str]:
     """Create, update or remove one account. Yield a message if that fails."""
-    key, there = (
-        f"{account['store']}/{account['name']}",
-        pools.get(object_stores.meta_pool(account)),
-    )
+    key = f"{account['store']}/{account['name']}"
+    there = pools.get(object_stores.meta_pool(account))
     subject = f"account {account['name']} of object store {account['store']}"
     check, absent = module.check_mode, account.get("absent")
     if there is None:
@@ -273,12 +271,8 @@ def _keep_account(
     record = made_objects.Record(client, accounts.KIND, key, there, check=check)
     leaving = [one["name"] for one in module.params["removed"] if check]
     try:
-        for words in (
-            accounts.removal(account, leaving) if absent else accounts.plan(account, record)
-        ):
-            if not check:
-                user_commands.run(account, words)
-            command_log.append(_format_command(account, words))
+        due = accounts.removal(account, leaving) if absent else accounts.plan(account, record)
+        _run(account, due, command_log, check=check)
         if absent and not check:
             made_objects.delete_record(client, accounts.KIND, key)
         elif account.get("record"):
@@ -315,10 +309,7 @@ def _ensure_user(
     if user["record"]:
         differing = object_users.differences(user, found) if found and not user["take_over"] else []
         record.claim(exists=found is not None, differences=differing)
-    for words in object_users.commands(user, found):
-        if not check:
-            user_commands.run(user, words)
-        command_log.append(_format_command(user, words))
+    _run(user, object_users.commands(user, found), command_log, check=check)
     if user["record"]:
         record.write(user["record"])
 
@@ -339,14 +330,12 @@ def _remove_user(
     name, store = user["name"], user["store"]
     try:
         if object_stores.meta_pool(user) in pools and (found := _read_user(user)) is not None:
-            if not found.get("account_id") and (buckets := _buckets(user)):  # else the account's
+            # In an account, the buckets belong to the account and not to the user.
+            if not found.get("account_id") and (buckets := _buckets(user)):
                 left = f"buckets: {pool_removal.abbreviate_names(buckets)}"
                 yield f"user {name} of object store {store}: it {pool_removal.NOT_EMPTY}: {left}"
                 return
-            words = ("user", "rm", f"--uid={name}")
-            if not check:
-                user_commands.run(user, words)
-            command_log.append(_format_command(user, words))
+            _run(user, [("user", "rm", f"--uid={name}")], command_log, check=check)
         if not check:
             made_objects.delete_record(client, KIND, f"{store}/{name}")
     except (CephError, HostError) as error:
@@ -376,6 +365,15 @@ def _read_user(user: Mapping[str, Any]) -> Mapping[str, Any] | None:
             return None
         raise
     return found
+
+
+def _run(
+    user: Mapping[str, Any], due: Iterable[Sequence[str]], command_log: list[str], *, check: bool
+) -> None:
+    for words in due:
+        if not check:
+            user_commands.run(user, words)
+        command_log.append(_format_command(user, words))
 
 
 def _format_command(user: Mapping[str, Any], words: Collection[str]) -> str:

@@ -35,8 +35,8 @@ class Store:
     def __init__(
         self, ceph: CephClient, location: Mapping[str, Any], namespace: str, done: list[str]
     ) -> None:
-        self._ceph, self._location, self._namespace, self._done = ceph, location, namespace, done
-        self._endpoint: client.Endpoint | HostError | None = None
+        self._ceph, self._location, self._done = ceph, location, done
+        self._gateway = access.EndpointSearch(ceph, location, namespace)
         self._exists = False
         self.name = str(location["store"])
 
@@ -51,15 +51,7 @@ class Store:
         return self._exists
 
     def endpoint(self) -> client.Endpoint:
-        """A failure is remembered too, so that only the first claim waits for a dead gateway."""
-        if self._endpoint is None:
-            try:
-                self._endpoint = access.find_endpoint(self._ceph, self._location, self._namespace)
-            except HostError as error:
-                self._endpoint = error
-        if isinstance(self._endpoint, HostError):
-            raise self._endpoint
-        return self._endpoint
+        return self._gateway.result()
 
     def user(self, name: str) -> Mapping[str, Any] | None:
         """The result has the user's secret keys."""

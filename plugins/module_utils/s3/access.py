@@ -8,6 +8,9 @@ import time
 from typing import TYPE_CHECKING, Any
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import object_stores
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     api as kubernetes_api,
 )
@@ -70,6 +73,24 @@ def find_endpoint(
             told = "; ".join(problems) or "none runs"
             raise S3Error(f"no gateway of object store {name} answers ({told})")
         time.sleep(_PAUSE)
+
+
+class EndpointSearch:
+    """Searches a store's gateway once. After a failure, later requests do not wait again."""
+
+    def __init__(self, ceph: CephClient, store: Mapping[str, Any], namespace: str) -> None:
+        self._ceph, self._store, self._namespace = ceph, store, namespace
+        self._found: Endpoint | HostError | None = None
+
+    def result(self) -> Endpoint:
+        if self._found is None:
+            try:
+                self._found = find_endpoint(self._ceph, self._store, self._namespace)
+            except HostError as error:
+                self._found = error
+        if isinstance(self._found, HostError):
+            raise self._found
+        return self._found
 
 
 def _probe(endpoint: Endpoint) -> str:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
@@ -59,7 +58,7 @@ class StoreEvents:
     """Asks for the store's gateway and for each user's keys only once."""
 
     def __init__(self, ceph: CephClient, store: Mapping[str, Any], namespace: str) -> None:
-        self._ceph, self._store, self._namespace = ceph, store, namespace
+        self._store, self._gateway = store, access.EndpointSearch(ceph, store, namespace)
         self._keys: dict[str, Keys] = {}
         self._arns: dict[str, str] = {}
 
@@ -125,17 +124,7 @@ class StoreEvents:
     def _as_user(self, user: str) -> client.Client:
         if user not in self._keys:
             self._keys[user] = access.user_keys(self._store, user)
-        if isinstance(self._endpoint, client.S3Error):
-            raise self._endpoint
-        return client.Client(self._endpoint, self._keys[user])
-
-    @cached_property
-    def _endpoint(self) -> client.Endpoint | client.S3Error:
-        """The error is kept too, so that only the first request waits for a gateway."""
-        try:
-            return access.find_endpoint(self._ceph, self._store, self._namespace)
-        except client.S3Error as error:
-            return error
+        return client.Client(self._gateway.result(), self._keys[user])
 
     def _query_if_exists(self, *words: str) -> Mapping[str, Any] | None:
         try:

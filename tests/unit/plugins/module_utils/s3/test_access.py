@@ -36,3 +36,18 @@ def test_gateways_of_other_stores_are_left_out():
 def test_a_user_without_keys_is_named():
     with pytest.raises(client.S3Error, match="user alice has no S3 keys"):
         access.keys_in({"user_id": "alice", "keys": []})
+
+
+def test_only_the_first_request_waits_for_a_dead_gateway(monkeypatch):
+    searches = []
+
+    def fail(*_given):
+        searches.append(1)
+        raise client.S3Error("no gateway answers")
+
+    monkeypatch.setattr(access, "find_endpoint", fail)
+    search = access.EndpointSearch(None, {"store": "objects"}, "")
+    for _ in range(2):
+        with pytest.raises(client.S3Error, match="no gateway answers"):
+            search.result()
+    assert searches == [1]
