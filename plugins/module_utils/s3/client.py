@@ -102,7 +102,7 @@ class Client:
         try:
             status, body = _exchange(self.endpoint, request, headers)
         except (OSError, http.client.HTTPException) as error:
-            raise S3Error(f"{where}: {error or type(error).__name__}") from None
+            raise S3Error(f"{where}: {str(error) or type(error).__name__}") from None
         if status < HTTPStatus.MULTIPLE_CHOICES:
             return body
         code, message = _refusal(body)
