@@ -38,7 +38,7 @@ class ClusterAnsible(Ansible, Protocol):
         """
 
     def use_secrets(self, names: frozenset[str]) -> None:
-        """From now on, facts and runs also get these Secrets, which child resources name."""
+        """Also read these Secrets for all later facts and runs. Child resources name them."""
 
     def health(self) -> Mapping[str, Any] | None:
         """Ask Ceph for its state. Returns None if there is no cluster yet.

@@ -83,7 +83,8 @@ class ManagerInputs:
     - `namespace`: manage only the CephClusters in this namespace; empty means all
     - `operator_namespace`: the namespace that holds the discovery daemons' reports
     - `settings_changed`: is called when the ConfigMap with the operator's settings changes
-    - `awaited_namespaces`: the namespaces of the clusters for which deleted objects of a kind wait
+    - `awaited_namespaces`: lists the namespaces of the clusters that must still release deleted
+      objects of a kind
     """
 
     connection: Connection
@@ -343,7 +344,10 @@ class Manager:
             self._release_orphans(key_of(raw).namespace)
 
     def _on_child_anywhere(self, kind: kinds.Kind, change: News, raw: Raw) -> None:
-        """Reconcile the child resources of all clusters: metadata does not tell which is meant."""
+        """Reconcile the child resources of all clusters.
+
+        The watch has only the resource's metadata, which does not name the cluster.
+        """
         self._wake_all_lanes(change, raw)
         if change is not News.DELETED and is_being_deleted(raw):
             own = self.inputs.namespace

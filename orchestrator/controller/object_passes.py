@@ -155,9 +155,9 @@ class ObjectPasses:
     ) -> float | None:
         """Create or update child resources in Ceph, and remove the deleted ones from Ceph.
 
-        `deleted` counts all deleted resources, and `free` has those without dependents. One
-        playbook run does all work. Then the status of each resource is written. Returns the seconds
-        until the next pass, or None after a failure.
+        `deleted` is the number of deleted resources. `free` has the deleted resources that no other
+        resource needs. One playbook run does all work. Then the status of each resource is written.
+        Returns the seconds until the next pass, or None after a failure.
         """
         valid = [one for one in to_apply if self._validate(one) and self._add_finalizer(one)]
         if not free and not valid:
@@ -199,7 +199,7 @@ class ObjectPasses:
         gone = [self._release_if_removed(one, facts, failures) for one in free]
         if Phase.PROGRESSING in phases:  # for example, a pool waits for the first OSD
             return WAITING_SECONDS
-        if key_generations.is_rotating(facts, *members.OF_RESOURCES):  # no event tells of its end
+        if key_generations.is_rotating(facts, *members.OF_RESOURCES):  # no event reports its end
             return WAITING_SECONDS
         polls = (one.kind.poll_seconds(one.child) or RESYNC_SECONDS for one in (*valid, *free))
         again = min(polls, default=RESYNC_SECONDS)
@@ -208,7 +208,7 @@ class ObjectPasses:
     def _with_fresh_context(
         self, cluster: CephCluster, *groups: Sequence[Found]
     ) -> list[list[Found]]:
-        """Read again the resources that have a context, because a run may have changed it."""
+        """Read the resources that have a context again, because the run may have changed it."""
         stale = any(one.kind.context for group in groups for one in group)
         found = self.objects.found(cluster) if stale else ()
         fresh = {one.child.uid: one for one in found if one.kind.context}
@@ -331,13 +331,16 @@ class ObjectPasses:
 
 
 def _fresh_or_same(old: Found, fresh: Mapping[str, Found]) -> Found:
-    """Keep the old reading if a user has deleted or spoiled the resource during the run."""
+    """Keep the old version if a user deleted the resource during the run, or made it invalid."""
     new = fresh.get(old.child.uid, old)
     return new if new.deleting == old.deleting and (new.deleting or not new.problems) else old
 
 
 def _is_new_work(due: ObjectStep | None, done: ObjectStep) -> bool:
-    """Whether a run has only made other work possible, as a new bucket does for a notification."""
+    """Whether all work that is due now differs from the work of the last run.
+
+    For example, a notification becomes possible after the last run has created its bucket.
+    """
     subjects = {one.subject for one in done.changes}
     return due is not None and subjects.isdisjoint(one.subject for one in due.changes)
 

@@ -26,7 +26,7 @@ _POOL = (
     *_field_paths("replicated.hybridStorage", "primaryDeviceClass", "secondaryDeviceClass"),
 )
 _MIRRORING = ("mirroring.enabled", "mirroring.mode")
-"""The mode only matters if mirroring is enabled, and then the plan names the whole section."""
+"""For pools that cannot be mirrored. If mirroring is enabled, the plan has a notice for it."""
 _SCHEDULE = _field_paths("mirroring.snapshotSchedules[]", "interval", "path", "startTime")
 _MIRRORED = ("mirroring.enabled", "mirroring.peers.secretNames", *_SCHEDULE)
 _MIRROR_CHECK = _field_paths("statusCheck.mirror", "disabled", "interval")

@@ -1,6 +1,7 @@
 """Finds the realm, zone group and zone of an object store that names a CephObjectZone.
 
-The mons cannot list these things. So the role that makes one leaves a record in the mons.
+The mons cannot list realms, zone groups and zones. So the role that creates one also stores a
+record in the mons.
 """
 
 from collections.abc import Iterator
@@ -16,7 +17,7 @@ REALM, GROUP, ZONE = "CephObjectRealm", "CephObjectZoneGroup", "CephObjectZone"
 STORE = "ZoneStore"
 """The kind of record that says which zone a store serves."""
 ROOT = ".rgw.root"
-"""The one pool that all stores share: it has the realms and zones."""
+"""All stores share this pool. It holds the realms and zones."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,7 +82,10 @@ def find(kind: str, name: str, wanted: Objects) -> Child[Any] | None:
 
 
 def of_zone(zone: str, cluster: Cluster | None, wanted: Objects | None = None) -> Site | None:
-    """Where a zone is. For a zone that is not finished, the manifest may correct the record."""
+    """The zone with its realm and zone group.
+
+    They come from our record. If the zone is not finished, the manifest is preferred.
+    """
     record = records(ZONE, cluster).get(zone)
     recorded = Site(record.words[1], record.words[2], zone) if record else None
     if record and record.finished:
@@ -100,7 +104,10 @@ def of_store(store: str, cluster: Cluster | None, wanted: Objects | None = None)
 
 
 def meta_pool(store: str, cluster: Cluster | None) -> str:
-    """A pool without which a store has no users and buckets. A zone may have any pools."""
+    """The pool whose deletion makes our records of the store's users and topics invalid.
+
+    A CephObjectZone may use any pools. So for a store in such a zone, this is `.rgw.root`.
+    """
     return ROOT if of_store(store, cluster) else f"{store}.rgw.meta"
 
 

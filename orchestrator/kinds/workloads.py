@@ -19,7 +19,10 @@ Entry = Mapping[str, Any]
 def plan_each(
     children: Children, facts: Facts, plan_one: Callable[[Child[Any]], ObjectPlan], instead: str
 ) -> ObjectPlan:
-    """Join the plans of all resources. On hosts, a notice names each, and `instead` says why."""
+    """Join the plans of all resources.
+
+    On hosts nothing is planned. Each resource gets a notice that ends with the text `instead`.
+    """
     staying = [one for one in children if not one.deleting]
     if not facts.in_kubernetes:
         return ObjectPlan(notices=tuple(_no_equivalent(one, instead) for one in staying))
@@ -47,7 +50,7 @@ def label(child: Child[Any]) -> str:
 
 
 def describe(child: Child[Any], name: str, settings: Entry, depends_on: object = None) -> Entry:
-    """Describe a workload. `depends_on` has the settings of the cluster that shape its pod."""
+    """Describe a workload. `depends_on` has the cluster's settings that affect the pod."""
     owner = pod_daemons.describe_owner(child, child.spec, 0)
     entry = {"name": name, "object": owner, "settings": dict(settings)}
     return {**entry, "record": config_hash(**entry, cluster=depends_on)}
@@ -63,7 +66,7 @@ def existing(child: Child[Any], facts: Facts) -> dict[str, Workload]:
 def plan(
     child: Child[Any], wanted: Sequence[Entry], facts: Facts, *, may_restart: bool = True
 ) -> ObjectPlan:
-    """Plan that the resource has just these workloads. It waits until their pods are ready."""
+    """Plan the wanted workloads, and remove all others. The plan waits until the pods are ready."""
     there = existing(child, facts)
     due = list(_due(child, wanted, there, may_restart=may_restart))
     surplus = there.keys() - {one["name"] for one in wanted}
@@ -86,7 +89,10 @@ def plan_removal(child: Child[Any], facts: Facts) -> ObjectPlan:
 def _due(
     child: Child[Any], wanted: Sequence[Entry], there: Mapping[str, Workload], *, may_restart: bool
 ) -> Iterator[tuple[Change, Entry]]:
-    """A ready pod restarts only while all others are ready, so that clients keep a path."""
+    """Yield the workloads to create or update.
+
+    A ready pod restarts only while all other pods are ready, so that clients can still connect.
+    """
     may_stop = not any(_is_starting(there[one["name"]]) for one in wanted if one["name"] in there)
     for entry in wanted:
         found = there.get(entry["name"])

@@ -1,4 +1,4 @@
-"""Gives bucket claims their buckets and users, and takes them away."""
+"""Creates and removes the buckets and users of bucket claims."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ version_added: 0.2.0
 description:
   - Creates a user and a bucket for each claim, or lets the user into an existing bucket.
   - A bucket that belongs to another user is never taken or deleted.
-  - If one claim fails, the others are still served. The module then fails and names each.
+  - If one claim fails, the others are still served. The module then fails and names that claim.
   - The result for O(claims) has keys, so use C(no_log).
 extends_documentation_fragment:
   - ceph_orchestrator.ceph.cluster
@@ -98,7 +98,7 @@ variables:
   type: dict
   sample: {shop/photos: {BUCKET_NAME: photos, BUCKET_HOST: 192.0.2.1, BUCKET_PORT: "80"}}
 reclaimed:
-  description: The claims of O(removed) of which nothing is left to do.
+  description: The claims in O(removed) whose removal is finished.
   returned: always
   type: list
   elements: str
@@ -176,7 +176,7 @@ class Claims:
         try:
             work(self._store(entry), Records(self._ceph, entry["claim"], entry["binding"]), entry)
         except (CephError, HostError, KubernetesError, ValueError) as error:
-            # The orchestrator finds the message of each claim between the semicolons.
+            # The orchestrator splits the failure at semicolons, to get one message for each claim.
             self.failures.append(f"bucket claim {entry['claim']}: {error}".replace("; ", ", "))
 
     def serve(self, store: Store, records: Records, entry: Entry) -> None:

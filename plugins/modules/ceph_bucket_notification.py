@@ -10,7 +10,7 @@ description:
   - Sends S3 and SNS requests to a gateway of the store. A bucket's other notifications stay.
   - New topics belong to the user C(rgw-admin-ops-user), which is created if it is missing.
   - The result has no keys and no URI of an endpoint.
-  - If one entry fails, the others are still done. The module then fails and names each that is not.
+  - If one entry fails, the others are still done. The module then fails and names that entry.
 extends_documentation_fragment:
   - ceph_orchestrator.ceph.cluster
   - ceph_orchestrator.ceph.changing
@@ -52,7 +52,7 @@ options:
         type: str
         default: ""
       take_over: &take_over
-        description: Whether to change one that somebody else created with other settings.
+        description: Whether to change it if somebody else created it with other settings.
         type: bool
         default: false
       state: &state
@@ -296,7 +296,7 @@ class Work:
         return ours
 
     def _exists_already(self, entry: Entry) -> bool:
-        """Whether store, topic and bucket exist. In check mode, earlier tasks did not make them."""
+        """Whether store, topic and bucket exist. In check mode they may still be missing."""
         store = self._store(entry) if self._pool(entry) else None
         return bool(store and store.topic(entry["topic"]) and store.bucket_owner(entry["bucket"]))
 

@@ -45,7 +45,7 @@ options:
     elements: str
     default: []
   peer_tokens:
-    description: Tokens for peers that mirror with this cluster. One without its user is left out.
+    description: Tokens for mirroring peers. A token is left out if its user does not exist.
     type: list
     elements: dict
     default: []
@@ -63,7 +63,7 @@ options:
         type: str
         default: ""
   lenient:
-    description: Whether to leave out users of object stores that have no key, and not to fail.
+    description: If true, a user of an object store without a key is left out, and is no error.
     type: bool
     default: false
   pipe:

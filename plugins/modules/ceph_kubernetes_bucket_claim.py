@@ -9,7 +9,7 @@ version_added: 0.2.0
 description:
   - The Secret and the ConfigMap have the name and the namespace of their claim. An object of that
     name is never changed if the claim does not own it.
-  - If one claim fails, the others are still served. The module then fails and names each.
+  - If one claim fails, the others are still served. The module then fails and names that claim.
 extends_documentation_fragment:
   - ceph_orchestrator.ceph.changing
   - ceph_orchestrator.ceph.served_claims

@@ -11,8 +11,7 @@ description:
     the changes without a restart.
   - Exports that are not named stay as they are. An export that somebody else created is never
     removed.
-  - If one export fails, the others are still made. The module then fails and names each that is
-    not.
+  - If one export fails, the others are still made. The module then fails and names that export.
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
 options:
   exports:

@@ -10,7 +10,7 @@ description:
   - Creates users and changes what differs. Ceph makes their keys, and existing keys stay.
   - In a zone that is not the master of its realm, the master zone makes the changes.
   - The result has no keys. Only users in O(removed) are deleted.
-  - If one user fails, the others are still made. The module then fails and names each that is not.
+  - If one user fails, the others are still made. The module then fails and names that user.
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
 options:
   users:
@@ -121,7 +121,7 @@ options:
         type: bool
         default: false
   removed_accounts:
-    description: Accounts that are deleted. One with buckets or users stays, and the module fails.
+    description: Accounts to delete. If an account has buckets or users, the module fails.
     type: list
     elements: dict
     default: []

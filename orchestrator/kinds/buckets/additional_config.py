@@ -67,7 +67,10 @@ def convert(key: str, text: str) -> int | str:
 
 
 def converted(config: Mapping[str, str]) -> dict[str, int | str]:
-    """The quotas, policy and lifecycle. A value that only Rook has accepted is left out."""
+    """The quotas, the policy and the lifecycle, as input for the Ansible module.
+
+    An invalid value is left out. It can only come from a claim that Rook has bound.
+    """
     found = {}
     for key in digests(config):
         with suppress(ValueError):
@@ -76,5 +79,5 @@ def converted(config: Mapping[str, str]) -> dict[str, int | str]:
 
 
 def digests(config: Mapping[str, str]) -> dict[str, str]:
-    """A short digest of each value that may change. The record of a claim has these."""
+    """A short digest of each value that may change. The claim's record stores these digests."""
     return {key: config_hash(text=config[key]) for key in (*OF_USER, *OF_BUCKET) if key in config}

@@ -17,10 +17,10 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child
 
 RETAINED = "RetainedBucket"
-"""The kind of the record that stays when a claim goes and its bucket does not."""
+"""The kind of the record that a bucket gets if it stays after its claim is deleted."""
 
 _ROOKS_USERS = ("obc-", "ceph-user-")
-"""How the users begin that Rook makes for claims. Old releases use the second form."""
+"""The prefixes of the users that Rook creates for claims. Old releases use the second one."""
 
 Claim = Child[ClaimSpec]
 
@@ -68,7 +68,7 @@ def bound(claim: Claim, facts: Facts) -> Binding | None:
 
 
 def existing(claim: Claim, facts: Facts) -> Binding | None:
-    """The binding that has been begun for this claim."""
+    """The claim's binding, from its record or its ObjectBucket. It may be unfinished."""
     context = context_of(claim)
     found = recorded(claim, facts)
     if context.object_bucket is None:
@@ -79,7 +79,11 @@ def existing(claim: Claim, facts: Facts) -> Binding | None:
 
 
 def recorded(claim: Claim, facts: Facts) -> Binding | None:
-    """The claim's record. An earlier claim with this name may have left one for another bucket."""
+    """The claim's record.
+
+    In Kubernetes, a deleted claim with the same name may have left a record. That record counts
+    only if the new claim names the same bucket.
+    """
     found = _read(f"{names.KIND}/{names.qualified(claim)}", facts)
     if found is None or not facts.in_kubernetes:
         return found
@@ -130,10 +134,11 @@ def _parse(text: str) -> Binding | None:
 
 
 def _of_object_bucket(found: ObjectBucket, asked: BucketClass | None) -> Binding:
-    """Rook does not note whether the bucket was granted. Only its StorageClass tells that.
+    """The binding that an ObjectBucket describes.
 
-    Without the class, the module still deletes only a bucket that the claim's user owns. A user
-    of `bucketOwner` may own it for other reasons, so such a bucket counts as granted.
+    Rook does not record whether the bucket was granted, so we look at the StorageClass. If the
+    class is gone, a bucket of `bucketOwner` counts as granted, because that user may have other
+    buckets. For other users we need no guess: the module deletes only a bucket that they own.
     """
     user = found.state["cephUser"]
     own_user = user.startswith(_ROOKS_USERS) and not found.state.get(additional_config.OWNER)

@@ -1,7 +1,7 @@
 """Reads the objects around a claim: its StorageClass, ObjectBucket, Secret and ConfigMap.
 
 A tenant can write the claim, its Secret and its ConfigMap. So these never decide which bucket or
-user a bound claim has. Only an admin can write the other two.
+user a bound claim has. Only an admin can write the StorageClass and the ObjectBucket.
 """
 
 import hashlib
@@ -56,7 +56,7 @@ class Context:
     """The context of a claim.
 
     - `object_bucket`: the claim's own ObjectBucket
-    - `taken`: the kinds in which somebody else's object has the name that the claim needs
+    - `taken`: the kinds of objects that have a name that the claim needs, but belong to others
     - `has_keys`: whether the claim's Secret is there and unchanged
     - `config_map`: the data of the claim's ConfigMap
     """
@@ -168,7 +168,7 @@ def _object_bucket(raw: Raw) -> ObjectBucket:
 
 
 def _data(raw: Raw | None) -> dict[str, str]:
-    """The data of a Secret or ConfigMap. One that is being deleted has none."""
+    """The data of a Secret or ConfigMap. Empty if the object is being deleted."""
     return {} if text_at(raw, "metadata", "deletionTimestamp") else texts_at(raw, "data")
 
 

@@ -1,6 +1,7 @@
-"""Plans how applications get a claim's seven variables.
+"""Plans how applications get the address, the name and the keys of a claim's bucket.
 
-In Kubernetes they are in a Secret and a ConfigMap. On hosts they are in a file.
+These are seven variables. In Kubernetes they are in a Secret and a ConfigMap. On hosts they are in
+a file.
 """
 
 import re
@@ -21,7 +22,11 @@ FOLDER = "/etc/ceph/buckets"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Delivery:
-    """`objects` is the input for Kubernetes. `files` tells for each host if it gets the file."""
+    """The plan for the variables of one claim.
+
+    `objects` is the input for Kubernetes. In `files`, True means that the host gets the file, and
+    False means that the host loses it.
+    """
 
     changes: tuple[Change, ...] = ()
     blocked: tuple[Reason, ...] = ()
@@ -83,7 +88,7 @@ def _outdated_kinds(claim: Claim, binding: Binding) -> Iterator[str]:
 
 
 _COMPARED = ("HOST", "NAME", "PORT")
-"""The region is not compared, because each release of Rook has written another one."""
+"""We do not compare the region, because releases of Rook write different regions."""
 
 
 def _object_input(
@@ -134,7 +139,7 @@ def _plan_files(claim: Claim, binding: Binding, facts: Facts, *, due: bool) -> D
 
 
 def _file_hosts(claim: Claim, facts: Facts) -> tuple[HostName, ...]:
-    """By default these are the mons' hosts. They have the admin's key anyway."""
+    """The hosts that get the file. The default is the mons' hosts, which have the admin's key."""
     if HOSTS in claim.annotations:
         words = re.split(r"[,\s]+", claim.annotations[HOSTS])
         return tuple(HostName(word) for word in dict.fromkeys(words) if word)

@@ -12,9 +12,9 @@ Endpoint = tuple[str, str]
 
 
 def choose(store: Child[ObjectStoreSpec], present: Endpoint, facts: Facts) -> Endpoint:
-    """Keep the present endpoint while it leads to the store, because applications have read it.
+    """Keep the present endpoint if it still leads to the store: applications have read it.
 
-    Both parts are empty for a new store on hosts. The Ansible module then finds its gateway.
+    For a new store on hosts, host and port are empty. The Ansible module then finds a gateway.
     """
     known = list(_endpoints(store, facts))
     short = present[0].removesuffix(".cluster.local"), present[1]

@@ -35,12 +35,12 @@ def user_name(claim: Child[Any]) -> str:
 def generated_bucket_name(claim: Child[Any], prefix: str) -> str:
     """The prefix and a UUID.
 
-    The UUID follows from the claim, so a repeated attempt never makes a second bucket.
+    The UUID is computed from the claim, so a second attempt never creates a second bucket.
     """
     suffix = f"-{uuid.uuid5(_SEED, _uid(claim))}"
     return prefix[: LONGEST_BUCKET - len(suffix)].rstrip(".") + suffix
 
 
 def _uid(claim: Child[Any]) -> str:
-    """A claim in a file has no uid."""
+    """The claim's uid. A claim in a file has none, so we compute one from its name."""
     return claim.uid or str(uuid.uuid5(_SEED, qualified(claim)))

@@ -1,4 +1,4 @@
-"""Plans the work for ObjectBucketClaims. A claim that cannot be served holds up no other."""
+"""Plans the work for ObjectBucketClaims. A problem with one claim does not block the others."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace
@@ -114,7 +114,10 @@ def _plan_claim(
 
 
 def _updated(claim: Claim, binding: Binding, store: Store | None, facts: Facts) -> Binding:
-    """On hosts there is no ObjectBucket, so the reclaim policy follows the StorageClass."""
+    """The binding with the current endpoint and reclaim policy.
+
+    On hosts there is no ObjectBucket, so the reclaim policy comes from the StorageClass.
+    """
     present, asked = (binding.host, binding.port), claim.context.storage_class
     host, port = endpoints.choose(store, present, facts) if store else present
     retain = binding.retain if facts.in_kubernetes else asked.reclaim_policy != "Delete"

@@ -1,4 +1,4 @@
-"""Plans what a deleted ObjectBucketClaim takes with it: its bucket, or only its access."""
+"""Plans the removal of a deleted ObjectBucketClaim: either its bucket, or only its access."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -39,7 +39,7 @@ def plan(claim: Claim, facts: Facts) -> ObjectPlan:
 
 
 def _file_says_retain(claim: Claim, facts: Facts) -> bool:
-    """A user may write Retain into the file and delete the claim, without a run in between."""
+    """Whether the file says Retain now. The user may have written that after the last run."""
     asked = claim.context.storage_class
     return not facts.in_kubernetes and bool(asked) and asked.reclaim_policy != "Delete"
 

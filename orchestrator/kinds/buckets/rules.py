@@ -19,7 +19,7 @@ _LONGEST_NAME = 253
 
 
 def check(claim: Child[ClaimSpec]) -> Iterator[Finding]:
-    """What is bound already is not checked again: Rook's rules for it may have been wider."""
+    """Check only what is new. Rook may have bound the claim under less strict rules."""
     context: Context = claim.context
     if context.object_bucket is None:
         yield from _check_new(claim, context)

@@ -8,7 +8,7 @@ from orchestrator.model.crd.status import Condition
 from orchestrator.model.spec.base import Int32, Int64, Section, StringMap
 
 FreeMap = Annotated[StringMap, WithJsonSchema({"type": "object"})]
-"""Rook's CRDs take any values here, so stored objects may have them."""
+"""Rook's CRDs accept values of any type here, so our CRDs must accept them too."""
 
 
 class ClaimSpec(Section):

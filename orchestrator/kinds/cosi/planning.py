@@ -46,7 +46,7 @@ def _without_driver(child: Child[CosiDriverSpec], facts: Facts, why: str) -> Obj
 
 
 def _problem(child: Child[CosiDriverSpec], wanted: Objects, facts: Facts) -> str:
-    """All drivers would have the same name in COSI, so only one may run."""
+    """Why this driver cannot run, or "". Only one may run, because all have one name in COSI."""
     if len(child.key.name) > _LONGEST_NAME:
         return f"its name has more than {_LONGEST_NAME} characters; shorten it"
     every = (*wanted.of(KIND), *(one for one in wanted.peers if one.key.kind == KIND))

@@ -17,7 +17,7 @@ from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 from orchestrator.planning.mgrs import modules as mgr_modules
 
 DIRECTORIES = "ceph-orchestrator/mirrored-directories"
-"""Rook has no field for them. With an annotation, the manifest stays valid for Rook."""
+"""This annotation lists the directories to mirror. A new field would be invalid for Rook."""
 
 Filesystem = Child[FilesystemSpec]
 

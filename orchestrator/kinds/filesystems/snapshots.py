@@ -8,7 +8,7 @@ from typing import Any
 from orchestrator.kinds.filesystems.spec import FilesystemMirroring
 
 _ANY_DAY = date(2024, 1, 1)
-"""Ceph needs a date in a start time. This day is a Monday."""
+"""Ceph needs a date in a start time. If the manifest has only a time, we add this Monday."""
 
 
 def normal_path(path: str) -> str:
@@ -40,7 +40,7 @@ def retention(section: FilesystemMirroring) -> list[dict[str, Any]]:
 
 
 def periods(duration: str) -> dict[str, int]:
-    """Read `h 24` or `24h4w`."""
+    """Map each period to its number of snapshots. `duration` looks like `h 24` or `24h4w`."""
     text = "".join(reversed(duration.split()))
     return {period: int(count) for count, period in re.findall(r"(\d+)(\D)", text)}
 

@@ -27,7 +27,8 @@ from orchestrator.planning.placement.host_rules import Rules
 class HostServers:
     """Compares the existing servers of a CephNFS with its manifest.
 
-    A host has at most one of them. On the hosts in `busy`, another CephNFS uses the same port.
+    A host has at most one server of each CephNFS. On the hosts in `busy`, another CephNFS uses the
+    same port.
     """
 
     name: str
@@ -48,7 +49,7 @@ class HostServers:
 
     @cached_property
     def _staying(self) -> list[str]:
-        """The ids of the servers that count: the placement allows them, or nobody can tell."""
+        """The ids of the servers that may stay on their host, or whose host does not answer."""
         allowed = (one for one, (host, _) in self.present.items() if not self._rules.eviction(host))
         return [*allowed, *servers.unseen(self.name, self.facts)]
 
@@ -59,7 +60,7 @@ class HostServers:
 
     @cached_property
     def new(self) -> Mapping[str, Host]:
-        """The host of each new server. It gets the first letter that no other server has."""
+        """Map the id of each new server to its host. Each id has the first free letter."""
         hosts = host_choice.choose(
             self.spec.server.active - len(self._staying),
             [host for host in self._free_hosts if NFS.about.program in host.binaries],
@@ -73,7 +74,7 @@ class HostServers:
 
     @cached_property
     def _extra(self) -> list[str]:
-        """The ids of the servers that are too many: first evicted ones, then the last letters."""
+        """The ids of the surplus servers. Evicted servers come first, then the highest letters."""
         ordered = sorted(self.present, key=lambda one: one not in self._staying)[::-1]
         return ordered[: max(0, len(self.present) - self.spec.server.active)]
 

@@ -26,7 +26,7 @@ UNKNOWN = Reason(
     transient=True,
 )
 _NAME = re.compile(r"[a-z0-9][-a-z0-9]{0,45}")
-"""With such a name, `rook-ceph-nfs-NAME-a` is a valid name for a Service."""
+"""The name of a CephNFS must match this, because it becomes a part of the name of a Service."""
 
 
 def is_unknown(facts: Facts) -> bool:
@@ -94,7 +94,7 @@ def _is_module_forbidden(wanted: Objects) -> bool:
 
 
 def _module_changes(wanted: Objects, facts: Facts) -> Iterator[Change]:
-    """Turn on the mgr module that has the commands `ceph nfs export`. New clusters have it on."""
+    """Turn on the mgr module that has the commands `ceph nfs export`, if it is off."""
     known = facts.cluster.mgr_modules if facts.cluster else None
     off = known and MODULE in known.available and MODULE not in (*known.enabled, *known.always_on)
     if off and not _is_module_forbidden(wanted):

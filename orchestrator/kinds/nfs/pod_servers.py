@@ -17,7 +17,7 @@ from orchestrator.model.plan import Reason
 
 @dataclass(frozen=True, kw_only=True)
 class PodServers:
-    """Compares the Deployments of a CephNFS with its manifest. Each server has its own."""
+    """Compares the Deployments of a CephNFS with its manifest. Each server has one Deployment."""
 
     child: Child[NfsSpec]
     facts: Facts
@@ -52,13 +52,13 @@ class PodServers:
 
     @cached_property
     def _awaited(self) -> list[str]:
-        """The ids of the servers whose Deployment is right, but whose pod does not serve."""
+        """The ids of the servers whose Deployment is up to date, but whose pod is not ready."""
         changed = {one.server["id"] for one in self._changes}
         return [one for one in self._down if one not in changed]
 
     @cached_property
     def work(self) -> tuple[Work, ...]:
-        """The Deployments to write. No running server restarts while another one is awaited."""
+        """The Deployments to write. No running server restarts while we wait for another server."""
         protected = set(self.present) - set(self._down) if self._awaited else set()
         due = (one for one in self._changes if one.server["id"] not in protected)
         return tuple(sorted(due, key=lambda one: one.server["id"] not in self._down))

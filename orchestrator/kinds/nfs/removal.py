@@ -1,6 +1,6 @@
 """Plans what is removed with a deleted CephNFS: its servers, and the exports of its manifest.
 
-Files, the pool `.nfs` and exports that `ceph nfs export` made stay.
+The files and the pool `.nfs` stay. Exports that somebody created with `ceph nfs export` stay too.
 """
 
 from collections.abc import Iterator
@@ -47,7 +47,7 @@ def plan(child: Child[NfsSpec], facts: Facts) -> ObjectPlan:
 
 
 def created(facts: Facts) -> Iterator[Child[NfsSpec]]:
-    """Yield a CephNFS for each one that has a record in the mons."""
+    """Yield each CephNFS that has a record in the mons."""
     for name in known.records(KIND, facts.cluster):
         spec = NfsSpec(server=Server(active=1))
         yield Child(key=ObjectKey(KIND, facts.namespace, name), spec=spec)

@@ -16,13 +16,13 @@ def existing(facts: Facts) -> Pool | None:
 
 
 def record(settings_hash: str, facts: Facts) -> str:
-    """The record of something in the pool. It has the pool's id, so a new pool makes it invalid."""
+    """The record of an object in the pool. It ends with the pool's id, so it fits no new pool."""
     pool = existing(facts)
     return f"{settings_hash}-{pool.id if pool else 'none'}"
 
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
-    """The creation of the pool, or why it must wait. A CephBlockPool may describe it instead."""
+    """Plan to create the pool, unless it exists or a CephBlockPool describes it."""
     if existing(facts):
         return ObjectPlan()
     if facts.cluster and not any(osd.up and osd.in_ for osd in facts.cluster.osds):

@@ -12,7 +12,7 @@ from orchestrator.model.spec.kube import KubeObject, Placement, Resources
 USUAL_PORT = 2049
 _LEVELS = "NULL|FATAL|MAJ|CRIT|WARN|EVENT|INFO|DEBUG|MID_DEBUG|M_DBG|FULL_DEBUG|F_DBG"
 _PART = r"""/[^\x00-\x20\x7f/"'\\,;={}#%]+"""
-"""Ceph writes paths into Ganesha's configuration and does not escape these characters."""
+"""A part of a path. It excludes the characters that would break the configuration of Ganesha."""
 
 _PATH_REMEDY = (
     "begin it with /, do not end it with /, and use no space, quote, backslash or any of ,;={}#%"
@@ -25,7 +25,10 @@ VolumeSource = Mapping[str, Any]
 
 
 class Rados(Section):
-    """Rook ignores these fields too: the pool is `.nfs`, and the namespace is the name."""
+    """These fields have no effect, as in Rook.
+
+    The pool is always `.nfs`, and the RADOS namespace has the name of the CephNFS.
+    """
 
     namespace: str = ""
     pool: str = ""

@@ -20,7 +20,11 @@ def _cluster_of_topic(raw: Raw | None, _around: Surroundings) -> str:
 
 
 def _cluster_of_notification(raw: Raw, around: Surroundings) -> str:
-    """The cluster of its topic. If a new one has no topic, the usual cluster tells it so."""
+    """The namespace of the cluster that has the notification's topic.
+
+    A new notification without a topic goes to the cluster in `rook-ceph`, which reports the
+    mistake.
+    """
     namespace, name = text_at(raw, "metadata", "namespace"), text_at(raw, "spec", "topic")
     found = _cluster_of_topic(around.get(records.TOPIC, namespace, name), around)
     new = around.platform is Platform.KUBERNETES and not value_at(raw, "metadata", "finalizers")

@@ -43,7 +43,7 @@ def _seen(raw: Raw, around: Surroundings) -> Iterator[tuple[str, Seen]]:
 
 
 def is_secret_name(name: str) -> bool:
-    """The name becomes a part of a URL of the API server."""
+    """Whether the name is safe as a part of a URL of the API server."""
     return name[:1].isalnum() and all(one.isalnum() or one in "._-" for one in name)
 
 

@@ -1,4 +1,7 @@
-"""Plans the work for CephBucketNotifications. A claim in the same namespace joins with a label."""
+"""Plans the work for CephBucketNotifications.
+
+A notification applies to each claim in its namespace that has the notification's label.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -35,7 +38,10 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 
 
 def _without_waiting(found: ObjectPlan) -> ObjectPlan:
-    """On hosts, the same `run` makes topic and bucket, or says why not. Waiting would not help."""
+    """Turn each reason to wait into a notice.
+
+    On hosts, the same `run` creates the topic and the bucket, or reports why it cannot.
+    """
     return replace(
         found,
         blocked=tuple(one for one in found.blocked if not one.transient),
@@ -136,7 +142,10 @@ class _Notification:
             yield work.writing(self.child, before, after, entry, f"events go to topic {topic.name}")
 
     def removals(self) -> Iterator[Work]:
-        """A claim that has a record and no valid manifest keeps its notifications."""
+        """Yield the notifications that buckets must lose.
+
+        If a claim has a record but no valid manifest, its bucket keeps its notifications.
+        """
         joined, described = self._buckets(self._joined), self._buckets(self._claims)
         claimed = {(one.store, one.bucket) for _, _, one in bindings.all_recorded(self.facts)}
         for record in self._records:

@@ -1,6 +1,7 @@
 """Reads our records of topics and notifications from the facts.
 
-A record counts only while its store has the same pool of metadata, because that pool has them.
+They are in the metadata pool of their store. So a record does not count after that pool was
+deleted.
 """
 
 from collections.abc import Iterator
@@ -25,7 +26,7 @@ UNKNOWN = Reason(
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Record:
-    """A topic, or a notification of one bucket. Only the latter has `topic` and `bucket`.
+    """A topic, or a notification of one bucket. Only a notification has `topic` and `bucket`.
 
     - `settings`: a hash of the settings, or `new` while the creation is unfinished
     - `zonegroup`: a part of a topic's ARN
@@ -43,13 +44,13 @@ class Record:
 
     @property
     def subject(self) -> str:
-        """Its name in the plan, and in the errors of the module."""
+        """The name that the plan and the errors of the Ansible module use."""
         if self.bucket:
             return f"notification {self.namespace}/{self.name} of bucket {self.bucket}"
         return f"topic {self.namespace}/{self.name} of object store {self.store}"
 
     def module_input(self, facts: Facts, wanted: Objects | None = None) -> dict[str, Any]:
-        """The options of the module `ceph_bucket_notification` that say which one is meant."""
+        """The options of `ceph_bucket_notification` that select this topic or notification."""
         return {
             "name": self.name,
             "namespace": self.namespace,

@@ -1,4 +1,4 @@
-"""Plans what goes from Ceph when a CephBucketTopic or a CephBucketNotification is deleted."""
+"""Plans the removal of a deleted CephBucketTopic or CephBucketNotification from Ceph."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -16,7 +16,10 @@ _NO_EVENTS = "the bucket no longer sends these events"
 
 
 def plan_topic(topic: topics.Topic, facts: Facts) -> ObjectPlan:
-    """Our notifications go with their topic. Before Ceph 19, they would go on sending."""
+    """Remove the topic and our notifications that use it.
+
+    Before Ceph 19, a notification keeps sending events after its topic is deleted.
+    """
     if facts.cluster is None or records.are_unknown(facts):
         return ObjectPlan(blocked=(records.UNKNOWN,))
     found = topics.recorded(topic, list(records.read(TOPIC, facts)))
@@ -58,7 +61,10 @@ def created_topics(facts: Facts) -> Iterator[topics.Topic]:
 
 
 def created_notifications(facts: Facts) -> Iterator[Child[NotificationSpec]]:
-    """One that was taken over counts too: it holds no data, and a label removes it as well."""
+    """Yield each notification that has a record, even if we only took it over.
+
+    Its deletion loses no data. The removal of a claim's label has the same effect.
+    """
     found = {(one.namespace, one.name): one.topic for one in records.read(NOTIFICATION, facts)}
     for (namespace, name), topic in found.items():
         yield Child(

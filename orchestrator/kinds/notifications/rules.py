@@ -45,7 +45,7 @@ def _split(uri: str) -> SplitResult | None:
 
 
 def _check_exchange(spec: TopicSpec) -> Iterator[Finding]:
-    """Ceph stores the attributes of a topic as one text with these two signs between them."""
+    """Refuse `&` and `=`, because Ceph uses them to separate the attributes of a topic."""
     if spec.endpoint.amqp and set("&=") & set(spec.endpoint.amqp.exchange):
         yield Finding(("endpoint", "amqp", "exchange"), "must not have & or =", "rename it")
 
@@ -74,7 +74,7 @@ def _check_repeated_filters(spec: NotificationSpec) -> Iterator[Finding]:
 
 
 def _check_regex(spec: NotificationSpec) -> Iterator[Finding]:
-    """The gateway stores any text, and compiles it only when an object arrives."""
+    """The gateway does not check a pattern. It compiles the pattern when an object arrives."""
     for index, one in enumerate(spec.filter.key_filters):
         if one.name == "regex" and not _is_ecmascript(one.value):
             path = ("filter", "keyFilters", index, "value")

@@ -12,7 +12,7 @@ from orchestrator.model.spec.base import Int64, Section
 
 
 class Target(Section):
-    """What all endpoints have. The URI may have a password."""
+    """The fields that all endpoints have. The URI may contain a password."""
 
     uri: Text = Field(repr=False)
     disable_verify_ssl: bool = Field(default=False, alias="disableVerifySSL")

@@ -92,7 +92,7 @@ def _flag(value: object) -> str:
 
 
 def _public_address(spec: TopicSpec) -> str:
-    """Only the scheme and the host. The path of a web hook is often a secret too."""
+    """The URI without login and path. The path of a web hook is often a secret too."""
     (target,) = spec.endpoint.targets.values()
     parts = urlsplit(target.uri)
     return f"{parts.scheme}://{parts.netloc.rpartition('@')[2]}"
@@ -126,7 +126,10 @@ def _store_obstacles(
 
 
 def _rivals(topic: Topic, known: Sequence[Record], wanted: Objects) -> Iterator[Reason]:
-    """Ceph has no namespaces for topics. A second one would get the events of the first."""
+    """Refuse the topic if another namespace uses its name in the same store.
+
+    Ceph has no namespaces for topics, so the second topic would get the events of the first.
+    """
     own = identity(topic)
     every = (one for one in (*wanted.children, *wanted.peers) if one.key.kind == TOPIC)
     for candidates in (known, map(identity, every)):

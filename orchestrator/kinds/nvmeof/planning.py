@@ -1,4 +1,4 @@
-"""Plans the gateways of a CephNVMeOFGateway. Each has its own Deployment."""
+"""Plans the gateways of a CephNVMeOFGateway. Each gateway has its own Deployment."""
 
 from collections.abc import Iterator
 from typing import Any

@@ -41,7 +41,7 @@ def records(cluster: Cluster | None) -> dict[str, Record]:
 
 
 def ids(account: Account, facts: Facts) -> tuple[str, str]:
-    """The ids of an account and of its root user. In Kubernetes they are those that Rook gives."""
+    """The ids of an account and of its root user. In Kubernetes, we choose them as Rook does."""
     if record := records(facts.cluster).get(qualified_name(account)):
         return record.words[1], record.words[2]
     if facts.in_kubernetes and account.uid:
@@ -162,7 +162,7 @@ def status_fields(account: Account, facts: Facts) -> Mapping[str, Any]:
 
 
 def plan_removal(account: Account, facts: Facts) -> ObjectPlan:
-    """The plan that removes an account. The Ansible role refuses one with buckets or users."""
+    """The plan that removes an account. The role refuses if the account has buckets or users."""
     cluster, store = facts.cluster, account.spec.store
     if cluster is None or cluster.made is None or cluster.pools is None:
         return ObjectPlan(blocked=(UNKNOWN,))

@@ -67,10 +67,11 @@ def find_gateways(facts: Facts) -> list[FoundGateway]:
 
 
 def realm_input(store: str, facts: Facts, wanted: Objects | None = None) -> dict[str, str]:
-    """Return the names that are not the store's own name, as input for Ansible modules.
+    """The store's realm, zone group and zone, as input for Ansible modules.
 
-    A store with `spec.zone` has `realm`, `zonegroup` and `zone`. An adopted store has the first
-    two. With `wanted`, the result is also right for a store that this run creates.
+    The result is empty if all three have the store's name. A store with `spec.zone` has all three
+    keys. An adopted store has `realm` and `zonegroup`. With `wanted`, the result is also right for
+    a store that this run creates.
     """
     if site := sites.of_store(store, facts.cluster, wanted):
         return site.as_input

@@ -48,7 +48,10 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts, cluster: Cluster) -> Objec
 
 
 def served_site(child: Child[ObjectStoreSpec], cluster: Cluster) -> sites.Site | None:
-    """The zone that the store serves, unless it has its own. That zone and its pools stay."""
+    """The CephObjectZone that the store serves. None if the store has its own zone.
+
+    A CephObjectZone and its pools stay when the store is deleted.
+    """
     store = child.key.name
     has_own = owners.managed_pools(planning.KIND, store, cluster)
     named = None if has_own else sites.of_zone(child.spec.zone.name, cluster)
@@ -71,7 +74,7 @@ def _gateway_removals(store: str, running: dict[str, HostName]) -> Iterator[Chan
 
 
 def created_stores(facts: Facts) -> Iterator[Child[ObjectStoreSpec]]:
-    """Yield a CephObjectStore for each store that we created, by records and owner tags."""
+    """Yield each CephObjectStore that we created. Our records and the pools' tags show them."""
     if facts.cluster is None:
         return
     in_zones = sites.records(sites.STORE, facts.cluster)

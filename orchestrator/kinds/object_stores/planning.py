@@ -181,7 +181,7 @@ class _Store:
 
     @property
     def endpoints(self) -> list[str] | None:
-        """The URLs at which other zones reach the gateways. None if a host does not tell."""
+        """The URLs at which other zones reach the gateways. None if a host does not answer."""
         if isinstance(self.gateways, PodGateways):
             return [secrets.endpoint(self._child)]
         if told := addresses.advertised(self.spec):

@@ -90,7 +90,7 @@ def _pools_to_delete(store: str, manifest_pools: list[str], cluster: Cluster) ->
 
 
 def _unsupported_store_reason(store: str) -> Reason:
-    """The reason not to delete a store with `spec.sharedPools`, or in a zone that we do not keep.
+    """The reason not to delete a store with `spec.sharedPools`, or in a zone without our record.
 
     Only Rook creates such stores. We cannot check whether they still have buckets.
     """

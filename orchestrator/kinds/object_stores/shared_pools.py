@@ -1,4 +1,4 @@
-"""Says where a zone with `sharedPools` keeps each thing. The names are those that Rook uses.
+"""Says where a zone with `sharedPools` keeps its data and metadata. The names are Rook's.
 
 A location is `POOL:NAMESPACE`. The RADOS namespaces begin with the zone's name, so zones can share
 a pool.

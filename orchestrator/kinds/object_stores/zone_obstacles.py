@@ -1,4 +1,7 @@
-"""Says why a realm, a zone group or a zone cannot be made. Each waits for the one before it."""
+"""Says why a realm, a zone group or a zone cannot be created.
+
+A zone waits for its zone group, and a zone group waits for its realm.
+"""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
@@ -86,7 +89,10 @@ def of_zone(zone: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]
 
 
 def _moved(child: Child[Any], word: int, parent: str, facts: Facts) -> Iterator[Reason]:
-    """Refuse another parent than the one in the record."""
+    """Refuse to move a zone group to another realm, or a zone to another zone group.
+
+    `word` is the position of the parent's name in the record.
+    """
     record = sites.records(child.key.kind, facts.cluster).get(child.key.name)
     if record and record.finished and record.words[word] != parent:
         text = (

@@ -1,4 +1,4 @@
-"""The pools of a zone. A CephObjectZone describes them, or a CephObjectStore with its own zone."""
+"""The pools of a zone. Either a CephObjectZone or a CephObjectStore describes them."""
 
 from collections.abc import Iterator
 from typing import Protocol

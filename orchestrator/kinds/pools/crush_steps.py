@@ -41,9 +41,10 @@ def rule_steps(spec: PoolSpec) -> tuple[str, ...]:
 
 
 def in_stretch_mode(spec: PoolSpec, cluster: Cluster | None) -> PoolSpec:
-    """The spec with the failure domains of a stretch cluster's rule. Other clusters change nothing.
+    """In a stretch cluster, return the spec with the failure domains of the stretch rule.
 
-    With any other rule, a site could have too few copies of a pool to go on alone.
+    With any other rule, a site could have too few copies to work alone. In other clusters the spec
+    is not changed.
     """
     rules = cluster.crush_rules if cluster and cluster.tiebreaker else ()
     rule = next((one for one in rules if one.name == stretch.RULE and one.steps), None)

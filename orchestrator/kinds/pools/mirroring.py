@@ -148,7 +148,7 @@ def _schedules(listed: Iterable[SnapshotSchedule]) -> list[dict[str, str]]:
 
 
 def _with_peers(wanted: Objects, kind: str) -> list[Child[Any]]:
-    """Several resources may name the same pool or namespace."""
+    """All resources of a kind, also those outside this run. Several may name the same pool."""
     return [
         one
         for one in (*wanted.children, *wanted.peers)

@@ -39,11 +39,11 @@ _ALLOWED = (
     "PutObjectTagging",
     "PutObjectVersionAcl",
 )
-"""A guest works with objects. Only the owner changes the settings of the bucket."""
+"""What a claim may do in a bucket that it does not own. It may not change the settings."""
 
 
 def with_grant(policy: Policy, bucket: str, user: str) -> Policy:
-    """An existing grant stays as it is, because Rook's grants allow more than ours."""
+    """Add a grant for the user. An existing grant stays, because Rook's grants allow more."""
     if any(_is_grant(one, user) for one in _statements(policy)):
         return policy
     statement = {
@@ -62,7 +62,7 @@ def without_grant(policy: Policy, user: str) -> Policy:
 
 
 def replaced(policy: Policy, text: str) -> Policy:
-    """The policy of `bucketPolicy`, with the grants that other claims have."""
+    """Return the policy in `text`, and add the grants that other claims have in `policy`."""
     wanted = json.loads(text) if text else {"Version": "2012-10-17"}
     own = _statements(wanted)
     ids = [one.get("Sid") for one in own if isinstance(one, dict)]
@@ -71,7 +71,7 @@ def replaced(policy: Policy, text: str) -> Policy:
 
 
 def update(owner: Client, bucket: str, change: Callable[[Policy], Policy]) -> bool:
-    """Return whether the policy has changed."""
+    """Apply `change` to the bucket's policy. Return whether the policy has changed."""
     before = _read(owner, bucket)
     after = change(before)
     if after == before or not (_statements(before) or _statements(after)):

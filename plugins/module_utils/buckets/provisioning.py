@@ -57,14 +57,15 @@ class Provisioning:
         return user, owner
 
     def _is_own(self, owner: str) -> bool:
-        """The user of `bucketOwner` may have buckets that no claim has made."""
+        """Whether the bucket is the claim's. A user of `bucketOwner` may have other buckets too."""
         return owner == self._user and bool(self._binding["own_user"] or self._entry["known"])
 
     def apply(self) -> tuple[dict[str, str], dict[str, str]]:
         """Return the two keys and the five other variables."""
         found, owner = self.look()
         changed = self._changed_keys(everything=found is None or owner is None)
-        # An empty digest marks a value that may be applied. So it is cleared if it is removed.
+        # If this run is cut off, nobody knows which values it has applied. Their digests are
+        # empty until the end, so that the next run applies or clears these values.
         unsure = {**self._binding["config"], **dict.fromkeys(changed, "")}
         self._records.begin({**self._binding, "config": unsure})
         user = found or self._create_user()

@@ -1,4 +1,4 @@
-"""Takes from a deleted claim its bucket, or only its access."""
+"""Deletes the bucket of a deleted claim, or only ends the claim's access."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 
 def reclaim(store: Store, records: Records, binding: Mapping[str, Any]) -> None:
-    """Each step can be repeated. The record goes last."""
+    """Each step can be repeated, because the record is deleted last."""
     if store.exists():
         _leave_bucket(store, records, binding)
         if binding["own_user"]:
@@ -26,7 +26,7 @@ def reclaim(store: Store, records: Records, binding: Mapping[str, Any]) -> None:
 
 
 def _leave_bucket(store: Store, records: Records, binding: Mapping[str, Any]) -> None:
-    """A bucket is deleted only while the claim's user owns it. An admin may have given it away."""
+    """Delete the bucket only if the claim's user still owns it. An admin may change the owner."""
     bucket, user = binding["bucket"], binding["user"]
     owner = store.owner(bucket)
     if owner is None:
@@ -50,7 +50,7 @@ def _revoke(store: Store, bucket: str, owner: str, user: str) -> None:
 
 
 def _end_access(store: Store, name: str) -> None:
-    """Remove the user. A user who has buckets stays, and gets keys that no application knows."""
+    """Remove the user. If the user still has buckets, replace its keys instead."""
     user, uid = store.user(name), f"--uid={name}"
     if user is None:
         return

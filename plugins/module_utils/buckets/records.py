@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
 
 class Records:
-    """The record of one claim, and the record that its bucket gets if it outlives the claim."""
+    """The record of one claim, and the record that its bucket gets if the bucket is retained."""
 
     def __init__(self, ceph: CephClient, claim: str, binding: Mapping[str, Any]) -> None:
         self._ceph = ceph
@@ -29,7 +29,7 @@ class Records:
             config_keys.put(self._ceph, self._own, binding)
 
     def begin(self, binding: Mapping[str, Any]) -> None:
-        """From now on, no other claim can take a retained bucket back."""
+        """Write the claim's record. If the bucket was retained, no other claim can get it now."""
         self.write(binding)
         if not binding["granted"]:
             self._ceph.command("config-key rm", key=self._retained)

@@ -27,9 +27,10 @@ _NO_BUCKET = ("(2) No such file", "(2002)", "NoSuchBucket")
 
 
 class Store:
-    """`location` has the field `store`, and may have `realm`, `zonegroup` and `zone`.
+    """One object store.
 
-    `namespace` is that of the cluster in Kubernetes. `done` gets a line for each change.
+    `location` has the field `store`, and may have `realm`, `zonegroup` and `zone`. `namespace` is
+    the namespace of the cluster in Kubernetes. `done` gets a line for each change.
     """
 
     def __init__(
@@ -41,7 +42,7 @@ class Store:
         self.name = str(location["store"])
 
     def exists(self) -> bool:
-        """Ask this first: `radosgw-admin` would create the pools of a missing store."""
+        """Call this first, because `radosgw-admin` would create the pools of a missing store."""
         if not self._exists:
             zone = self._location.get("zone") or self.name
             pools = {one["pool_name"] for one in self._ceph.command("osd dump")["pools"]}

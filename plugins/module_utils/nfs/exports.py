@@ -45,7 +45,7 @@ def differences(found: Mapping[str, Any], wanted: Mapping[str, Any]) -> list[str
 
 
 def moves(found: Mapping[str, Any], wanted: Mapping[str, Any]) -> bool:
-    """Whether the export gets another directory. A running server cannot change that."""
+    """Whether the export gets another directory. A running server cannot apply such a change."""
     return any(_settings(found)[name] != _settings(wanted)[name] for name in _PLACE)
 
 

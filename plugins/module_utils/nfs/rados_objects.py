@@ -1,7 +1,8 @@
 """Writes the RADOS objects that the servers of an NFS cluster share, in the pool `.nfs`.
 
-The grace database is written here, because hosts of mons and the operator's image do not have the
-tool `ganesha-rados-grace`. Its format is in Ganesha's manual `ganesha-rados-cluster-design`.
+We write the grace database ourselves, because the tool `ganesha-rados-grace` is missing on the
+mons' hosts and in the operator's image. Ganesha's manual `ganesha-rados-cluster-design` describes
+the format.
 """
 
 from __future__ import annotations
@@ -18,7 +19,7 @@ if TYPE_CHECKING:
 
 _GRACE, _KERBEROS = "grace", "kerberos"
 _EPOCHS = struct.Struct("<QQ")
-"""The current epoch, and the epoch whose clients may recover. The second is 0 without grace."""
+"""The current epoch, and the epoch whose clients may recover (0 outside a grace period)."""
 _NEEDS_GRACE, _ENFORCING = 1, 2
 _MOST_SERVERS = 1024
 _MOST_BYTES = 1 << 24
@@ -48,7 +49,7 @@ class Namespace:
                     change.write_full(content)
 
     def set_principal(self, principal: str) -> None:
-        """Turn Kerberos on with Rook's object for it, or off if `principal` is empty."""
+        """Write the settings for Kerberos as Rook does. An empty `principal` removes them."""
         block, found = ganesha_conf.kerberos_block(principal).encode(), self._read(_KERBEROS)
         if principal and found != block:
             with self._writing(_KERBEROS, "write") as change:

@@ -1,7 +1,7 @@
 """Sends signed S3 and SNS requests to a gateway.
 
-It uses no proxy and follows no redirect, so requests reach only the given gateway. An error has
-neither keys nor the body of the request.
+The client uses no proxy and follows no redirect, so requests reach only the given gateway. Its
+errors contain neither keys nor the body of the request.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ _PARTIAL_CHAIN = 0x80000
 
 
 class S3Error(HostError):
-    """A request failed. `status` is 0 if no answer came. `code` is such as `NoSuchBucket`."""
+    """A request failed. `status` is 0 if no answer came. An example of `code` is `NoSuchBucket`."""
 
     def __init__(self, message: str, status: int = 0, code: str = "") -> None:
         super().__init__(message)
@@ -42,8 +42,9 @@ class S3Error(HostError):
 class Endpoint:
     """Where a gateway listens.
 
-    With `trusted` (certificates as PEM), an HTTPS gateway must show one of them, under any name.
-    Without it, the authorities of this machine must confirm the name `host`.
+    If `trusted` has certificates (as PEM), an HTTPS gateway must show one of them, and its name is
+    not checked. Otherwise the certificate must be valid for `host`, and this machine must trust its
+    issuer.
     """
 
     host: str

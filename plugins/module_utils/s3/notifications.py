@@ -39,7 +39,7 @@ def body(one: ET.Element) -> bytes:
 
 
 def find(answer: ET.Element, name: str) -> ET.Element | None:
-    """Find the configuration with this id among all of a bucket."""
+    """Find the configuration with this id in the list of a bucket's configurations."""
     every = answer.iter("TopicConfiguration")
     return next((one for one in every if one.findtext("Id") == name), None)
 

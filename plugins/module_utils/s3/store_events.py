@@ -40,9 +40,10 @@ _TRIAL = "ceph-orchestrator-trial"
 
 
 def _require_passwords_over_http(sns: client.Client) -> None:
-    """Raise HostError unless the gateway takes passwords over HTTP.
+    """Raise HostError unless the gateway accepts passwords over HTTP.
 
-    It refuses a password only after that has crossed the network. So we try with a worthless one.
+    The gateway refuses a password only after it has crossed the network. So we first send a dummy
+    password.
     """
     attributes = {"push-endpoint": "http://nobody:nothing@trial.invalid"}
     try:
@@ -106,7 +107,10 @@ class StoreEvents:
         self._as_user(user).bucket("DELETE", bucket, {"notification": name})
 
     def _as_owner_of(self, topic: Mapping[str, Any] | None) -> client.Client:
-        """Only its owner may change a topic. Older releases of Ceph call this field `user`."""
+        """A client with the keys of the topic's owner, because only the owner may change a topic.
+
+        Older releases of Ceph call the owner `user`.
+        """
         owner = (topic and (topic.get("owner") or topic.get("user"))) or OWNER
         if owner == OWNER and owner not in self._keys:
             self._keys[owner] = self._keys_of_new_or_existing_owner()

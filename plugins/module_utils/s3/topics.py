@@ -23,7 +23,7 @@ _PLAIN_IN_LOGIN = "$&+,;="
 
 
 def with_login(uri: str, user: str | None, password: str | None) -> str:
-    """Put a user or a password into the URI. What is None stays as the URI has it."""
+    """Put a user or a password into the URI. For None, the URI keeps its own value."""
     if user is None and password is None:
         return uri
     parts = urlsplit(uri)
