@@ -62,7 +62,7 @@ Profiles = Mapping[str, Object] | None
 WAITING = State(phase=Phase.PROGRESSING, message="the CephCluster is not ready yet")
 BEGUN = State(phase=Phase.PROGRESSING, message="it is being configured")
 NOT_EXTERNAL = State(
-    phase=Phase.FAILURE, message="this kind is not built for an external cluster: nothing is made"
+    phase=Phase.FAILURE, message="this kind is not supported in an external cluster"
 )
 
 

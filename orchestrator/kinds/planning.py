@@ -24,7 +24,7 @@ def plan(wanted: Objects, facts: Facts, cluster: Plan) -> Plan:
     that problem.
     """
     if stretch.holds_resources(wanted.cluster.spec, facts):
-        return cluster  # its plan says that they wait
+        return cluster  # the cluster's plan reports that the resources wait
     found = plan_each_kind(wanted, facts)
     work = merge_into_step(found, cluster)
     return replace(
@@ -85,7 +85,7 @@ def merge_into_step(kind_plans: Sequence[ObjectPlan], cluster_plan: Plan) -> Obj
     if not changes or cluster_plan.admin_host is None:
         return None
     roles = _merge_variables(one.roles for one in kind_plans)
-    if mirroring.ROLE in roles:  # it needs what the roles of several kinds make, so it comes last
+    if mirroring.ROLE in roles:  # this role comes last, because it needs pools and filesystems
         roles[mirroring.ROLE] = roles.pop(mirroring.ROLE)
     return ObjectStep(
         changes=changes,

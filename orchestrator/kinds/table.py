@@ -39,7 +39,7 @@ KINDS = (
     object_stores.OBJECT_STORE_USER,
     buckets.CLAIM,
     mirror_daemons.RBD_MIRROR,
-    # Roles run in the order of this table, and these two need stores and claims.
+    # Roles run in the order of this table. Topics and notifications need stores and claims.
     notifications.TOPIC,
     notifications.NOTIFICATION,
 )

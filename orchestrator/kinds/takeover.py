@@ -34,8 +34,8 @@ def module_option(child: Child[Any]) -> dict[str, bool]:
 def if_exists_message(child: Child[Any]) -> str:
     """Return a text for the plan: what happens if the resource already exists in Ceph.
 
-    The text is for RGW users and subvolume groups. The plan cannot know whether they exist.
-    Only the Ansible module finds that out, during the run.
+    The text is for things such as RGW users. The plan cannot know whether they exist. Only the
+    Ansible module finds that out, during the run.
     """
     how = "and changed" if is_allowed(child) else "only if its settings agree"
     return f"if it exists already, it is taken over {how}"

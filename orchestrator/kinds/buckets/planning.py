@@ -179,7 +179,7 @@ def _refusals(claim: Claim, binding: Binding, before: Binding | None) -> Iterato
     digests = additional_config.digests(claim.spec.additional_config)
     for key in additional_config.OF_BUCKET if binding.granted else ():
         if digests.get(key) not in {None, binding.config.get(key)}:
-            yield f"{key} would change bucket {binding.bucket}, which is not the claim's: remove it"
+            yield f"{key} would change bucket {binding.bucket}, which others own: remove it"
 
 
 def _name_is_taken(claim: Claim, kind: str) -> str:
@@ -216,7 +216,7 @@ def _store_obstacles(
     if store is None:
         yield _impossible(claim, f"no valid CephObjectStore describes its object store {name}")
     elif is_external(store.spec):
-        yield _impossible(claim, f"claims are not built for a store like {name}, which is external")
+        yield _impossible(claim, f"its object store {name} is external, which is not supported")
     elif found_gateways.is_realm_unknown(store, facts):
         text = f"no adopted gateway of the zone {name} is found: bring the gateway's host back"
         yield _impossible(claim, text)
@@ -239,5 +239,5 @@ def _notices(claim: Claim) -> Iterator[Reason]:
 
 
 def _unused(claim: Claim, fields: str, why: str) -> Reason:
-    text = f"{names.subject(claim)}: no effect of {fields}: {why}"
+    text = f"{names.subject(claim)}: the orchestrator ignores {fields}, because {why}"
     return Reason(code="BucketClaimFieldUnused", message=text)

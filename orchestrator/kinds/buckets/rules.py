@@ -38,7 +38,7 @@ def _check_new(claim: Child[ClaimSpec], context: Context) -> Iterator[Finding]:
             yield Finding(_CLASS, message, remedy, name)
         yield from _check_bucket_name(claim, context.storage_class)
     elif context.platform is Platform.HOSTS:
-        yield Finding(_CLASS, "is no StorageClass in this file", "add the StorageClass", name)
+        yield Finding(_CLASS, "is not a StorageClass in this file", "add the StorageClass", name)
     if len(names.object_bucket_name(claim.key.namespace, claim.key.name)) > _LONGEST_NAME:
         yield Finding(("metadata", "name"), "is too long for its ObjectBucket", "shorten it")
 
@@ -69,12 +69,12 @@ def _provisioners(namespace: str, settings: operator_settings.OperatorSettings) 
 
 def _check_bucket_name(claim: Child[ClaimSpec], asked: BucketClass) -> Iterator[Finding]:
     spec, path = claim.spec, ("spec", "bucketName")
-    remedy = "use 3 to 63 lower-case letters, digits, dashes and dots, with a letter"
+    remedy = "use 3 to 63 lower-case letters, digits, dashes and dots; at least one letter"
     if asked.bucket:
         return  # as in Rook, the bucket of the class wins
     if spec.bucket_name:
         if not _BUCKET.fullmatch(spec.bucket_name):
-            yield Finding(path, "is no valid name of a bucket", remedy, spec.bucket_name)
+            yield Finding(path, "is not a valid name for a bucket", remedy, spec.bucket_name)
     elif not spec.generate_bucket_name:
         yield Finding(path, "is required", "add bucketName or generateBucketName")
     elif not _BUCKET.fullmatch(names.generated_bucket_name(claim, spec.generate_bucket_name)):

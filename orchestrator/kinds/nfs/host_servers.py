@@ -155,7 +155,7 @@ class HostServers:
     def _placement_problems(self) -> Iterator[Reason]:
         server = self.spec.server
         text = (
-            f"CephNFS {self.name} wants {server.active} servers, and {self._placed} have a place. "
+            f"CephNFS {self.name} wants {server.active} servers, but can place {self._placed}. "
             f"A host can have one server on port {server.port}; add hosts, or change spec.server"
         )
         yield Reason(code="NfsPlacement", message=text)

@@ -175,5 +175,5 @@ class _Nfs:
         yield from self.servers.blocked()
         yield from exports.without_filesystem(self._child, self._facts, self._filesystems)
         if self._forbidden and self._pending:
-            text = f"the exports of CephNFS {self._name} need the mgr module {MODULE}, and "
-            yield Reason(code="NfsExportWaits", message=f"{text}spec.mgr.modules has it off")
+            text = f"the exports of CephNFS {self._name} need the mgr module {MODULE}, but "
+            yield Reason(code="NfsExportWaits", message=f"{text}spec.mgr.modules turns it off")

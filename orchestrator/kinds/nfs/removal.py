@@ -32,7 +32,7 @@ def plan(child: Child[NfsSpec], facts: Facts) -> ObjectPlan:
     changes = [*(one.change for one in exported), *(one.change for one in work)]
     changes += map(planning.user_removal, gone)
     if takeover.stored_record(f"{KIND}/{name}", facts.cluster):
-        stays = "exports that `ceph nfs export` made stay in Ceph"
+        stays = "Ceph keeps the exports that were created with `ceph nfs export`"
         changes.append(Change(action=Action.REMOVE, subject=f"NFS cluster {name}", reason=stays))
     variables = {
         "nfs_exports": [dict(one.entry) for one in exported],

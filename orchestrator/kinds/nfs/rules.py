@@ -33,7 +33,7 @@ def _check_paths(spec: NfsSpec) -> Iterator[Finding]:
 
 
 def _check_clients(spec: NfsSpec) -> Iterator[Finding]:
-    message = "is no address, network or host name"
+    message = "is not an address, a network or a host name"
     remedy = "write one such as 192.0.2.7, 192.0.2.0/24 or *.example.com"
     for index, export in enumerate(spec.exports):
         for place, client in enumerate(export.clients):

@@ -117,7 +117,7 @@ def _store_obstacles(
     if store is None or name not in usable:
         yield _impossible(topic, "no manifest describes this store; correct spec.objectStoreName")
     elif is_external(store.spec):
-        yield _impossible(topic, "topics are not built for an external store")
+        yield _impossible(topic, "topics are not supported in an external store")
     elif found_gateways.is_realm_unknown(store, facts):
         yield _impossible(topic, "no adopted gateway is found; bring the gateway's host back")
     elif not usable[name]:

@@ -24,7 +24,7 @@ def user_access(child: Child[ObjectStoreUserSpec], wanted: Objects, facts: Facts
 
 
 def account_access(child: accounts.Account, wanted: Objects, facts: Facts) -> Access:
-    """The access of an account's root user."""
+    """How applications use an account: with the keys of its root user."""
     record = accounts.records(facts.cluster).get(accounts.qualified_name(child))
     if child.spec.root_user.skip_create:
         return Access(problem="it has no root user; remove rootUser.skipCreate")

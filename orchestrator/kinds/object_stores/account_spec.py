@@ -9,10 +9,10 @@ from orchestrator.model.spec.base import Int64, Section, matching
 IAM_NAME = r"[\w+=,.@-]+"
 """The form of a display name in an account. It is strict, because policies use these names."""
 _NAME = matching(
-    "[a-zA-Z0-9 ._-]+", "has other characters", "use letters, digits, spaces and . _ -"
+    "[a-zA-Z0-9 ._-]+", "has a forbidden character", "use letters, digits, spaces and . _ -"
 )
 _ID = matching(r"RGW\d{17}", "must be RGW and 17 digits", "correct it, or remove it")
-_SHOWN = matching(IAM_NAME, "has other characters", "use letters, digits and _ + = , . @ -")
+_SHOWN = matching(IAM_NAME, "has a forbidden character", "use letters, digits and _ + = , . @ -")
 
 
 class RootUser(Section):

@@ -21,7 +21,7 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts, cluster: Cluster) -> Objec
     store, spec = child.key.name, child.spec
     site = served_site(child, cluster)
     if not site and sites.kind_with_name(store, cluster):
-        return ObjectPlan()  # the realm, zone and pools of this name are not the store's
+        return ObjectPlan()  # the realm, zone and pools of this name belong to other resources
     own = () if site else owners.created_pools(planning.KIND, store, cluster)
     names = [pool.name for pool in own if pool.name != sites.ROOT]  # all stores share ROOT
     pools = [] if spec.preserve_pools_on_delete else names

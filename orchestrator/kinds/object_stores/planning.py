@@ -76,7 +76,7 @@ def _compare_stores(wanted: Objects, facts: Facts) -> Iterator["_Store"]:
         for host, _ in (*existing_gateways(child.key.name, facts), *adopted):
             ports.setdefault(host.name, set()).add(options.http_port(child.spec))
     named = {child.spec.name or child.key.name for child in wanted.of(pools.KIND)}
-    if zone_pools.has_root(facts) or wanted.of(sites.REALM):  # a realm makes it
+    if zone_pools.has_root(facts) or wanted.of(sites.REALM):  # the plan of a realm creates it
         named.add(ROOT)
     for child in children:
         port = options.http_port(child.spec)
@@ -176,7 +176,7 @@ class _Store:
             subject = f"object store {self.name}"
             yield Change(action=Action.CREATE, subject=subject, reason=reason)
         elif self.site and not sites.of_store(self.name, self._facts.cluster):
-            reason = f"it is not yet recorded that it serves the zone {self.site.zone}"
+            reason = f"it serves the zone {self.site.zone}, and the mons have no record of that"
             yield Change(action=Action.UPDATE, subject=f"object store {self.name}", reason=reason)
 
     @property

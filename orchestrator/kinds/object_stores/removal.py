@@ -34,7 +34,7 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts) -> ObjectPlan:
         )
         return _removal(child, {"pools": [], **site.as_input}, cluster) if left else ObjectPlan()
     if sites.kind_with_name(child.key.name, cluster):
-        return ObjectPlan()  # the realm, zone and pools of this name are not the store's
+        return ObjectPlan()  # the realm, zone and pools of this name belong to other resources
     return _with_own_zone(child, cluster)
 
 

@@ -41,7 +41,7 @@ def plan_secret(
 
 
 def public_values(store: Child[ObjectStoreSpec]) -> dict[str, str]:
-    """What the Secret of each user says about the store."""
+    """The fields of a user's Secret that describe the store. They are not secret."""
     certificate = options.certificate_secret_name(store.spec)
     return {
         "Endpoint": endpoint(store),

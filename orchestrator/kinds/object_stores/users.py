@@ -22,7 +22,7 @@ MOST_BUCKETS = 1000
 """How many buckets a user may have by default, in Ceph and in Rook."""
 NO_LIMIT = -1
 CAP_NAMES = {"bucket": "buckets", "userInfoWithoutKeys": "user-info-without-keys"}
-"""Ceph's names for the fields of `capabilities` that Ceph would refuse as they are."""
+"""Ceph has other names for these fields of `capabilities`."""
 UNKNOWN = Reason(
     code="ObjectUsersUnknown",
     message="Ceph did not tell which users of object stores there are, so none is made or changed",

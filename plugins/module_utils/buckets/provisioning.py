@@ -43,7 +43,7 @@ class Provisioning:
         """Return the user and the owner of the bucket. Raise HostError to refuse the claim."""
         user, owner = self._store.user(self._user), self._store.owner(self._bucket)
         if user is None and not self._binding["own_user"]:
-            raise HostError(f"bucketOwner {self._user} is no user of {self._store.name}")
+            raise HostError(f"bucketOwner {self._user} is not a user of {self._store.name}")
         if user and any(str(user.get(flag)).lower() == "true" for flag in ("system", "admin")):
             raise HostError(f"user {self._user} administers the store, so no claim gets its keys")
         if self._binding["granted"]:

@@ -79,7 +79,7 @@ class Store:
     def change(self, *words: str) -> str:
         """Run `radosgw-admin`. Its output may have keys."""
         if not self._is_master:
-            raise HostError(f"claims are not built for {self.name}, which is in a secondary zone")
+            raise HostError(f"{self.name} is in a secondary zone, where claims are not supported")
         output = object_stores.run_for_user(self._location, words)
         self.note(" ".join(word for word in words if not word.startswith("--access-key")))
         return output

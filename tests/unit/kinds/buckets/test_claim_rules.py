@@ -36,7 +36,7 @@ def test_a_claim_for_another_cluster_is_named_in_a_warning():
 @pytest.mark.parametrize(
     ("spec", "of_class", "expected"),
     [
-        ({"storageClassName": "x"}, {}, "is no StorageClass in this file"),
+        ({"storageClassName": "x"}, {}, "is not a StorageClass in this file"),
         ({"storageClassName": ""}, {}, "storageClassName: is required"),
         ({}, {"provisioner": "s3.example/bucket"}, "give it the provisioner rook-ceph.ceph"),
         ({}, {"parameters": {"endpoint": "s3:80"}}, "names no object store"),
@@ -44,7 +44,7 @@ def test_a_claim_for_another_cluster_is_named_in_a_warning():
         ({"generateBucketName": ""}, {}, "add bucketName or generateBucketName"),
         ({"generateBucketName": "My"}, {}, "cannot begin the name of a bucket"),
         *(
-            ({"bucketName": name}, {}, "is no valid name of a bucket")
+            ({"bucketName": name}, {}, "is not a valid name for a bucket")
             for name in ("ab", "a/b/c", "--all", "a..b", "192.0.2.1", "t:bucket", "x" * 64)
         ),
         ({"additionalConfig": {"maxSzie": "1"}}, {}, "did you mean maxSize?"),

@@ -19,7 +19,7 @@ FILES = {"pseudoPath": "/files", "filesystemName": "files"}
         ({"path": '/a";b'}, "exports[0].path"),
         ({"path": "/a\n"}, "exports[0].path"),
         ({"path": "/a/../b"}, "contains . or .."),
-        ({"clients": ["10.0.0.0/33"]}, "is no address, network or host name"),
+        ({"clients": ["10.0.0.0/33"]}, "is not an address, a network or a host name"),
         ({"clients": ["a; Access_Type = RW"]}, "exports[0].clients[0]"),
         ({"clients": ["fe80::1%x;"]}, "exports[0].clients[0]"),
         ({"securityTypes": ["krb5p"]}, "needs Kerberos"),

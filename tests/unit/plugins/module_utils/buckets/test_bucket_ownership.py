@@ -24,7 +24,7 @@ def store(owner, user=None):
     [
         ({}, "alice", None, "exists already"),
         ({"own_user": False}, "u", {"keys": []}, "exists already"),
-        ({"own_user": False}, None, None, "is no user of"),
+        ({"own_user": False}, None, None, "is not a user of"),
         ({"own_user": False}, None, {"system": "true"}, "administers the store"),
         ({"granted": True}, None, None, "which is missing"),
     ],
