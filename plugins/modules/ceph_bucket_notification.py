@@ -191,7 +191,8 @@ if TYPE_CHECKING:
 
     Entry = Mapping[str, Any]
 
-TOPIC, NOTIFICATION = "CephBucketTopic", "CephBucketNotification"
+TOPIC = "CephBucketTopic"
+NOTIFICATION = "CephBucketNotification"
 _COMMON: dict[str, dict[str, Any]] = {
     "name": {"type": "str", "required": True},
     "namespace": {"type": "str", "default": "default"},

@@ -98,7 +98,8 @@ if TYPE_CHECKING:
         CephClient,
     )
 
-KIND, SERVER = "CephNFS", "NfsServer"
+KIND = "CephNFS"
+SERVER = "NfsServer"
 _CLUSTER: dict[str, dict[str, Any]] = {
     "name": {"type": "str", "required": True},
     "servers": {"type": "list", "elements": "str", "default": []},
