@@ -7,10 +7,10 @@ argument_specs:
       - Only claims in I(buckets_removed) lose something.
     options:
       ceph_fsid:
-        description: The cluster's fsid. By hand it is read from the hosts, or made with a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
         type: str
       ceph_admin_host:
-        description: The inventory host on which the cluster is asked and told, by default the first mon's.
+        description: The inventory host on which cluster commands run. By default it is that of the first mon.
         type: str
       buckets_wanted:
         description: The option I(claims) of the module M(ceph_orchestrator.ceph.ceph_bucket_claim).

@@ -1,5 +1,5 @@
 ---
-# A claim that fails does not hold up the others: it is told at the end.
+# A claim that fails does not block the others. The last task reports it.
 - name: Give the claims their buckets
   ceph_orchestrator.ceph.ceph_bucket_claim:
     fsid: "{{ ceph_fsid | default('') }}"

@@ -9,7 +9,7 @@
     daemon_fsid: "{{ ceph_fsid | default('') }}"
     daemon_removed: "{{ nfs_removed | ceph_orchestrator.ceph.daemon_descriptions(_nfs_absent) }}"
 
-# A server that stops asks all others for a grace period. That ends only with its entry.
+# A server that stops asks all others for a grace period. The period ends when its entry is removed.
 - name: Remove former servers from the grace database
   ceph_orchestrator.ceph.ceph_nfs:
     fsid: "{{ ceph_fsid | default('') }}"

@@ -16,7 +16,7 @@
   run_once: true
   when: nfs_clusters | length > 0
 
-# This comes before the servers: a server that is just starting can miss the news of an export.
+# This comes before the servers: a server that is just starting may not notice a new export.
 - name: Keep the exports
   when: nfs_exports | length > 0
   block:

@@ -6,10 +6,10 @@ argument_specs:
       - Makes what is missing and changes what differs. Only entries with the I(state) C(absent) are removed.
     options:
       ceph_fsid:
-        description: The cluster's fsid. By hand it is read from the hosts, or made with a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
         type: str
       ceph_admin_host:
-        description: The inventory host on which the cluster is asked and told, by default the first mon's.
+        description: The inventory host on which cluster commands run. By default it is that of the first mon.
         type: str
       ceph_secrets:
         description: Users and passwords for the I(login_from) of topics, by name and key.
