@@ -6,10 +6,10 @@ argument_specs:
       - Makes namespaces that are missing. Only those in I(rados_namespaces_removed) are deleted.
     options:
       ceph_fsid:
-        description: The cluster's fsid. By hand it is read from the hosts, or made with a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
         type: str
       ceph_admin_host:
-        description: The inventory host on which the cluster is asked and told, by default the first mon's.
+        description: The inventory host on which cluster commands run. By default it is that of the first mon.
         type: str
       rados_namespaces_wanted:
         description: Namespaces that pools must have. Each has a I(name) and a I(pool).
