@@ -28,10 +28,6 @@ If you set a field that has no effect, a warning or the plan names it.
 | field | type | default | has an effect | meaning |
 |---|---|---|---|---|
 {rows}"""
-ON_HOSTS = (
-    "On hosts the orchestrator makes what such an object describes. In Kubernetes it has no effect "
-    "yet."
-)
 BLOCKS = " In Kubernetes a cluster is not deleted while it has one."
 
 
@@ -43,16 +39,10 @@ def pages() -> dict[str, str]:
 def _page(kind: Kind) -> str:
     return PAGE.format(
         kind=kind,
-        made=_made(kind),
+        made=MADE if kind.plan else NOT_MADE,
         blocks=BLOCKS if kind.blocks_deletion else "",
         rows="".join(_row(kind, one) for one in fields(kind.spec)) if kind.spec else "",
     )
-
-
-def _made(kind: Kind) -> str:
-    if kind.on_hosts_alone:
-        return ON_HOSTS
-    return MADE if kind.plan else NOT_MADE
 
 
 def _row(kind: Kind, one: Field) -> str:

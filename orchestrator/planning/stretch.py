@@ -1,8 +1,8 @@
 """Decides when Ceph's stretch mode is turned on.
 
-In stretch mode each pool has two copies in each of two sites, and the cluster goes on if one site
-fails. Turning it on gives all pools a new CRUSH rule. So we do that only while no user has a pool,
-and no pool is made before.
+In stretch mode each pool has two copies in each of two sites, so the cluster keeps working if one
+site fails. Turning it on gives all pools a new CRUSH rule. So we turn it on only while no user has
+a pool, and new pools wait until it is on.
 """
 
 from collections.abc import Iterator

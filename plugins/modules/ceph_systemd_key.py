@@ -66,7 +66,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd imp
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-ETC, DATA = Path("/etc/ceph"), Path("/var/lib/ceph")
+ETC = Path("/etc/ceph")
+DATA = Path("/var/lib/ceph")
 _RESTART_SECONDS = 300.0
 
 

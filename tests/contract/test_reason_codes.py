@@ -83,7 +83,7 @@ def told_in_conditions_and_events():
         text = (SOURCES / name).read_text()
         yield from re.findall(r'reason="(\w+)"', text)
         yield from re.findall(r'"(Health[A-Z]\w+|NotAnswered|Reconcile[A-Z]\w+)"', text)
-        yield from re.findall(r'"(FieldWithoutEffect|NotLookedAfter)"', text)
+        yield from re.findall(r'"(FieldWithoutEffect)"', text)
     yield from Cause
 
 

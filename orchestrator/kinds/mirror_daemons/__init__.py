@@ -9,7 +9,7 @@ from orchestrator.kinds.mirroring import peers
 from orchestrator.model import key_generations
 from orchestrator.model.daemon_types import DaemonType
 from orchestrator.model.manifest import resource_rules
-from orchestrator.model.manifest.kind import Column, Kind
+from orchestrator.model.manifest.kind import AGE, PHASE, Kind
 from orchestrator.model.manifest.rule import Rule
 from orchestrator.model.manifest.support import FieldEffects
 
@@ -24,10 +24,7 @@ def _kind(daemons: DaemonType) -> Kind:
         name=planning.KINDS[daemons],
         spec=MirrorSpec,
         status=MirrorStatus,
-        columns=(
-            Column(name="Phase", type="string", path=".status.phase"),
-            Column(name="Age", type="date", path=".metadata.creationTimestamp"),
-        ),
+        columns=(PHASE, AGE),
         opened=frozenset({"annotations", "labels", "placement", "resources"}),
         refusals=(Rule(lambda spec: check_resources(spec.resources), ("resources.**",)),),
         effects=_EFFECTS,

@@ -56,7 +56,7 @@ def daemon_reasons(child: Child[Any], wanted: Objects, facts: Facts) -> Iterator
 def missing_tokens(
     target: Target, peers: Iterable[Mapping[str, Any]], facts: Facts
 ) -> Iterator[Reason]:
-    """A peer that Ceph has already needs its Secret no longer."""
+    """A peer that Ceph has already imported does not need its Secret any more."""
     imported = {one["secret"] for one in target.record(facts).get("peers", ())}
     working = imported - set(target.state(facts).lost_peers)
     for one in peers:

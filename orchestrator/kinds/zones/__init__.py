@@ -5,14 +5,8 @@ from orchestrator.kinds.object_stores import rules as store_rules
 from orchestrator.kinds.object_stores import zone_obstacles
 from orchestrator.kinds.zones import planning, realms, removal, rules
 from orchestrator.kinds.zones.spec import RealmSpec, SiteStatus, ZoneGroupSpec, ZoneSpec
-from orchestrator.model.manifest.kind import Column, Kind
+from orchestrator.model.manifest.kind import AGE, PHASE, RECONCILE_PHASES, Kind
 from orchestrator.model.manifest.support import FieldEffects
-
-_COLUMNS = (
-    Column(name="Phase", type="string", path=".status.phase"),
-    Column(name="Age", type="date", path=".metadata.creationTimestamp"),
-)
-_PHASES = {"Progressing": "Reconciling", "Failure": "ReconcileFailed"}
 
 REALM = Kind(
     name=sites.REALM,
@@ -21,10 +15,10 @@ REALM = Kind(
     spec=RealmSpec,
     needs_spec=False,
     status=SiteStatus,
-    columns=_COLUMNS,
+    columns=(PHASE, AGE),
     refusals=rules.REALM_REFUSALS,
     effects=FieldEffects(everywhere=("defaultRealm", "pull.endpoint")),
-    phases=_PHASES,
+    phases=RECONCILE_PHASES,
     plan=realms.plan,
     access=realms.access,
     secrets=lambda child: (zone_obstacles.secret_name(child.key.name),),
@@ -40,10 +34,10 @@ ZONE_GROUP = Kind(
     about="The zones of a realm that copy their objects to each other.",
     spec=ZoneGroupSpec,
     status=SiteStatus,
-    columns=_COLUMNS,
+    columns=(PHASE, AGE),
     refusals=rules.GROUP_REFUSALS,
     effects=FieldEffects(everywhere=("realm",)),
-    phases=_PHASES,
+    phases=RECONCILE_PHASES,
     plan=realms.plan_groups,
     remove=removal.plan,
     has_finalizer=False,
@@ -58,7 +52,7 @@ ZONE = Kind(
     "which other zones reach it.",
     spec=ZoneSpec,
     status=SiteStatus,
-    columns=_COLUMNS,
+    columns=(PHASE, AGE),
     opened=frozenset(
         f"{pool}.{field}"
         for pool in ("dataPool", "metadataPool")
@@ -68,7 +62,7 @@ ZONE = Kind(
     warnings=rules.ZONE_WARNINGS,
     fits=store_rules.check_against_cluster,
     effects=field_effects.OBJECT_ZONE,
-    phases=_PHASES,
+    phases=RECONCILE_PHASES,
     plan=planning.plan,
     remove=removal.plan,
     made=removal.created_zones,

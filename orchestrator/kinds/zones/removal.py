@@ -19,7 +19,7 @@ from orchestrator.model.plan import Action, Change, ObjectPlan
 
 
 def plan(child: Child[Any], facts: Facts) -> ObjectPlan:
-    """The plan that removes a zone, a zone group or a realm. Without a record, nothing goes."""
+    """The plan that removes a zone, a zone group or a realm. It is empty without a record."""
     kind, name, cluster = child.key.kind, child.key.name, facts.cluster
     if cluster is None or cluster.made is None or cluster.pools is None:
         return ObjectPlan(blocked=(zone_obstacles.UNKNOWN,))

@@ -47,6 +47,13 @@ class Column:
     wide: bool = False
 
 
+PHASE = Column(name="Phase", type="string", path=".status.phase")
+AGE = Column(name="Age", type="date", path=".metadata.creationTimestamp")
+
+RECONCILE_PHASES: Mapping[str, str] = {"Progressing": "Reconciling", "Failure": "ReconcileFailed"}
+"""Rook uses these names of phases for most kinds around an object store."""
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Kind:
     """A resource kind, such as CephBlockPool. "Objects" below are the resources of this kind.
@@ -61,7 +68,6 @@ class Kind:
     - `first_status`: default status fields, which are added when an object is ready
     - `fits`: compares the spec of an object with the spec of its CephCluster
     - `plan`: plans what the objects need; without it, they are read and checked, but have no effect
-    - `on_hosts_alone`: objects have an effect on hosts, but not yet in Kubernetes
     - `access`: how an application reaches an object, for `orchestrator credentials`
     - `peer_access`: the same for `--peer-token`: how another cluster mirrors an object
     - `secrets`: the Secrets in the cluster's namespace whose values the roles need for an object
@@ -113,7 +119,6 @@ class Kind:
     first_status: Mapping[str, Any] = field(default_factory=dict)
     fits: Callable[[Any, CephClusterSpec], Iterator[Finding]] = lambda _spec, _cluster: iter(())
     plan: Planning | None = None
-    on_hosts_alone: bool = False
     access: Granting | None = None
     peer_access: Granting | None = None
     secrets: Callable[[Child[Any]], tuple[str, ...]] = lambda _child: ()
@@ -141,7 +146,7 @@ class Kind:
     @property
     def is_kept_in_kubernetes(self) -> bool:
         """Whether the operator acts on objects of this kind and writes their status."""
-        return self.plan is not None and not self.on_hosts_alone
+        return self.plan is not None
 
     @property
     def api_version(self) -> str:

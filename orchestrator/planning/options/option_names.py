@@ -1,5 +1,7 @@
 """Normalizes the sections and names of options as Ceph does, so that they can be compared."""
 
+from orchestrator.model.option_spelling import with_underscores
+
 
 def option_key(section: str, name: str) -> tuple[str, str]:
     """The section and the name of an option in Ceph's own form.
@@ -8,7 +10,7 @@ def option_key(section: str, name: str) -> tuple[str, str]:
     keeps its dashes, as in `mgr/dashboard/node-1/server_addr`.
     """
     scope, slash, option = name.strip().rpartition("/")
-    return _normalize_section(section), scope + slash + option.replace(" ", "_").replace("-", "_")
+    return _normalize_section(section), scope + slash + with_underscores(option)
 
 
 def _normalize_section(section: str) -> str:

@@ -54,7 +54,7 @@ def _has_other_remote(place: str, wanted: Entry, info: Entry) -> bool:
 
 
 def own_schedules(place: str, listing: Entry) -> list[Entry]:
-    """Select the schedules of the place itself from the mgr's list, which has images too."""
+    """Select the place's own schedules. The mgr's list also has the schedules of images."""
     own = (one for one in listing.values() if one["name"] == f"{place}/")
     return [item for one in own for item in one["schedule"]]
 
@@ -173,7 +173,7 @@ class _Peers(mirror_steps.Peers):
         return {**token, "site": token["fsid"]}
 
     def check_sites(self, sites: set[str]) -> None:
-        """rbd-mirror deletes each copy whose image the peer lacks, such as a rebuilt cluster."""
+        """Guard the copies here: rbd-mirror deletes a copy if the peer does not have its image."""
         ours = self.record.listed("peers")
         known = {self.record.values.get("last_site"), *(one["site"] for one in ours)}
         # A peer's daemon lists itself as tx-only. We receive nothing from such a peer yet.

@@ -64,7 +64,7 @@ class Record:
             intents.put(self._client, self._key, self.values)
 
     def begin(self, wanted: Mapping[str, Any], parent_id: int, *, enabled: bool) -> None:
-        """Claim what the run will add, so that a later run can undo an interrupted one."""
+        """Record what the run will add, so that a later run can undo an interrupted run."""
         both = {
             part: [*old, *(one for one in wanted.get(part, ()) if one not in old)]
             for part in LISTS

@@ -37,7 +37,7 @@ _ODD = (KeyError, TypeError, ValueError, AttributeError)
 
 
 def query(client: CephClient, answers: Entry, seconds: float) -> dict[str, Any]:
-    """Map the name of each record to its state. `answers` has those of the earlier queries."""
+    """Map the name of each record to its state. `answers` has the results of earlier queries."""
     try:
         stored = mirror_records.among(intents.parse(answers["intents"]))
         ids = mirror_records.ids(answers["osd dump"], answers["fs dump"]) if stored else {}

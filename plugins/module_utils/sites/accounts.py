@@ -68,7 +68,7 @@ def removal(account: Raw, leaving: Collection[str]) -> list[Words]:
 
 
 def _read(account: Raw) -> tuple[Raw | None, Raw | None]:
-    """Read the account and its root user. The user has keys, so nobody must see it."""
+    """Read the account and its root user. The result has keys, so never show it."""
     found = _find(account, ("account", "get", f"--account-id={account['id']}"))
     root = _find(account, ("user", "info", f"--uid={account['root_user']}"))
     if root and root.get("account_id") != account["id"]:

@@ -24,7 +24,7 @@ REALM, GROUP, ZONE, STORE = "CephObjectRealm", "CephObjectZoneGroup", "CephObjec
 
 @dataclass(frozen=True)
 class Records:
-    """All records. They end with `root`, the id of the pool `.rgw.root`, and go with that pool."""
+    """All records. Each ends with the id of `.rgw.root`, and is invalid without that pool."""
 
     client: CephClient
     root: int

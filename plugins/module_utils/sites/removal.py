@@ -1,4 +1,4 @@
-"""Removes zones, zone groups and realms from this cluster, and refuses where others need them."""
+"""Removes zones, zone groups and realms from this cluster, unless others still need them."""
 
 from __future__ import annotations
 
@@ -132,7 +132,7 @@ def remove_group(admin: Admin, records: Records, leaving: Collection[str]) -> No
 
 
 def _refuse_local_zones(admin: Admin, groups: Collection[Raw], leaving: Collection[str]) -> None:
-    """A zone whose removal was cut off may be missing in its zone group, but not in the period."""
+    """Look at the period too. After an interrupted removal, only the period may have the zone."""
     period, local = Period(admin.find("period", "get") or {}), set(admin.names("zone"))
     both = (*groups, *(period.group(one["name"]) for one in groups))
     members = {one["name"] for group in both for one in group.get("zones") or ()}

@@ -1,4 +1,4 @@
-"""Records which object stores serve a zone. Refuses to remove the last one of a needed zone."""
+"""Records which object stores serve a zone. A zone that is still needed keeps its last store."""
 
 from __future__ import annotations
 

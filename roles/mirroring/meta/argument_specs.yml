@@ -6,10 +6,10 @@ argument_specs:
       - Turns mirroring on and off, imports the tokens of peers, and keeps schedules of snapshots.
     options:
       ceph_fsid:
-        description: The cluster's fsid. By hand it is read from the hosts, or made with a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
         type: str
       ceph_admin_host:
-        description: The inventory host on which the cluster is asked and told, by default the first mon's.
+        description: The inventory host on which cluster commands run. By default it is that of the first mon.
         type: str
       ceph_secrets:
         description: Secrets by their name. That of a peer has the key C(token), and perhaps C(direction).

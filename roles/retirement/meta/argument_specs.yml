@@ -6,10 +6,10 @@ argument_specs:
       - Asks Ceph, stops OSDs, and changes Ceph's maps, as stored requests ask.
     options:
       ceph_fsid:
-        description: The cluster's fsid. By hand it is read from the hosts, or made with a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
         type: str
       ceph_admin_host:
-        description: The inventory host on which the cluster is asked and told, by default the first mon's.
+        description: The inventory host on which cluster commands run. By default it is that of the first mon.
         type: str
       retirement_checked:
         description: Orders with the action check. If Ceph objects to one of them, the role changes nothing.
@@ -35,10 +35,10 @@ argument_specs:
     short_description: Wipe the devices of destroyed OSDs
     options:
       ceph_fsid:
-        description: The cluster's fsid. By hand it is read from the hosts, or made with a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
         type: str
       ceph_admin_host:
-        description: The inventory host on which the cluster is asked and told, by default the first mon's.
+        description: The inventory host on which cluster commands run. By default it is that of the first mon.
         type: str
       retirement_wiped:
         description: Destroyed OSDs of this host to wipe, each with key, uuid and data.

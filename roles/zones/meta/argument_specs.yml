@@ -7,10 +7,10 @@ argument_specs:
       - The entries of the lists have the options of the module M(ceph_orchestrator.ceph.ceph_object_zone).
     options:
       ceph_fsid:
-        description: The cluster's fsid. By hand it is read from the hosts, or made with a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
         type: str
       ceph_admin_host:
-        description: The inventory host on which the cluster is asked and told, by default the first mon's.
+        description: The inventory host on which cluster commands run. By default it is that of the first mon.
         type: str
       ceph_secrets:
         description: Secrets by name and key, as in Kubernetes. Keep them in an encrypted file (Ansible Vault).
