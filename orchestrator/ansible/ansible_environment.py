@@ -32,8 +32,11 @@ A longer wait would not help: if a host is off, it does not come back within sec
 
 HOST_KEYS = "ANSIBLE_HOST_KEY_CHECKING"
 _SSH = "ssh_connection"
-_SSH_ARGS = "-C -o ControlMaster=auto -o ControlPersist=60s"
-"""The arguments that Ansible gives to ssh by default."""
+_SSH_ARGS = "-o ControlMaster=auto -o ControlPersist=60s"
+"""Ansible's default arguments for ssh, without `-C`.
+
+A module is a zip file already. To compress it again costs much processor time and saves little.
+"""
 
 KEEPALIVE = "-o ServerAliveInterval=5 -o ServerAliveCountMax=4"
 """Makes ssh give up an open connection after 25 seconds of silence.
@@ -113,6 +116,7 @@ class AnsibleEnvironment:
         extra = self.config.get("ANSIBLE_SSH_EXTRA_ARGS", (_SSH, "ssh_extra_args"))
         return {
             **chosen,
+            **({} if self._has_ssh_args() else {"ANSIBLE_SSH_ARGS": _SSH_ARGS}),
             **({HOST_KEYS: checked} if checked else {}),
             # Our own inventory for each step is YAML.
             **({"ANSIBLE_INVENTORY_ENABLED": f"{plugins},yaml"} if plugins else {}),
@@ -123,6 +127,11 @@ class AnsibleEnvironment:
             # These come last on the command line, and ssh takes the first value of an option.
             "ANSIBLE_SSH_EXTRA_ARGS": f"{extra} {KEEPALIVE}".lstrip(),
         }
+
+    def _has_ssh_args(self) -> bool:
+        """Whether the user has set them. An empty value counts, because it turns sharing off."""
+        config = self.config
+        return "ANSIBLE_SSH_ARGS" in config.environment or (_SSH, "ssh_args") in config.values
 
     def patience(self) -> dict[str, str]:
         """Return environment variables with shorter timeouts and fewer retries.

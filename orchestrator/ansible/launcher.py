@@ -5,18 +5,22 @@ a second for each module, and Ansible repeats it in every run. The launcher save
 in the folder CACHE, until Ansible or a file in the folder SOURCES changes. They contain only code:
 Ansible adds the arguments of a task later.
 
-This file is a script. It imports nothing from the orchestrator.
+This file is a script. Of the orchestrator it imports only `workers` and `preloading`.
 """
 
 import gc
 import hashlib
+import json
 import os
 import runpy
 import shutil
 import sys
 import tempfile
+from collections.abc import Callable
 from contextlib import suppress
+from functools import cache
 from pathlib import Path
+from typing import Any
 
 ALLOCATIONS_BETWEEN_COLLECTIONS = 100_000
 """With Python's default of 700, a short run spends much of its time on garbage collection."""
@@ -55,12 +59,43 @@ def save_modules(ansible_dir: Path, cache_dir: Path) -> None:
     for outdated in set(cache_dir.parent.iterdir()) - {cache_dir}:
         shutil.rmtree(outdated, ignore_errors=True)
     for path in new:
-        # The file gets its name only when it is complete, also after a power cut.
-        with tempfile.NamedTemporaryFile(dir=cache_dir) as copy, suppress(FileExistsError):
-            copy.write(path.read_bytes())
-            copy.flush()
-            os.fsync(copy.fileno())
-            os.link(copy.name, cache_dir / path.name)
+        _save(cache_dir / path.name, path.read_bytes())
+
+
+def _save(path: Path, content: bytes) -> None:
+    """The file gets its name only when it is complete, also after a power cut."""
+    with tempfile.NamedTemporaryFile(dir=path.parent) as copy, suppress(FileExistsError):
+        copy.write(content)
+        copy.flush()
+        os.fsync(copy.fileno())
+        os.link(copy.name, path)
+
+
+def remembering(parse: Callable[[bytes, Any], Any], cache_dir: Path) -> Callable[[bytes, Any], Any]:
+    """Keep the results of Ansible's parser for `meta/runtime.yml` as JSON.
+
+    Ansible's own file has 10,000 lines, and each of its programs reads it at the start.
+    """
+
+    def remembered(text: bytes, name: Any) -> Any:  # noqa: ANN401
+        path = cache_dir / f"routing-{hashlib.sha256(repr(text).encode()).hexdigest()[:16]}.json"
+        with suppress(OSError, ValueError):
+            if _is_private(cache_dir.parent):
+                return json.loads(path.read_bytes())
+        found = parse(text, name)
+        with suppress(OSError, TypeError):  # the folder is there once a module was saved
+            if _is_private(cache_dir.parent):
+                _save(path, json.dumps(found).encode())
+        return found
+
+    return remembered
+
+
+def remember_routing(cache_dir: Path) -> None:
+    from ansible.utils.collection_loader import _collection_finder as finder  # noqa: PLC0415
+
+    if parse := getattr(finder, "_meta_yml_to_dict", None):  # Ansible lets tools replace it
+        finder._meta_yml_to_dict = remembering(parse, cache_dir)  # noqa: SLF001
 
 
 def _modules(folder: Path) -> list[Path]:
@@ -73,18 +108,45 @@ def _is_private(folder: Path) -> bool:
     return state.st_uid == os.geteuid() and not state.st_mode & 0o077
 
 
+def prepare_workers() -> None:
+    """Before Ansible forks a worker, load what the worker needs and wait for a free place."""
+    sys.path.append(str(Path(__file__).parents[2]))  # the orchestrator may run from a clone
+    from ansible import constants, release  # noqa: PLC0415
+    from ansible.plugins.strategy import StrategyBase  # noqa: PLC0415
+
+    from orchestrator.ansible import preloading, workers  # noqa: PLC0415
+
+    sys.path.pop()
+    slow_after = float(os.environ.get(workers.SLOW_AFTER, "inf"))
+    places = workers.Places(forks=constants.DEFAULT_FORKS, slow_after=slow_after)
+    load_plugins, templates = cache(preloading.load_plugins), cache(preloading.Templates)
+    usual = StrategyBase._queue_task  # noqa: SLF001
+
+    def queue_task(self: Any, host: Any, task: Any, task_vars: Any, play_context: Any) -> None:  # noqa: ANN401
+        load_plugins()
+        if release.__version__.startswith(preloading.KNOWN_RELEASES):
+            templates().prepare(task, task_vars)
+        places.wait_for_one(self._workers)
+        usual(self, host, task, task_vars, play_context)
+
+    StrategyBase._queue_task = queue_task  # noqa: SLF001
+
+
 def main() -> None:
     gc.set_threshold(ALLOCATIONS_BETWEEN_COLLECTIONS)
-    cache, sources, *sys.argv = sys.argv[1:]
+    kept, sources, *sys.argv = sys.argv[1:]
     # `cli` must be imported first: it prepares the locale and reports mistakes in ansible.cfg.
     from ansible import cli, constants  # noqa: PLC0415
 
     constants.DEFAULT_INTERNAL_POLL_INTERVAL = POLL_SECONDS  # it has no environment variable
+    if sys.argv[0].endswith("ansible-playbook"):
+        prepare_workers()
     gc.freeze()  # so that the forked workers share these objects and do not copy them
     packed = Path(constants.DEFAULT_LOCAL_TMP) / "ansiballz_cache"
     saved = None
     with suppress(OSError):  # without the cache, the run is only slower
-        saved = Path(cache) / fingerprint([Path(cli.__file__), *Path(sources).rglob("*.py")])
+        saved = Path(kept) / fingerprint([Path(cli.__file__), *Path(sources).rglob("*.py")])
+        remember_routing(saved)
         restore_modules(saved, packed)
     try:
         runpy.run_path(sys.argv[0], run_name="__main__")

@@ -414,3 +414,32 @@ def test_a_broken_inventory_file_is_not_skipped(inventory: Path, tmp_path: Path)
     )
     with pytest.raises(InventoryError, match=r"more\.yml:2: is no inventory: YAML parsing failed"):
         one.members()
+
+
+TEMPLATES = r"""
+- hosts: 127.0.0.1,127.0.0.2
+  gather_facts: false
+  tasks:
+    - ansible.builtin.debug: {msg: "{{ not a template ( }}"}
+      when: false
+    - ansible.builtin.debug: {msg: "{{ inventory_hostname }}"}
+    - ansible.builtin.fail:
+        msg: >-
+          {{ inventory_hostname | regex_replace('.*\.(\d)', '\1') }} {{ plain }}
+      vars:
+        plain: !unsafe "{{ inventory_hostname }}"
+"""
+
+
+def test_templates_that_are_compiled_once_give_each_host_its_own_text(
+    inventory: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    playbook = tmp_path / "templates.yml"
+    playbook.write_text(TEMPLATES)
+    monkeypatch.setattr(content, "playbook", lambda _name: playbook)
+    order = Order(playbook="templates.yml", extra={}, forks=1)
+    outcome = runner(inventory, tmp_path, [], threading.Event()).run(order)
+    assert [one.message for one in outcome.failures] == [
+        "1 {{ inventory_hostname }}",
+        "2 {{ inventory_hostname }}",
+    ]

@@ -50,13 +50,21 @@ def test_ssh_gives_up_a_silent_connection_and_the_users_own_limit_comes_first(ar
             "[ssh_connection]\nssh_common_args = -o ConnectionAttempts=100\n",
             {
                 "ANSIBLE_SSH_ARGS": "-o ConnectionAttempts=1 "
-                "-C -o ControlMaster=auto -o ControlPersist=60s"
+                "-o ControlMaster=auto -o ControlPersist=60s"
             },
         ),
     ],
 )
 def test_a_look_has_its_own_limits(around, text, expected):
     assert around(text).patience() == expected
+
+
+def test_ssh_does_not_compress_unless_the_user_has_own_arguments(around):
+    usual = around().environment(1)["ANSIBLE_SSH_ARGS"]
+    assert usual == "-o ControlMaster=auto -o ControlPersist=60s"
+    for given in ("-C", ""):
+        found = around(f"[ssh_connection]\nssh_args = {given}\n")
+        assert "ANSIBLE_SSH_ARGS" not in found.environment(1)
 
 
 def test_retries_of_the_environment_are_limited_too(around):

@@ -38,3 +38,18 @@ def test_an_edit_changes_the_fingerprint(tmp_path):
     assert launcher.fingerprint([source]) == before
     source.write_text("newer")
     assert launcher.fingerprint([source]) != before
+
+
+def test_a_table_of_routes_is_parsed_once_for_each_content(tmp_path):
+    launcher.save_modules(packed(tmp_path / "first", MODULE), tmp_path / "cache/a")
+    parsed = []
+
+    def parse(text, _name):
+        parsed.append(text)
+        return {"text": text.decode()}
+
+    read = launcher.remembering(parse, tmp_path / "cache/a")
+    assert [read(text, "")["text"] for text in (b"old", b"old", b"new")] == ["old", "old", "new"]
+    (tmp_path / "cache").chmod(0o777)
+    read(b"old", "")
+    assert parsed == [b"old", b"new", b"old"]
