@@ -185,12 +185,12 @@ def parse_host(name: HostName, raw: Mapping[str, Any]) -> Host:
 def fallback_reporting_host(outcome: Outcome) -> HostName | None:
     """Choose a fallback host to report Ceph's state, if no host has reported it in this run.
 
-    Usually the host of the leader mon reports the state. But that host may be unreachable or
-    missing from the inventory. The fallback is any host with a mon in quorum. Returns None if the
-    state is already known, or if there is no fallback host.
+    Usually the host of the leader mon reports the state. But that host may be unreachable, fail in
+    its look, or be missing from the inventory. The fallback is any host with a mon in quorum.
+    Returns None if the state is already known, or if there is no fallback host.
     """
-    if not outcome.ok and not outcome.unreachable:
-        return None
+    if not outcome.ok and not outcome.unreachable and outcome.playbook != "facts.yml":
+        return None  # the facts after a failed step are not used
     if any(report.get("cluster") for report in outcome.reports.values()):
         return None
     found = (name for name, report in outcome.reports.items() if _has_peon_mon(report.get("host")))

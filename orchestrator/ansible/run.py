@@ -34,11 +34,13 @@ from orchestrator.ansible import (
     ssh_keys,
     unsafe,
     variable_files,
+    workers,
 )
 from orchestrator.ansible.artifacts import Artifacts
 from orchestrator.ansible.events import Fold, Progress
 from orchestrator.ansible.facts import Member, fallback_reporting_host
 from orchestrator.ansible.inventory import InventoryError
+from orchestrator.ansible.late_hosts import LateHosts
 from orchestrator.ansible.passwords import NONE, Passwords
 from orchestrator.ansible.processes import TOKEN, Processes
 from orchestrator.ansible.progress_queue import report_in_background
@@ -52,6 +54,9 @@ LOOK = "facts.yml"
 CANCEL_SECONDS = 1
 LISTING_SECONDS = 30.0
 LOOKING_FORKS = 25
+SLOW_SECONDS = 2.0
+"""A host that takes longer than this for a look gives its fork to the next host."""
+
 FEWEST_FORKS, MOST_FORKS = 5, 50
 
 OnProgress = Callable[[Progress], None]
@@ -117,6 +122,7 @@ class Runner:
         self._keys: dict[str, str] = {}
         self._neutral: dict[str, dict[str, Any]] = {}
         self.variable_names: frozenset[str] = frozenset()  # of the inventory, once it is listed
+        self._late = LateHosts()
         self._listed = threading.Event()
         self._processes = Processes(artifacts.with_name("processes"))
         self._callbacks = Callbacks(on_progress=on_progress, canceled=canceled)
@@ -197,13 +203,15 @@ class Runner:
 
         This changes nothing on the hosts.
         """
-        order = Order(playbook=LOOK, extra=osd_query_variables(restarts), forks=LOOKING_FORKS)
+        asked = osd_query_variables(restarts)
+        order = Order(playbook=LOOK, extra=asked | self._late.variables(), forks=LOOKING_FORKS)
         outcome = self.run(order)
         if outcome.unreachable and self._listed.wait(LISTING_SECONDS):
             lacking = {failure.host for failure in outcome.unreachable} & self._keys.keys()
             if lacking:  # now these hosts have a corrected key
                 outcome = self.run(order)
-        return self._ensure_ceph_state(outcome, order.extra)
+        self._late.note(outcome)
+        return self._ensure_ceph_state(outcome, asked)
 
     def _ensure_ceph_state(self, outcome: Outcome, extra: Mapping[str, Any]) -> Outcome:
         """Add the state of the Ceph cluster to the outcome, if it is missing.
@@ -348,6 +356,7 @@ class Runner:
                 *self._passwords.for_playbook(folder),
             ]
         )
+        looking = {**self._around.patience(), workers.SLOW_AFTER: str(SLOW_SECONDS)}
         collections = content.link_collection(folder / "collections")
         return {
             "private_data_dir": str(folder),
@@ -362,7 +371,7 @@ class Runner:
             "envvars": {
                 **self._around.environment(order.forks),
                 **ansible_environment.PLAYS,
-                **(self._around.patience() if order.playbook == LOOK else {}),
+                **(looking if order.playbook == LOOK else {}),
                 **self._given,
                 "ANSIBLE_COLLECTIONS_PATH": self._around.collections(collections),
                 "ANSIBLE_LOCAL_TEMP": str(folder / "tmp"),

@@ -21,6 +21,12 @@ description:
   - The result never has keys. Secret values of options are shown as digests.
 extends_documentation_fragment: [ceph_orchestrator.ceph.reading]
 options:
+  timeout:
+    description:
+      - Seconds that Ansible waits for the result. After that the host counts as unreachable. With
+        O(package_query) it waits half an hour longer. V(0) means no limit.
+    type: int
+    default: 120
   device_timeout:
     description: Seconds that reading one device may take.
     type: float
@@ -503,6 +509,7 @@ cluster:
 
 
 import os
+import signal
 import time
 from typing import TYPE_CHECKING, Any
 
@@ -670,6 +677,7 @@ def _keyrings(mon_id: str) -> list[tuple[str, str]]:
 def main() -> None:
     module = AnsibleModule(
         argument_spec={
+            "timeout": {"type": "int", "default": 120},
             "device_timeout": {"type": "float", "default": 5.0},
             "cluster_timeout": {"type": "float", "default": 10.0},
             "digests": {"type": "dict", "default": {}},
@@ -688,6 +696,8 @@ def main() -> None:
     )
     query = given["package_query"]
     offers = installation.offers(query, given["package_repository"]) if query else None
+    # Nobody waits for the result any longer by then. Each look would leave another process here.
+    signal.alarm(max(0, given["timeout"]))
     try:
         seen = observe(
             given["device_timeout"],
@@ -698,6 +708,8 @@ def main() -> None:
         )
     except devices.DeviceError as error:
         module.fail_json(msg=f"The disks of this host cannot be listed: {error}")
+    finally:
+        signal.alarm(0)
     if offers:
         seen["host"]["packages"]["offers"] = offers
     module.exit_json(changed=False, **seen)

@@ -1,4 +1,11 @@
 ---
+# Seconds until a host that gives no facts counts as unreachable. 0 means no limit.
+facts_timeout: 120
+
+# Hosts whose last look has hung, and the seconds that they get in place of `facts_timeout`.
+facts_late_hosts: []
+facts_late_timeout: 15
+
 # Seconds that reading one device may take. A slower one is reported with an error.
 facts_device_timeout: 5.0
 

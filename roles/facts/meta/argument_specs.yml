@@ -5,6 +5,19 @@ argument_specs:
     description:
       - Runs the module ceph_orchestrator.ceph.ceph_host_info once. It changes nothing.
     options:
+      facts_timeout:
+        description: Seconds until a host that gives no facts counts as unreachable. 0 means no limit.
+        type: int
+        default: 120
+      facts_late_hosts:
+        description: Hosts whose last look has hung.
+        type: list
+        elements: str
+        default: []
+      facts_late_timeout:
+        description: Seconds that the hosts in C(facts_late_hosts) get in place of C(facts_timeout).
+        type: int
+        default: 15
       facts_device_timeout:
         description: Seconds that reading one device may take.
         type: float

@@ -1,6 +1,7 @@
 ---
 - name: Gather facts about the host and, on the leading mon's host, about the cluster
   ceph_orchestrator.ceph.ceph_host_info:
+    timeout: "{{ facts_late_timeout if inventory_hostname in facts_late_hosts else facts_timeout }}"
     device_timeout: "{{ facts_device_timeout }}"
     cluster_timeout: "{{ facts_cluster_timeout }}"
     digests: "{{ ceph_secrets | default({}) | ceph_orchestrator.ceph.digests }}"

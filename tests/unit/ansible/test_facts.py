@@ -226,3 +226,5 @@ def test_another_mon_reports_if_the_leaders_host_is_missing(reports, expected):
     assert answers.fallback_reporting_host(outcome(reports)) == expected
     silent = Failure(host="store-c", task="", message="timed out", unreachable=True)
     assert answers.fallback_reporting_host(outcome(reports, silent)) == expected
+    failed = Failure(host="store-c", task="look", message="The disks cannot be listed")
+    assert answers.fallback_reporting_host(outcome(reports, failed)) == expected

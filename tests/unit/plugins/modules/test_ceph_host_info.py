@@ -137,6 +137,7 @@ def test_the_mons_own_keyring_replaces_a_lost_one(
 def test_options_and_their_documentation_agree() -> None:
     options = yaml.safe_load(ceph_host_info.DOCUMENTATION)["options"]
     assert {name: option.get("default") for name, option in options.items()} == {
+        "timeout": 120,
         "device_timeout": 5.0,
         "cluster_timeout": 10.0,
         "digests": {},

@@ -1,0 +1,89 @@
+"""Hosts that hang in four ways. The look at a healthy host waits for none of them."""
+
+from collections.abc import Iterator
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+import pytest
+import yaml
+
+from lab import labs, podman
+from lab.settings import Lab
+from orchestrator.ansible import run
+from orchestrator.ansible.facts import build_facts
+from orchestrator.model.names import HostName
+from tests.e2e.site import Site, thrown_away
+from tests.waiting import eventually
+
+if TYPE_CHECKING:
+    from orchestrator.ansible.events import Progress
+
+pytestmark = pytest.mark.long
+
+LOOK_HANGS, LOGIN_HANGS, SSHD_HANGS, DROPS, HEALTHY = (HostName(f"ceph-{n}") for n in range(1, 6))
+FAULTS = {
+    LOOK_HANGS: "mkfifo /etc/ceph/ceph.conf",
+    LOGIN_HANGS: "echo 'sleep 3000' > /root/.bashrc",
+    SSHD_HANGS: "systemctl kill --signal STOP ssh.service",
+    DROPS: "ip route add blackhole {workstation}",
+}
+SECONDS = 40
+
+
+@pytest.fixture
+def five() -> Iterator[Site]:
+    with thrown_away("slow-hosts", "--hosts", "5", "--disks", "0") as site:
+        inventory = yaml.safe_load(site.inventory.read_text())
+        for host in (LOOK_HANGS, LOGIN_HANGS):
+            inventory["all"]["hosts"][host]["facts_timeout"] = SECONDS
+        site.inventory.write_text(yaml.safe_dump(inventory))
+        for host, fault in FAULTS.items():
+            inside(site, host, fault.format(workstation=labs.subnet(Lab.at(site.folder))[1]))
+        yield site
+
+
+def inside(site: Site, host: str, script: str) -> str:
+    return podman.run("exec", Lab.at(site.folder).container(host), "sh", "-c", script)
+
+
+def programs_that_name(folder: Path) -> list[str]:
+    """The command lines of ssh for this lab. An ssh that only keeps a connection is left out."""
+    found = []
+    for path in Path("/proc").glob("[0-9]*/cmdline"):
+        try:
+            found.append(path.read_text(errors="replace"))
+        except OSError:
+            continue
+    return [line for line in found if line.startswith("ssh\0") and str(folder) in line]
+
+
+def test_a_healthy_host_is_looked_at_while_the_others_hang(
+    five: Site, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(run, "LOOKING_FORKS", 1)  # as if a whole rack had these faults
+    seen: list[Progress] = []
+    runner = run.Runner(
+        inventories=(five.inventory,),
+        artifacts=tmp_path / "runs",
+        on_progress=seen.append,
+        canceled=lambda: False,
+    )
+    members = runner.members()
+    hosts = build_facts(members, outcome := runner.observe()).hosts
+
+    order = [(one.kind, one.host) for one in seen if one.host]
+    assert [host for kind, host in order if kind == "start"] == [*FAULTS, HEALTHY]
+    for host in (LOOK_HANGS, LOGIN_HANGS):
+        assert order.index(("ok", HEALTHY)) < order.index(("unreachable", host))
+        assert f"gave no facts within {SECONDS} seconds" in hosts[host].error
+    assert {one.host for one in outcome.unreachable} == set(FAULTS)
+    assert [name for name, host in hosts.items() if host.reachable] == [HEALTHY]
+
+    assert programs_that_name(five.folder) == []
+    pythons = "cat /proc/[0-9]*/comm | grep python3 || true"
+    eventually(lambda: inside(five, LOOK_HANGS, pythons), good=lambda left: not left, pause=1)
+
+    inside(five, LOOK_HANGS, "rm /etc/ceph/ceph.conf")
+    hosts = build_facts(members, runner.observe()).hosts
+    assert "gave no facts within 15 seconds" in hosts[LOGIN_HANGS].error
+    assert [name for name, host in hosts.items() if host.reachable] == [LOOK_HANGS, HEALTHY]
