@@ -11,6 +11,7 @@ import click
 
 from bench import (
     discovery,
+    fleet,
     floor,
     mon_failover,
     nodes,
@@ -45,6 +46,7 @@ def main(folder: str, ceph: str, rounds: int, keep: bool) -> None:  # noqa: FBT0
             turns = [_round(hosts, number) for number in range(1, rounds + 1)]
             beside = replacement.measure(hosts) | objects.measure(hosts)
         others = {**beside, **planning.measure(), **operators.measure(), **nodes.measure()}
+        others |= fleet.measure(f"{folder}-fleet")
         others |= upgrades.measure(f"{folder}-upgrade")
         others |= mon_failover.measure(int(ceph))
     except LabError as error:

@@ -17,6 +17,7 @@ LIMITS = {
     "disk_replacement_seconds": 60.0,
     "mon_failover_seconds": 60.0,
     "discovery_seconds": 1.5,
+    "host_cpu_seconds": 0.07,
     "plan_1000_hosts_seconds": 2.0,
     "plan_1000_hosts_mb": 500.0,
     "selection_1000x60_seconds": 5.0,

@@ -6,6 +6,7 @@ from bench.report import Round
 OTHERS = {
     "disk_replacement_seconds": 30.0,
     "plan_1000_hosts_seconds": 0.51234,
+    "host_cpu_seconds": 0.05,
     "plan_1000_hosts_mb": 101.0,
     "selection_1000x60_seconds": 2.5,
     "k8s_first_task_seconds": 1.5,

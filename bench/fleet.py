@@ -1,0 +1,128 @@
+"""Measures the processor time that the workstation needs to look at one more host.
+
+`python -m bench.fleet` runs this measure alone.
+"""
+
+import ctypes
+import os
+import resource
+import subprocess
+import tempfile
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from pathlib import Path
+from statistics import median
+
+import click
+
+from bench import orchestrator, report
+from lab import inventory, keys, labs, network
+from lab.proc import LabError
+from lab.settings import Lab, Options
+
+CLUSTER = Path(__file__).with_name("cluster.yaml")
+FEW, MANY = 5, 60
+ROUNDS = 3
+CHANGES_PENDING = 10
+"""The exit code of `orchestrator plan` on empty hosts."""
+
+_PR_SET_CHILD_SUBREAPER = 36
+
+
+def measure(folder: str, count: int = MANY) -> dict[str, float]:
+    """Start `count` empty hosts, measure, and remove the hosts."""
+    lab = Lab.at(folder)
+    labs.down(lab)
+    try:
+        labs.up(lab, count, Options(disks=0))
+        return measure_in(lab)
+    finally:
+        labs.down(lab)
+
+
+def measure_in(lab: Lab) -> dict[str, float]:
+    """Compare a plan for a few hosts of the lab with a plan for all of them."""
+    counts = (FEW, len(lab.hosts()))
+    with tempfile.TemporaryDirectory(prefix="bench-fleet-") as state:
+        _plan_twice(lab, FEW, state)  # the first run packs the module for all later ones
+        rounds = [[_plan_twice(lab, count, state) for count in counts] for _ in range(ROUNDS)]
+    found = {}
+    for at, name in enumerate(("host_connecting_cpu_seconds", "host_cpu_seconds")):
+        few, many = (median(one[at] for one in runs) for runs in zip(*rounds, strict=True))
+        found[name] = (many - few) / (counts[1] - FEW)
+    return found
+
+
+def _plan_twice(lab: Lab, count: int, state: str) -> tuple[float, float]:
+    """Return the processor time of two plans: one opens the connections, and one uses them."""
+    path, net = lab.dir / "fleet.yml", labs.subnet(lab)
+    hosts = {host: network.address(net, host) for host in lab.hosts()[:count]}
+    path.write_text(inventory.text(hosts, ""))
+    with adopting_orphans():
+        try:
+            marks = [children_seconds()]
+            for _ in range(2):
+                _plan(path, state)
+                marks.append(children_seconds())
+        finally:
+            path.unlink()
+            keys.close_connections(lab)
+    return marks[1] - marks[0], marks[2] - marks[1]
+
+
+def _plan(hosts: Path, state: str) -> None:
+    """Run `orchestrator plan`. Raise LabError unless every host has answered."""
+    done = subprocess.run(
+        [str(orchestrator.PROGRAM), "plan", "-f", str(CLUSTER), "-i", str(hosts), "-o", "json"],
+        env={**os.environ, "XDG_STATE_HOME": state},
+        capture_output=True,
+        text=True,
+        check=False,
+        timeout=orchestrator.MOST_SECONDS,
+    )
+    if done.returncode != CHANGES_PENDING or "HostUnreachable" in done.stdout:
+        raise LabError(f"the plan failed ({done.returncode}):\n{done.stdout}{done.stderr}")
+
+
+@contextmanager
+def adopting_orphans() -> Iterator[None]:
+    """Make this process the parent of each descendant that outlives its own parent.
+
+    The ssh that keeps a connection open is such a process, and it does all the encryption.
+    """
+    prctl = ctypes.CDLL(None).prctl
+    if prctl(_PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0):
+        raise LabError("the kernel does not let this process count the time of ssh")
+    try:
+        yield
+    finally:
+        prctl(_PR_SET_CHILD_SUBREAPER, 0, 0, 0, 0)
+        with suppress(ChildProcessError):
+            while os.waitpid(-1, os.WNOHANG)[0]:
+                pass
+
+
+def children_seconds() -> float:
+    """Return the user and system time of all children, whether they have ended or still run."""
+    ended = resource.getrusage(resource.RUSAGE_CHILDREN)
+    nanoseconds = 0
+    for path in Path("/proc").glob("[0-9]*/stat"):
+        with suppress(OSError, IndexError):
+            if int(path.read_bytes().rpartition(b")")[2].split()[1]) == os.getpid():
+                nanoseconds += int(path.with_name("schedstat").read_text().split()[0])
+    return ended.ru_utime + ended.ru_stime + nanoseconds / 1e9
+
+
+@click.command()
+@click.option("--dir", "folder", default=".lab-bench-fleet", show_default=True)
+@click.option("--hosts", "count", default=MANY, show_default=True, type=click.IntRange(FEW + 1, 99))
+def main(folder: str, count: int) -> None:
+    """Measure the processor time for each host, and print it."""
+    try:
+        print(report.table(measure(folder, count)))
+    except LabError as error:
+        raise click.ClickException(str(error)) from None
+
+
+if __name__ == "__main__":
+    main()
