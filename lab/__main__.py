@@ -50,6 +50,7 @@ def cli(context: click.Context, folder: str) -> None:
 @click.option("--disks", type=click.IntRange(0, 26), help="Disks of each host.  [default: 2]")
 @click.option("--disk-size", help="[default: 6G]")
 @click.option("--ipv6", is_flag=True, default=None, help="Add IPv6 addresses.")
+@click.option("--cluster-network", is_flag=True, default=None, help="Add a second network.")
 @click.option("--own-kernel", is_flag=True, default=None, help="Needed for LVM and encryption.")
 @click.option("--empty", is_flag=True, default=None, help="Debian without Ceph's packages.")
 @click.option("--rebuild", is_flag=True, help="If the options have changed, rebuild the lab.")

@@ -54,6 +54,11 @@ def _is_guest(lab: Lab) -> bool:
     return options is not None and options.own_kernel
 
 
+def _has_cluster_network(lab: Lab) -> bool:
+    options = lab.options()
+    return options is not None and options.cluster_network
+
+
 def kill(lab: Lab, host: str) -> None:
     """Switch the host off as in a power cut: no process can save anything."""
     podman.run("kill", "--signal", "KILL", lab.container(host))
@@ -65,7 +70,8 @@ def vanish(lab: Lab, host: str) -> None:
 
     After `kill` alone, the machine's kernel closes the host's connections. A real host cannot.
     """
-    podman.run("exec", lab.container(host), "ip", "link", "set", "eth0", "down")
+    for interface in ("eth0", "eth1") if _has_cluster_network(lab) else ("eth0",):
+        podman.run("exec", lab.container(host), "ip", "link", "set", interface, "down")
     kill(lab, host)
 
 
@@ -118,7 +124,19 @@ def _boot(lab: Lab, host: str, image: str, net: IPv4Network, *, exists: bool) ->
             return _complain(host, trouble)
     podman.run("rm", "--force", "--ignore", "--time", "0", name)
     podman.run(*create_command(lab, host, image, address))
+    if _has_cluster_network(lab):
+        _connect_cluster_network(lab, host)
     return _complain(host, _trouble(name, address, ask))
+
+
+def _connect_cluster_network(lab: Lab, host: str) -> None:
+    """Give the host the interface eth1. The container keeps it when it starts again."""
+    second = network.second(lab)
+    six = ("--ip6", network.address6(second, host)) if _address6(lab, host) else ()
+    podman.run(
+        *("network", "connect", "--ip", network.address(network.ensure(second), host), *six),
+        *("--mac-address", settings.mac_address(second.id, host), second.id, lab.container(host)),
+    )
 
 
 def _complain(host: str, trouble: str) -> None:

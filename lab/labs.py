@@ -24,11 +24,15 @@ def up(lab: Lab, count: int | None, options: Options, *, rebuild: bool = False) 
         raise LabError("--own-kernel works only with --ceph 20 or 18")
     if options.own_kernel and options.empty:
         raise LabError("--own-kernel does not work with --empty")
+    if options.own_kernel and options.cluster_network:
+        raise LabError("--own-kernel does not work with --cluster-network")
     _refuse_deep(lab)
     names = wanted_hosts(lab.hosts(), count)
     image = _ensure_image(options)
     lab.remember(options)
     net = network.ensure(lab, ipv6=options.ipv6)
+    if options.cluster_network:
+        network.ensure(network.second(lab), ipv6=options.ipv6)
     _prepare(lab, names, options, net)
     return hosts.boot(lab, names, image, net)
 
@@ -54,6 +58,7 @@ def down(lab: Lab) -> None:
     memory.forget_clusters(lab.container(host) for host in hosts.states(lab))
     hosts.remove_all(lab)
     network.remove(lab)
+    network.remove(network.second(lab))
     disks.detach_all(lab)
     lab.forget()
     images.remove_outdated()

@@ -15,6 +15,11 @@ from lab.settings import FIRST_HOST, LABEL, Lab, number
 INTERFACES = Path("/sys/class/net")
 
 
+def second(lab: Lab) -> Lab:
+    """Return what the functions here take in place of `lab` to work on its cluster network."""
+    return Lab(lab.dir / "cluster-network")
+
+
 def subnet(lab: Lab) -> IPv4Network | None:
     """Return the lab's subnet, or None if it has no network."""
     found = _inspect(lab)
@@ -41,6 +46,10 @@ def remove(lab: Lab) -> None:
 def address6(lab: Lab, host: str) -> str:
     """Return the host's IPv6 address. It ends like the IPv4 address."""
     return f"{_prefix6(lab)}::{FIRST_HOST - 1 + number(host)}"
+
+
+def subnet6(lab: Lab) -> str:
+    return f"{_prefix6(lab)}::/64"
 
 
 def _prefix6(lab: Lab) -> str:
@@ -80,10 +89,10 @@ def _inspect(lab: Lab) -> dict[str, Any] | None:
 
 def _create(lab: Lab, *, ipv6: bool) -> IPv4Network:
     chosen = free(lab.id, _taken())
-    second = ("--ipv6", "--subnet", f"{_prefix6(lab)}::/64") if ipv6 else ()
+    six = ("--ipv6", "--subnet", subnet6(lab)) if ipv6 else ()
     podman.run(
         *("network", "create", "--disable-dns", "--label", f"{LABEL}={lab.id}"),
-        *("--subnet", str(chosen), *second, "--opt", "isolate=false", lab.id),
+        *("--subnet", str(chosen), *six, "--opt", "isolate=false", lab.id),
     )
     return chosen
 

@@ -23,6 +23,7 @@ class Options:
     disks: int = 2
     disk_size: str = "6G"
     ipv6: bool = False
+    cluster_network: bool = False
     own_kernel: bool = False
     empty: bool = False
 
