@@ -21,7 +21,7 @@ def settings(spec: CephClusterSpec, mons: Iterable[PlacedMon]) -> Mapping[tuple[
     return {
         (GLOBAL, name): value
         for name, value in {
-            **_ranges(spec),
+            **range_options(spec),
             **bind_options(spec, mons),
             **_connections(spec),
         }.items()
@@ -34,7 +34,7 @@ def requires_msgr2(spec: CephClusterSpec) -> bool:
     return asked.require_msgr2 or asked.encryption.enabled or asked.compression.enabled
 
 
-def _ranges(spec: CephClusterSpec) -> dict[str, str]:
+def range_options(spec: CephClusterSpec) -> dict[str, str]:
     ranges = {"public_network": spec.public_ranges, "cluster_network": spec.cluster_ranges}
     return {name: ",".join(found) for name, found in ranges.items() if found}
 

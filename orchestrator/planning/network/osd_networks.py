@@ -1,0 +1,71 @@
+"""Finds hosts on which an OSD cannot start, because they lack an address in a network.
+
+An OSD needs an address of each family that it uses, in the public and in the cluster network.
+Without one it ends at its start.
+"""
+
+from collections.abc import Iterator
+
+from orchestrator.model.facts import DaemonType, Facts, Host
+from orchestrator.model.plan import Reason
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.planning.network import addresses, network_options
+
+
+def missing_address(spec: CephClusterSpec, facts: Facts, host: Host) -> str:
+    """Says which address an OSD on this host would lack. Empty if none is known to be missing."""
+    if host.pods or not host.addresses:
+        return ""
+    for name, ranges in (("public", spec.public_ranges), ("cluster", spec.cluster_ranges)):
+        family = _missing_family(spec, host, ranges) if ranges else ""
+        if family and not _is_overridden(name, spec, facts, host):
+            return (
+                f"it has no {family} address in network.addressRanges.{name} "
+                f"({', '.join(ranges)}); give it one, or correct the range"
+            )
+    return ""
+
+
+def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
+    """Refuses new network options with which existing OSDs would not start again."""
+    if not _are_options_new(spec, facts):
+        return
+    for host in facts.hosts.values():
+        if host.daemons_of(DaemonType.OSD) and (why := missing_address(spec, facts, host)):
+            text = f"nothing is done, because the OSDs of this host would not start again: {why}"
+            yield Reason(code="NoOsdAddress", host=host.name, message=text)
+
+
+def _missing_family(spec: CephClusterSpec, host: Host, ranges: tuple[str, ...]) -> str:
+    own = tuple(addresses.host_ips(host, own=True))
+    for family in _families(spec, ranges):
+        if not any(addresses.is_allowed_ip(ip, ranges, family) for ip in own):
+            return family
+    return ""
+
+
+def _families(spec: CephClusterSpec, ranges: tuple[str, ...]) -> tuple[str, ...]:
+    """The families that OSDs use. Empty if the manifest does not tell."""
+    if spec.network.dual_stack:
+        return tuple(addresses.FAMILIES)
+    if spec.network.ip_family:
+        return (spec.network.ip_family,)
+    named = {addresses.family_of(one) for one in spec.public_ranges or ranges}
+    return tuple(named) if len(named) == 1 else ()
+
+
+def _is_overridden(network: str, spec: CephClusterSpec, facts: Facts, host: Host) -> bool:
+    """Whether another option may give the OSDs their address in this network."""
+    stored = facts.cluster.config if facts.cluster else ()
+    sections = (*spec.ceph_config.values(), *host.conf.sections.values())
+    names = {name.replace(" ", "_").replace("-", "_") for one in sections for name in one}
+    names |= {one.name for one in stored if one.who != network_options.GLOBAL}
+    return bool(names & {f"{network}_network", f"{network}_addr"})
+
+
+def _are_options_new(spec: CephClusterSpec, facts: Facts) -> bool:
+    if facts.cluster is None or "config" in facts.cluster.unanswered:
+        return False
+    stored = {(one.who, one.name): one.value for one in facts.cluster.config}
+    wanted = {**network_options.range_options(spec), **network_options.bind_options(spec)}
+    return any(stored.get((network_options.GLOBAL, name)) != one for name, one in wanted.items())

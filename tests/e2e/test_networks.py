@@ -1,0 +1,191 @@
+"""A cluster network of its own, both IP families, and hosts that have only IPv6."""
+
+import json
+from collections.abc import Iterator
+from ipaddress import ip_address, ip_network
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+
+from lab import inventory, keys, labs, network
+from lab.settings import Lab
+from tests.e2e.mons import converged
+from tests.e2e.site import Site, checked, thrown_away
+from tests.waiting import eventually
+
+pytestmark = pytest.mark.long
+
+HOSTS = ("ceph-1", "ceph-2")
+DISK = {"name": "/dev/disk/by-id/lab-disk-a"}
+WRITTEN = 32 * 1024**2
+FEW_GROUPS = {"pg_num": "1", "pg_autoscale_mode": "off"}
+TWO_COPIES = {"replicated": {"size": 2}, "parameters": FEW_GROUPS}
+ELSEWHERE = "198.51.100.0/24"  # no host has such an address
+
+
+@pytest.fixture
+def two() -> Iterator[Site]:
+    """Two empty hosts with one disk each, on two networks with both families."""
+    options = ("--hosts", str(len(HOSTS)), "--disks", "1", "--ipv6", "--cluster-network")
+    with thrown_away("networks", *options) as found:
+        yield found
+
+
+def resource(kind: str, name: str, **spec: Any) -> dict[str, Any]:
+    metadata = {"name": name, "namespace": "rook-ceph"}
+    return {"apiVersion": "ceph.rook.io/v1", "kind": kind, "metadata": metadata, "spec": spec}
+
+
+def manifest(site: Site, *others: dict[str, Any], **spec: Any) -> Path:
+    """One mon, one mgr, an OSD on each host, and a pool with a copy on each."""
+    cluster = yaml.safe_load(site.manifest.read_text())
+    cluster["spec"]["cephConfig"]["global"]["osd_pool_default_size"] = "2"
+    storage = {"useAllNodes": True, "devices": [DISK]}
+    cluster["spec"] |= {"mon": {"count": 1}, "mgr": {"count": 1}, "storage": storage, **spec}
+    path = site.folder / "networks.yaml"
+    pool = resource("CephBlockPool", "images", **TWO_COPIES)
+    path.write_text(yaml.safe_dump_all([cluster, pool, *others]))
+    return path
+
+
+def ranges(site: Site, *versions: int) -> dict[str, list[str]]:
+    """The lab's two networks in these IP versions."""
+    lab = Lab.at(site.folder)
+    return {
+        name: [str(labs.subnet(one)) if v == 4 else network.subnet6(one) for v in versions]
+        for name, one in (("public", lab), ("cluster", network.second(lab)))
+    }
+
+
+def networks_of_osds(site: Site, role: str) -> list[list[str]]:
+    """For each OSD that is up, the networks of its `public` or `cluster` addresses."""
+    known = [ip_network(one) for listed in ranges(site, 4, 6).values() for one in listed]
+    found = []
+    for osd in site.ceph("osd", "dump")["osds"]:
+        texts = (one["addr"].rpartition(":")[0] for one in osd[f"{role}_addrs"]["addrvec"])
+        own = [ip_address(text.strip("[]")) for text in texts if osd["up"]]
+        found.append([str(net) for net in known if any(one in net for one in own)])
+    return found
+
+
+def copied_bytes(site: Site) -> int:
+    """Write an object and read it back. Return how much the cluster network carried meanwhile."""
+    count = "cat /sys/class/net/eth1/statistics/rx_bytes"
+    before = sum(int(site.ssh(host, count)) for host in HOSTS)
+    site.ssh(
+        "ceph-2",
+        f"""set -e; head --bytes {WRITTEN} /dev/urandom > /tmp/data
+        timeout 200 rados --pool images put data /tmp/data
+        timeout 200 rados --pool images get data - | cmp - /tmp/data""",
+    )
+    return sum(int(site.ssh(host, count)) for host in HOSTS) - before
+
+
+def until_clean(site: Site) -> None:
+    eventually(
+        lambda: {one["state"] for one in site.ceph("pg", "ls")["pg_stats"]},
+        300,
+        good=lambda states: states == {"active+clean"},
+        pause=2,
+    )
+
+
+def blocked(site: Site, path: Path) -> list[tuple[str, str]]:
+    planned = json.loads(site.orchestrator("plan", "-o", "json", manifest=path).out)
+    return [(one["code"], one["host"]) for one in planned["blocked"]]
+
+
+def test_a_running_cluster_gets_a_cluster_network_and_copies_over_it(two: Site) -> None:
+    converged(two, manifest(two))
+    until_clean(two)
+    assert copied_bytes(two) < WRITTEN / 100
+
+    wrong = manifest(two, network={"addressRanges": {"cluster": [ELSEWHERE]}})
+    assert blocked(two, wrong) == [("NoOsdAddress", host) for host in HOSTS]
+    assert two.orchestrator("run", manifest=wrong).code == 3
+    assert "cluster_network" not in {one["name"] for one in two.ceph("config", "dump")}
+
+    wanted = ranges(two, 4)
+    converged(two, manifest(two, network={"addressRanges": {"cluster": wanted["cluster"]}}))
+    until_clean(two)
+    assert networks_of_osds(two, "public") == [wanted["public"]] * 2
+    assert networks_of_osds(two, "cluster") == [wanted["cluster"]] * 2
+    assert copied_bytes(two) >= WRITTEN
+
+
+def test_osds_use_both_families_and_a_host_that_lacks_one_gets_none(two: Site) -> None:
+    wanted = ranges(two, 4, 6)
+    path = manifest(two, network={"dualStack": True, "addressRanges": wanted})
+    address = network.address6(network.second(Lab.at(two.folder)), "ceph-2")
+    two.ssh("ceph-2", f"ip address delete {address}/64 dev eth1")
+    assert ("NoOsdAddress", "ceph-2") in blocked(two, path)
+
+    two.ssh("ceph-2", f"ip address add {address}/64 dev eth1 nodad")
+    converged(two, path)
+    until_clean(two)
+    assert networks_of_osds(two, "public") == [wanted["public"]] * 2
+    assert networks_of_osds(two, "cluster") == [wanted["cluster"]] * 2
+    assert copied_bytes(two) >= WRITTEN
+
+
+def remove_ipv4(site: Site) -> None:
+    """Let ssh and the inventory use IPv6, and take the IPv4 addresses from the hosts."""
+    lab = Lab.at(site.folder)
+    addresses = {host: network.address6(lab, host) for host in HOSTS}
+    keys.write_known_hosts(lab, addresses)
+    site.inventory.write_text(inventory.text(addresses, "a"))
+    names = "".join(f"{address} {host}\n" for host, address in addresses.items())
+    (site.folder / "hosts.txt").write_text(f"::1 localhost\n{names}")
+    for host in HOSTS:
+        left = site.ssh(host, "ip -4 address flush scope global; ip -4 address show scope global")
+        assert left == ""
+
+
+def test_hosts_with_ipv6_alone_need_no_setting_and_serve_everything(two: Site) -> None:
+    remove_ipv4(two)
+    wanted = ranges(two, 6)
+    pools = {"metadataPool": TWO_COPIES, "dataPool": TWO_COPIES}
+    path = manifest(
+        two,
+        resource("CephObjectStore", "objects", **pools, gateway={"port": 80, "instances": 1}),
+        resource("CephObjectStoreUser", "alice", store="objects"),
+        resource(
+            "CephFilesystem",
+            "files",
+            metadataPool=TWO_COPIES,
+            dataPools=[TWO_COPIES],
+            metadataServer={"activeCount": 1},
+        ),
+        network={"addressRanges": {"cluster": wanted["cluster"]}},
+        monitoring={"enabled": True},
+        dashboard={"enabled": True, "ssl": False},
+    )
+    checked(two.orchestrator("run", "--timeout", "300", manifest=path))
+    assert two.orchestrator("plan", manifest=path).code == 0
+    until_clean(two)
+    assert networks_of_osds(two, "public") == [wanted["public"]] * 2
+    assert networks_of_osds(two, "cluster") == [wanted["cluster"]] * 2
+    assert copied_bytes(two) >= WRITTEN
+
+    (filesystem,) = two.ceph("fs", "dump")["filesystems"]
+    assert [one["state"] for one in filesystem["mdsmap"]["info"].values()] == ["up:active"]
+    told = two.orchestrator("credentials", "CephObjectStoreUser/alice", "-o", "json", manifest=path)
+    assert "ListAllMyBucketsResult" in page(two, json.loads(checked(told))["endpoint"])
+    services = eventually(
+        lambda: two.ceph("mgr", "services"), good=lambda found: len(found) == 2, pause=2
+    )
+    assert "ceph_health_status" in page(two, f"{services['prometheus']}metrics")
+    assert "<html" in page(two, services["dashboard"])
+
+
+def page(site: Site, url: str) -> str:
+    """Wait until the second host gets an answer from an IPv6 address, and return it."""
+    assert url.startswith("http://[fd"), url
+    read = "import sys, urllib.request as web; print(web.urlopen(sys.argv[1], timeout=20).read())"
+    return eventually(
+        lambda: site.ssh("ceph-2", f"python3 -c '{read}' '{url}' || true"),
+        good=lambda text: len(text) > len("b''\n"),
+        pause=2,
+    )

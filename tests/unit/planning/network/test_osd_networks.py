@@ -1,0 +1,88 @@
+from dataclasses import replace
+
+import pytest
+
+from orchestrator import planning
+from orchestrator.model.facts import Conf, Setting
+from orchestrator.model.names import HostName
+from orchestrator.planning.network import osd_networks
+from tests.fakes import facts
+
+PUBLIC, BACK, BACK6 = "192.0.2.0/24", "198.51.100.0/24", "2001:db8:1::/64"
+APART = {"addressRanges": {"cluster": [BACK]}}
+LACKS = (
+    "it has no IPv4 address in network.addressRanges.cluster (198.51.100.0/24); "
+    "give it one, or correct the range"
+)
+STORAGE = {"useAllNodes": True, "useAllDevices": True}
+
+
+def missing(network, *more, **values):
+    host = facts.host("store-a", addresses=("192.0.2.1/24", *more), **values)
+    return osd_networks.missing_address(facts.spec(network=network), facts.empty(), host)
+
+
+@pytest.mark.parametrize(
+    ("network", "more", "said"),
+    [
+        (APART, (), "no IPv4 address in network.addressRanges.cluster"),
+        ({"addressRanges": {"public": [BACK]}}, (), "no IPv4 address in network.addressRanges.pub"),
+        (
+            {"dualStack": True, "addressRanges": {"cluster": [BACK, BACK6]}},
+            ("198.51.100.1/24",),
+            "no IPv6 address in network.addressRanges.cluster",
+        ),
+        (
+            {"addressRanges": {"public": [PUBLIC], "cluster": [BACK6]}},
+            ("2001:db8:1::1/64",),
+            "no IPv4 address in network.addressRanges.cluster",
+        ),
+    ],
+)
+def test_the_missing_family_and_network_are_named(network, more, said):
+    assert said in missing(network, *more)
+
+
+def test_one_address_in_one_of_the_ranges_is_enough():
+    network = {"addressRanges": {"cluster": ["203.0.113.0/24", BACK]}}
+    assert missing(network, "198.51.100.1/24") == ""
+
+
+def test_pods_and_hosts_with_their_own_option_are_not_judged():
+    assert missing(APART, pods=True) == ""
+    assert missing(APART, conf=Conf(sections={"osd.0": {"cluster addr": "203.0.113.1"}})) == ""
+
+
+def with_second_address(found, *names):
+    hosts = (found.hosts[HostName(name)] for name in names)
+    changed = (
+        replace(one, addresses=(*one.addresses, f"198.51.100.{number}/24"))
+        for number, one in enumerate(hosts, 1)
+    )
+    return facts.changed(found, *changed)
+
+
+def test_a_range_that_would_stop_existing_osds_is_not_set():
+    seen = with_second_address(facts.healthy(), "store-a", "store-b")
+    plan = planning.plan(facts.spec(network=APART), seen)
+
+    (reason,) = plan.blocked
+    assert (plan.steps, reason.code, reason.host) == ((), "NoOsdAddress", "store-c")
+    assert reason.message.endswith(f"would not start again: {LACKS}")
+
+
+def test_a_host_that_loses_its_address_later_does_not_stop_other_work():
+    stored = (Setting(section="global", name="cluster_network", value=BACK),)
+    seen = replace(facts.healthy(), cluster=facts.view(config=stored))
+    assert list(osd_networks.blocking_reasons(facts.spec(network=APART), seen)) == []
+
+
+def test_only_hosts_with_the_address_get_new_osds():
+    hosts = [facts.host(f"store-{name}", devices=(facts.disk("sdb"),)) for name in "abc"]
+    seen = with_second_address(facts.changed(facts.empty(), *hosts), "store-a", "store-b")
+    plan = planning.plan(facts.spec(network=APART, storage=STORAGE), seen)
+
+    assert [one.host for one in plan.devices if one.wanted] == ["store-a", "store-b"]
+    assert [(one.code, one.host, one.message) for one in plan.blocked] == [
+        ("NoOsdAddress", "store-c", f"no OSD is made on this host: {LACKS}")
+    ]
