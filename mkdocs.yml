@@ -56,6 +56,7 @@ nav:
       - Every field: manifest.md
       - Other kinds: kinds/
       - Hosts and placement: placement.md
+      - Networks: networks.md
       - Zones and stretch clusters: stretch.md
       - Disks: storage.md
       - Upgrades: upgrades.md

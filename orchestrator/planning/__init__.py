@@ -36,6 +36,7 @@ from orchestrator.planning.keys import rotation
 from orchestrator.planning.mgrs import dashboard, mgr_removal, mgrs
 from orchestrator.planning.mons import mon_failover, mon_places, mon_stores, mons
 from orchestrator.planning.mons.mon_places import electing
+from orchestrator.planning.network import osd_networks
 from orchestrator.planning.options import full_ratios, mgr_ports, mutes, resources
 from orchestrator.planning.osds import osd_moves, osd_removal, osd_updates, osds
 from orchestrator.planning.osds.drains import is_whole
@@ -166,6 +167,7 @@ def _refusal_reasons(spec: CephClusterSpec, facts: Facts, *, deleting: bool) -> 
     if not deleting:
         yield from unbuilt.blocking_reasons(spec, facts)
         yield from data_dir.blocking_reasons(spec, facts)
+        yield from osd_networks.blocking_reasons(spec, facts)
         yield from upgrade_refusals.blocking_reasons(spec, facts)
 
 

@@ -21,6 +21,7 @@ from orchestrator.planning.disks import (
     storage_nodes,
 )
 from orchestrator.planning.disks.selectors import Selector, device_names
+from orchestrator.planning.network import osd_networks
 from orchestrator.planning.placement import host_choice, host_rules
 
 OUTSIDE = f"it is not in the inventory's group {GROUPS[DaemonType.OSD]}"
@@ -109,6 +110,7 @@ class Survey:
             or host_rules.osd_refusal(self.spec, host)
             or self.conflicts.get(host.name, "")
             or self.buckets.shared.get(host.name, "")
+            or osd_networks.missing_address(self.spec, self.facts, host)
         )
 
     @cached_property
@@ -137,6 +139,13 @@ class Survey:
         """
         shared = self.buckets.shared
         return {name: why for name, why in shared.items() if self._would_get_osd(name, why)}
+
+    @cached_property
+    def unconnected(self) -> Mapping[HostName, str]:
+        """Hosts that get no OSD only because they lack an address, each with the message."""
+        spec, facts = self.spec, self.facts
+        found = {one.name: osd_networks.missing_address(spec, facts, one) for one in self.hosts}
+        return {name: why for name, why in found.items() if why and self._would_get_osd(name, why)}
 
     def _would_get_osd(self, name: HostName, why: str) -> bool:
         host, selector = self.facts.hosts[name], self.assignment.selectors.get(name)

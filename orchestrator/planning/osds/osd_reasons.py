@@ -52,6 +52,8 @@ def _conflicts(context: Context) -> Iterator[Reason]:
     for name, why in context.survey.unplaced.items():
         text = f"no OSD is made on this host: {why}"
         yield Reason(code="CrushHostTaken", host=name, message=text)
+    for name, why in context.survey.unconnected.items():
+        yield Reason(code="NoOsdAddress", host=name, message=f"no OSD is made on this host: {why}")
 
 
 def _needed_units(context: Context) -> list[osd_places.Moved]:
