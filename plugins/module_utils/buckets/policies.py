@@ -8,14 +8,14 @@ from typing import TYPE_CHECKING, Any
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.client import S3Error
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
+    from collections.abc import Callable, Collection, Mapping
 
     from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.client import Client
 
     Policy = dict[str, Any]
 
 _QUERY = {"policy": ""}
-_OF_CLAIMS = "obc-"
+_OF_CLAIMS = ("obc-", "ceph-user-")  # older releases of Rook used the second
 _ALLOWED = (
     "AbortMultipartUpload",
     "DeleteObject",
@@ -61,12 +61,16 @@ def without_grant(policy: Policy, user: str) -> Policy:
     return policy if kept == _statements(policy) else {**policy, "Statement": kept}
 
 
-def replaced(policy: Policy, text: str) -> Policy:
-    """Return the policy in `text`, and add the grants that other claims have in `policy`."""
+def replaced(policy: Policy, text: str, guests: Collection[str] = ()) -> Policy:
+    """Return the policy in `text`, and add the grants that other claims have in `policy`.
+
+    `guests` are users of other claims. A user of `bucketOwner` can have any name.
+    """
     wanted = json.loads(text) if text else {"Version": "2012-10-17"}
     own = _statements(wanted)
     ids = [one.get("Sid") for one in own if isinstance(one, dict)]
-    grants = [one for one in _statements(policy) if str(one.get("Sid")).startswith(_OF_CLAIMS)]
+    named = ((str(one.get("Sid")), one) for one in _statements(policy))
+    grants = [one for name, one in named if name.startswith(_OF_CLAIMS) or name in guests]
     return {**wanted, "Statement": [*own, *(one for one in grants if one["Sid"] not in ids)]}
 
 

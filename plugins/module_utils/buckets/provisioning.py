@@ -104,7 +104,8 @@ class Provisioning:
         self._set_quota("bucket", changed, f"--bucket={self._bucket}")
         config = self._entry["config"]
         if "bucketPolicy" in changed:
-            change = partial(policies.replaced, text=config.get("bucketPolicy", ""))
+            guests = self._records.guests(self._binding["store"], self._bucket)
+            change = partial(policies.replaced, text=config.get("bucketPolicy", ""), guests=guests)
             if policies.update(self._store.s3(user), self._bucket, change):
                 self._store.note(f"set the policy of bucket {self._bucket}")
         if "bucketLifecycle" in changed:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from typing import TYPE_CHECKING, Any
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_keys
@@ -14,6 +15,8 @@ if TYPE_CHECKING:
         CephClient,
     )
 
+_CLAIMS = f"{made_objects.PREFIX}ObjectBucketClaim/"
+
 
 class Records:
     """The record of one claim, and the record that its bucket gets if the bucket is retained."""
@@ -21,7 +24,7 @@ class Records:
     def __init__(self, ceph: CephClient, claim: str, binding: Mapping[str, Any]) -> None:
         self._ceph = ceph
         place = f"{claim.partition('/')[0]}/{binding['store']}/{binding['bucket']}"
-        self._own = f"{made_objects.PREFIX}ObjectBucketClaim/{claim}"
+        self._own = f"{_CLAIMS}{claim}"
         self._retained = f"{made_objects.PREFIX}RetainedBucket/{place}"
 
     def write(self, binding: Mapping[str, Any]) -> None:
@@ -36,6 +39,12 @@ class Records:
 
     def retain(self, binding: Mapping[str, Any]) -> None:
         config_keys.put(self._ceph, self._retained, binding)
+
+    def guests(self, store: str, bucket: str) -> set[str]:
+        """Return the users of all claims that have a grant for the bucket."""
+        claims = map(json.loads, self._ceph.command("config-key dump", key=_CLAIMS).values())
+        granted = (one for one in claims if one["granted"])
+        return {one["user"] for one in granted if (one["store"], one["bucket"]) == (store, bucket)}
 
     def delete(self) -> None:
         self._ceph.command("config-key rm", key=self._own)

@@ -1,5 +1,6 @@
 """A claim never takes or deletes a bucket that is not its own."""
 
+import json
 from unittest.mock import Mock
 
 import pytest
@@ -7,6 +8,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.buckets imp
     policies,
     provisioning,
     reclaiming,
+    records,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
@@ -30,11 +32,11 @@ def store(owner, user=None):
     ],
 )
 def test_a_refused_claim_changes_nothing(binding, owner, user, expected):
-    found, records = store(owner, user), Mock()
+    found, kept = store(owner, user), Mock()
     entry = {"binding": BINDING | binding, "known": False}
     with pytest.raises(HostError, match=expected):
-        provisioning.Provisioning(found, records, entry).apply()
-    assert (found.change.mock_calls, found.s3.mock_calls, records.mock_calls) == ([], [], [])
+        provisioning.Provisioning(found, kept, entry).apply()
+    assert (found.change.mock_calls, found.s3.mock_calls, kept.mock_calls) == ([], [], [])
 
 
 @pytest.mark.parametrize(
@@ -59,3 +61,17 @@ def test_a_grant_comes_and_goes_beside_the_owners_statements():
     assert policies.with_grant(shared, "b", "obc-guest") == shared
     assert policies.without_grant(shared, "obc-guest") == theirs
     assert [one["Sid"] for one in policies.replaced(shared, "")["Statement"]] == ["obc-guest"]
+
+
+def test_a_new_policy_keeps_the_grants_of_all_claims_and_no_other():
+    own = BINDING | {"store": "s"}
+    guest = own | {"granted": True, "user": "alice"}
+    claims = (own, guest, guest | {"user": "bob", "bucket": "other"})
+    ceph = Mock(**{"command.return_value": dict(enumerate(map(json.dumps, claims)))})
+    policy = {}
+    for user in ("alice", "bob", "ceph-user-Xy12"):
+        policy = policies.with_grant(policy, "b", user)
+
+    after = policies.replaced(policy, "", records.Records(ceph, "ns/name", own).guests("s", "b"))
+
+    assert [one["Sid"] for one in after["Statement"]] == ["alice", "ceph-user-Xy12"]
