@@ -7,12 +7,14 @@ import pytest
 from orchestrator.kinds import leaving, planning, sites, zones
 from orchestrator.kinds.object_stores import OBJECT_STORE
 from orchestrator.kinds.table import CHILDREN
-from orchestrator.model.facts import AuthEntity, Pool
+from orchestrator.model.facts import AuthEntity, Pool, Setting
 from orchestrator.model.manifest import rule
 from orchestrator.model.names import HostName, ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Plan
+from orchestrator.planning import plan as plan_cluster
 from tests.applications import sites as guide
+from tests.fakes import facts as fake
 from tests.fakes.clusters import cluster
 from tests.unit.kinds.object_stores.test_object_store_planning import POOLS, SMALLEST, room
 
@@ -85,10 +87,49 @@ def test_an_ordinary_store_beside_a_realm_does_not_make_the_root_pool_again():
     assert [one["name"] for one in step.roles["pools"]["pools_wanted"]].count(".rgw.root") == 1
 
 
-def test_a_realm_alone_gets_a_root_pool_with_three_copies():
-    (step,) = planned(guide.first_site()[:1], seen()).steps
+def root_pool(facts):
+    (step,) = planned(guide.first_site()[:1], facts).steps
     (pool,) = step.roles["pools"]["pools_wanted"]
+    return pool
+
+
+def test_a_realm_alone_gets_a_root_pool_with_three_copies():
+    pool = root_pool(seen())
     assert (pool["name"], pool["size"], pool["failure_domain"]) == (".rgw.root", 3, "host")
+
+
+def with_osds_in(count, **more):
+    return seen(osds=tuple(replace(one, in_=one.id < count) for one in seen().cluster.osds), **more)
+
+
+@pytest.mark.parametrize(("osds", "default", "size"), [(3, "2", 2), (1, "1", 1), (3, "0", 3)])
+def test_the_root_pool_has_cephs_default_size(osds, default, size):
+    config = (Setting(section="global", name="osd_pool_default_size", value=default),)
+    assert root_pool(with_osds_in(osds, config=config))["size"] == size
+
+
+def test_the_root_pool_never_gets_fewer_copies_because_osds_are_out():
+    assert root_pool(with_osds_in(2))["size"] == 3
+    plan = planned(guide.first_site()[:1], with_osds_in(1))
+    assert plan.steps == ()
+    assert ".rgw.root" in plan.blocked[0].message
+
+
+def test_the_root_pool_of_a_stretch_cluster_has_four_copies():
+    assert root_pool(seen(tiebreaker="a"))["size"] == 4
+
+
+@pytest.mark.parametrize(
+    ("quorum", "silent", "expected"),
+    [("abc", "", "store-a"), ("bc", "", "store-b"), ("abc", "a", "store-b")],
+)
+def test_the_commands_of_zones_run_at_a_mon_that_answers_and_is_in_quorum(quorum, silent, expected):
+    found = seen(quorum_names=tuple(quorum))
+    found = fake.changed(found, *(fake.silent(f"store-{one}") for one in silent))
+    wanted = objects(guide.first_site())
+    steps = planning.plan(wanted, found, plan_cluster(wanted.cluster.spec, found)).steps
+    (step,) = (one for one in steps if "zones" in getattr(one, "roles", ()))
+    assert step.admin_host == expected
 
 
 def test_only_what_differs_from_its_record_is_changed():

@@ -7,11 +7,13 @@ import pytest
 from orchestrator import planning
 from orchestrator.kinds.pools import crush_steps
 from orchestrator.kinds.pools.spec import PoolSpec, Replicated
-from orchestrator.model.facts import CrushRule, Facts, Osd, Pool, Taint
+from orchestrator.model.facts import CrushRule, DaemonType, Facts, Osd, Pool, Taint
 from orchestrator.model.plan import PlacedMon, Plan
 from orchestrator.planning import stretch
 from orchestrator.planning.mons import mon_places
 from orchestrator.planning.mons.monmap_order import Add
+from orchestrator.planning.placement import host_choice
+from orchestrator.planning.placement.host_rules import Rules
 from tests.fakes import clusters, facts
 
 LABEL = "topology.kubernetes.io/zone"
@@ -70,6 +72,15 @@ def test_a_second_mon_of_a_zone_moves_to_the_zone_without_one():
         (False, "store-b"),
     ]
     assert moves[0].mon.location == ""
+
+
+def test_other_daemons_take_turns_between_the_sites_and_avoid_the_arbiter():
+    found = labelled("xyyzz")
+    rules = Rules(spec=stretched(), facts=found, kind=DaemonType.MGR)
+    chosen = host_choice.choose(
+        5, list(found.hosts.values()), load=lambda _: 0, per_host=1, rules=rules
+    )
+    assert "".join(host.labels[LABEL] for host in chosen) == "yzyzx"
 
 
 def ready(osd_zones="yyzz", **view):
