@@ -2,10 +2,11 @@
 
 import json
 import shlex
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, Protocol
 
+from lab.proc import LabError
 from tests import guides
 from tests.contract.paths import ROOT
 from tests.e2e.site import checked
@@ -14,7 +15,14 @@ from tests.waiting import eventually
 
 POOL, FILESYSTEM, SENDING_POOL, SENDING_FILESYSTEM, NAMESPACE = guides.manifests("mirroring.md")
 DISK, DIRECTORY = "vms/disk", "/work"
+QUICK = {
+    "rbd_mirror_pool_replayers_refresh_interval": "2",
+    "rbd_mirror_image_state_check_interval": "2",
+    "cephfs_mirror_directory_scan_interval": "1",
+}
 
+# The bindings are compiled for the Python of Ceph's own programs, which may not be `python3`.
+_PYTHON = "$(sed -n '1s/^#!//p' /usr/bin/ceph)"
 _WITH_DISK = """
 import rados, rbd
 cluster = rados.Rados(conffile=""); cluster.connect()
@@ -22,7 +30,8 @@ disk = rbd.Image(cluster.open_ioctx("vms"), "disk", read_only=not writes)
 """
 _WITH_FILES = """
 import cephfs
-fs = cephfs.LibCephFS(conffile=""); fs.mount(filesystem_name="projects")
+fs = cephfs.LibCephFS(conffile="", conf={"client_permissions": "false"})  # a pod is not root
+fs.mount(filesystem_name="projects")
 def names(path):
     folder = fs.opendir(path)
     found = [one.d_name.decode() for one in iter(lambda: fs.readdir(folder), None)]
@@ -47,17 +56,28 @@ def until(condition: Callable[[], object]) -> None:
     def look() -> object:
         try:
             return condition()
-        except AssertionError as error:
+        except (AssertionError, LabError) as error:
             return error
 
     eventually(look, 240, good=lambda found: found and not isinstance(found, Exception), pause=1)
+
+
+class Shell(Protocol):
+    """A place with Ceph's commands and the admin's key."""
+
+    def ssh(self, *words: str) -> str: ...
+
+
+def set_client_options(cluster: Shell, options: Mapping[str, str]) -> None:
+    lines = ["[client]", *(f"{name} = {value}" for name, value in options.items())]
+    cluster.ssh(f"printf '%s\\n' {shlex.join(lines)} | ceph config assimilate-conf -i -")
 
 
 @dataclass(frozen=True, slots=True)
 class Data:
     """The image and the directory in one cluster. A write returns when Ceph has acknowledged it."""
 
-    cluster: SmallCluster
+    cluster: Shell
 
     def write_disk(self, block: int, text: str) -> None:
         self._disk(f"disk.write({text.encode()!r}, {block << 20}); disk.flush()", writes=True)
@@ -95,4 +115,4 @@ class Data:
 
     def _python(self, code: str) -> Any:
         program = f"import json\nanswer = None\n{code}\nprint(json.dumps(answer))"
-        return json.loads(self.cluster.ssh("python3", "-c", shlex.quote(program)))
+        return json.loads(self.cluster.ssh(_PYTHON, "-c", shlex.quote(program)))

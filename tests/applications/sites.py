@@ -12,6 +12,13 @@ from tests.waiting import eventually
 
 PAGE = "sites.md"
 _PER_SITE = 5
+QUICK = {
+    "rgw_data_log_num_shards": "2",
+    "rgw_data_sync_poll_interval": "1",
+    "rgw_md_log_max_shards": "2",
+    "rgw_meta_sync_poll_interval": "1",
+}
+"""With Ceph's defaults, a change takes up to 20 seconds to the other zone."""
 
 
 def first_site() -> list[dict[str, Any]]:
@@ -52,3 +59,8 @@ def once_synced(request: Callable[[], Any], seconds: float = 180) -> Any:
     return eventually(
         attempt, seconds, good=lambda found: not isinstance(found, Exception), pause=1
     )
+
+
+def text_of(client: Any, key: str) -> bytes:
+    found = once_synced(lambda: client.get_object(Bucket="photos", Key=key))
+    return bytes(found["Body"].read())

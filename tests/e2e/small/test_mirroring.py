@@ -2,7 +2,6 @@
 
 import base64
 import json
-import shlex
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from copy import deepcopy
@@ -19,11 +18,13 @@ from tests.applications.mirroring import (
     FILESYSTEM,
     NAMESPACE,
     POOL,
+    QUICK,
     SENDING_FILESYSTEM,
     SENDING_POOL,
     Data,
     from_guide,
     peer_token,
+    set_client_options,
     until,
 )
 from tests.e2e.site import checked
@@ -38,11 +39,6 @@ DELETED = (
     "CephBlockPoolRadosNamespace/tenant",
     "CephBlockPool/vms",
 )
-QUICK = {
-    "rbd_mirror_pool_replayers_refresh_interval": "2",
-    "rbd_mirror_image_state_check_interval": "2",
-    "cephfs_mirror_directory_scan_interval": "1",
-}
 
 
 @pytest.fixture(scope="module")
@@ -61,8 +57,7 @@ def tokens(east: SmallCluster, west: SmallCluster) -> Iterator[dict[str, dict[st
 
 
 def _turn_on(cluster: SmallCluster) -> None:
-    lines = ["[client]", *(f"{name} = {value}" for name, value in QUICK.items())]
-    cluster.ssh(f"printf '%s\\n' {shlex.join(lines)} | ceph config assimilate-conf -i -")
+    set_client_options(cluster, QUICK)
     cluster.run(RECEIVING)
 
 

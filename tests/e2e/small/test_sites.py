@@ -15,6 +15,7 @@ import yaml
 
 from tests import guides
 from tests.applications import sites
+from tests.applications.sites import QUICK, text_of
 from tests.contract.paths import ROOT
 from tests.e2e.site import checked
 from tests.e2e.small_clusters import Documents, SmallCluster
@@ -31,13 +32,6 @@ SALES = ("CephObjectStoreAccount/sales", "CephObjectStoreUser/bob")
 PLACES = "/var/log /var/lib/ceph-orchestrator /root /tmp"
 SPY = "/usr/local/bin/radosgw-admin"
 """Notes the arguments of each call in /root, where a test looks for keys."""
-QUICK = {
-    "rgw_data_log_num_shards": "2",
-    "rgw_data_sync_poll_interval": "1",
-    "rgw_md_log_max_shards": "2",
-    "rgw_meta_sync_poll_interval": "1",
-}
-"""With Ceph's defaults, a change takes up to 20 seconds to the other zone."""
 
 
 @dataclass(frozen=True)
@@ -106,11 +100,6 @@ def berlin(west: SmallCluster, paris: Zone, realm_keys: dict[str, str]) -> Zone:
 @pytest.fixture(scope="module")
 def marie(paris: Zone) -> dict[str, str]:
     return dict(paris.admin("user info --uid=marie")["keys"][0])
-
-
-def text_of(client: Any, key: str) -> bytes:
-    found = sites.once_synced(lambda: client.get_object(Bucket="photos", Key=key))
-    return bytes(found["Body"].read())
 
 
 def test_both_zones_know_each_other_and_a_second_run_has_nothing_to_do(

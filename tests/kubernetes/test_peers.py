@@ -1,0 +1,206 @@
+"""The example's cluster in Kubernetes exchanges data with a cluster on one host.
+
+The manifests are those of docs/mirroring.md and docs/sites.md. The tests follow each other.
+"""
+
+import json
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from typing import Any
+
+import pytest
+import yaml
+
+from lab.kubernetes.cluster import Cluster
+from tests import guides
+from tests.applications import mirroring, sites
+from tests.applications.mirroring import (
+    DISK,
+    FILESYSTEM,
+    POOL,
+    SENDING_FILESYSTEM,
+    SENDING_POOL,
+    Data,
+    from_guide,
+    peer_token,
+    set_client_options,
+    until,
+)
+from tests.e2e import small_clusters
+from tests.e2e.site import checked, thrown_away
+from tests.e2e.small_clusters import SmallCluster
+from tests.kubernetes.deletion import apply
+from tests.kubernetes.served import until_ready
+from tests.kubernetes.site import LONGEST, Site
+from tests.kubernetes.test_resources import assert_hidden, secret
+from tests.kubernetes.test_sites import CLEANUP
+
+pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
+
+PORT = 8000
+QUICK = mirroring.QUICK | sites.QUICK
+DAEMONS = guides.manifests("mirror-daemons.md")
+ON_HOST = [*DAEMONS, POOL, FILESYSTEM, *sites.first_site()]
+
+
+@dataclass(frozen=True, slots=True)
+class Toolbox:
+    """Runs a command line in the toolbox, as ssh does on a host."""
+
+    site: Site
+
+    def ssh(self, *words: str) -> str:
+        return self.site.toolbox("sh", "-c", " ".join(words))
+
+
+def opaque(name: str, values: Mapping[str, str]) -> dict[str, Any]:
+    return {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name}, "stringData": values}
+
+
+def names(documents: list[dict[str, Any]]) -> list[str]:
+    return [f"{one['kind']}/{one['metadata']['name']}" for one in documents]
+
+
+def delete(site: Site, *what: str) -> None:
+    site.kubectl("delete", "--ignore-not-found", *what, timeout=LONGEST)
+
+
+@pytest.fixture(scope="module")
+def host(built: Site, lab: Cluster) -> Iterator[SmallCluster]:
+    """The other cluster. This machine routes between it and the pods and Services of the lab."""
+    with thrown_away("peer", "--hosts", "1", "--disks", "1") as site:
+        cluster = small_clusters.built(site, "east")
+        for one in (cluster, Toolbox(built)):
+            set_client_options(one, QUICK)
+        cluster.run(ON_HOST)
+        yield cluster
+    Toolbox(built).ssh(*(f"ceph config rm client {name};" for name in QUICK))
+    built.healthy()
+
+
+@pytest.fixture(scope="module")
+def mirrored(built: Site, host: SmallCluster) -> Iterator[None]:
+    """Kubernetes names the host's cluster as its peer."""
+    tokens = {"west-vms": "CephBlockPool/vms", "west-projects": "CephFilesystem/projects"}
+    secrets = [
+        opaque(name, {"token": peer_token(host, of, ON_HOST)}) for name, of in tokens.items()
+    ]
+    resources = [*DAEMONS, SENDING_POOL, SENDING_FILESYSTEM]
+    apply(built, *secrets, *resources)
+    try:
+        until_ready(built, *names(resources))
+        yield
+    finally:
+        Toolbox(built).ssh(f"rbd mirror image disable --force {DISK}; rbd rm {DISK}; true")
+        delete(built, *names(resources))
+        delete(built, *names(secrets), "secret/cluster-peer-token-rook-ceph")
+    Toolbox(built).ssh("ceph auth rm client.mirror; ceph auth rm client.rbd-mirror-peer")
+
+
+@pytest.mark.usefixtures("mirrored")
+def test_an_image_arrives_in_kubernetes(built: Site, host: SmallCluster) -> None:
+    host.ssh(f"rbd create --size 8M {DISK}")
+    Data(host).write_disk(0, "first")
+    host.ssh(from_guide("rbd mirror image enable vms/disk snapshot"))
+
+    until(lambda: Data(Toolbox(built)).read_disk(0) == "first")
+
+
+@pytest.mark.usefixtures("mirrored")
+def test_a_directory_arrives_from_kubernetes(built: Site, host: SmallCluster) -> None:
+    pods = Data(Toolbox(built))
+    pods.write_file("first", "one")
+    pods.snapshot("early")
+
+    until(lambda: "early" in Data(host).snapshots())
+    assert Data(host).files() == {"first": "one"}
+
+
+@pytest.mark.usefixtures("mirrored")
+def test_the_image_is_promoted_in_kubernetes_and_sent_back(built: Site, host: SmallCluster) -> None:
+    toolbox = Toolbox(built)
+    Data(host).write_disk(1, "last")
+    host.ssh(from_guide("rbd mirror image demote vms/disk"))
+    until(lambda: toolbox.ssh(from_guide("rbd mirror image promote vms/disk")))
+    assert Data(toolbox).read_disk(1) == "last"
+
+    Data(toolbox).write_disk(2, "back")
+    toolbox.ssh(f"rbd mirror image snapshot {DISK}")
+    until(lambda: Data(host).read_disk(2) == "back")
+
+
+@pytest.fixture(scope="module")
+def realm_keys(host: SmallCluster) -> dict[str, str]:
+    path = host.folder / "realm.yml"
+    words = ("credentials", "CephObjectRealm/world", "--file", str(path))
+    checked(host.orchestrator(*words, documents=ON_HOST))
+    return dict(yaml.load(path.read_text(), yaml.BaseLoader)["ceph_secrets"]["world-keys"])  # noqa: S506 - it makes only strings
+
+
+@pytest.fixture(scope="module")
+def paris(host: SmallCluster) -> str:
+    return f"http://{host.address}:{PORT}"
+
+
+@pytest.fixture(scope="module")
+def berlin(
+    built: Site, host: SmallCluster, paris: str, realm_keys: dict[str, str]
+) -> Iterator[str]:
+    """The address of the zone in Kubernetes, which has pulled the realm."""
+    resources = sites.second_site(paris)
+    resources[2]["spec"]["preservePoolsOnDelete"] = False
+    apply(built, opaque("world-keys", realm_keys), *resources)
+    try:
+        until_ready(built, *names(resources))
+        yield f"http://{built.get('service/rook-ceph-rgw-berlin-s3')['spec']['clusterIP']}:{PORT}"
+    finally:
+        delete(built, *reversed(names(resources)))
+        delete(built, "secret/world-keys")
+        built.toolbox("bash", "-c", CLEANUP)
+    assert list(endpoints(host)) == ["paris"]
+
+
+def at_master(host: SmallCluster, command: str) -> Any:
+    where = "--rgw-realm=world --rgw-zonegroup=europe --rgw-zone=paris"
+    return json.loads(host.ssh(f"radosgw-admin {command} {where}"))
+
+
+def endpoints(host: SmallCluster) -> dict[str, list[str]]:
+    (group,) = at_master(host, "period get")["period_map"]["zonegroups"]
+    return {one["name"]: one["endpoints"] for one in group["zones"]}
+
+
+def as_marie(host: SmallCluster, url: str) -> Any:
+    (keys,) = at_master(host, "user info --uid=marie")["keys"]
+    return sites.s3(url, keys["access_key"], keys["secret_key"])
+
+
+def test_a_user_and_an_object_arrive_in_the_pulled_realm(
+    built: Site, host: SmallCluster, paris: str, berlin: str, realm_keys: dict[str, str]
+) -> None:
+    here, there = as_marie(host, paris), as_marie(host, berlin)
+    sites.once_synced(lambda: here.create_bucket(Bucket="photos"))
+    here.put_object(Bucket="photos", Key="tower", Body=b"from paris")
+
+    assert sites.text_of(there, "tower") == b"from paris"
+    assert_hidden(built, realm_keys["secret-key"])
+
+
+def test_a_user_of_kubernetes_works_at_both_sites(built: Site, paris: str, berlin: str) -> None:
+    keys = secret(built, "rook-ceph-object-user-berlin-s3-otto")
+    for url in (paris, berlin):
+        client = sites.s3(url, keys["AccessKey"], keys["SecretKey"])
+        assert sites.once_synced(client.list_buckets)["Owner"]["ID"] == "otto"
+
+
+def test_an_object_leaves_kubernetes_through_a_custom_endpoint(
+    built: Site, host: SmallCluster, paris: str, berlin: str
+) -> None:
+    """The host cannot resolve the name of the Service, which is the zone's endpoint until now."""
+    patch = json.dumps({"spec": {"customEndpoints": [berlin]}})
+    built.kubectl("patch", "cephobjectzone/berlin", "--type", "merge", "--patch", patch)
+    until(lambda: endpoints(host) == {"paris": [paris], "berlin": [berlin]})
+
+    there = as_marie(host, berlin)
+    sites.once_synced(lambda: there.put_object(Bucket="photos", Key="gate", Body=b"from berlin"))
+    assert sites.text_of(as_marie(host, paris), "gate") == b"from berlin"
