@@ -80,10 +80,10 @@ class Fold:
     def _read_totals(self, data: Mapping[str, Any]) -> None:
         """Read the totals that Ansible reports at the end of a run.
 
-        They tell which hosts failed. In check mode, they also tell how many changes had hidden
-        results.
+        They tell which hosts failed. They also count the changes whose results were hidden.
         """
         self.lost = frozenset({*data.get("failures", {}), *data.get("dark", {})})
+        self.changed = max(self.changed, sum(data.get("changed", {}).values()))
         for host, changes in data.get("changed", {}).items() if self.check else ():
             if changes > self.told[host]:
                 self.differences.append(

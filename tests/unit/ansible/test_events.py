@@ -40,6 +40,10 @@ def test_reports_and_changes_are_kept():
     assert (found.run, found.playbook, found.seconds) == ("1", "mon.yml", 1.5)
 
 
+def test_a_change_with_a_hidden_result_is_counted():
+    assert folded(event("runner_on_ok", res=CENSORED), stats(changed={"store-a": 1})).changed == 1
+
+
 def test_an_action_plugin_of_that_name_is_known_without_its_collection():
     (short,) = [facts()]
     short["event_data"]["task_action"] = "ceph_host_info"
