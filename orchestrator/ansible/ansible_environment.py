@@ -32,7 +32,7 @@ A longer wait would not help: if a host is off, it does not come back within sec
 
 HOST_KEYS = "ANSIBLE_HOST_KEY_CHECKING"
 _SSH = "ssh_connection"
-_SSH_ARGS = "-o ControlMaster=auto -o ControlPersist=60s"
+SSH_ARGS = "-o ControlMaster=auto -o ControlPersist=60s"
 """Ansible's default arguments for ssh, without `-C`.
 
 A module is a zip file already. To compress it again costs much processor time and saves little.
@@ -116,7 +116,7 @@ class AnsibleEnvironment:
         extra = self.config.get("ANSIBLE_SSH_EXTRA_ARGS", (_SSH, "ssh_extra_args"))
         return {
             **chosen,
-            **({} if self._has_ssh_args() else {"ANSIBLE_SSH_ARGS": _SSH_ARGS}),
+            **({} if self._has_ssh_args() else {"ANSIBLE_SSH_ARGS": SSH_ARGS}),
             **({HOST_KEYS: checked} if checked else {}),
             # Our own inventory for each step is YAML.
             **({"ANSIBLE_INVENTORY_ENABLED": f"{plugins},yaml"} if plugins else {}),
@@ -144,7 +144,7 @@ class AnsibleEnvironment:
         found = {"ANSIBLE_SSH_RETRIES": str(MOST_RETRIES)} if retries > MOST_RETRIES else {}
         given = self.config.get("ANSIBLE_SSH_ARGS", (_SSH, "ssh_args"))
         if bounds := self._ssh_limit_options(given):  # ssh takes the first value of an option
-            found["ANSIBLE_SSH_ARGS"] = f"{bounds}{given or _SSH_ARGS}"
+            found["ANSIBLE_SSH_ARGS"] = f"{bounds}{given or SSH_ARGS}"
         return found
 
     def _ssh_limit_options(self, ssh_args: str) -> str:

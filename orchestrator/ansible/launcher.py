@@ -111,7 +111,7 @@ def _is_private(folder: Path) -> bool:
 def prepare_workers() -> None:
     """Before Ansible forks a worker, load what the worker needs and wait for a free place."""
     sys.path.append(str(Path(__file__).parents[2]))  # the orchestrator may run from a clone
-    from ansible import constants, release  # noqa: PLC0415
+    from ansible import constants  # noqa: PLC0415
     from ansible.plugins.strategy import StrategyBase  # noqa: PLC0415
 
     from orchestrator.ansible import preloading, workers  # noqa: PLC0415
@@ -119,15 +119,18 @@ def prepare_workers() -> None:
     sys.path.pop()
     slow_after = float(os.environ.get(workers.SLOW_AFTER, "inf"))
     places = workers.Places(forks=constants.DEFAULT_FORKS, slow_after=slow_after)
-    load_plugins, templates = cache(preloading.load_plugins), cache(preloading.Templates)
-    usual = StrategyBase._queue_task  # noqa: SLF001
+    load_plugins, templates = cache(preloading.load_plugins), cache(preloading.precompile)
+    usual = getattr(StrategyBase, "_queue_task", None)
+    if usual is None:
+        return
 
-    def queue_task(self: Any, host: Any, task: Any, task_vars: Any, play_context: Any) -> None:  # noqa: ANN401
+    def queue_task(self: Any, *given: Any, **named: Any) -> Any:  # noqa: ANN401
         load_plugins()
-        if release.__version__.startswith(preloading.KNOWN_RELEASES):
-            templates().prepare(task, task_vars)
-        places.wait_for_one(self._workers)
-        usual(self, host, task, task_vars, play_context)
+        if compiler := templates():
+            compiler.prepare(*given[1:3])
+        if listed := getattr(self, "_workers", None):
+            places.wait_for_one(listed)
+        return usual(self, *given, **named)
 
     StrategyBase._queue_task = queue_task  # noqa: SLF001
 

@@ -14,6 +14,13 @@ from typing import Any
 KNOWN_RELEASES = ("2.19.",)
 """Compiled templates need private parts of Ansible. Other releases compile in each worker."""
 
+_PLUGINS = (
+    ("action", "ansible.legacy.normal"),
+    ("become", "sudo"),
+    ("connection", "ssh"),
+    ("shell", "sh"),
+    ("shell", "ceph_orchestrator.ceph.quick_sh"),
+)
 _MODULES = (
     "ansible.module_utils._internal._json._profiles._module_legacy_c2m",
     "ansible.module_utils._internal._json._profiles._module_legacy_m2c",
@@ -22,18 +29,26 @@ _OWN_SYNTAX = "#jinja2:"
 
 
 def load_plugins() -> None:
-    """Load what nearly every worker needs."""
+    """Load what nearly every worker needs. If that fails, the worker loads it or reports it."""
     from ansible.plugins import loader  # noqa: PLC0415 - only Ansible's process has it ready
 
-    loader.action_loader.get("ansible.legacy.normal", class_only=True)
-    loader.become_loader.get("sudo", class_only=True)
-    loader.shell_loader.get("sh", class_only=True)
-    loader.connection_loader.get("ssh", class_only=True)
-    with suppress(Exception):  # the worker reports it, if its task needs one of the filters
+    for kind, name in _PLUGINS:
+        with suppress(Exception):
+            getattr(loader, f"{kind}_loader").get(name, class_only=True)
+    with suppress(Exception):
         loader.filter_loader.get("ceph_orchestrator.ceph.digests")
     with suppress(ImportError):  # before Ansible 2.19
         for name in _MODULES:
             importlib.import_module(name)
+
+
+def precompile() -> "Templates | None":
+    """Return None if the workers of this Ansible have to compile their templates themselves."""
+    from ansible import release  # noqa: PLC0415
+
+    with suppress(ImportError, AttributeError):
+        return Templates() if release.__version__.startswith(KNOWN_RELEASES) else None
+    return None
 
 
 class Templates:
@@ -42,10 +57,11 @@ class Templates:
     def __init__(self) -> None:
         from ansible._internal._templating import _engine  # noqa: PLC0415 - may be missing
 
-        self._engine = _engine
+        self._is_trusted = _engine.TrustedAsTemplate.is_tagged_on
+        self._context = _engine._TemplateCompileContext  # noqa: SLF001
         self._environment = _engine.TemplateEngine().environment
         self._code: dict[str, CodeType | None] = {}
-        self._task = ""
+        self._task: object = None
         usual = _engine.TemplateEngine._compile_template  # noqa: SLF001
 
         def compile_template(engine: Any, text: str, options: Any) -> Any:  # noqa: ANN401
@@ -60,21 +76,20 @@ class Templates:
 
     def prepare(self, task: Any, variables: Mapping[str, Any]) -> None:  # noqa: ANN401
         """Compile the templates of a task, and those that describe the connection."""
-        if task._uuid == self._task:  # noqa: SLF001
+        if task is self._task:
             return
-        self._task = task._uuid  # noqa: SLF001
+        self._task = task
         connection = [value for name, value in variables.items() if name.startswith("ansible_")]
         plain = [value for value in connection if isinstance(value, str)]
-        for text in templates_in([task.args, task.timeout, plain]):
+        for text in templates_in([task.args, plain]):
             if text not in self._code:
                 self._code[text] = self._compile(text)
 
     def _compile(self, text: str) -> CodeType | None:
         """Return None for a text with a mistake. The worker then reports it, as usual."""
-        if not self._engine.TrustedAsTemplate.is_tagged_on(text):
+        if not self._is_trusted(text):
             return None
-        context = self._engine._TemplateCompileContext(escape_backslashes=True)  # noqa: SLF001
-        with suppress(Exception), context:
+        with suppress(Exception), self._context(escape_backslashes=True):
             code: CodeType = self._environment.compile(text)
             return code
         return None

@@ -6,11 +6,12 @@ import signal
 import sys
 import threading
 import time
+from importlib.metadata import version
 from pathlib import Path
 
 import pytest
 
-from orchestrator.ansible import artifacts, content, private
+from orchestrator.ansible import artifacts, content, preloading, private
 from orchestrator.ansible.events import Progress
 from orchestrator.ansible.facts import build_facts
 from orchestrator.ansible.inventory import InventoryError
@@ -443,3 +444,41 @@ def test_templates_that_are_compiled_once_give_each_host_its_own_text(
         "1 {{ inventory_hostname }}",
         "2 {{ inventory_hostname }}",
     ]
+
+
+INHERITED = """
+import gc, sys
+
+def inherited(_value):
+    (found,) = (one for one in gc.get_objects() if type(one).__name__ == "Templates")
+    ahead = {id(part) for code in found._code.values() if code for part in code.co_consts}
+    frame = sys._getframe()
+    while frame.f_code.co_filename != "<template>":
+        frame = frame.f_back
+    filters = "ansible_collections.ceph_orchestrator.ceph.plugins.filter.ceph"
+    return f"template {id(frame.f_code) in ahead}, filters {filters in sys.modules}"
+
+class FilterModule:
+    def filters(self):
+        return {"inherited": inherited}
+"""
+ASKING = """\
+- hosts: 127.0.0.1
+  gather_facts: false
+  tasks: [{ansible.builtin.fail: {msg: "{{ 1 | inherited }}"}}]
+"""
+
+
+@pytest.mark.skipif(
+    not version("ansible-core").startswith(preloading.KNOWN_RELEASES), reason="another Ansible"
+)
+def test_a_worker_inherits_the_code_of_its_template_and_our_filters(
+    inventory: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    (tmp_path / "filter_plugins").mkdir()
+    (tmp_path / "filter_plugins" / "inherited.py").write_text(INHERITED)
+    (tmp_path / "ask.yml").write_text(ASKING)
+    monkeypatch.setattr(content, "playbook", lambda name: tmp_path / name)
+    order = Order(playbook="ask.yml", extra={}, forks=1)
+    (failure,) = runner(inventory, tmp_path, [], threading.Event()).run(order).failures
+    assert failure.message == "template True, filters True"
