@@ -19,6 +19,7 @@ from bench import orchestrator, report
 from lab import inventory, keys, labs, network
 from lab.proc import LabError
 from lab.settings import Lab, Options
+from orchestrator.ansible.ansible_environment import SSH_ARGS
 
 CLUSTER = Path(__file__).with_name("cluster.yaml")
 FEW, MANY = 5, 60
@@ -26,29 +27,32 @@ ROUNDS = 3
 CHANGES_PENDING = 10
 """The exit code of `orchestrator plan` on empty hosts."""
 
+PATIENT = {"ANSIBLE_SSH_ARGS": f"-o ControlPersist=30m {SSH_ARGS}", "ANSIBLE_TIMEOUT": "30"}
+"""The hosts share the processors with the workstation, so a look at all of them is slow."""
+
 _PR_SET_CHILD_SUBREAPER = 36
 
 
-def measure(folder: str, count: int = MANY) -> dict[str, float]:
+def measure(folder: str, count: int = MANY, rounds: int = ROUNDS) -> dict[str, float]:
     """Start `count` empty hosts, measure, and remove the hosts."""
     lab = Lab.at(folder)
     labs.down(lab)
     try:
         labs.up(lab, count, Options(disks=0))
-        return measure_in(lab)
+        return measure_in(lab, rounds)
     finally:
         labs.down(lab)
 
 
-def measure_in(lab: Lab) -> dict[str, float]:
+def measure_in(lab: Lab, rounds: int) -> dict[str, float]:
     """Compare a plan for a few hosts of the lab with a plan for all of them."""
     counts = (FEW, len(lab.hosts()))
     with tempfile.TemporaryDirectory(prefix="bench-fleet-") as state:
         _plan_twice(lab, FEW, state)  # the first run packs the module for all later ones
-        rounds = [[_plan_twice(lab, count, state) for count in counts] for _ in range(ROUNDS)]
+        taken = [[_plan_twice(lab, count, state) for count in counts] for _ in range(rounds)]
     found = {}
     for at, name in enumerate(("host_connecting_cpu_seconds", "host_cpu_seconds")):
-        few, many = (median(one[at] for one in runs) for runs in zip(*rounds, strict=True))
+        few, many = (median(one[at] for one in runs) for runs in zip(*taken, strict=True))
         found[name] = (many - few) / (counts[1] - FEW)
     return found
 
@@ -74,7 +78,7 @@ def _plan(hosts: Path, state: str) -> None:
     """Run `orchestrator plan`. Raise LabError unless every host has answered."""
     done = subprocess.run(
         [str(orchestrator.PROGRAM), "plan", "-f", str(CLUSTER), "-i", str(hosts), "-o", "json"],
-        env={**os.environ, "XDG_STATE_HOME": state},
+        env={**os.environ, **PATIENT, "XDG_STATE_HOME": state},
         capture_output=True,
         text=True,
         check=False,
@@ -116,10 +120,11 @@ def children_seconds() -> float:
 @click.command()
 @click.option("--dir", "folder", default=".lab-bench-fleet", show_default=True)
 @click.option("--hosts", "count", default=MANY, show_default=True, type=click.IntRange(FEW + 1, 99))
-def main(folder: str, count: int) -> None:
+@click.option("--rounds", default=ROUNDS, show_default=True, type=click.IntRange(1))
+def main(folder: str, count: int, rounds: int) -> None:
     """Measure the processor time for each host, and print it."""
     try:
-        print(report.table(measure(folder, count)))
+        print(report.table(measure(folder, count, rounds)))
     except LabError as error:
         raise click.ClickException(str(error)) from None
 
