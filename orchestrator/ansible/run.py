@@ -6,6 +6,7 @@ artifacts stay. They hold no secrets, because tasks with secrets have `no_log`.
 """
 
 import json
+import math
 import os
 import shlex
 import shutil
@@ -54,7 +55,7 @@ LOOK = "facts.yml"
 CANCEL_SECONDS = 1
 LISTING_SECONDS = 30.0
 LOOKING_FORKS = 25
-SLOW_SECONDS = 2.0
+SLOW_SECONDS = 5.0
 """A host that takes longer than this for a look gives its fork to the next host."""
 
 FEWEST_FORKS, MOST_FORKS = 5, 50
@@ -92,6 +93,9 @@ class Order:
 
     limit: Sequence[str] | None = None
     forks: int
+    slow_after: float = math.inf
+    """After these seconds a host gives its fork to the next one. That needs more memory."""
+
     check: bool = False
 
 
@@ -204,7 +208,8 @@ class Runner:
         This changes nothing on the hosts.
         """
         asked = osd_query_variables(restarts)
-        order = Order(playbook=LOOK, extra=asked | self._late.variables(), forks=LOOKING_FORKS)
+        extra = asked | self._late.variables()
+        order = Order(playbook=LOOK, extra=extra, forks=LOOKING_FORKS, slow_after=SLOW_SECONDS)
         outcome = self.run(order)
         if outcome.unreachable and self._listed.wait(LISTING_SECONDS):
             lacking = {failure.host for failure in outcome.unreachable} & self._keys.keys()
@@ -356,7 +361,6 @@ class Runner:
                 *self._passwords.for_playbook(folder),
             ]
         )
-        looking = {**self._around.patience(), workers.SLOW_AFTER: str(SLOW_SECONDS)}
         collections = content.link_collection(folder / "collections")
         return {
             "private_data_dir": str(folder),
@@ -371,7 +375,8 @@ class Runner:
             "envvars": {
                 **self._around.environment(order.forks),
                 **ansible_environment.PLAYS,
-                **(looking if order.playbook == LOOK else {}),
+                **(self._around.patience() if order.playbook == LOOK else {}),
+                workers.SLOW_AFTER: str(order.slow_after),
                 **self._given,
                 "ANSIBLE_COLLECTIONS_PATH": self._around.collections(collections),
                 "ANSIBLE_LOCAL_TEMP": str(folder / "tmp"),

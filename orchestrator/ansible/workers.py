@@ -15,8 +15,8 @@ from typing import Protocol
 SLOW_AFTER = "CEPH_ORCHESTRATOR_SLOW_AFTER"
 """The environment variable with the seconds after which a worker no longer counts as a fork."""
 
-MOST_WORKERS = 150
-"""Each worker needs four open files in Ansible's main process, and 1024 is the usual limit."""
+MOST_WORKERS = 60
+"""A worker and its ssh need about 20 MB of memory of their own."""
 
 _CHECK_SECONDS = 0.2
 

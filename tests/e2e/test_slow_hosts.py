@@ -61,6 +61,7 @@ def test_a_healthy_host_is_looked_at_while_the_others_hang(
     five: Site, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(run, "LOOKING_FORKS", 1)  # as if a whole rack had these faults
+    monkeypatch.setattr(run, "SLOW_SECONDS", 1.0)
     seen: list[Progress] = []
     runner = run.Runner(
         inventories=(five.inventory,),
