@@ -51,7 +51,7 @@ def measure_in(lab: Lab, rounds: int) -> dict[str, float]:
         _plan_twice(lab, FEW, state)  # the first run packs the module for all later ones
         taken = [[_plan_twice(lab, count, state) for count in counts] for _ in range(rounds)]
     found = {}
-    for at, name in enumerate(("host_connecting_cpu_seconds", "host_cpu_seconds")):
+    for at, name in enumerate(("host_connect_cpu_seconds", "host_cpu_seconds")):
         few, many = (median(one[at] for one in runs) for runs in zip(*taken, strict=True))
         found[name] = (many - few) / (counts[1] - FEW)
     return found
