@@ -7,7 +7,7 @@ from typing import Any
 import click
 
 from lab import disks, hosts, network
-from lab.kubernetes import binaries, by_hand, cluster, demo, operator_image, pods
+from lab.kubernetes import binaries, by_hand, cluster, demo, operator_image, pods, volumes
 from lab.kubernetes.addresses import MOST_NODES
 from lab.kubernetes.cluster import Cluster
 from lab.settings import Lab, Options
@@ -125,6 +125,18 @@ def start(made: Cluster, node: str) -> None:
 def add_disk(made: Cluster, node: str, size: str | None) -> None:
     """Add an empty disk to a node. The node may be running."""
     print(cluster.add_disk(made, node, size))
+
+
+@kubernetes.command(name="add-volumes")
+@click.option("--blocks", default=1, show_default=True, help="Block volumes of each node.")
+@click.pass_obj
+def add_volumes(made: Cluster, blocks: int) -> None:
+    """Give each node local PersistentVolumes: one for a mon, and some for OSDs."""
+    for node in made.nodes:
+        volumes.add_folder(made.lab, made.kubeconfig, node, "mon")
+        for number in range(blocks):
+            volumes.add_block(made.lab, made.kubeconfig, node, f"osd-{number}")
+    print(f"their storage class is {volumes.CLASS}")
 
 
 @kubernetes.command(

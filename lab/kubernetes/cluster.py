@@ -7,7 +7,7 @@ from ipaddress import IPv4Network
 from pathlib import Path
 
 from lab import disks, hosts, images, network
-from lab.kubernetes import addresses, binaries, kubectl, nodes, pods
+from lab.kubernetes import addresses, binaries, kubectl, nodes, pods, volumes
 from lab.kubernetes.plane import WHOLE, ControlPlane
 from lab.kubernetes.where import Where
 from lab.proc import LabError
@@ -84,6 +84,7 @@ def down(cluster: Cluster) -> None:
     if not lab.dir.exists():
         return
     cluster.plane().down()
+    volumes.release(lab)
     hosts.remove_all(lab)
     network.remove(lab)
     disks.detach_all(lab)
