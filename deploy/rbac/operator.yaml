@@ -137,6 +137,10 @@ rules:
   - apiGroups: [batch]
     resources: [jobs]
     verbs: [list, create, delete]
+  # Mons and OSDs may have their data on claims. Only a confirmed cleanupPolicy deletes them.
+  - apiGroups: [""]
+    resources: [persistentvolumeclaims]
+    verbs: [get, list, create, update, delete]
   # A CronJob removes old reports of crashes.
   - apiGroups: [batch]
     resources: [cronjobs]
@@ -194,7 +198,7 @@ rules:
   - apiGroups: [""]
     resources: [nodes]
     verbs: [list, watch]
-  # A cluster whose volumes are still there is not deleted.
+  # A cluster whose volumes are still there is not deleted. Mons prefer nodes with a free volume.
   - apiGroups: [""]
     resources: [persistentvolumes]
     verbs: [list]

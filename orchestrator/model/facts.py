@@ -22,6 +22,7 @@ from orchestrator.model.mirroring import Mirrored
 from orchestrator.model.names import DaemonName, Fsid, HostName, OsdId
 from orchestrator.model.packages import Packages, Policy
 from orchestrator.model.upgrade import Upgrade
+from orchestrator.model.volume_claims import VolumeClaim
 from orchestrator.model.workloads import Workload
 
 NO_FSID = Fsid("")
@@ -146,6 +147,7 @@ class Daemon:
     - `made_seconds`: the age of its Deployment; -1 if unknown
     - `key_digest`: the digest of an OSD's key, to compare it with the one in Ceph
     - `replace_request`, `replace_stage`: what Rook's annotations say about an OSD's replacement
+    - `claim`: the PersistentVolumeClaim with the data of a mon or an OSD
     - `problem`: why the data of a mon cannot be read
     - `store`: whether the data of a mon is usable, refused by Ceph, or damaged
     """
@@ -174,6 +176,7 @@ class Daemon:
     key_digest: str = ""
     replace_request: str = ""
     replace_stage: str = ""
+    claim: str = ""
     problem: str = ""
     store: Store = Store.USUAL
 
@@ -347,6 +350,8 @@ class Host:
     - `user_secrets`: the Secrets with users' keys in the whole namespace; the first node reports
       them
     - `workloads`: the COSI driver and the NVMe-oF gateways; the first node reports them
+    - `claims`: the claims of mons and OSDs; the first node reports them if there may be any
+    - `free_volumes`: the storage class of each free local volume that a mon can use here
     - `data_dirs`: the folders in which mons of the cluster have their data, read from their pods
     - `other_mons`: mons of other clusters whose data is on this node; only gathered before the
       first mons are created
@@ -399,6 +404,8 @@ class Host:
     bucket_files: Mapping[str, str] = field(default_factory=dict)
     user_secrets: tuple[UserSecret, ...] = ()
     workloads: tuple[Workload, ...] = ()
+    claims: tuple[VolumeClaim, ...] | None = None
+    free_volumes: tuple[str, ...] = ()
     labels: Mapping[str, str] = field(default_factory=dict)
     taints: tuple[Taint, ...] = ()
     mgr_modules: tuple[str, ...] = ()
@@ -790,6 +797,11 @@ class Facts:
     def in_kubernetes(self) -> bool:
         """Whether the daemons of the cluster run in pods."""
         return any(host.pods for host in self.hosts.values())
+
+    @property
+    def claims(self) -> tuple[VolumeClaim, ...] | None:
+        """The claims of mons and OSDs. None if they are unknown, or if the cluster uses none."""
+        return next((host.claims for host in self.hosts.values() if host.claims is not None), None)
 
     def daemons(self, kind: DaemonType) -> tuple[tuple[Host, Daemon], ...]:
         return tuple(

@@ -74,6 +74,7 @@ class PlacedMon:
     - `heard`: the mon's current ports; only set if the ports will change
     - `zone`: only set if the manifest spreads the mons over zones
     - `location`: the zone in Ceph's form, such as `zone=a`; only set in a stretch cluster
+    - `claim`: for a new mon on a claim, a text that describes the claim
     """
 
     name: str
@@ -84,6 +85,7 @@ class PlacedMon:
     heard: Ports | None = None
     zone: str = ""
     location: str = ""
+    claim: str = ""
 
     @property
     def addrs(self) -> str:
@@ -230,6 +232,7 @@ class OsdHost:
     - `classes`: resources by device class, if there are any; an empty name stands for all other
       classes
     - `device_classes`: the class of each OSD, as Ceph says
+    - `claimed`: OSDs on claims, as the role `osd` needs them; the step then touches no disk
     """
 
     host: HostName
@@ -245,6 +248,7 @@ class OsdHost:
     renewed: tuple[OsdId, ...] = ()
     classes: Mapping[str, OsdClass] = field(default_factory=dict)
     device_classes: Mapping[OsdId, str] = field(default_factory=dict)
+    claimed: tuple[Mapping[str, Any], ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -474,6 +478,11 @@ class ObjectStep(Base):
 
     roles: Mapping[str, Mapping[str, Any]]
     hosts: Mapping[HostName, Mapping[str, Any]] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ClaimStep(ObjectStep):
+    """Changes the PersistentVolumeClaims of OSDs and mons, with the role `volume_claims`."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

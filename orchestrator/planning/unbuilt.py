@@ -1,8 +1,7 @@
 """Refuses manifest fields that are not implemented in Kubernetes and are unsafe to ignore.
 
-Most fields without effect only cause a warning. But if these fields were ignored, mons and OSDs
-could be created in the wrong place. For example, they would be on folders and disks of a node,
-while the manifest asks for volume claims.
+Most fields without effect only cause a warning. But if these fields were ignored, OSDs could
+be created in the wrong place, or without encryption.
 """
 
 from collections.abc import Iterator
@@ -11,10 +10,8 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
 
-CLAIMS = (
-    "mons can only keep their data in folders of their nodes; leave it out, or let Rook keep them"
-)
-SETS = "OSDs can only be made of disks of nodes; name disks in spec.storage instead"
+SETS = "OSDs on claims are made only for device sets; use spec.storage.storageClassDeviceSets"
+ENCRYPTED = "OSDs on claims cannot be encrypted; use a storage class that encrypts its volumes"
 MULTUS = "pods can only use the network of Kubernetes or of their host; leave it out, or say host"
 
 
@@ -31,15 +28,9 @@ def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
 
 
 def _unsupported_fields(spec: CephClusterSpec) -> Iterator[tuple[str, str]]:
-    mon, storage = spec.mon, spec.storage
-    if mon.volume_claim_template:
-        yield "spec.mon.volumeClaimTemplate", CLAIMS
-    if mon.stretch_cluster and any(one.volume_claim_template for one in mon.stretch_cluster.zones):
-        yield "spec.mon.stretchCluster.zones[].volumeClaimTemplate", CLAIMS
-    if any(one.volume_claim_template for one in mon.zones):
-        yield "spec.mon.zones[].volumeClaimTemplate", CLAIMS
-    if storage.storage_class_device_sets:
-        yield "spec.storage.storageClassDeviceSets", SETS
+    storage = spec.storage
+    if any(one.encrypted for one in storage.storage_class_device_sets):
+        yield "spec.storage.storageClassDeviceSets[].encrypted", ENCRYPTED
     if storage.volume_claim_templates:
         yield "spec.storage.volumeClaimTemplates", SETS
     if any(node.volume_claim_templates for node in storage.nodes):

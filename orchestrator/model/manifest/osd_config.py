@@ -32,6 +32,11 @@ def check_values(spec: CephClusterSpec) -> Iterator[Finding]:
                 yield Finding((*path, key), message, remedy, value)
 
 
+def problem(key: str, value: str) -> str:
+    """Say what is wrong with the value of one setting. Empty if it is valid or not set."""
+    return _CHECKS[key](value) if value else ""
+
+
 def warn_unknown_keys(spec: CephClusterSpec) -> Iterator[Finding]:
     """Warns about unknown keys in the `config` maps of `spec.storage`.
 

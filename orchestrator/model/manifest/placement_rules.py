@@ -37,10 +37,10 @@ _INTEGER = re.compile(r"[+-]?[0-9]{1,18}")
 def check_placements(spec: CephClusterSpec) -> Iterator[Finding]:
     """Check every entry of `spec.placement`, even for daemon types that we do not deploy."""
     for kind, placement in spec.placement.items():
-        yield from _check_placement(("placement", kind), placement)
+        yield from check_placement(("placement", kind), placement)
 
 
-def _check_placement(path: Path, placement: Placement) -> Iterator[Finding]:
+def check_placement(path: Path, placement: Placement) -> Iterator[Finding]:
     if placement.node_affinity:
         yield from _check_node_affinity((*path, "nodeAffinity"), placement.node_affinity)
     for name, affinity in (

@@ -11,6 +11,7 @@ from orchestrator.model import mon_zones
 from orchestrator.model.manifest import (
     config_rules,
     daemon_kinds,
+    device_set_rules,
     mgr_rules,
     mon_rules,
     osd_config,
@@ -192,6 +193,8 @@ _IN_PODS = (
         mon_rules.check_network_provider,
         ("network.provider", "network.selectors.**", "network.hostNetwork"),
     ),
+    Rule(device_set_rules.check_device_sets, ("storage.storageClassDeviceSets.**",)),
+    Rule(device_set_rules.check_mon_templates, ("mon.**",)),
     Rule(_reserved_data_dir, ("dataDirHostPath",)),
     Rule(_missing_data_dir, ("dataDirHostPath", "storage.useAllNodes")),
 )

@@ -32,6 +32,11 @@ _PODS = ("all", *(str(one) for one in DaemonType if one.about.kept))
 _BESIDE = ("crashcollector", "exporter")
 _JOBS = ("prepareosd", "cleanup")
 
+_OF_DEVICE_SETS = (
+    *("name", "count", "portable", "volumeClaimTemplates", "tuneDeviceClass"),
+    *("tuneFastDeviceClass", "placement", "preparePlacement", "resources", "schedulerName"),
+)
+
 # Paths below spec; `*` stands for any key of a map, `[]` for any element of a list.
 ACTED_ON = frozenset(
     {
@@ -176,6 +181,8 @@ _IN_PODS = frozenset(
         "security.cephx.csi.keyRotationPolicy",
         "security.cephx.csi.keyType",
         "storage.flappingRestartIntervalHours",
+        *(f"mon.{at}volumeClaimTemplate" for at in ("", "zones[].", "stretchCluster.zones[].")),
+        *(f"storage.storageClassDeviceSets[].{name}" for name in _OF_DEVICE_SETS),
     }
 )
 

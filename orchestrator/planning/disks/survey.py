@@ -49,7 +49,15 @@ class Survey:
 
     @cached_property
     def places(self) -> osd_places.Places:
-        return osd_places.locate_osds(self.facts, self.fsid)
+        found = osd_places.locate_osds(self.facts, self.fsid)
+        return {uuid: where for uuid, where in found.items() if uuid not in self.claimed}
+
+    @cached_property
+    def claimed(self) -> frozenset[str]:
+        """The uuids of OSDs on claims. A new OSD gets the uid of its claim."""
+        claims = [one for one in self.facts.claims or () if one.device_set]
+        made = (one.osd.uuid for one in claims if one.osd)
+        return frozenset((*made, *(one.uid for one in claims)))
 
     @cached_property
     def cloned(self) -> frozenset[str]:

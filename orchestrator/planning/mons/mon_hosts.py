@@ -4,7 +4,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 
-from orchestrator.model import endpoints, mon_zones
+from orchestrator.model import claim_templates, endpoints, mon_zones
 from orchestrator.model.endpoints import MSGR1_PORT, MSGR2_PORT, Ports
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.plan import PlacedMon, Reason
@@ -160,7 +160,8 @@ class Places:
                 per_host=None if self.spec.mon.allow_multiple_per_node else 1,
                 rules=self._rules_for(group[0], rules),
             )
-            for group in self._by_open_zone(ready, staying)
+            for zone in self._by_open_zone(ready, staying)
+            for group in (list(filter(self._has_free_volume, zone)), zone)
             if group
         )
         chosen = next(filter(None, choices), ())
@@ -169,14 +170,21 @@ class Places:
             return None
         served = chosen[0].mon_services
         beside = [] if served else [mon.ports for mon in placed_mons if mon.address == address]
+        template = claim_templates.for_mon(self.spec, chosen[0].labels) if chosen[0].pods else None
         mon = PlacedMon(
             name=name,
             host=chosen[0].name,
             address=address,
             ports=self.ports(beside),
             served=served,
+            claim=claim_templates.describe(template) if template else "",
         )
         return mon_spreading.with_zone(self.zones, self.facts, mon)
+
+    def _has_free_volume(self, host: Host) -> bool:
+        """Whether the node has a local volume for the claim of a mon. Such nodes are preferred."""
+        template = claim_templates.for_mon(self.spec, host.labels) if host.free_volumes else None
+        return template is not None and template.spec.storage_class_name in host.free_volumes
 
     def _by_open_zone(self, hosts: Sequence[Host], mons: Sequence[PlacedMon]) -> list[list[Host]]:
         """The hosts of each zone that may get a mon. Without zones, all hosts are one group."""

@@ -309,10 +309,11 @@ def _restart_step(
 
 
 def _format_address(mon: PlacedMon) -> str:
-    """The mon's address, with its ports if they are not the defaults."""
+    """The mon's address, with its ports if they are not the defaults, and its claim."""
+    claim = f", on a claim for {mon.claim}" if mon.claim else ""
     if not mon.address:
-        return "with an address of its own"
-    return mon.address if mon.ports == BOTH else mon.addrs
+        return f"with an address of its own{claim}"
+    return (mon.address if mon.ports == BOTH else mon.addrs) + claim
 
 
 def _port_change_steps(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[MonStep]:

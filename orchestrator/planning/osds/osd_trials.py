@@ -25,6 +25,13 @@ def startup_options_hash(record: str) -> str:
     return record.partition(".")[2]
 
 
+def needs_restart(daemon: Daemon, expected: str) -> bool:
+    """Whether the running OSD must restart, for new start options or for an upgrade."""
+    known, wanted = map(startup_options_hash, (daemon.record, expected))
+    changed = bool(daemon.upgrade_to) or (bool(daemon.record) and known != wanted)
+    return daemon.running and changed and not daemon.left_alone
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Trials:
     """The start options that OSDs should have, and whether an OSD has come up with them.

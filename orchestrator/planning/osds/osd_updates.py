@@ -10,11 +10,13 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from functools import cached_property
 
+from orchestrator.model import claim_templates
 from orchestrator.model.decisions import Decision
 from orchestrator.model.facts import GrownOsd, Host, Osd
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.planning.context import Context
+from orchestrator.planning.osds import claim_groups
 from orchestrator.planning.osds.osd_reasons import format_names
 
 CERTAIN = frozenset({"ExistingOsd", "PartlyPrepared"})
@@ -115,6 +117,8 @@ class Updates:
         for name, decisions in self.context.survey.decisions.items():
             uuids = _uuids(self.context.facts.hosts[name])
             yield from _classes_on_host(decisions, self._osds_in_crush_map, uuids)
+        for group in claim_groups.find(self.context):
+            yield from _class_on_claim(group, self._osds_in_crush_map)
 
     @cached_property
     def _osds_in_crush_map(self) -> dict[OsdId, Osd]:
@@ -133,6 +137,13 @@ def _classes_on_host(
                 yield Class(
                     host=one.host, osd=osd.id, current=osd.device_class, wanted=one.device_class
                 )
+
+
+def _class_on_claim(group: claim_groups.Group, placed: dict[OsdId, Osd]) -> Iterator[Class]:
+    if group.osd and group.wanted and (osd := placed.get(group.osd.id)):
+        wanted = claim_templates.annotation(group.wanted, claim_templates.DEVICE_CLASS)
+        if wanted and osd.uuid == group.osd.uuid:
+            yield Class(host=group.osd.node, osd=osd.id, current=osd.device_class, wanted=wanted)
 
 
 def _uuids(host: Host) -> set[str]:

@@ -20,7 +20,7 @@ from orchestrator.model.facts import (
     Restarts,
 )
 from orchestrator.model.names import OsdId
-from orchestrator.model.plan import Action, Change, OsdClass, OsdHost, OsdStep, Reason
+from orchestrator.model.plan import Action, Change, ClaimStep, OsdClass, OsdHost, OsdStep, Reason
 from orchestrator.model.resources import UNLIMITED, DaemonResources
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.context import Context
@@ -31,6 +31,10 @@ from orchestrator.planning.network import network_options
 from orchestrator.planning.options import resources
 from orchestrator.planning.options.records import config_hash
 from orchestrator.planning.osds import (
+    claim_groups,
+    claim_osds,
+    claim_reasons,
+    claim_steps,
     osd_classes,
     osd_keys,
     osd_reasons,
@@ -42,8 +46,9 @@ from orchestrator.planning.osds import (
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Part:
-    """The part of the plan that concerns OSDs."""
+    """The part of the plan that concerns OSDs. The steps in `claims` come first."""
 
+    claims: tuple[ClaimStep, ...] = ()
     steps: tuple[OsdStep, ...] = ()
     blocked: tuple[Reason, ...] = ()
     notices: tuple[Reason, ...] = ()
@@ -98,22 +103,34 @@ def plan_osds(context: Context) -> Part:
     works = [
         _work(context, host) for host in osd_reasons.hosts_ready_for_osds(context.survey.hosts)
     ]
-    waiting = sorted(osd for work in works for osd in work.restarts)
+    groups = claim_groups.find(context)
+    claimed = claim_osds.wanted_osds(context, groups, startup_network_options(context.spec))
+    needs = list(claim_osds.needs(context, claimed))
+    on_claims = (one.wanted.osd.id for one in needs if one.restarts)
+    waiting = sorted((*on_claims, *(osd for work in works for osd in work.restarts)))
     trials = osd_trials.evaluate_canaries(
-        context, lambda host, daemon: _expected_config_hash(context, host, daemon)
+        context,
+        lambda host, daemon: (
+            claimed[daemon.osd_uuid].record
+            if daemon.osd_uuid in claimed
+            else _expected_config_hash(context, host, daemon)
+        ),
     )
     found = osd_restarts.plan_round(context, waiting, None if known is None else len(known), trials)
     return Part(
-        steps=tuple(_steps(context, works, found)),
+        claims=tuple(claim_steps.steps(context, groups)),
+        steps=tuple(_steps(context, works, needs, found)),
         blocked=(
             *osd_reasons.blocking_reasons(context),
             *(reason for work in works for reason in work.blocked),
             *found.blocked,
+            *claim_reasons.blocking_reasons(context, groups),
         ),
         notices=(
             *osd_reasons.notices(context, known),
             *osd_removal.notices(context),
             *found.notices,
+            *claim_reasons.notices(context, groups),
         ),
         restarts=found.restarts,
         asks=found.batch.asks,
@@ -121,16 +138,26 @@ def plan_osds(context: Context) -> Part:
 
 
 def _steps(
-    context: Context, works: Sequence[HostWork], restart_round: osd_restarts.Round
+    context: Context,
+    works: Sequence[HostWork],
+    on_claims: Sequence[claim_osds.Need],
+    restart_round: osd_restarts.Round,
 ) -> Iterator[OsdStep]:
-    """The OSD steps. The first does all work that needs no restart, the second restarts a batch."""
+    """The OSD steps. First comes all work that needs no restart, and then a batch restarts.
+
+    OSDs on claims have their own steps, because these need no access to the disks of a node.
+    """
     quiet = [work.quiet for work in works if work.quiet.changes]
     if quiet:
         yield _step(context, quiet)
+    if needs := [one for one in on_claims if not one.restarts]:
+        yield claim_osds.step(context, needs)
     batch = frozenset(restart_round.batch.osds)
     restarts = [_restart_work(work, batch) for work in works if batch & set(work.restarts)]
-    if restarts:
-        step = _step(context, restarts)
+    steps = [_step(context, restarts)] if restarts else []
+    if needs := [one for one in on_claims if one.restarts and one.wanted.osd.id in batch]:
+        steps.append(claim_osds.step(context, needs))
+    for step in steps:
         yield replace(step, need_consent=restart_round.batch.consented, next=restart_round.next)
 
 
@@ -229,6 +256,7 @@ def _work(context: Context, host: Host) -> HostWork:
     blocked = {present[one.osd] for one in needs if one.blocked}
     restarts = {one.osd: one.change for one in needs if one.change and one.restarts}
     blocked |= {one.osd_uuid for one in host.daemons_of(DaemonType.OSD) if one.held}
+    blocked |= context.survey.claimed  # a node also sees the volumes of its pods
     never = {label.uuid for label in _our_osd_labels(context, host)} - set(
         present.values()
     ) | blocked
@@ -311,7 +339,7 @@ def _needs(context: Context, host: Host, present: Mapping[OsdId, str]) -> Iterat
             mons=context.mons,
             location=location,
         )
-        restarts = _needs_restart(daemon, expected)
+        restarts = osd_trials.needs_restart(daemon, expected)
         if restarts and not daemon.upgrade_to and context.survey.selector(host) is None:
             continue  # only an upgrade restarts an OSD that the manifest omits
         if osd in rekeyed:
@@ -330,13 +358,6 @@ def _expected_config_hash(context: Context, host: Host, daemon: Daemon) -> str:
     kind = context.told_classes.get(OsdId(int(daemon.id)), osd_classes.REST)
     found = osd_record(context.spec, host, osd_classes.limits(context, host, kind))
     return daemon.record or found if osd_classes.are_classes_unknown(context) else found
-
-
-def _needs_restart(daemon: Daemon, expected: str) -> bool:
-    """Whether the running OSD must restart, for new start options or for an upgrade."""
-    known, wanted = map(osd_trials.startup_options_hash, (daemon.record, expected))
-    changed = bool(daemon.upgrade_to) or (bool(daemon.record) and known != wanted)
-    return daemon.running and changed and not daemon.left_alone
 
 
 def _activation(context: Context, host: Host, osd: OsdId) -> Need:
@@ -360,6 +381,7 @@ def _osd_uuids_on_host(context: Context, host: Host) -> dict[OsdId, str]:
         label.id: label.uuid
         for label in _our_osd_labels(context, host)
         if label.uuid not in context.survey.cloned
+        and label.uuid not in context.survey.claimed
         and (known is None or osd_reasons.has_uuid(known.get(label.id), label.uuid))
     }
 

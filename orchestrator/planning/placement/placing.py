@@ -45,6 +45,10 @@ def for_osd_preparation(spec: CephClusterSpec) -> Placement:
     return _merge_for_osds(_osd_base_placement(spec), spec.placement.get(PREPARE, NONE))
 
 
+def for_device_set(spec: CephClusterSpec, own: Placement) -> Placement:
+    return _merge_for_osds(_osd_base_placement(spec), own)
+
+
 def _base_of_all(spec: CephClusterSpec) -> Placement:
     return spec.placement.get(ALL, NONE)
 

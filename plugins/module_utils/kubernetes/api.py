@@ -125,8 +125,15 @@ class Api:
             raise _api_error("list Node", error) from error
         return {hostname(node, label): internal_address(node) for node in found}
 
+    def node_labels(self) -> dict[str, dict[str, str]]:
+        """Map the name of each Node object to its labels."""
+        return {
+            one["metadata"]["name"]: one["metadata"].get("labels") or {}
+            for one in self.list("Node")
+        }
+
     def create(self, body: Object) -> Object:
-        kind, name = body["kind"], body["metadata"]["name"]
+        kind, name = body["kind"], body["metadata"].get("name") or body["metadata"]["generateName"]
         try:
             return _as_dict(self._resource(kind).create(body=body, **self._write_options))
         except Exception as error:

@@ -43,6 +43,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     replacement as kubernetes_replacement,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    volume_claims as kubernetes_volume_claims,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -69,6 +72,7 @@ class Known:
     - `now`: the time when the objects were read
     - `nodes`: the nodes that are ready
     - `deleted_nodes`: the nodes that no longer exist, but still have a crash collector or exporter
+    - `hostnames`: the host name of each Node object; only read if the cluster has claims
     """
 
     cluster: kubernetes_cluster.Cluster
@@ -95,6 +99,7 @@ class Known:
     programs: Sequence[str] | None = None
     nodes: Collection[str] = ()
     deleted_nodes: Collection[str] = ()
+    hostnames: Mapping[str, str] = field(default_factory=dict)
 
     @property
     def formed(self) -> bool:
@@ -159,23 +164,33 @@ def data_dirs(snapshot: Known) -> list[str]:
 def _node(snapshot: Known, deployment: Mapping[str, Any], kind: str) -> str:
     """Return the daemon's node.
 
-    A mon or an OSD always stays on one node. A mgr belongs to the node where its pod runs now.
+    Most mons and OSDs stay on one node. Other daemons belong to the node where their pod runs now.
     """
     pinned = kubernetes_cluster.pinned_node(_pod_spec(deployment))
     if pinned:
         return pinned
-    if kind == "mon":
-        mon = snapshot.mons.mons.get(id_of(deployment))
-        return mon.node if mon else ""
     wanted = deployment["spec"]["selector"]["matchLabels"]
     placed = [one for one in snapshot.pods if _matches(one, wanted) and _pod_node_name(one)]
     running = sorted(placed, key=_is_terminating)
+    if running and claim_of(deployment):
+        return snapshot.hostnames.get(_pod_node_name(running[0]), _pod_node_name(running[0]))
+    if kind == "mon":
+        mon = snapshot.mons.mons.get(id_of(deployment))
+        return mon.node if mon else ""
     if kind in kubernetes_cluster.OF_OBJECTS:
         # If its node is gone, report the daemon with the first node, so it does not seem missing.
         found = _pod_node_name(running[0]) if running else ""
         return found if found in snapshot.nodes else ""
     notes = deployment["metadata"].get("annotations") or {}
     return _pod_node_name(running[0]) if running else str(notes.get(kubernetes_cluster.HOST) or "")
+
+
+def claim_of(deployment: Mapping[str, Any]) -> str:
+    """Return the name of the claim with the data of a mon or an OSD, or "" if it has none."""
+    if kind_of(deployment) == "mon":
+        return next(iter(kubernetes_volume_claims.mounted_by(_pod_spec(deployment))), "")
+    labels = deployment["metadata"].get("labels") or {}
+    return str(labels.get(kubernetes_volume_claims.OF_OSD) or "")
 
 
 def _is_terminating(pod: Mapping[str, Any]) -> bool:
@@ -269,6 +284,7 @@ def _daemon_report(snapshot: Known, kind: str, deployment: Mapping[str, Any]) ->
         "version": _ceph_version(deployment),
         "running_seconds": -1.0 if alone else _running_seconds(snapshot, kind, deployment),
         "made_seconds": _deployment_age(snapshot, deployment),
+        **({"claim": claim_of(deployment)} if claim_of(deployment) else {}),
     }
     if kind == "mon":
         return _mon_report(_mark_if_outdated(found, outdated=outdated), snapshot)

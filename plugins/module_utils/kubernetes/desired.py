@@ -36,6 +36,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
     osd as kubernetes_osd,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    osd_on_claims as kubernetes_osd_on_claims,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     pod as kubernetes_pod,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
@@ -78,6 +81,8 @@ class Daemons:
             return kubernetes_mgr.deployment(self.cluster, daemon, self.fsid, self.node, watch)
         if daemon["type"] == "osd":
             told, programs = self._osd_description(daemon), self.programs
+            if daemon.get("claim"):
+                return kubernetes_osd_on_claims.deployment(self.cluster, told, self.fsid, programs)
             return kubernetes_osd.deployment(self.cluster, told, self.fsid, self.node, programs)
         raise _unknown_type_error(daemon)
 
@@ -119,7 +124,8 @@ class Daemons:
 
         Return None if there is no OSD.
         """
-        osds = [self._osd_description(one) for one in daemons if one["type"] == "osd"]
+        on_disks = (one for one in daemons if one["type"] == "osd" and not one.get("claim"))
+        osds = [self._osd_description(one) for one in on_disks]
         return kubernetes_osd.status_map(self.cluster, self.node, osds) if osds else None
 
     def _osd_description(self, daemon: Mapping[str, Any]) -> Object:

@@ -13,6 +13,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     scheduling as kubernetes_scheduling,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    volume_claims as kubernetes_volume_claims,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import mon_election
 
 if TYPE_CHECKING:
@@ -103,19 +106,20 @@ def _port(name: str, number: int) -> Object:
 def deployment(
     cluster: Cluster, daemon: Mapping[str, Any], fsid: str, address: str, node: str
 ) -> Object:
-    """Return the Deployment of a mon. It always runs on the node that has its store."""
-    mon = str(daemon["id"])
+    """Return the Deployment of a mon. Its store is in a folder of the node, or on its `claim`."""
+    mon, claim = str(daemon["id"]), daemon.get("claim") or {}
     data = f"/var/lib/ceph/mon/ceph-{mon}"
-    mounted = [*kubernetes_pod.mounts(KEYRING), {"name": _DATA, "mountPath": data}]
+    inside = {"subPath": "data"} if claim else {}  # the root of a volume may have lost+found
+    mounted = [*kubernetes_pod.mounts(KEYRING), {"name": _DATA, "mountPath": data, **inside}]
     arguments = _arguments(cluster, mon, fsid, address)
-    home = f"{cluster.data_dir}/mon-{mon}"
+    home = f"the claim {claim['name']}" if claim else f"{cluster.data_dir}/mon-{mon}"
     variables = daemon.get("environment") or {}
     pod = {
         **kubernetes_scheduling.mon_placement(cluster, variables.get("CEPH_ARGS", "")),
         **kubernetes_pod.network(cluster),
         **kubernetes_scheduling.priority(cluster, "mon"),
         "serviceAccountName": "rook-ceph-default",
-        "nodeSelector": {cluster.hostname_label: node},
+        **({"nodeSelector": {cluster.hostname_label: node}} if claim.get("pinned", True) else {}),
         "initContainers": [
             kubernetes_pod.chown_container(
                 cluster, mounted, [data], kubernetes_pod.resources(cluster, "mon")
@@ -154,7 +158,9 @@ def deployment(
         ],
         "volumes": [
             *kubernetes_pod.volumes(cluster, KEYRING),
-            kubernetes_pod.host_path(_DATA, f"{home}/data"),
+            kubernetes_volume_claims.volume(claim["name"], _DATA)
+            if claim
+            else kubernetes_pod.host_path(_DATA, f"{home}/data"),
         ],
     }
     alone = not cluster.section("mon").get("allowMultiplePerNode")
@@ -164,7 +170,11 @@ def deployment(
         mon,
         pod=kubernetes_scheduling.with_anti_affinity(cluster, pod, "mon", required=alone),
         record=str(daemon.get("record") or ""),
-        labels={"mon_cluster": cluster.namespace, "mon_daemon": "true"},
+        labels={
+            "mon_cluster": cluster.namespace,
+            "mon_daemon": "true",
+            **({"pvc_name": claim["name"]} if claim else {}),
+        },
     )
 
 

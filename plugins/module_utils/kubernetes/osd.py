@@ -172,7 +172,7 @@ def _init_container(  # noqa: PLR0913, PLR0917 - what an init container is made 
     text = programs.get(argv[0])
     command = ["python3", "-c", text] if text else argv[:1]
     return {
-        **_privileged_container(cluster, ACTIVATION, [*volume_mounts, _admin_mount()]),
+        **_privileged_container(cluster, ACTIVATION, [*volume_mounts, admin_mount()]),
         "envFrom": [ENVIRONMENT],
         "command": command,
         "args": argv[1:],
@@ -180,7 +180,7 @@ def _init_container(  # noqa: PLR0913, PLR0917 - what an init container is made 
     }
 
 
-def _admin_mount() -> Object:
+def admin_mount() -> Object:
     """Return the volume mount of the admin keyring for the init container `activate`.
 
     That container asks Ceph for the OSD's key, which may be newer than the key on the OSD's disk.

@@ -25,6 +25,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
     budgets as kubernetes_budgets,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    claim_report as kubernetes_claim_report,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     client_conf as kubernetes_client_conf,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
@@ -62,6 +65,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     user_secrets as kubernetes_user_secrets,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    volume_claims as kubernetes_volume_claims,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     workloads as kubernetes_workloads,
@@ -185,6 +191,17 @@ class Objects:
         found |= {name: one for name, one in asked.items() if one}
         return frozenset(name for name, one in found.items() if _has_keyring(one))
 
+    @cached_property
+    def hostnames(self) -> dict[str, str]:
+        label = self.cluster.hostname_label
+        return {name: labels.get(label) or name for name, labels in self.api.node_labels().items()}
+
+    @cached_property
+    def free_volumes(self) -> dict[str, list[str]]:
+        if not kubernetes_volume_claims.are_wanted_for_mons(self.cluster):
+            return {}
+        return kubernetes_claim_report.free_classes(self.api, self.cluster.hostname_label)
+
     def deleted_nodes(self, ready: Collection[str]) -> set[str]:
         """Return the nodes that no longer exist, but still have a crash collector or exporter."""
         silent = {
@@ -234,6 +251,7 @@ def collect(parameters: Mapping[str, Any]) -> Object:
     identity, found, asked = _query_cluster(api, parameters)
     seen = asked.cluster
     objects = Objects(cluster, api)
+    has_claims = kubernetes_claim_report.are_used(cluster, objects.deployments)
     known = kubernetes_daemons.Known(
         cluster=cluster,
         identity=identity,
@@ -259,16 +277,22 @@ def collect(parameters: Mapping[str, Any]) -> Object:
         programs=(parameters.get("image") or {}).get("programs"),
         nodes=frozenset(parameters.get("nodes") or ()),
         deleted_nodes=objects.deleted_nodes(parameters.get("nodes") or ()),
+        hostnames=objects.hostnames if has_claims else {},
     )
     config = _config(api)
     nodes = parameters.get("nodes") or {}
     once = {"user_secrets": kubernetes_user_secrets.report_secrets(objects.secrets)}
     once["workloads"] = kubernetes_workloads.report(api, objects.deployments, objects.pods)
+    if has_claims:
+        once["claims"] = kubernetes_claim_report.report(api, known)
     hosts = {
         name: {
             **node_facts(known, name, node, config),
             **cluster_wide_facts(known, nodes, first=node["first"]),
             **(once if node["first"] else {}),
+            **(
+                {"free_volumes": objects.free_volumes[name]} if name in objects.free_volumes else {}
+            ),
         }
         for name, node in nodes.items()
     }

@@ -3,6 +3,8 @@
 # blank is refused and never written.
 osd_devices: []
 
+# In Kubernetes: OSDs on PersistentVolumeClaims. If there are any, the role does not look at the node's disks.
+osd_claimed: []
 # Whether to check the devices before the keys for making OSDs are created. A planner that lists only blank devices
 # does not need this, because each device is checked again before it is written.
 osd_look_first: true

@@ -145,6 +145,14 @@ argument_specs:
             description: Whether to restart it if it runs, because it cannot work with the old key.
             type: bool
             default: false
+      osd_claimed:
+        description:
+          - In Kubernetes, OSDs that exist on PersistentVolumeClaims. The role then does not look at the node's disks.
+          - Each has the fields that the module C(ceph_osd) returns for an OSD, a C(record) and a C(claim). That has the
+            C(device_set), the C(volumes) by role, the CRUSH C(location), and the C(settings) of the pod.
+        type: list
+        elements: dict
+        default: []
       osd_renewed:
         description:
           - OSDs of this host, by number, that are started again though their description is the same,

@@ -1,10 +1,12 @@
 ---
 - name: Check the devices before anything is changed
   ansible.builtin.import_tasks: preflight.yml
+  when: osd_claimed | length == 0
   tags: osd_preflight
 
 - name: Make OSDs on blank devices
   ansible.builtin.import_tasks: prepare.yml
+  when: osd_claimed | length == 0
   tags: osd_prepare
 
 - name: Update the keys of OSDs

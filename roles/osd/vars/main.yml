@@ -28,7 +28,8 @@ _osd_unfinished: "{{ _osd_looks | map(attribute='unfinished', default=[]) | flat
 _osd_any_blank: "{{ ((_osd_blank + _osd_unfinished) if osd_look_first else _osd_listed) | length > 0 }}"
 
 # The OSDs on the host after the preparation, and OSDs that the cluster does not know.
-_osd_result: "{{ _osd_made if _osd_made.osds is defined else _osd_look }}"
+_osd_result: >-
+  {{ {'osds': osd_claimed, 'refused': []} if osd_claimed else _osd_made if _osd_made.osds is defined else _osd_look }}
 _osd_doubtful: "{{ _osd_result.osds | rejectattr('new') | rejectattr('running') | list }}"
 _osd_unknown_uuids: >-
   {{ _osd_known.unknown_osds | default([]) | map(attribute='uuid') | difference(osd_ignored_uuids) }}

@@ -8,9 +8,9 @@ from orchestrator import planning
 from orchestrator.planning import unbuilt
 from tests.fakes import facts
 
-CLAIM = {"metadata": {"name": "data"}, "spec": {"storageClassName": "fast"}}
-SET = {"name": "set1", "count": 3, "volumeClaimTemplates": [CLAIM]}
-ZONES = [{"name": name, "arbiter": name == "a", "volumeClaimTemplate": CLAIM} for name in "abc"]
+BLOCK = {"volumeMode": "Block", "resources": {"requests": {"storage": "1Gi"}}}
+CLAIM = {"metadata": {"name": "data"}, "spec": BLOCK}
+SET = {"name": "set1", "count": 3, "encrypted": True, "volumeClaimTemplates": [CLAIM]}
 
 
 def in_pods():
@@ -19,13 +19,10 @@ def in_pods():
 
 
 ASKED = [
-    ({"mon": {"count": 3, "volumeClaimTemplate": CLAIM}}, "spec.mon.volumeClaimTemplate"),
     (
-        {"mon": {"count": 3, "stretchCluster": {"zones": ZONES}}},
-        "spec.mon.stretchCluster.zones[].volumeClaimTemplate",
+        {"storage": {"storageClassDeviceSets": [SET]}},
+        "spec.storage.storageClassDeviceSets[].encrypted",
     ),
-    ({"mon": {"count": 3, "zones": ZONES}}, "spec.mon.zones[].volumeClaimTemplate"),
-    ({"storage": {"storageClassDeviceSets": [SET]}}, "spec.storage.storageClassDeviceSets"),
     ({"storage": {"volumeClaimTemplates": [CLAIM]}}, "spec.storage.volumeClaimTemplates"),
     (
         {"storage": {"nodes": [{"name": "x", "volumeClaimTemplates": [CLAIM]}]}},

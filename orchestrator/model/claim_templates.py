@@ -1,0 +1,46 @@
+"""Finds the template for a claim in the manifest."""
+
+from collections.abc import Mapping
+
+from orchestrator.model import mon_zones, quantities
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.spec.kube import VolumeClaimTemplate
+from orchestrator.model.spec.storage import StorageClassDeviceSet
+from orchestrator.model.volume_claims import DATA
+
+DEVICE_CLASS = "crushDeviceClass"
+INITIAL_WEIGHT = "crushInitialWeight"
+PRIMARY_AFFINITY = "crushPrimaryAffinity"
+
+
+def by_role(device_set: StorageClassDeviceSet) -> Mapping[str, VolumeClaimTemplate]:
+    """The templates of a device set. As in Rook, a single template is for data, with any name."""
+    templates = device_set.volume_claim_templates
+    if len(templates) == 1:
+        return {DATA: templates[0]}
+    return {one.metadata.name or DATA: one for one in templates}
+
+
+def annotation(device_set: StorageClassDeviceSet, name: str) -> str:
+    return by_role(device_set)[DATA].metadata.annotations.get(name, "")
+
+
+def for_mon(spec: CephClusterSpec, node_labels: Mapping[str, str]) -> VolumeClaimTemplate | None:
+    """The template for a mon on a node with these labels. That of the node's zone has priority."""
+    mon, zones = spec.mon, mon_zones.from_spec(spec)
+    listed = mon.stretch_cluster.zones if mon.stretch_cluster else mon.zones
+    own = (one for one in listed if zones and one.name == zones.of(node_labels))
+    return next((one.volume_claim_template for one in own), None) or mon.volume_claim_template
+
+
+def size(template: VolumeClaimTemplate) -> int:
+    """The requested size in bytes. It is 0 if the template has none."""
+    return quantities.whole(template.spec.resources.requests.get("storage", 0))
+
+
+def describe(template: VolumeClaimTemplate) -> str:
+    amount, name = template.spec.resources.requests.get("storage"), template.spec.storage_class_name
+    source = (
+        "the default storage class" if name is None else f"the storage class {name or '(none)'}"
+    )
+    return f"{amount or 'a volume'} from {source}"

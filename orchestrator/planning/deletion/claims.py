@@ -1,0 +1,25 @@
+"""Decides what the deletion of a cluster does with the claims of its mons and OSDs.
+
+They stay unless the manifest confirms that data may be destroyed. Even then, a claim stays if it is
+not known to hold data of this cluster.
+"""
+
+from collections.abc import Iterator
+
+from orchestrator.model.facts import Facts
+from orchestrator.model.names import Fsid
+from orchestrator.model.plan import Action, Change, ClaimStep
+from orchestrator.planning.osds import claim_steps
+
+
+def steps(facts: Facts, fsid: Fsid, *, destroy: bool) -> Iterator[ClaimStep]:
+    claims = facts.claims or ()
+    work = [claim_steps.job_removal(one.job, "the cluster is deleted") for one in claims if one.job]
+    for one in claims:
+        if destroy and one.fsid == fsid and not one.deleting:
+            why = "confirmed by cleanupPolicy"
+            change = Change(action=Action.DESTROY, subject=f"claim {one.name}", reason=why)
+            work.append(((change,), {"action": "delete", "name": one.name}))
+    if work:
+        host = next(host for host in facts.hosts.values() if host.claims is not None)
+        yield from claim_steps.step(work, fsid, host.name)

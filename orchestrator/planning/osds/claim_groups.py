@@ -1,0 +1,100 @@
+"""Groups the claims of device sets: the claims with the same set and index belong to one OSD."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+
+from orchestrator.model.mon_zones import TOPOLOGY_LABELS
+from orchestrator.model.names import HostName, OsdId
+from orchestrator.model.spec.storage import StorageClassDeviceSet
+from orchestrator.model.volume_claims import DATA, ClaimedOsd, ClaimJob, JobState, VolumeClaim
+from orchestrator.planning.context import Context
+from orchestrator.planning.crush import topology
+from orchestrator.planning.crush.crush_names import crush_name
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Group:
+    """The claims of one OSD, by their role.
+
+    - `wanted`: their device set; None if it has left the manifest
+    - `osd`: the OSD on them; None until a Job has made it
+    - `foreign`: the fsid of another cluster whose data they hold
+    """
+
+    device_set: str
+    index: int
+    claims: Mapping[str, VolumeClaim]
+    wanted: StorageClassDeviceSet | None
+    osd: ClaimedOsd | None = None
+    foreign: str = ""
+
+    @property
+    def job(self) -> ClaimJob | None:
+        return self.claims[DATA].job if DATA in self.claims else None
+
+    @property
+    def deleting(self) -> bool:
+        return any(one.deleting for one in self.claims.values())
+
+    @property
+    def names(self) -> str:
+        return " ".join(one.name for _, one in sorted(self.claims.items()))
+
+    @property
+    def used(self) -> tuple[VolumeClaim, ...]:
+        """The claims that hold a part of the OSD."""
+        names = self.osd.volumes.values() if self.osd else ()
+        return tuple(one for _, one in sorted(self.claims.items()) if one.name in names)
+
+
+def find(context: Context) -> list[Group]:
+    found: dict[tuple[str, int], dict[str, VolumeClaim]] = {}
+    for one in context.facts.claims or ():
+        if one.device_set:
+            found.setdefault((one.device_set, one.index), {})[one.role] = one
+    return [_group(context, *key, claims) for key, claims in sorted(found.items())]
+
+
+def _group(context: Context, name: str, index: int, claims: Mapping[str, VolumeClaim]) -> Group:
+    sets = context.spec.storage.storage_class_device_sets
+    wanted, data = next((one for one in sets if one.name == name), None), claims.get(DATA)
+    foreign = next((one.fsid for one in claims.values() if one.fsid not in {"", context.fsid}), "")
+    osd = (data.osd or _new_osd(context, data, wanted)) if data and not foreign else None
+    return Group(
+        device_set=name, index=index, claims=claims, wanted=wanted, osd=osd, foreign=foreign
+    )
+
+
+def _new_osd(
+    context: Context, claim: VolumeClaim, device_set: StorageClassDeviceSet | None
+) -> ClaimedOsd | None:
+    """The OSD that the claim's Job has made. It gets its place from the node of the Job.
+
+    A portable OSD has its own host bucket in the CRUSH map, so no data moves when it moves.
+    """
+    job = claim.job
+    host = context.facts.hosts.get(HostName(job.node)) if job else None
+    if job is None or job.state is not JobState.DONE or host is None:
+        return None
+    if host.name in context.survey.conflicts:
+        return None
+    portable = bool(device_set and device_set.portable)
+    bucket = crush_name(claim.name) if portable else ""
+    labels = [
+        f"{key}={host.labels[key]}" for key in TOPOLOGY_LABELS.values() if host.labels.get(key)
+    ]
+    return ClaimedOsd(
+        id=OsdId(job.osd_id),
+        uuid=job.osd_uuid,
+        node=host.name,
+        location=topology.location(context.spec, context.survey.buckets, host, bucket),
+        volumes=job.volumes,
+        portable=portable,
+        affinity=labels[-1] if portable and labels else "",
+    )
+
+
+def is_purged(context: Context, osd: ClaimedOsd) -> bool:
+    """Whether Ceph says that it does not have this OSD."""
+    known = context.known_osds
+    return known is not None and (osd.id not in known or known[osd.id].uuid != osd.uuid)

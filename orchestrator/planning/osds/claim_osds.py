@@ -1,0 +1,176 @@
+"""Decides which OSDs on claims need a Deployment, a repair or a restart.
+
+Their restarts share one round with those of all other OSDs, so Ceph must allow them too.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from orchestrator.model import claim_templates
+from orchestrator.model.facts import Daemon, DaemonType, Host
+from orchestrator.model.plan import Action, Change, OsdHost, OsdStep
+from orchestrator.model.volume_claims import DATA, ClaimedOsd
+from orchestrator.planning.context import Context
+from orchestrator.planning.daemons.daemon_repair import needed_repair
+from orchestrator.planning.options.records import config_hash
+from orchestrator.planning.osds import (
+    claim_groups,
+    claim_settings,
+    osd_keys,
+    osd_removal,
+    osd_trials,
+)
+from orchestrator.planning.osds.claim_groups import Group
+from orchestrator.planning.placement import device_sets
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Wanted:
+    """An OSD on claims as it should be. `restart_on` has what it reads only at its start."""
+
+    group: Group
+    osd: ClaimedOsd
+    settings: Mapping[str, Any]
+    restart_on: str
+
+    @property
+    def record(self) -> str:
+        at_start = config_hash(restart_on=self.restart_on, **self.settings)
+        affinity = self.annotation(claim_templates.PRIMARY_AFFINITY)
+        return f"{config_hash(type='osd', primary_affinity=affinity)}.{at_start}"
+
+    def annotation(self, name: str) -> str:
+        return claim_templates.annotation(self.group.wanted, name) if self.group.wanted else ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Need:
+    """What must be done for one OSD. It is `renewed` if it only restarts to read its new key."""
+
+    wanted: Wanted
+    host: Host
+    change: Change
+    restarts: bool = False
+    renewed: bool = False
+
+
+def wanted_osds(context: Context, groups: Sequence[Group], network: str) -> dict[str, Wanted]:
+    """The OSDs on claims, by their uuid. `network` has the options that all OSDs read at start."""
+    return {
+        one.osd.uuid: Wanted(
+            group=one,
+            osd=one.osd,
+            settings=claim_settings.for_osd(context.spec, one.wanted)
+            if one.wanted
+            else one.osd.settings,
+            # An OSD uses a volume that has grown only after a restart.
+            restart_on=f"{network} bytes={sum(claim.capacity for claim in one.used)}".strip(),
+        )
+        for one in groups
+        if one.osd
+    }
+
+
+def needs(context: Context, osds: Mapping[str, Wanted]) -> Iterator[Need]:
+    """A new pod could not start with a deleted claim, so such an OSD is left as it is."""
+    hosts = context.facts.hosts.values()
+    made = {one.id for host in hosts for one in (*host.daemons_of(DaemonType.OSD), *host.stranded)}
+    found = {one.osd_uuid: (host, one) for host, one in context.facts.daemons(DaemonType.OSD)}
+    for uuid, one in osds.items():
+        whole = len(one.group.used) == len(one.osd.volumes) and not one.group.deleting
+        if not whole or not one.osd.plain or claim_groups.is_purged(context, one.osd):
+            continue
+        if uuid in found:
+            yield from _repair(context, one, *found[uuid])
+        elif str(one.osd.id) not in made and context.known_osds is not None:
+            yield from _activation(context, one)
+
+
+def _should_run(context: Context, host: Host, osd: ClaimedOsd) -> bool:
+    return host.reachable and bool(osd_removal.needed_osds(context, host, {osd.id: osd.uuid}))
+
+
+def _activation(context: Context, wanted: Wanted) -> Iterator[Need]:
+    osd = wanted.osd
+    host = context.facts.hosts.get(context.admin_host if osd.portable else osd.node)
+    if host and _should_run(context, host, osd):
+        change = Change(
+            action=Action.ACTIVATE,
+            subject=f"osd.{osd.id}",
+            host=None if osd.portable else host.name,
+            reason=f"it is on the claim {osd.volumes[DATA]}, and has no Deployment",
+        )
+        yield Need(wanted=wanted, host=host, change=change)
+
+
+def _repair(context: Context, wanted: Wanted, host: Host, daemon: Daemon) -> Iterator[Need]:
+    if daemon.held or daemon.left_alone or not _should_run(context, host, wanted.osd):
+        return
+    restarts = osd_trials.needs_restart(daemon, wanted.record)
+    if restarts and not wanted.settings and not daemon.upgrade_to:
+        return  # Rook made it, and its set has left the manifest: its placement is unknown
+    if wanted.osd.id in osd_keys.find_outdated_keys(context, host):
+        stops = restarts or osd_keys.needs_ok_to_stop(context, host, wanted.osd.id)
+        change = osd_keys.change(host, daemon)
+        yield Need(wanted=wanted, host=host, change=change, restarts=stops, renewed=True)
+        return
+    repair = needed_repair(host, daemon, record=wanted.record, fsid=context.fsid, mons=context.mons)
+    if repair and not repair.conf_only:
+        yield Need(wanted=wanted, host=host, change=repair.change, restarts=restarts)
+
+
+def step(context: Context, work: Sequence[Need]) -> OsdStep:
+    names = dict.fromkeys(one.host.name for one in work)
+    return OsdStep(
+        changes=tuple(one.change for one in work),
+        fsid=context.fsid,
+        mons=context.mons,
+        admin_host=context.admin_host,
+        hosts=tuple(_host([one for one in work if one.host.name == name]) for name in names),
+    )
+
+
+def _host(work: Sequence[Need]) -> OsdHost:
+    return OsdHost(
+        host=work[0].host.name,
+        crush_location="",
+        record="",
+        osds=tuple(one.wanted.osd.id for one in work),
+        restarts=tuple(one.wanted.osd.id for one in work if one.restarts),
+        renewed=tuple(one.wanted.osd.id for one in work if one.renewed),
+        claimed=tuple(map(_variables, work)),
+    )
+
+
+def _variables(need: Need) -> dict[str, Any]:
+    wanted, osd = need.wanted, need.wanted.osd
+    return {
+        "id": osd.id,
+        "uuid": osd.uuid,
+        "path": f"/var/lib/ceph/osd/ceph-{osd.id}/block",
+        "mode": "raw",
+        **dict.fromkeys(("metadata_device", "wal_device", "device_type", "initial_weight"), ""),
+        **dict.fromkeys(("encrypted", "new"), False),
+        "device_class": wanted.annotation(claim_templates.DEVICE_CLASS),
+        "primary_affinity": wanted.annotation(claim_templates.PRIMARY_AFFINITY),
+        "running": need.change.action is not Action.ACTIVATE,
+        "record": wanted.record,
+        "claim": _claim_variables(wanted, need.host),
+    }
+
+
+def _claim_variables(wanted: Wanted, host: Host) -> dict[str, Any]:
+    osd, fields = wanted.osd, wanted.settings.get("scheduling", {})
+    return {
+        "device_set": wanted.group.device_set,
+        "volumes": dict(osd.volumes),
+        "size": str(wanted.group.claims[DATA].requested),
+        "node": str(osd.node or host.name),
+        "portable": osd.portable,
+        "location": osd.location,
+        "affinity": osd.affinity,
+        "restart_on": wanted.restart_on,
+        "settings": dict(wanted.settings),
+        "scheduling": device_sets.portable(fields, osd.affinity) if osd.portable else fields,
+    }

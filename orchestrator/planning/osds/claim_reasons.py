@@ -1,0 +1,123 @@
+"""Messages about claims: why an OSD is not made, and what differs from the manifest and stays."""
+
+from collections.abc import Iterator, Sequence
+
+from orchestrator.model import claim_templates, wording
+from orchestrator.model.facts import DaemonType
+from orchestrator.model.plan import Reason
+from orchestrator.model.volume_claims import ClaimedOsd, ClaimJob, JobState
+from orchestrator.planning.context import Context
+from orchestrator.planning.osds import claim_groups, claim_steps
+from orchestrator.planning.osds.claim_groups import Group
+
+PATIENCE_SECONDS = 120.0
+"""A Job that waits for longer probably needs help, for example a free volume."""
+
+
+def blocking_reasons(context: Context, groups: Sequence[Group]) -> Iterator[Reason]:
+    for group in groups:
+        if group.foreign and group.wanted:
+            text = (
+                f"the claim {group.names} holds data of the cluster {group.foreign}, and is not "
+                "used; delete it if that data is of no use, or rename the device set"
+            )
+            yield Reason(code="ClaimNotBlank", message=text)
+        elif group.osd:
+            yield from _osd_reasons(context, group, group.osd)
+        elif group.job and not group.deleting:
+            yield _job_reason(group, group.job)
+        elif group.deleting and group.wanted:
+            text = f"the claim {group.names} is being deleted; then its set gets a new one"
+            yield Reason(code="ClaimPreparing", message=text)
+
+
+def _job_reason(group: Group, job: ClaimJob) -> Reason:
+    start = f"no OSD is made on the claim {group.names}"
+    if job.state is JobState.REFUSED:
+        text = f"{start}: {job.message}. Nothing was written. Clear the volume, or delete the claim"
+        return Reason(code="ClaimNotBlank", message=text)
+    if job.state is JobState.FAILED:
+        text = f"{start}: the Job {job.name} failed: {job.message}. Delete it to try again now"
+        return Reason(code="ClaimJobFailed", message=text)
+    waits = job.state is not JobState.RUNNING
+    text = f"the Job {job.name} {f'waits: {job.message}' if job.message else 'makes an OSD'}"
+    late = waits and job.seconds > PATIENCE_SECONDS
+    return Reason(code="ClaimPreparing", message=text, transient=not late)
+
+
+def _osd_reasons(context: Context, group: Group, osd: ClaimedOsd) -> Iterator[Reason]:
+    if not osd.plain:
+        text = (
+            f"Rook made osd.{osd.id} on {group.names} with encryption or LVM. It keeps running, "
+            "but its Deployment is not changed; remove the OSD, or let Rook keep the cluster"
+        )
+        yield Reason(code="NotBuiltYet", message=text)
+    others = (one for _, one in context.facts.daemons(DaemonType.OSD) if one.osd_uuid != osd.uuid)
+    if any(one.id == str(osd.id) for one in others) and not claim_groups.is_purged(context, osd):
+        text = (
+            f"osd.{osd.id} on {group.names} cannot start: the Deployment rook-ceph-osd-{osd.id} "
+            "belongs to an OSD that Ceph no longer has; delete that Deployment"
+        )
+        yield Reason(code="ClaimPreparing", message=text)
+
+
+def notices(context: Context, groups: Sequence[Group]) -> Iterator[Reason]:
+    if context.facts.claims is None:
+        return
+    yield from (Reason(code="ClaimUnused", message=one) for one in _unused(context, groups))
+    yield from (Reason(code="ClaimDiffers", message=one) for one in _differences(context, groups))
+    present = {one.name for one in context.facts.claims if not one.deleting}
+    for host in context.facts.hosts.values():
+        for daemon in (one for one in host.daemons if one.claim and one.claim not in present):
+            text = (
+                f"the claim {daemon.claim} of {daemon.name} was deleted. The data is lost when "
+                "the pod ends, so take this daemon out of the cluster"
+            )
+            yield Reason(code="ClaimDeleted", host=host.name, message=text)
+
+
+def _unused(context: Context, groups: Sequence[Group]) -> Iterator[str]:
+    for group in groups:
+        command = f"`kubectl delete pvc {group.names}`"
+        if group.osd and claim_groups.is_purged(context, group.osd):
+            yield (
+                f"Ceph no longer has osd.{group.osd.id}, but its claims stay and count for "
+                f"{group.device_set}; {command} removes them"
+            )
+        elif not group.osd and not group.wanted:
+            yield f"the manifest has no device set {group.device_set}; {command} removes its claims"
+    mons = {mon.name for mon in context.mons}
+    for claim in context.facts.claims or ():
+        if claim.mon and claim.mon not in mons:
+            yield f"mon.{claim.mon} is gone; `kubectl delete pvc {claim.name}` removes its store"
+
+
+def _differences(context: Context, groups: Sequence[Group]) -> Iterator[str]:
+    yield from _surplus(context, groups)
+    for group in groups:
+        osd, wanted = group.osd, group.wanted
+        roles = set(claim_templates.by_role(wanted)) if wanted else set()
+        if osd and wanted and (osd.portable, set(osd.volumes)) != (wanted.portable, roles):
+            yield f"osd.{osd.id} stays as it is: only new OSDs get `portable` and other claims"
+    for claim, template in claim_steps.claims_with_templates(context, groups):
+        if 0 < claim_templates.size(template) < claim.requested:
+            yield f"the claim {claim.name} is larger than its template, and cannot shrink"
+        elif 0 < claim.capacity < claim.requested:
+            size = wording.format_bytes(claim.requested)
+            yield f"the volume of the claim {claim.name} has not grown to {size} yet"
+    for host, mon in context.facts.daemons(DaemonType.MON):
+        if bool(mon.claim) != bool(claim_templates.for_mon(context.spec, host.labels)):
+            store = "on its claim" if mon.claim else "in a folder of its node"
+            yield f"{mon.name} keeps its store {store}: only new mons follow volumeClaimTemplate"
+
+
+def _surplus(context: Context, groups: Sequence[Group]) -> Iterator[str]:
+    used = [one for one in groups if one.osd and not claim_groups.is_purged(context, one.osd)]
+    for name in dict.fromkeys(one.device_set for one in used):
+        own = [one for one in used if one.device_set == name]
+        count = own[0].wanted.count if own[0].wanted else 0
+        if len(own) > count:
+            yield (
+                f"the device set {name} has {wording.pluralize(len(own), 'OSD')}, and the manifest "
+                f"asks for {count}; all stay until `orchestrator osd remove` takes them out"
+            )

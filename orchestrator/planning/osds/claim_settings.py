@@ -1,0 +1,57 @@
+"""The settings that a device set gives to the pods of its OSDs and of their Jobs."""
+
+from typing import Any
+
+from orchestrator.model import claim_templates
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.spec.kube import Resources
+from orchestrator.model.spec.storage import StorageClassDeviceSet
+from orchestrator.planning.placement import device_sets
+
+SLOW = {"osd-recovery-sleep": 0.1, "osd-snap-trim-sleep": 2, "osd-delete-sleep": 2}
+"""Rook's values for `tuneDeviceClass`. They are for volumes that are slower than they seem."""
+
+FAST = {
+    "osd-op-num-threads-per-shard": 2,
+    "osd-op-num-shards": 8,
+    "osd-recovery-sleep": 0,
+    "osd-snap-trim-sleep": 0,
+    "osd-delete-sleep": 0,
+    "bluestore-min-alloc-size": 4096,
+    "bluestore-prefer-deferred-size": 0,
+    "bluestore-compression-min-blob-size": 8192,
+    "bluestore-compression-max-blob-size": 65536,
+    "bluestore-max-blob-size": 65536,
+    "bluestore-cache-size": 3 << 30,
+    "bluestore-throttle-cost-per-io": 4000,
+    "bluestore-deferred-batch-ops": 16,
+}
+"""Rook's values for `tuneFastDeviceClass`. They are for fast volumes that seem to rotate."""
+
+
+def for_osd(spec: CephClusterSpec, device_set: StorageClassDeviceSet) -> dict[str, Any]:
+    """The settings that an OSD gets only with a new pod."""
+    fast = FAST if device_set.tune_fast_device_class else {}
+    options: dict[str, object] = dict(SLOW if device_set.tune_device_class else fast)
+    if weight := claim_templates.annotation(device_set, claim_templates.INITIAL_WEIGHT):
+        options["osd-crush-initial-weight"] = weight
+    return {
+        "scheduling": device_sets.for_osd(spec, device_set),
+        "resources": _resources(spec, device_set),
+        "arguments": [f"--{name}={value}" for name, value in options.items()],
+    }
+
+
+def for_job(spec: CephClusterSpec, device_set: StorageClassDeviceSet) -> dict[str, Any]:
+    return {
+        "device_set": device_set.name,
+        "device_class": claim_templates.annotation(device_set, claim_templates.DEVICE_CLASS),
+        "scheduling": device_sets.for_job(spec, device_set),
+        "resources": device_sets.as_written(device_set.resources),
+    }
+
+
+def _resources(spec: CephClusterSpec, device_set: StorageClassDeviceSet) -> dict[str, Any]:
+    name = claim_templates.annotation(device_set, claim_templates.DEVICE_CLASS)
+    every = spec.resources.get(f"osd-{name}") or spec.resources.get("osd") or Resources()
+    return device_sets.as_written(device_set.resources) or device_sets.as_written(every)

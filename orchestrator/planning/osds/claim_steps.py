@@ -1,0 +1,168 @@
+"""Decides which claims are created or enlarged, and which get a Job that makes their OSD.
+
+No rule here deletes a claim. A lower `count`, or a set that leaves the manifest, changes nothing.
+"""
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import asdict
+from typing import Any
+
+from orchestrator.model import claim_templates, wording
+from orchestrator.model.facts import DaemonType
+from orchestrator.model.names import Fsid, HostName
+from orchestrator.model.plan import Action, Change, ClaimStep
+from orchestrator.model.spec.kube import VolumeClaimTemplate
+from orchestrator.model.spec.storage import StorageClassDeviceSet
+from orchestrator.model.volume_claims import DATA, ClaimJob, JobState, VolumeClaim
+from orchestrator.planning.context import Context
+from orchestrator.planning.options.records import config_hash
+from orchestrator.planning.osds import claim_settings
+from orchestrator.planning.osds.claim_groups import Group
+from orchestrator.planning.placement import device_sets
+
+Work = tuple[tuple[Change, ...], dict[str, Any]]
+"""Lines of the plan, and the order with which the role `volume_claims` carries them out."""
+
+
+def steps(context: Context, groups: Sequence[Group]) -> Iterator[ClaimStep]:
+    """Growth has its own step, because a storage class may refuse it."""
+    if context.facts.claims is None:
+        return
+    work = (
+        *_mon_notes(context),
+        *(one for group in groups for one in _group_work(context, group)),
+        *(one for each in _device_sets(context) for one in _new_groups(context, each, groups)),
+    )
+    yield from step(work, context.fsid, context.admin_host)
+    yield from step(_growth(context, groups), context.fsid, context.admin_host)
+
+
+def step(work: Iterable[Work], fsid: Fsid | None, admin_host: HostName) -> Iterator[ClaimStep]:
+    if found := list(work):
+        yield ClaimStep(
+            changes=tuple(change for changes, _ in found for change in changes),
+            fsid=fsid,
+            mons=(),
+            admin_host=admin_host,
+            roles={"volume_claims": {"volume_claims_orders": [order for _, order in found]}},
+        )
+
+
+def _device_sets(context: Context) -> tuple[StorageClassDeviceSet, ...]:
+    """The sets that may get new OSDs now. No OSD may be newer than the mons."""
+    upgrade = context.facts.upgrade
+    ahead = upgrade and upgrade.current is DaemonType.MON
+    return () if ahead else context.spec.storage.storage_class_device_sets
+
+
+def _new_groups(
+    context: Context, device_set: StorageClassDeviceSet, groups: Sequence[Group]
+) -> Iterator[Work]:
+    indexes = [one.index for one in groups if one.device_set == device_set.name]
+    first = max(indexes, default=-1) + 1
+    for index in range(first, first + device_set.count - len(indexes)):
+        group = Group(device_set=device_set.name, index=index, claims={}, wanted=device_set)
+        yield _preparation(context, device_set, group)
+
+
+def _group_work(context: Context, group: Group) -> Iterator[Work]:
+    if group.osd and not group.deleting:
+        yield from _osd_notes(group)
+    if group.job and (why := _why_job_ends(context, group, group.job)):
+        yield job_removal(group.job, why)
+    is_new = not (group.osd or group.job or group.foreign or group.deleting)
+    if is_new and group.wanted and group.wanted in _device_sets(context):
+        yield _preparation(context, group.wanted, group)
+
+
+def _job_record(context: Context, device_set: StorageClassDeviceSet) -> str:
+    settings = claim_settings.for_job(context.spec, device_set)
+    roles = sorted(claim_templates.by_role(device_set))
+    return config_hash(image=context.spec.ceph_version.image, roles=roles, **settings)
+
+
+def _why_job_ends(context: Context, group: Group, job: ClaimJob) -> str:
+    if job.state is JobState.RUNNING:
+        return ""
+    if group.deleting:
+        return "its claim is deleted"
+    if group.osd:
+        return f"it has made osd.{group.osd.id}"
+    if job.state is JobState.DONE:
+        return ""
+    if group.wanted is None:
+        return "its device set has left the manifest"
+    return "" if job.record == _job_record(context, group.wanted) else "its settings have changed"
+
+
+def job_removal(job: ClaimJob, why: str) -> Work:
+    change = Change(action=Action.REMOVE, subject=f"Job {job.name}", reason=why)
+    return (change,), {"action": "remove_job", "name": job.name}
+
+
+def _preparation(context: Context, device_set: StorageClassDeviceSet, group: Group) -> Work:
+    templates, name = claim_templates.by_role(device_set), f"{device_set.name}/{group.index}"
+    changes = [
+        Change(
+            action=Action.CREATE,
+            subject=f"{role} claim of {name}",
+            reason=claim_templates.describe(template),
+        )
+        for role, template in templates.items()
+        if role not in group.claims
+    ]
+    why = f"the device set has count {device_set.count}; its volumes must be blank"
+    return (*changes, Change(action=Action.PREPARE, subject=f"osd on {name}", reason=why)), {
+        "action": "prepare",
+        "index": group.index,
+        "templates": {role: device_sets.as_written(one) for role, one in templates.items()},
+        "job": {
+            **claim_settings.for_job(context.spec, device_set),
+            "record": _job_record(context, device_set),
+        },
+    }
+
+
+def _osd_notes(group: Group) -> Iterator[Work]:
+    for claim in group.used:
+        if group.osd and not claim.fsid:
+            kept = {**asdict(group.osd), "settings": {}} if claim.role == DATA else {}
+            yield _note(claim, f"osd.{group.osd.id}", kept)
+
+
+def _mon_notes(context: Context) -> Iterator[Work]:
+    cluster = context.facts.cluster
+    members = cluster.quorum_names if cluster else ()
+    used = {mon.claim for _, mon in context.facts.daemons(DaemonType.MON) if mon.id in members}
+    for claim in context.facts.claims or ():
+        if claim.name in used and not claim.fsid and not claim.deleting:
+            yield _note(claim, f"mon.{claim.mon}", {})
+
+
+def _note(claim: VolumeClaim, daemon: str, osd: dict[str, Any]) -> Work:
+    why = f"an annotation says that it holds {daemon}"
+    change = Change(action=Action.UPDATE, subject=f"claim {claim.name}", reason=why)
+    return (change,), {"action": "note", "name": claim.name, "osd": osd}
+
+
+def _growth(context: Context, groups: Sequence[Group]) -> Iterator[Work]:
+    for claim, template in claims_with_templates(context, groups):
+        size = claim_templates.size(template)
+        if size > max(claim.requested, claim.capacity) and claim.capacity and not claim.deleting:
+            why = f"from {wording.format_bytes(claim.capacity)} to {wording.format_bytes(size)}"
+            change = Change(action=Action.SET, subject=f"size of claim {claim.name}", reason=why)
+            text = str(template.spec.resources.requests["storage"])
+            yield (change,), {"action": "grow", "name": claim.name, "size": text}
+
+
+def claims_with_templates(
+    context: Context, groups: Sequence[Group]
+) -> Iterator[tuple[VolumeClaim, VolumeClaimTemplate]]:
+    """The claims that mons and OSDs use, if the manifest still has a template for them."""
+    for group in groups:
+        templates = claim_templates.by_role(group.wanted) if group.wanted else {}
+        yield from ((one, templates[one.role]) for one in group.used if one.role in templates)
+    claims = {one.name: one for one in context.facts.claims or ()}
+    for host, mon in context.facts.daemons(DaemonType.MON):
+        if mon.claim in claims and (template := claim_templates.for_mon(context.spec, host.labels)):
+            yield claims[mon.claim], template

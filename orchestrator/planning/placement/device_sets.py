@@ -1,0 +1,59 @@
+"""Where the pods of a device set may run, as fields of a pod's spec.
+
+As in Rook, the placement of the set is merged with `spec.placement.all`. The entries `osd` and
+`prepareosd` do not apply.
+"""
+
+from typing import Any
+
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.spec.base import Section
+from orchestrator.model.spec.kube import Placement
+from orchestrator.model.spec.storage import StorageClassDeviceSet
+from orchestrator.planning.placement import placing
+
+_REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
+_UNREACHABLE = "node.kubernetes.io/unreachable"
+
+
+def as_written(section: Section) -> dict[str, Any]:
+    return section.model_dump(mode="json", by_alias=True, exclude_defaults=True)
+
+
+def for_osd(spec: CephClusterSpec, device_set: StorageClassDeviceSet) -> dict[str, Any]:
+    return _fields(spec, device_set.placement, device_set.scheduler_name)
+
+
+def for_job(spec: CephClusterSpec, device_set: StorageClassDeviceSet) -> dict[str, Any]:
+    own = device_set.prepare_placement or device_set.placement
+    return _fields(spec, own, device_set.scheduler_name)
+
+
+def _fields(spec: CephClusterSpec, own: Placement, scheduler: str) -> dict[str, Any]:
+    found = as_written(placing.for_device_set(spec, own))
+    affinity = {name: found.pop(name) for name in list(found) if name.endswith("Affinity")}
+    more = {"affinity": affinity, "schedulerName": scheduler}
+    return {**found, **{name: value for name, value in more.items() if value}}
+
+
+def portable(fields: dict[str, Any], label: str) -> dict[str, Any]:
+    """The fields for an OSD that leaves a lost node soon, but stays in its zone or rack.
+
+    `label` names that place, as `KEY=VALUE`. It is empty if the nodes have no such labels.
+    """
+    given = fields.get("tolerations", [])
+    if all(one.get("key") != _UNREACHABLE for one in given):
+        soon = {"operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 5}
+        fields = {**fields, "tolerations": [*given, {"key": _UNREACHABLE, **soon}]}
+    return {**fields, "affinity": _within(fields.get("affinity", {}), label)} if label else fields
+
+
+def _within(affinity: dict[str, Any], label: str) -> dict[str, Any]:
+    key, _, value = label.partition("=")
+    needed = {"key": key, "operator": "In", "values": [value]}
+    nodes = affinity.get("nodeAffinity", {})
+    terms = [
+        {**one, "matchExpressions": [*one.get("matchExpressions", ()), needed]}
+        for one in nodes.get(_REQUIRED, {}).get("nodeSelectorTerms") or [{}]
+    ]
+    return {**affinity, "nodeAffinity": {**nodes, _REQUIRED: {"nodeSelectorTerms": terms}}}

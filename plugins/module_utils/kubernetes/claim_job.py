@@ -1,0 +1,107 @@
+"""Builds the Job that makes an OSD on the claims of a device set, with Rook's name and labels.
+
+Kubernetes chooses the node. The pod sees only these volumes, and is not privileged.
+
+Pure: nothing is read or written here.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    osd as kubernetes_osd,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    pod as kubernetes_pod,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    scheduling as kubernetes_scheduling,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    volume_claims as kubernetes_volume_claims,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
+        Cluster,
+    )
+
+    Object = dict[str, Any]
+
+APP = "rook-ceph-osd-prepare"
+RETRY_SECONDS = 300
+"""Kubernetes deletes a Job so long after its end. If it has failed, a new one is then made."""
+
+_NAME_LIMIT = 53
+_KEY = "prepareosd"
+
+
+def name(claim: str) -> str:
+    return kubernetes_cluster.object_name(f"{APP}-{{}}", claim, _NAME_LIMIT)
+
+
+def job(
+    cluster: Cluster, order: Mapping[str, Any], claim: Mapping[str, Any], fsid: str, program: str
+) -> Object:
+    """Return the Job for a data claim. The claim owns the Job, and its uid is the OSD's uuid."""
+    data, uid = claim["metadata"]["name"], claim["metadata"]["uid"]
+    labels = {
+        **kubernetes_cluster.labels_or_annotations(cluster, "labels", _KEY),
+        "app": APP,
+        "rook_cluster": cluster.namespace,
+        kubernetes_volume_claims.OF_OSD: data,
+        kubernetes_volume_claims.SET: order["device_set"],
+    }
+    notes = kubernetes_cluster.labels_or_annotations(cluster, "annotations", _KEY)
+    owner = {"apiVersion": "v1", "kind": kubernetes_volume_claims.KIND, "name": data, "uid": uid}
+    metadata = cluster.metadata(name(data), labels, {kubernetes_cluster.RECORD: order["record"]})
+    pod = _pod(cluster, order, [program, f"--fsid={fsid}", f"--uuid={uid}"])
+    return {
+        "apiVersion": "batch/v1",
+        "kind": "Job",
+        "metadata": {**metadata, "ownerReferences": [owner]},
+        "spec": {
+            "backoffLimit": 0,
+            "ttlSecondsAfterFinished": RETRY_SECONDS,
+            "template": {"metadata": {"labels": labels, "annotations": notes}, "spec": pod},
+        },
+    }
+
+
+def _pod(cluster: Cluster, order: Mapping[str, Any], program: list[str]) -> Object:
+    admin, claims = kubernetes_identity.ADMIN_KEYRING, order["volumes"]
+    conf = [kubernetes_pod.mounts()[0], kubernetes_osd.admin_mount()]
+    container = {
+        **kubernetes_pod.container(cluster, "provision", conf),
+        "envFrom": [kubernetes_osd.ENVIRONMENT],
+        "command": ["python3", "-c", *program],
+        "args": [
+            f"--device-class={order['device_class']}",
+            *(f"--{role}=/{claim}" for role, claim in sorted(claims.items())),
+        ],
+        "volumeDevices": kubernetes_volume_claims.devices(claims),
+        "resources": kubernetes_pod.resources(cluster, _KEY) or order["resources"],
+        "terminationMessagePolicy": "FallbackToLogsOnError",
+    }
+    return {
+        **order["scheduling"],
+        **kubernetes_pod.network(cluster),
+        **kubernetes_scheduling.priority(cluster, _KEY),
+        "restartPolicy": "Never",
+        "serviceAccountName": "rook-ceph-osd",
+        "containers": [container],
+        "volumes": [
+            kubernetes_pod.volumes(cluster)[0],
+            {"name": admin, "secret": {"secretName": admin}},
+            *map(kubernetes_volume_claims.volume, sorted(claims.values())),
+        ],
+    }

@@ -1,0 +1,132 @@
+"""Builds the Deployment of an OSD on claims from that of an OSD on a node's disk, as in Rook.
+
+Pure: nothing is read or written here.
+"""
+
+from __future__ import annotations
+
+import json
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    osd as kubernetes_osd,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    pod as kubernetes_pod,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    volume_claims as kubernetes_volume_claims,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
+        Cluster,
+    )
+
+    Object = dict[str, Any]
+
+SETTINGS = f"{kubernetes_cluster.GROUP}/device-set"
+"""This annotation has the settings of the device set. They stay if it leaves the manifest."""
+
+_FILES = {"data": "block", "metadata": "block.db", "wal": "block.wal"}
+_COPY = """set -eu
+while [ $# != 0 ]; do cp --archive --remove-destination --verbose "$1" "$2"; shift 2; done
+"""
+_OF_DISKS = ("devices", "run-udev", "activate-osd")
+_PLACEMENT = ("affinity", "tolerations", "topologySpreadConstraints")
+
+
+def deployment(
+    cluster: Cluster, daemon: Mapping[str, Any], fsid: str, programs: Mapping[str, str]
+) -> Object:
+    """Return the Deployment of an OSD whose description has the field `claim`."""
+    claim = daemon["claim"]
+    data = claim["volumes"]["data"]
+    told = {
+        **daemon,
+        "path": f"/mnt/{data}",
+        "crush_location": claim["location"],
+        "restart_on": claim["restart_on"],
+        **({"conf_map": kubernetes_pod.CONF_MAP} if claim["portable"] else {}),
+    }
+    node = data if claim["portable"] else claim["node"]
+    built = kubernetes_osd.deployment(cluster, told, fsid, node, programs)
+    template = built["spec"]["template"]
+    template["spec"] = _pod(cluster, template["spec"], claim, str(daemon["id"]))
+    for metadata in (built["metadata"], template["metadata"]):
+        metadata["labels"].update(_labels(claim))
+    built["metadata"]["annotations"].update(
+        {
+            SETTINGS: json.dumps(claim["settings"], sort_keys=True),
+            kubernetes_cluster.HOST: claim["node"],
+        }
+    )
+    return built
+
+
+def _labels(claim: Mapping[str, Any]) -> dict[str, str]:
+    return {
+        kubernetes_volume_claims.OF_OSD: claim["volumes"]["data"],
+        kubernetes_volume_claims.SET: claim["device_set"],
+        "portable": "true" if claim["portable"] else "false",
+    }
+
+
+def _pod(cluster: Cluster, pod: Object, claim: Mapping[str, Any], osd: str) -> Object:
+    data, folder = claim["volumes"]["data"], f"/var/lib/ceph/osd/ceph-{osd}"
+    bridge = {"name": f"{data}-bridge", "mountPath": folder, "subPath": f"ceph-{osd}"}
+    dropped = (*_PLACEMENT, *(["nodeSelector"] if claim["portable"] else []))
+    amounts = claim["settings"].get("resources") or {}
+    first = [_device_mapper(cluster, claim["volumes"], bridge), *pod["initContainers"]]
+    daemon, *beside = (_with_bridge(one, bridge) for one in pod["containers"])
+    return {
+        **{name: value for name, value in pod.items() if name not in dropped},
+        **claim["scheduling"],
+        "initContainers": [{**_with_bridge(one, bridge), "resources": amounts} for one in first],
+        "containers": [{**_daemon_container(daemon, claim), "resources": amounts}, *beside],
+        "volumes": [
+            *(one for one in pod["volumes"] if one["name"] not in _OF_DISKS),
+            *map(kubernetes_volume_claims.volume, sorted(claim["volumes"].values())),
+            kubernetes_pod.host_path(bridge["name"], f"{cluster.namespace_dir}/{data}"),
+        ],
+    }
+
+
+def _device_mapper(cluster: Cluster, claims: Mapping[str, str], bridge: Object) -> Object:
+    """Return the init container that copies the device nodes into the OSD's folder.
+
+    It must not be privileged: some container runtimes give such a container no volumeDevices.
+    """
+    built = kubernetes_pod.container(cluster, "blkdevmapper", [])
+    pairs = ((f"/{name}", f"{bridge['mountPath']}/{_FILES[role]}") for role, name in claims.items())
+    return {
+        **built,
+        "command": ["sh", "-c", _COPY, "blkdevmapper"],
+        "args": [path for pair in sorted(pairs) for path in pair],
+        "volumeDevices": kubernetes_volume_claims.devices(claims),
+        "securityContext": {**built["securityContext"], "capabilities": {"add": ["MKNOD"]}},
+    }
+
+
+def _with_bridge(container: Object, bridge: Object) -> Object:
+    kept = (one for one in container["volumeMounts"] if one["name"] not in _OF_DISKS)
+    return {**container, "volumeMounts": [*kept, bridge]}
+
+
+def _daemon_container(container: Object, claim: Mapping[str, Any]) -> Object:
+    own = {
+        "ROOK_PVC_BACKED_OSD": "true",
+        "ROOK_OSD_PVC_SIZE": claim["size"],
+        "ROOK_TOPOLOGY_AFFINITY": claim["affinity"],
+    }
+    kept = (one for one in container["env"] if one["name"] not in own)
+    return {
+        **container,
+        "env": [*kept, *({"name": name, "value": value} for name, value in own.items())],
+        "args": [*container["args"], *claim["settings"].get("arguments", ())],
+    }

@@ -1,0 +1,130 @@
+"""Builds the PersistentVolumeClaims of OSDs and mons, with Rook's names and labels.
+
+Unlike in Rook, a claim has no owner. So Kubernetes does not delete its data with the CephCluster.
+
+Pure: nothing is read or written here.
+"""
+
+from __future__ import annotations
+
+import json
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
+        Cluster,
+    )
+
+    Object = dict[str, Any]
+
+KIND = "PersistentVolumeClaim"
+SET = "ceph.rook.io/DeviceSet"
+INDEX = "ceph.rook.io/setIndex"
+ID = "ceph.rook.io/DeviceSetPVCId"
+OF_OSD = "ceph.rook.io/pvc"
+"""This label of a Deployment or a Job names the data claim of its OSD."""
+
+FSID = f"{kubernetes_cluster.GROUP}/fsid"
+"""A claim gets this annotation when it is certain that it holds data of this cluster."""
+
+OSD = f"{kubernetes_cluster.GROUP}/osd"
+"""This annotation of a data claim describes its OSD, so a lost Deployment can be made again."""
+
+DATA, METADATA, WAL = "data", "metadata", "wal"
+_MON_SIZE = "10Gi"
+
+
+def claim_id(device_set: str, template: str, index: object) -> str:
+    return f"{device_set.replace('.', '-')}-{template.replace(' ', '-')}-{index}"
+
+
+def role_of(claim: Mapping[str, Any]) -> str:
+    """Return what the claim of a device set is for: data, metadata or wal."""
+    labels = claim["metadata"].get("labels") or {}
+    ids = {claim_id(labels.get(SET, ""), one, labels.get(INDEX)): one for one in (METADATA, WAL)}
+    return ids.get(labels.get(ID, ""), DATA)
+
+
+def for_osd(cluster: Cluster, device_set: str, index: int, template: Mapping[str, Any]) -> Object:
+    """Return a new claim of a device set. Kubernetes adds random letters to its name."""
+    given = template.get("metadata") or {}
+    name = claim_id(device_set, given.get("name") or DATA, index)
+    labels = {**(given.get("labels") or {}), SET: device_set, INDEX: str(index), ID: name}
+    metadata = {"generateName": name, "labels": labels, "annotations": given.get("annotations")}
+    return _claim(cluster, metadata, template["spec"])
+
+
+def for_mon(cluster: Cluster, mon: str, template: Mapping[str, Any]) -> Object:
+    given, spec = template.get("metadata") or {}, template.get("spec") or {}
+    own = kubernetes_cluster.labels(cluster, "mon", mon)
+    metadata = {
+        "name": kubernetes_cluster.deployment_name("mon", mon),
+        "labels": {**(given.get("labels") or {}), **own},
+        "annotations": given.get("annotations"),
+    }
+    amounts = spec.get("resources") or {}
+    size = (amounts.get("limits") or {}).get("storage") or _MON_SIZE
+    requests = {"storage": size, **(amounts.get("requests") or {})}
+    return _claim(cluster, metadata, {**spec, "resources": {**amounts, "requests": requests}})
+
+
+def _claim(cluster: Cluster, metadata: Object, spec: Mapping[str, Any]) -> Object:
+    return {
+        "apiVersion": "v1",
+        "kind": KIND,
+        "metadata": {**metadata, "namespace": cluster.namespace},
+        "spec": {**spec, "accessModes": spec.get("accessModes") or ["ReadWriteOnce"]},
+    }
+
+
+def with_size(live: Mapping[str, Any], size: str) -> Object:
+    amounts = live["spec"].get("resources") or {}
+    amounts = {**amounts, "requests": {**(amounts.get("requests") or {}), "storage": size}}
+    return {**live, "spec": {**live["spec"], "resources": amounts}}
+
+
+def with_note(live: Mapping[str, Any], fsid: str, osd: Mapping[str, Any] | None) -> Object:
+    """Return the claim with annotations that say what it holds, and without Rook's owner."""
+    metadata = live["metadata"]
+    notes = {FSID: fsid, **({OSD: json.dumps(osd, sort_keys=True)} if osd else {})}
+    owners = [one for one in metadata.get("ownerReferences") or () if one["kind"] != "CephCluster"]
+    changed: Object = {"annotations": {**(metadata.get("annotations") or {}), **notes}}
+    changed |= {"ownerReferences": owners} if metadata.get("ownerReferences") else {}
+    return {**live, "metadata": {**metadata, **changed}}
+
+
+def mounted_by(pod: Mapping[str, Any]) -> list[str]:
+    """Return the names of the claims in the spec of a pod."""
+    sources = (one.get("persistentVolumeClaim") for one in pod.get("volumes") or ())
+    return [str(one["claimName"]) for one in sources if one]
+
+
+def volume(claim: str, name: str = "") -> Object:
+    return {"name": name or claim, "persistentVolumeClaim": {"claimName": claim}}
+
+
+def devices(claims: Mapping[str, str]) -> list[Object]:
+    """Return the volumeDevices of a container. Each device is at `/NAME-OF-THE-CLAIM`."""
+    return [{"name": name, "devicePath": f"/{name}"} for _role, name in sorted(claims.items())]
+
+
+def mon_zones(cluster: Cluster) -> tuple[str, Object]:
+    """Return the label that names a node's zone, and the template of each zone that has one."""
+    section = cluster.section("mon", "stretchCluster") or cluster.section("mon")
+    zones = (
+        one for one in section.get("zones") or () if one.get("volumeClaimTemplate") is not None
+    )
+    label = section.get("failureDomainLabel") or "topology.kubernetes.io/zone"
+    return label, {one.get("name"): one["volumeClaimTemplate"] for one in zones}
+
+
+def are_wanted_for_mons(cluster: Cluster) -> bool:
+    return cluster.section("mon").get("volumeClaimTemplate") is not None or bool(
+        mon_zones(cluster)[1]
+    )

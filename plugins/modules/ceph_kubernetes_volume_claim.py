@@ -1,0 +1,184 @@
+"""Creates, enlarges and deletes the claims of OSDs and mons, and the Jobs that make OSDs."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_kubernetes_volume_claim
+short_description: Keep the PersistentVolumeClaims of OSDs and mons
+version_added: 0.2.0
+extends_documentation_fragment: [ceph_orchestrator.ceph.kubernetes, ceph_orchestrator.ceph.changing]
+description:
+  - Claims and Jobs get Rook's names and labels. The module does not wait for a Job.
+  - If Kubernetes refuses one order, the others are still carried out. Then the module fails.
+options:
+  fsid:
+    description: The cluster's fsid.
+    type: str
+    required: true
+  orders:
+    description:
+      - What to do. Each order has an C(action), and most have the C(name) of an object.
+      - V(prepare) creates the missing claims of one OSD and its Job. It has the OSD's C(index) in
+        its device set, C(templates) by role, and the settings of the C(job).
+      - V(note) writes the fsid and a description of the C(osd) into annotations of a claim.
+      - V(grow) requests a larger C(size) for a claim.
+      - V(delete) deletes a claim, but only if its annotation names this cluster.
+      - V(remove_job) deletes a Job.
+    type: list
+    elements: dict
+    required: true
+  program:
+    description: The source of the Python program that a Job runs.
+    type: str
+    default: ""
+attributes:
+  diff_mode:
+    description: The result names the objects.
+    support: none
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Enlarge the claim of a mon
+  ceph_orchestrator.ceph.ceph_kubernetes_volume_claim:
+    cluster: "{{ daemon_cluster }}"
+    fsid: 0a1b2c3d-1111-4222-8333-444455556666
+    orders: [{action: grow, name: rook-ceph-mon-a, size: 20Gi}]
+"""
+
+RETURN = r"""
+actions:
+  description: What was done, in order.
+  returned: always
+  type: list
+  elements: str
+  sample: [change PersistentVolumeClaim rook-ceph-mon-a]
+"""
+
+from typing import TYPE_CHECKING, Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    claim_job as kubernetes_claim_job,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    volume_claims as kubernetes_volume_claims,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping
+
+    Object = dict[str, Any]
+
+_KIND = kubernetes_volume_claims.KIND
+
+
+class Keeper:
+    """Carries out orders, and lists what it has changed."""
+
+    def __init__(self, parameters: Mapping[str, Any], *, check: bool) -> None:
+        self._cluster = kubernetes_cluster.parse(parameters["cluster"])
+        self._api = kubernetes_api.Api(self._cluster.namespace)
+        self._fsid, self._program, self._check = parameters["fsid"], parameters["program"], check
+        self.actions: list[str] = []
+
+    def prepare(self, order: Mapping[str, Any]) -> None:
+        name, index = order["job"]["device_set"], order["index"]
+        labels = {kubernetes_volume_claims.SET: name, kubernetes_volume_claims.INDEX: index}
+        found = self._api.list(_KIND, kubernetes_cluster.format_selector(labels))
+        live = {kubernetes_volume_claims.role_of(one): one for one in found}
+        claims = {
+            role: live.get(role)
+            or self._create(kubernetes_volume_claims.for_osd(self._cluster, name, index, template))
+            for role, template in order["templates"].items()
+        }
+        names = {role: one["metadata"]["name"] for role, one in claims.items()}
+        if not self._jobs(kubernetes_claim_job.name(names["data"])):
+            job, data = {**order["job"], "volumes": names}, claims["data"]
+            self._create(
+                kubernetes_claim_job.job(self._cluster, job, data, self._fsid, self._program)
+            )
+
+    def note(self, order: Mapping[str, Any]) -> None:
+        osd = order.get("osd")
+        self._change(order, lambda live: kubernetes_volume_claims.with_note(live, self._fsid, osd))
+
+    def grow(self, order: Mapping[str, Any]) -> None:
+        self._change(order, lambda live: kubernetes_volume_claims.with_size(live, order["size"]))
+
+    def delete(self, order: Mapping[str, Any]) -> None:
+        metadata = (self._api.get(_KIND, order["name"]) or {}).get("metadata") or {}
+        if (metadata.get("annotations") or {}).get(kubernetes_volume_claims.FSID) == self._fsid:
+            self._delete(_KIND, metadata)
+
+    def remove_job(self, order: Mapping[str, Any]) -> None:
+        for job in self._jobs(order["name"]):
+            self._delete("Job", job["metadata"])
+
+    def _jobs(self, name: str) -> list[Object]:
+        return self._api.list("Job", fields=f"metadata.name={name}")
+
+    def _create(self, body: Object) -> Object:
+        named = {"name": body["metadata"].get("generateName"), "uid": "", **body["metadata"]}
+        made = {**body, "metadata": named} if self._check else self._api.create(body)
+        self.actions.append(f"create {body['kind']} {made['metadata']['name']}")
+        return made
+
+    def _change(self, order: Mapping[str, Any], changed: Callable[[Object], Object]) -> None:
+        live = self._api.get(_KIND, order["name"])
+        if live and changed(live) != live:
+            if not self._check:
+                self._api.replace(changed(live))
+            self.actions.append(f"change {_KIND} {order['name']}")
+
+    def _delete(self, kind: str, metadata: Mapping[str, Any]) -> None:
+        if not self._check:
+            self._api.delete(kind, metadata["name"], metadata["uid"])
+        self.actions.append(f"delete {kind} {metadata['name']}")
+
+
+_ACTIONS = {
+    one.__name__: one
+    for one in (Keeper.prepare, Keeper.note, Keeper.grow, Keeper.delete, Keeper.remove_job)
+}
+
+
+def _refusal(keeper: Keeper, order: Mapping[str, Any]) -> str:
+    if order.get("action") not in _ACTIONS:
+        return f"the action of an order must be one of {', '.join(_ACTIONS)}"
+    try:
+        _ACTIONS[order["action"]](keeper, order)
+    except kubernetes_api.KubernetesError as error:
+        return str(error)
+    return ""
+
+
+def _reconcile(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
+    keeper = Keeper(parameters, check=check)
+    refusals = [why for order in parameters["orders"] if (why := _refusal(keeper, order))]
+    if refusals:
+        raise kubernetes_api.KubernetesError("; ".join(refusals))
+    return {"changed": bool(keeper.actions), "actions": keeper.actions}
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            "cluster": {"type": "dict", "required": True},
+            "fsid": {"type": "str", "required": True},
+            "orders": {"type": "list", "elements": "dict", "required": True},
+            "program": {"type": "str", "default": ""},
+        },
+        supports_check_mode=True,
+    )
+    kubernetes_api.run_and_exit(module, _reconcile)
+
+
+if __name__ == "__main__":
+    main()

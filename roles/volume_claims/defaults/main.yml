@@ -1,0 +1,3 @@
+---
+# What to do with claims and their Jobs, in this order.
+volume_claims_orders: []

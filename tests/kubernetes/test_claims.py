@@ -1,0 +1,175 @@
+"""Mons and OSDs on static local volumes, with the manifest of the guide.
+
+The tests follow each other. They replace the example's cluster, and make it again in the end.
+"""
+
+import json
+from collections.abc import Iterator
+from typing import Any
+
+import pytest
+import yaml
+
+from lab import proc
+from lab.kubernetes import demo, volumes
+from lab.kubernetes.cluster import Cluster
+from tests import guides
+from tests.kubernetes.deletion import CONFIRMED, apply, delete, gone, manifest, pods, until_gone
+from tests.kubernetes.site import MANIFESTS, Site, until
+
+pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
+
+(GUIDE,) = guides.manifests("claims.md")
+(SET,) = GUIDE["spec"]["storage"]["storageClassDeviceSets"]
+OSDS = "app=rook-ceph-osd"
+
+
+def destroy_cluster(site: Site) -> None:
+    if not gone(site):
+        site.patch(CONFIRMED)
+        delete(site)
+        until_gone(site)
+
+
+@pytest.fixture(scope="module")
+def nodes(site: Site) -> Iterator[Cluster]:
+    made = site.cluster
+    if made is None:
+        pytest.skip("it destroys the cluster, and needs the lab's volumes")
+    had_cluster = not gone(site)
+    destroy_cluster(site)
+    for node in made.nodes[:3]:
+        volumes.add_folder(made.lab, site.kubeconfig, node, "mon")
+        volumes.add_block(made.lab, site.kubeconfig, node, "osd-0")
+    example = yaml.safe_load(demo.EXAMPLE.read_text())["spec"]
+    small = {name: example[name] for name in ("cephConfig", "healthCheck")}
+    apply(site, manifest({**GUIDE["spec"], **small}))
+    yield made
+    destroy_cluster(site)
+    site.kubectl("delete", "persistentvolumeclaims", "--all")
+    volumes.remove_all(made.lab, site.kubeconfig, made.nodes)
+    if had_cluster:
+        demo.build(site.kubeconfig)
+        site.renew_toolbox()
+
+
+def template(name: str, storage_class: str, size: str = "10Gi") -> dict[str, Any]:
+    spec = {"volumeMode": "Block", "resources": {"requests": {"storage": size}}}
+    metadata = {"name": name, "annotations": {"crushDeviceClass": "nvme"}}
+    return {"metadata": metadata, "spec": {**spec, "storageClassName": storage_class}}
+
+
+def fast_set(size: str = "10Gi") -> dict[str, Any]:
+    beside = [template(name, "fast") for name in ("metadata", "wal")]
+    return {
+        "name": "fast",
+        "count": 1,
+        "portable": True,
+        "tuneFastDeviceClass": True,
+        "resources": {"requests": {"cpu": "10m"}},
+        "volumeClaimTemplates": [template("data", "fast", size), *beside],
+    }
+
+
+def set_sets(site: Site, *sets: dict[str, Any]) -> None:
+    site.patch({"storage": {"storageClassDeviceSets": list(sets)}})
+
+
+def claims(site: Site, selector: str) -> list[dict[str, Any]]:
+    found: list[dict[str, Any]] = site.get("pvc", "--selector", selector)["items"]
+    return found
+
+
+def test_three_mons_and_three_osds_run_on_claims(site: Site, nodes: Cluster) -> None:
+    site.healthy()
+    site.kubectl("apply", "--filename", str(MANIFESTS / "toolbox.yaml"))
+    site.renew_toolbox()
+
+    assert site.names("pvc", "app=rook-ceph-mon") == [f"rook-ceph-mon-{one}" for one in "abc"]
+    assert {one["status"]["phase"] for one in site.get("pvc")["items"]} == {"Bound"}
+    labels = [one["metadata"]["labels"] for one in site.get("deploy", "--selector", OSDS)["items"]]
+    used = sorted(one["ceph.rook.io/pvc"] for one in labels)
+    assert used == site.names("pvc", "ceph.rook.io/DeviceSet=set1")
+    assert sorted(one["topology-location-host"] for one in labels) == nodes.nodes[:3]
+    assert site.ceph("tell", "osd.0", "config", "get", "osd_delete_sleep") == {
+        "osd_delete_sleep": "2.000000"
+    }
+    assert site.names("jobs") == []
+
+
+def test_a_portable_osd_gets_its_database_and_log_and_a_used_volume_is_refused(
+    site: Site, nodes: Cluster
+) -> None:
+    before, node = pods(site), nodes.nodes[1]
+    for name in ("one", "two", "three"):
+        volumes.add_block(nodes.lab, site.kubeconfig, node, name, "fast")
+    file = volumes.add_block(nodes.lab, site.kubeconfig, node, "used", "used")
+    proc.run(["mkswap", str(file)])
+    with file.open("rb") as content:
+        head = content.read(1 << 20)
+    used = {"name": "used", "count": 1, "volumeClaimTemplates": [template("data", "used")]}
+
+    set_sets(site, SET, fast_set(), used)
+
+    until(lambda: site.ceph("osd", "stat")["num_up_osds"] == 4, 300, "the new OSD is up")
+    until(lambda: "the data volume holds swap" in str(site.status()), 120, "the status says why")
+    with file.open("rb") as content:
+        assert content.read(1 << 20) == head
+    about = site.ceph("osd", "metadata", "3")
+    assert (about["bluefs_dedicated_db"], about["bluefs_dedicated_wal"]) == ("1", "1")
+    (data,) = site.names("pvc", "ceph.rook.io/DeviceSetPVCId=fast-data-0")
+    assert site.ceph("osd", "find", "3")["crush_location"]["host"] == data
+    assert site.ceph("osd", "crush", "class", "ls-osd", "nvme") == [3]
+    assert "nodeSelector" not in site.get("deployment/rook-ceph-osd-3")["spec"]["template"]["spec"]
+    assert site.ceph("osd", "stat")["num_osds"] == 4
+    assert before.items() <= pods(site).items()
+
+
+def test_a_claim_grows_and_no_claim_goes_with_a_lower_count(site: Site, nodes: Cluster) -> None:
+    before, others = site.names("pvc"), pods(site, "ceph.rook.io/DeviceSet=set1")
+    selector, size = "ceph.rook.io/DeviceSetPVCId=fast-data-0", {"storage": "20Gi"}
+
+    set_sets(site, {**SET, "count": 1}, fast_set("20Gi"))
+
+    def is_requested() -> bool:
+        return bool(claims(site, selector)[0]["spec"]["resources"]["requests"] == size)
+
+    until(is_requested, 120, "the claim asks for more")
+    (claim,) = claims(site, selector)
+    volumes.grow(nodes.lab, claim["spec"]["volumeName"], size["storage"])
+    grown = ("--subresource=status", "--patch", json.dumps({"status": {"capacity": size}}))
+    site.kubectl("patch", "pvc", claim["metadata"]["name"], *grown)
+    site.kubectl("annotate", "cephcluster", "rook-ceph", "a-look=please")
+
+    def gibibytes() -> float:
+        found = {one["id"]: one for one in site.ceph("osd", "tree")["nodes"]}
+        return float(found[3]["crush_weight"] * 1024)
+
+    until(lambda: gibibytes() > 25, 300, "the weight counts 20 GiB of data and 10 of database")
+    site.healthy()
+    assert site.names("pvc") == before
+    assert pods(site, "ceph.rook.io/DeviceSet=set1") == others
+
+
+@pytest.mark.usefixtures("nodes")
+def test_a_lost_deployment_is_made_again_from_its_claim(site: Site) -> None:
+    def boot() -> int:
+        osd = site.ceph("osd", "dump")["osds"][0]
+        return int(osd["up_from"] if osd["up"] else 0)
+
+    before, place = boot(), site.ceph("osd", "find", "0")["crush_location"]
+
+    site.kubectl("delete", "deployment", "rook-ceph-osd-0")
+
+    until(lambda: boot() > before, 180, "osd.0 is up again")
+    assert site.ceph("osd", "find", "0")["crush_location"] == place
+
+
+@pytest.mark.usefixtures("nodes")
+def test_a_confirmed_deletion_takes_only_claims_with_data_of_the_cluster(site: Site) -> None:
+    refused = site.names("pvc", "ceph.rook.io/DeviceSet=used")
+
+    destroy_cluster(site)
+
+    until(lambda: site.names("pvc") == refused, 90, "the other claims are gone")
+    assert len(refused) == 1

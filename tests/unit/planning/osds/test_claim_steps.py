@@ -1,0 +1,189 @@
+"""The plan for device sets: claims, Jobs, Deployments, restarts, and what is never done."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator import planning
+from orchestrator.model.facts import DaemonType, Osd, StopAnswer
+from orchestrator.model.plan import ClaimStep
+from orchestrator.model.retirement import OsdGoal
+from orchestrator.model.volume_claims import ClaimedOsd, ClaimJob, JobState, VolumeClaim
+from orchestrator.planning.osds import osds
+from orchestrator.planning.retirement import osd_requests
+from orchestrator.planning.retirement.proposal import RefusedError
+from tests.fakes import facts
+
+NAME, UUID, ZONE = "set1-data-0abcde", facts.uuid(3), "topology.kubernetes.io/zone"
+BLANK = VolumeClaim(
+    name=NAME, uid=UUID, device_set="set1", requested=10 * facts.GIB, capacity=10 * facts.GIB
+)
+OSD = ClaimedOsd(
+    id=3, uuid=UUID, node="store-b", location="root=default host=store-b", volumes={"data": NAME}
+)
+USED = replace(BLANK, fsid=facts.OURS, osd=OSD)
+DONE = ClaimJob(
+    name="job", state=JobState.DONE, node="store-b", volumes=OSD.volumes, osd_id=3, osd_uuid=UUID
+)
+
+
+def storage(size="10Gi", **more):
+    spec = {"volumeMode": "Block", "resources": {"requests": {"storage": size}}}
+    one = {"name": "set1", "count": 1, "volumeClaimTemplates": [{"spec": spec}], **more}
+    return {"storageClassDeviceSets": [one]}
+
+
+def cluster(*claims, known=True, **view):
+    """Three nodes with osd.0 to osd.2 on disks. Ceph also has osd.3 if it is `known`."""
+    found = facts.healthy()
+    hosts = [replace(one, pods=True, labels={ZONE: "z1"}) for one in found.hosts.values()]
+    view.setdefault("crush_hosts", {one.name: {"root": "default", "zone": "z1"} for one in hosts})
+    hosts[0] = replace(hosts[0], claims=claims)
+    more = (Osd(id=3, uuid=UUID, up=True, in_=True),) if known else ()
+    return facts.changed(found, *hosts, cluster=facts.view(osds=facts.view().osds + more, **view))
+
+
+def planned(found, wanted):
+    return osds.plan_osds(facts.context(found, storage=wanted))
+
+
+def lines(found, wanted):
+    part = planned(found, wanted)
+    return [f"{x.action} {x.subject}" for step in (*part.claims, *part.steps) for x in step.changes]
+
+
+def notices(part):
+    return [one.code for one in part.notices if one.code.startswith("Claim")]
+
+
+def running(claim=USED, **view):
+    """The cluster after the Deployment of osd.3 was made for `storage()`."""
+    (made,) = planned(cluster(USED), storage()).steps[0].hosts[0].claimed
+    osd = replace(OSD, settings=made["claim"]["settings"])
+    found = cluster(replace(claim, osd=osd), **view)
+    daemon = facts.daemon(DaemonType.OSD, "3", osd_uuid=UUID, record=made["record"], claim=NAME)
+    host = found.hosts["store-b"]
+    return facts.changed(found, replace(host, daemons=(*host.daemons, daemon)))
+
+
+def test_missing_osds_get_the_indexes_after_the_highest():
+    assert lines(running(replace(USED, index=4)), storage(count=2)) == [
+        "create data claim of set1/5",
+        "prepare osd on set1/5",
+    ]
+
+
+def test_unknown_claims_are_not_missing_claims():
+    found = cluster()
+    found = facts.changed(found, replace(found.hosts["store-a"], claims=None))
+    assert lines(found, storage()) == []
+
+
+def test_a_finished_job_gives_a_note_and_a_deployment_on_its_node():
+    found = cluster(replace(BLANK, job=DONE))
+
+    assert lines(found, storage()) == [f"update claim {NAME}", "remove Job job", "activate osd.3"]
+    (host,) = planned(found, storage()).steps[0].hosts
+    assert host.host == "store-b"
+    assert host.claimed[0]["claim"]["location"] == "root=default host=store-b zone=z1"
+
+
+def test_a_portable_osd_has_its_own_bucket_and_stays_in_its_zone():
+    (step,) = planned(cluster(replace(BLANK, job=DONE)), storage(portable=True)).steps
+
+    claim = step.hosts[0].claimed[0]["claim"]
+    assert claim["location"] == f"root=default host={NAME} zone=z1"
+    (required,) = claim["scheduling"]["affinity"]["nodeAffinity"].values()
+    term = {"matchExpressions": [{"key": ZONE, "operator": "In", "values": ["z1"]}]}
+    assert required == {"nodeSelectorTerms": [term]}
+
+
+def test_a_running_osd_needs_nothing():
+    part = planned(running(), storage())
+    assert (part.claims, part.steps, part.blocked, notices(part)) == ((), (), (), [])
+
+
+def test_a_set_that_leaves_the_manifest_changes_nothing():
+    part = planned(running(), {})
+    assert (part.claims, part.steps, part.restarts.waiting) == ((), (), ())
+    assert notices(part) == ["ClaimDiffers"]
+
+
+def test_a_changed_set_restarts_its_osd_only_if_ceph_allows_it():
+    tuned = storage(tuneDeviceClass=True)
+    assert lines(running(), tuned) == []
+
+    (step,) = planned(running(ok_to_stop=(StopAnswer(osd=3, ok=True),)), tuned).steps
+    assert (step.need_consent, step.hosts[0].restarts) == (True, (3,))
+    assert "--osd-delete-sleep=2" in step.hosts[0].claimed[0]["claim"]["settings"]["arguments"]
+
+
+def test_an_osd_whose_claim_is_deleted_does_not_restart():
+    part = planned(running(replace(USED, deleting=True)), storage(tuneDeviceClass=True))
+    assert part.restarts.waiting == ()
+    assert notices(part) == ["ClaimDeleted"]
+
+
+def test_an_osd_restarts_when_its_volume_has_grown_and_not_before():
+    larger = storage("20Gi")
+    assert lines(running(), larger) == [f"set size of claim {NAME}"]
+
+    asked = replace(USED, requested=20 * facts.GIB)
+    assert planned(running(asked), larger).restarts.waiting == ()
+    grown = replace(asked, capacity=20 * facts.GIB)
+    assert planned(running(grown), larger).restarts.waiting == (3,)
+
+
+def test_the_claim_of_a_purged_osd_stays_unused():
+    found = cluster(USED, known=False)
+    assert lines(found, storage()) == []
+    assert notices(planned(found, storage())) == ["ClaimUnused"]
+
+
+@pytest.mark.parametrize(
+    ("claim", "code"),
+    [
+        (replace(USED, fsid=facts.OTHER), "ClaimNotBlank"),
+        (replace(USED, osd=replace(OSD, plain=False)), "NotBuiltYet"),
+    ],
+)
+def test_claims_of_others_and_encrypted_osds_are_not_touched(claim, code):
+    assert lines(cluster(claim), storage()) == []
+    assert [one.code for one in planned(cluster(claim), storage()).blocked] == [code]
+
+
+def test_a_node_that_sees_the_volume_does_not_take_the_osd_as_its_own():
+    found = running()
+    host = found.hosts["store-c"]
+    found = facts.changed(found, replace(host, devices=(*host.devices, facts.osd_disk("sdc", 3))))
+
+    part = planned(found, {**storage(), "useAllNodes": True, "useAllDevices": True})
+    assert (part.steps, part.blocked) == ((), ())
+
+
+@pytest.mark.parametrize(
+    ("policy", "deleted"), [({}, []), ({"confirmation": "yes-really-destroy-data"}, [NAME])]
+)
+def test_a_deletion_takes_only_our_claims_and_only_if_confirmed(policy, deleted):
+    others = replace(BLANK, name="blank", index=1), replace(USED, name="old", fsid=facts.OTHER)
+    plan = planning.plan(facts.spec(cleanupPolicy=policy), cluster(USED, *others), deleting=True)
+
+    steps = [one for one in plan.steps if isinstance(one, ClaimStep)]
+    orders = [x for one in steps for x in one.roles["volume_claims"]["volume_claims_orders"]]
+    assert orders == [{"action": "delete", "name": name} for name in deleted]
+
+
+@pytest.mark.parametrize(("goal", "zap"), [(OsdGoal.REPLACE, False), (OsdGoal.REMOVE, True)])
+def test_an_osd_on_a_claim_is_not_replaced_or_wiped(goal, zap):
+    with pytest.raises(RefusedError, match=f"osd.3 is on the claim {NAME}"):
+        osd_requests.retire(running(intents={}), [3], goal, zap=zap)
+
+
+def test_new_mons_prefer_nodes_with_a_free_volume():
+    nodes = [facts.host(f"node-{one}", pods=True, mon_services=True) for one in "abc"]
+    found = facts.changed(facts.empty(), *nodes, replace(nodes[2], free_volumes=("local",)))
+    mon = {"count": 1, "volumeClaimTemplate": {"spec": {"storageClassName": "local"}}}
+
+    change = planning.plan(facts.spec(mon=mon), found).changes[0]
+    assert (change.subject, change.host) == ("mon.a", "node-c")
+    assert change.reason.endswith("on a claim for a volume from the storage class local")

@@ -1,0 +1,70 @@
+"""What the Job for an OSD on claims takes as blank. Files stand for the volumes."""
+
+import importlib.util
+import subprocess
+
+import pytest
+
+from tests.contract.paths import ROOT
+from tests.fakes.facts import OTHER, OURS, uuid
+
+_SPEC = importlib.util.spec_from_file_location(
+    "ceph_osd_on_claims", ROOT / "roles/volume_claims/files/ceph_osd_on_claims.py"
+)
+program = importlib.util.module_from_spec(_SPEC)
+_SPEC.loader.exec_module(program)
+
+GIB = 1 << 30
+
+
+def label(number, fsid=""):
+    start = f"bluestore block device\n{uuid(number)}\n"
+    rest = f"ceph_fsid$\0\0\0{fsid}ready\5\0\0\0readywhoami\1\0\0\0{number}" if fsid else ""
+    return (start + rest).encode()
+
+
+def volume(path, content):
+    with path.open("wb") as file:
+        file.truncate(2 * GIB)
+        for position, data in content.items():
+            file.seek(position)
+            file.write(data)
+    return str(path)
+
+
+@pytest.mark.parametrize(
+    ("content", "held"),
+    [
+        ({}, ""),
+        ({0: label(1), 8192: b"half done"}, ""),
+        ({3 << 20: b"x"}, "data of no known kind"),
+        ({0: label(2)}, f"a part of the OSD {uuid(2)}"),
+        ({GIB: label(2)}, f"a part of the OSD {uuid(2)}"),
+    ],
+)
+def test_only_zeros_and_our_own_attempt_are_blank(tmp_path, content, held):
+    assert program.content(volume(tmp_path / "data", content), uuid(1)) == held
+
+
+def test_a_used_log_volume_stops_the_whole_osd(tmp_path):
+    volumes = {role: volume(tmp_path / role, {}) for role in ("data", "wal")}
+    subprocess.run(["mkswap", "--quiet", volumes["wal"]], check=True, capture_output=True)
+
+    with pytest.raises(program.RefusedError, match="the wal volume holds swap"):
+        program.prepare(volumes, OURS, uuid(1), "")
+
+
+def test_a_finished_osd_is_reported_if_it_is_ours_and_refused_otherwise(tmp_path):
+    volumes = {"data": volume(tmp_path / "data", {0: label(2, OURS)})}
+
+    assert program.prepare(volumes, OURS, uuid(1), "") == {"id": 2, "uuid": uuid(2)}
+    with pytest.raises(program.RefusedError, match=f"of the cluster {OURS}"):
+        program.prepare(volumes, OTHER, uuid(1), "")
+
+
+def test_an_attempt_is_cleared_with_the_copies_of_its_label(tmp_path):
+    path = volume(tmp_path / "data", {0: label(1), 8192: b"half done", GIB: label(1)})
+
+    program.clear_attempt(path)
+
+    assert program.content(path, uuid(2)) == ""
