@@ -91,9 +91,8 @@ def test_three_mons_and_three_osds_run_on_claims(site: Site, nodes: Cluster) -> 
     used = sorted(one["ceph.rook.io/pvc"] for one in labels)
     assert used == site.names("pvc", "ceph.rook.io/DeviceSet=set1")
     assert sorted(one["topology-location-host"] for one in labels) == nodes.nodes[:3]
-    assert site.ceph("tell", "osd.0", "config", "get", "osd_delete_sleep") == {
-        "osd_delete_sleep": "2.000000"
-    }
+    pod = site.get("deployment/rook-ceph-osd-0")["spec"]["template"]["spec"]
+    assert "--osd-delete-sleep=2" in pod["containers"][0]["args"]
     assert site.names("jobs") == []
 
 

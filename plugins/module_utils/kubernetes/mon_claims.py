@@ -57,6 +57,8 @@ def _template_for_new_mon(api: Api, cluster: Cluster, mon: str, node: str) -> Ob
         return None
     label, templates = kubernetes_volume_claims.mon_zones(cluster)
     nodes = api.node_labels().values() if templates else ()
-    zone = next((one.get(label) for one in nodes if one.get(cluster.hostname_label) == node), "")
+    zone = next(
+        (one.get(label, "") for one in nodes if one.get(cluster.hostname_label) == node), ""
+    )
     found: Object | None = templates.get(zone, cluster.section("mon").get("volumeClaimTemplate"))
     return found
