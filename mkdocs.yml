@@ -58,6 +58,7 @@ nav:
       - Hosts and placement: placement.md
       - Networks: networks.md
       - Zones and stretch clusters: stretch.md
+      - Mons and OSDs on volume claims: claims.md
       - Disks: storage.md
       - Upgrades: upgrades.md
       - Filesystems: filesystems.md

@@ -26,6 +26,7 @@ from orchestrator.model.outcome import Outcome
 from orchestrator.model.plan import (
     AbsentStep,
     AdoptionStep,
+    ClaimStep,
     CleanupStep,
     ConfigStep,
     CreationStep,
@@ -76,6 +77,7 @@ MESSAGES: Mapping[type[Step], str] = {
     WipeStep: "Wiping the devices of destroyed OSDs",
     HostStep: "Configuring the services of the hosts",
     CleanupStep: "Deleting the CephCluster",
+    ClaimStep: "Configuring the volume claims",
     ObjectStep: "Configuring pools and other objects",
 }
 """The status message for each type of step. Rook's wording is used where Rook has a message."""

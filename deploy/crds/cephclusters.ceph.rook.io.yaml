@@ -919,7 +919,7 @@ spec:
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                                 description: A PersistentVolumeClaim for the data of each mon in this
-                                  zone. This release does not act on it.
+                                  zone.
                           nullable: true
                           description: Exactly three zones, of which one is the arbiter.
                       nullable: true
@@ -1057,7 +1057,6 @@ spec:
                       x-kubernetes-preserve-unknown-fields: true
                       nullable: true
                       description: A PersistentVolumeClaim for the data of each mon, in place of `dataDirHostPath`.
-                        This release does not act on it.
                     zones:
                       type: array
                       items:
@@ -1204,7 +1203,6 @@ spec:
                             x-kubernetes-preserve-unknown-fields: true
                             nullable: true
                             description: A PersistentVolumeClaim for the data of each mon in this zone.
-                              This release does not act on it.
                       nullable: true
                       description: The zones over which the mons are spread. There must not be more zones
                         than mons.
@@ -2560,7 +2558,7 @@ spec:
                           count:
                             type: integer
                             minimum: 1
-                            description: The number of OSDs in the set. This release does not act on it.
+                            description: The number of OSDs in the set.
                           encrypted:
                             type: boolean
                             nullable: true
@@ -2568,7 +2566,7 @@ spec:
                               on it.
                           name:
                             type: string
-                            description: The name of the set. This release does not act on it.
+                            description: The name of the set.
                           placement:
                             type: object
                             properties:
@@ -3099,13 +3097,11 @@ spec:
                                 nullable: true
                             x-kubernetes-preserve-unknown-fields: true
                             nullable: true
-                            description: Where the OSDs of the set may run. This release does not act
-                              on it.
+                            description: Where the OSDs of the set may run.
                           portable:
                             type: boolean
                             nullable: true
-                            description: Whether an OSD may move to another node with its volume. This
-                              release does not act on it.
+                            description: Whether an OSD may move to another node with its volume.
                           preparePlacement:
                             type: object
                             properties:
@@ -3636,8 +3632,7 @@ spec:
                                 nullable: true
                             x-kubernetes-preserve-unknown-fields: true
                             nullable: true
-                            description: Where the Jobs that prepare the OSDs may run. This release does
-                              not act on it.
+                            description: Where the Jobs that prepare the OSDs may run.
                           resources:
                             type: object
                             properties:
@@ -3674,23 +3669,19 @@ spec:
                                 nullable: true
                             x-kubernetes-preserve-unknown-fields: true
                             nullable: true
-                            description: Requests and limits for the OSDs of the set. This release does
-                              not act on it.
+                            description: Requests and limits for the OSDs of the set.
                           schedulerName:
                             type: string
                             nullable: true
-                            description: The scheduler for the pods of the set. This release does not
-                              act on it.
+                            description: The scheduler for the pods of the set.
                           tuneDeviceClass:
                             type: boolean
                             nullable: true
-                            description: Asks to tune the OSDs for slow volumes. This release does not
-                              act on it.
+                            description: Asks to tune the OSDs for slow volumes.
                           tuneFastDeviceClass:
                             type: boolean
                             nullable: true
-                            description: Asks to tune the OSDs for fast volumes. This release does not
-                              act on it.
+                            description: Asks to tune the OSDs for fast volumes.
                           volumeClaimTemplates:
                             type: array
                             items:
@@ -3823,11 +3814,9 @@ spec:
                                       type: string
                                       nullable: true
                                   nullable: true
-                            description: The claims of each OSD, named `data`, `metadata` or `wal`. This
-                              release does not act on it.
+                            description: The claims of each OSD, named `data`, `metadata` or `wal`.
                       nullable: true
-                      description: Groups of OSDs on PersistentVolumeClaims. This release does not act
-                        on it.
+                      description: Groups of OSDs on PersistentVolumeClaims.
                     store:
                       type: object
                       properties:

@@ -96,6 +96,7 @@ def _osds(host: OsdHost) -> dict[str, Any]:
         "osd_crush_location": host.crush_location,
         **({"osd_first_place": host.first_place} if host.first_place else {}),
         "osd_record": host.record,
+        **({"osd_claimed": list(host.claimed)} if host.claimed else {}),
         **({"osd_ignored_uuids": list(host.ignored)} if host.ignored else {}),
         **({"osd_restarts": list(host.restarts)} if host.restarts else {}),
         **({"osd_restart_on": host.restart_on} if host.restart_on else {}),

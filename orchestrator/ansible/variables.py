@@ -18,6 +18,7 @@ from orchestrator.model.packages import Order
 from orchestrator.model.plan import (
     AbsentStep,
     AdoptionStep,
+    ClaimStep,
     CleanupStep,
     ConfigStep,
     CreationStep,
@@ -154,6 +155,7 @@ PLAYBOOKS: Mapping[type[Step], str] = {
     HostStep: "hosts.yml",
     CleanupStep: "cleanup.yml",
     ObjectStep: "objects.yml",
+    ClaimStep: "objects.yml",
 }
 
 

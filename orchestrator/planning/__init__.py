@@ -253,6 +253,7 @@ def _add_remaining_steps(mon_plan: Plan, context: Context, facts: Facts) -> Plan
         *moved_options.steps(context),
         *unfinished_creation.steps(context),
         *mgr_steps,
+        *disks.claims,
         *disks.steps,
         *osd_moves.steps(later),
         *osd_removal.steps(later),

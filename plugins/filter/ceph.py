@@ -299,7 +299,7 @@ def with_addrs(mons: Iterable[Mapping[str, Any]]) -> list[dict[str, Any]]:
     return [{**mon, "addrs": _addresses(mon)} for mon in mons]
 
 
-_OWN = ("resources", "environment", "settings", "object")
+_OWN = ("claim", "resources", "environment", "settings", "object")
 
 
 def _daemon_overrides(instance: Mapping[str, Any]) -> dict[str, Any]:

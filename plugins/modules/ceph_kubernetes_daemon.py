@@ -32,6 +32,8 @@ options:
         The C(about) of an OSD tells its C(uuid), C(path) and C(device_class), and as
         M(ceph_orchestrator.ceph.ceph_osd) gives them its C(mode), C(metadata_device),
         C(wal_device), C(encrypted) and C(device_type), by which Rook can go on with it.
+      - An OSD on PersistentVolumeClaims has a C(claim), as the role C(osd) documents it. A new mon
+        gets a claim if the CephCluster has a C(volumeClaimTemplate) for it.
       - A daemon of an object such as a CephFilesystem has an C(object), with its C(kind), C(name)
         and C(uid), and C(settings) for the pods as in its manifest. C(staying) says how many of the
         object's daemons must run while nodes are drained. Kubernetes chooses the nodes of such
@@ -125,6 +127,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
     maintenance as kubernetes_maintenance,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    mon_claims as kubernetes_mon_claims,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     pod as kubernetes_pod,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
@@ -196,7 +201,7 @@ class Keeper:
         return kubernetes_pod.conf_map_name(self._node, there)
 
     def present(self, descriptions: Sequence[Mapping[str, Any]]) -> None:
-        daemons = [self._with_certificate_type(one) for one in descriptions]
+        daemons = [self._with_store(self._with_certificate_type(one)) for one in descriptions]
         kinds = {str(one["type"]) for one in daemons}
         version = self._api.newest(kubernetes_cluster.BUDGET)
         for body in kubernetes_desired.shared_objects(self._cluster, kinds, version):
@@ -219,6 +224,17 @@ class Keeper:
         if not self._check:
             kubernetes_api.wait_until(self._can_stop_waiting, self._wait)
             self._raise_if_mon_refused()
+
+    def _with_store(self, daemon: Mapping[str, Any]) -> Mapping[str, Any]:
+        """Return the daemon's description. For a mon on a claim, add the claim, and create it."""
+        if daemon["type"] != "mon":
+            return daemon
+        told, claim = kubernetes_mon_claims.with_store(self._api, self._cluster, daemon, self._node)
+        if claim:
+            self.run.actions.append(f"create {claim['kind']} {claim['metadata']['name']}")
+        if claim and not self._check:
+            self._api.create(claim)
+        return told
 
     def _with_certificate_type(self, daemon: Mapping[str, Any]) -> Mapping[str, Any]:
         """Return the daemon's description. For RGW with TLS, add the format of its TLS Secret."""

@@ -149,14 +149,14 @@ class Disks:
         This includes leftovers from an operator that was killed.
         """
         api = self._api()
-        for job in api.jobs(self._selector):
+        for job in filter(_is_of_node, api.jobs(self._selector)):
             api.delete_job(job["metadata"]["name"])
         for pod in self._pods():
             api.delete_pod(pod["metadata"]["name"])
         self._stayed = {}
 
     def _pods(self) -> list[dict[str, Any]]:
-        return self._api().pods(self._selector)
+        return list(filter(_is_of_node, self._api().pods(self._selector)))
 
     @property
     def _selector(self) -> str:
@@ -262,6 +262,11 @@ class Disks:
 
 
 _APP = "ceph-orchestrator-devices"
+
+
+def _is_of_node(raw: Raw) -> bool:
+    """Jobs for claims have the same label `app`, but they work alone and end by themselves."""
+    return "ceph.rook.io/pvc" not in (raw["metadata"].get("labels") or {})
 
 
 def _node_name(raw: Raw) -> str:

@@ -147,7 +147,8 @@ class ClusterRunner:
         """Run the playbook of one step. If it needs disks, its tasks run in the pods of Jobs."""
         purpose = NEED_DISKS.get(variables.playbook)
         soon = self._soon if variables.playbook == FORM and not check else []
-        needed = variables.targets if purpose else ()
+        on_claims = any("osd_claimed" in one for one in variables.hosts.values())
+        needed = variables.targets if purpose and not on_claims else ()
         try:
             with self._disks.reached(needed, purpose or jobs.PREPARE) as pods:
                 lost = [name for name in needed if name not in pods]

@@ -24,7 +24,7 @@ from orchestrator.model.plan import (
 )
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.lifecycle import DESTROY
-from orchestrator.planning.deletion import cluster_parts, volumes
+from orchestrator.planning.deletion import claims, cluster_parts, volumes
 from orchestrator.planning.deletion.cluster_parts import ClusterParts
 from orchestrator.planning.identity.identity import fsid_conflict
 from orchestrator.planning.osds import osd_reasons
@@ -61,6 +61,7 @@ def plan(spec: CephClusterSpec, facts: Facts) -> Plan:
         *_stop_steps(found, fsid, tuple(kind for kind in DaemonType if kind is not DaemonType.MON)),
         *_stop_steps(found, fsid, (DaemonType.MON,)),
         *_cleanup_steps(found, fsid, destroy),
+        *claims.steps(facts, fsid, destroy=destroy is not None),
     )
     return Plan(
         steps=steps, blocked=silent, notices=tuple(_foreign_daemon_notices(facts)), fsid=fsid

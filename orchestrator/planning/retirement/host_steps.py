@@ -67,6 +67,8 @@ def _is_dead(uuid: str, host: Host | None) -> bool:
     """
     if host is None or not host.reachable:
         return False
+    if any(one.osd_uuid == uuid and one.claim for one in host.daemons):
+        return False
     failed = any(one.osd_uuid == uuid and one.active == "failed" for one in host.daemons)
     return failed or not retired_disks.data_devices(host, uuid)
 

@@ -40,7 +40,7 @@ def _annotations(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) ->
         osd, request = known.get(daemon.osd_uuid), stored.get(daemon.osd_uuid)
         if osd is None or daemon.left_alone:
             continue
-        asked = daemon.replace_request == _confirmation(daemon)
+        asked = daemon.replace_request == _confirmation(daemon) and not daemon.claim
         replacing = request is not None and request.goal is OsdGoal.REPLACE
         if asked and not (request and request.destroys):
             request = request or osd_requests.new_request(facts, cluster, osd)
@@ -97,7 +97,13 @@ def _confirmation(daemon: Daemon) -> str:
 
 def notices(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) -> Iterator[Reason]:
     for host, daemon in retiring_osd.osd_units(facts):
-        if daemon.replace_request and daemon.replace_request != _confirmation(daemon):
+        if daemon.replace_request and daemon.claim:
+            text = (
+                f"{daemon.name} is not replaced, because it is on a claim; use `orchestrator osd "
+                f"remove {daemon.id}`, and then delete the claim {daemon.claim}"
+            )
+            yield Reason(code="ReplacementNotConfirmed", host=host.name, message=text)
+        elif daemon.replace_request and daemon.replace_request != _confirmation(daemon):
             text = (
                 f"{daemon.name} is not replaced: the annotation {ANNOTATION} of its Deployment is "
                 f"{daemon.replace_request!r}, and must be {_confirmation(daemon)}"

@@ -33,12 +33,26 @@ def retire(
     cluster = require_cluster(facts)
     found = [_find(facts, cluster, osd, goal) for osd in ids]
     requests = [_changed(one.request, goal, zap=zap, force=force) for one in found]
+    for one in found if zap or goal is OsdGoal.REPLACE else ():
+        _refuse_on_claim(facts, one.request)
     if not force and any(one.old for one in found):
         _require_room(cluster, [one.request.id for one in found if one.old], goal)
     described = (_lines(new, one) for new, one in zip(requests, found, strict=True))
     return Proposal(
         lines=tuple(line for lines in described for line in lines), stored=tuple(requests)
     )
+
+
+def claim_of(facts: Facts, uuid: str) -> str:
+    return next((one.name for one in facts.claims or () if one.osd and one.osd.uuid == uuid), "")
+
+
+def _refuse_on_claim(facts: Facts, request: OsdRequest) -> None:
+    if claim := claim_of(facts, request.uuid):
+        raise RefusedError(
+            f"{request.name} is on the claim {claim}, which cannot be wiped or replaced here; use "
+            f"`orchestrator osd remove {request.id}`, and then delete the claim"
+        )
 
 
 def _find(facts: Facts, cluster: Cluster, osd: OsdId, goal: OsdGoal) -> RetiringOsd:
