@@ -34,7 +34,10 @@ def blocking_reasons(context: Context, groups: Sequence[Group]) -> Iterator[Reas
 def _job_reason(group: Group, job: ClaimJob) -> Reason:
     start = f"no OSD is made on the claim {group.names}"
     if job.state is JobState.REFUSED:
-        text = f"{start}: {job.message}. Nothing was written. Clear the volume, or delete the claim"
+        text = (
+            f"{start}: {job.message}. Nothing was written. Clear the volume if its data is of no "
+            "use. Deleting the claim may destroy that data"
+        )
         return Reason(code="ClaimNotBlank", message=text)
     if job.state is JobState.FAILED:
         text = f"{start}: the Job {job.name} failed: {job.message}. Delete it to try again now"
