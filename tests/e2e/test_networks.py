@@ -75,7 +75,7 @@ def copied_bytes(site: Site) -> int:
     count = "cat /sys/class/net/eth1/statistics/rx_bytes"
     before = sum(int(site.ssh(host, count)) for host in HOSTS)
     site.ssh(
-        "ceph-2",
+        "ceph-1",
         f"""set -e; head --bytes {WRITTEN} /dev/urandom > /tmp/data
         timeout 200 rados --pool images put data /tmp/data
         timeout 200 rados --pool images get data - | cmp - /tmp/data""",
