@@ -1,6 +1,7 @@
 """Translates `spec.network` into options of Ceph.
 
-These are exactly the options that Rook sets. If a field is turned off again, its options are unset.
+These are the options that Rook sets, and one for mgrs with `dualStack`. If a field is turned off
+again, its options are unset.
 """
 
 from collections.abc import Iterable, Mapping
@@ -18,7 +19,8 @@ def settings(spec: CephClusterSpec, mons: Iterable[PlacedMon]) -> Mapping[tuple[
 
     If the manifest does not choose between IPv4 and IPv6, the addresses of the mons decide.
     """
-    return {
+    mons = tuple(mons)
+    return _mgr_family(spec, mons) | {
         (GLOBAL, name): value
         for name, value in {
             **range_options(spec),
@@ -26,6 +28,17 @@ def settings(spec: CephClusterSpec, mons: Iterable[PlacedMon]) -> Mapping[tuple[
             **_connections(spec),
         }.items()
     }
+
+
+def _mgr_family(spec: CephClusterSpec, mons: Iterable[PlacedMon]) -> dict[tuple[str, str], str]:
+    """Keeps mgrs on IPv4 if the mons are there.
+
+    A mgr learns its own address from a mon, and only in that family. It would publish `[::]` as its
+    first address, and no OSD could report to it.
+    """
+    families = {addresses.family_of(mon.address) for mon in mons}
+    only_ipv4 = spec.network.dual_stack and families == {"IPv4"}
+    return {("mgr", "ms_bind_ipv6"): "false"} if only_ipv4 else {}
 
 
 def requires_msgr2(spec: CephClusterSpec) -> bool:

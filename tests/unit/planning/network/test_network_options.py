@@ -1,4 +1,4 @@
-"""`spec.network` as options of Ceph: exactly those that Rook sets."""
+"""`spec.network` as options of Ceph: those that Rook sets, and one for mgrs."""
 
 import pytest
 
@@ -21,8 +21,8 @@ SIX = (PlacedMon(name="a", host=None, address="fd00::1"),)
 
 def settings(mons=(), **values):
     found = network_options.settings(facts.spec(network=values), mons)
-    assert {section for section, _ in found} <= {"global"}
-    return {name: value for (_, name), value in found.items()}
+    assert {key for key in found if key[0] != "global"} <= {("mgr", "ms_bind_ipv6")}
+    return {name: value for (section, name), value in found.items() if section == "global"}
 
 
 @pytest.mark.parametrize(
@@ -71,3 +71,10 @@ def test_ranges_are_the_networks_of_all_daemons():
         "public_network": "192.0.2.0/24,fd00::/64",
         "cluster_network": "198.51.100.0/24",
     }
+
+
+def test_with_both_families_mgrs_stay_on_the_ipv4_of_the_mons():
+    both = facts.spec(network={"dualStack": True})
+    assert network_options.settings(both, facts.MONS)["mgr", "ms_bind_ipv6"] == "false"
+    assert ("mgr", "ms_bind_ipv6") not in network_options.settings(both, SIX)
+    assert ("mgr", "ms_bind_ipv6") not in network_options.settings(facts.spec(), facts.MONS)
