@@ -14,8 +14,8 @@ description:
   - First completes or cleans up earlier attempts that failed or were interrupted. Only devices with
     a record of such an attempt are cleared.
   - Uses C(ceph-volume raw) like Rook, unless an OSD is encrypted, shares its device, has a metadata
-    device or uses a logical volume. Then it uses C(ceph-volume lvm), and compares its report with
-    the wanted OSDs before anything is written.
+    or WAL device, or uses a logical volume. Then it creates the logical volumes, and gives them to
+    C(ceph-volume lvm prepare).
   - Returns all OSDs of this cluster on the host, old and new ones.
 options:
   fsid:
@@ -63,13 +63,23 @@ options:
       metadata_device:
         description:
           - A device for the DB. It may hold DBs of this cluster and nothing else.
-          - A partition serves one OSD only.
+          - A partition or a logical volume serves one OSD only.
         type: str
         default: ""
       database_size_mb:
         description: The size of each DB. By default the metadata device is shared evenly.
         type: int
         default: 0
+      wal_device:
+        description: A device for the write-ahead log, with the same rules as a metadata device.
+        type: str
+        default: ""
+        version_added: 0.2.0
+      wal_size_mb:
+        description: The size of each log on the WAL device. By default it is 2048.
+        type: int
+        default: 0
+        version_added: 0.2.0
       osd_ids:
         description: Ids of destroyed OSDs for the new ones. An id that is in use is ignored.
         type: list
@@ -321,6 +331,8 @@ def main() -> None:
         "encrypted": {"type": "bool", "default": False},
         "metadata_device": {"type": "str", "default": ""},
         "database_size_mb": {"type": "int", "default": 0},
+        "wal_device": {"type": "str", "default": ""},
+        "wal_size_mb": {"type": "int", "default": 0},
         "osd_ids": {"type": "list", "elements": "int", "default": []},
         "initial_weight": {"type": "str", "default": ""},
         "primary_affinity": {"type": "str", "default": ""},

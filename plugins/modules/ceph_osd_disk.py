@@ -78,6 +78,7 @@ refused:
 
 
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ansible.module_utils.basic import AnsibleModule
@@ -94,7 +95,10 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import
     lvm_list,
     sanitize,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import prepare_records
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
+    prepare_records,
+    prepare_volumes,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
 
 if TYPE_CHECKING:
@@ -180,7 +184,9 @@ def _zap_lvm_osd(osd: lvm_list.LvmOsd, wipe_options: sanitize.Way) -> Done:
         _raise_if_running(osd)
         if wipe_options.method == sanitize.COMPLETE and blank.inspect_device(osd.path).label:
             sanitize.clear(osd.path, sanitize.Owner(osd.fsid), wipe_options)
-        program.run(command, _ZAP_SECONDS)
+        groups = [Path(path).parent.name for path in (osd.path, osd.db, osd.wal) if path]
+        with prepare_volumes.blanking_freed_disks(groups):
+            program.run(command, _ZAP_SECONDS)
     except HostError as error:
         return Done(osd.uuid, reason=str(error))
     return Done(osd.uuid, changed=True)

@@ -9,8 +9,8 @@ version_added: 0.2.0
 description:
   - Finds the devices of an OSD by the uuid in their labels and LVM tags, and wipes them. A device
     that is not found counts as wiped. The module fails if the OSD runs.
-  - Logical volumes that C(ceph-volume) has created are removed. Other volumes and partitions stay,
-    and are blank afterwards.
+  - Logical volumes that C(ceph-volume) has created are removed. A disk is blank when its last
+    volume is gone. Other volumes and partitions stay, and are blank afterwards.
   - Only labels and signatures are overwritten. This is not a secure erase.
 options:
   fsid:
@@ -112,7 +112,8 @@ def _zap_volume(path: str) -> None:
     if device_lock.is_running_on_or_above(path):
         raise HostError(f"an OSD runs on {path}, so it is left alone")
     destroy = ["--destroy"] if Path(path).name.startswith(_MADE_BY_CEPH_VOLUME) else []
-    program.run(["ceph-volume", "lvm", "zap", *destroy, path], _ZAP_SECONDS)
+    with prepare_volumes.blanking_freed_disks([Path(path).parent.name]):
+        program.run(["ceph-volume", "lvm", "zap", *destroy, path], _ZAP_SECONDS)
 
 
 def _wipe(given: Mapping[str, Any], *, check: bool) -> list[str]:

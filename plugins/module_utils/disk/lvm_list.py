@@ -40,6 +40,7 @@ class LvmOsd:
     db: str = ""
     db_devices: tuple[str, ...] = ()
     wal: str = ""
+    wal_devices: tuple[str, ...] = ()
 
     def result(self) -> dict[str, Any]:
         return asdict(self)
@@ -132,6 +133,7 @@ def _osd(uuid: str, volumes: Sequence[Mapping[str, Any]], messages: list[str]) -
         db=_path(fast.get("db", {})) or _tag(block, "db_device"),
         db_devices=_devices(fast.get("db", {})),
         wal=_path(fast.get("wal", {})) or _tag(block, "wal_device"),
+        wal_devices=_devices(fast.get("wal", {})),
     )
 
 

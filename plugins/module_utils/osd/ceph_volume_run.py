@@ -35,7 +35,6 @@ _LOGS = "log-"
 _OSDS = "/var/lib/ceph/osd/"
 _ROLLBACK = "--> Was unable to complete a new OSD"
 _SECONDS = 1800.0
-_REPORT_SECONDS = 120.0
 _UMOUNT_SECONDS = 30.0
 _KILL_SECONDS = 5.0
 _PAUSE = 0.02
@@ -46,13 +45,6 @@ class CephVolumeError(HostError):
 
     The message has ceph-volume's own error text, without the output of the rollback that follows.
     """
-
-
-def report(arguments: Sequence[str], environment: Mapping[str, str]) -> str:
-    """Run a ceph-volume command that does not write to devices, and return its output."""
-    with _private_log() as folder:
-        command = ["ceph-volume", "--log-path", str(folder), *arguments]
-        return program.run(command, _REPORT_SECONDS, environment)
 
 
 def prepare(

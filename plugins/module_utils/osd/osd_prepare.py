@@ -10,6 +10,7 @@ import contextlib
 import fcntl
 import tempfile
 import time
+import uuid
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -32,6 +33,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
     ceph_volume_commands,
     ceph_volume_run,
+    osd_volumes,
     prepare_orders,
     prepare_records,
     prepare_recovery,
@@ -177,7 +179,7 @@ def _check_and_prepare(
         if failure:
             return f"{failure} ({prepare_recovery.recover_attempt(record, osds)})"
         prepare_records.delete(record)
-    except (HostError, ceph_volume_commands.ReportError) as error:
+    except HostError as error:
         return str(error)
     return ""
 
@@ -186,11 +188,22 @@ def _prepare(
     plan: prepare_orders.Plan, record: prepare_records.Record, fsid: str, lock: int
 ) -> str:
     try:
-        ceph_volume_run.prepare(plan.command, plan.environment, record.output, [lock])
-    except ceph_volume_run.CephVolumeError as error:
+        for number in range(plan.count):
+            command = _command(plan, number, record)
+            ceph_volume_run.prepare(command, plan.environment, record.output, [lock])
+    except HostError as error:
         return str(error)
     missing = _describe_missing_osds(plan, record, fsid)
     return f"ceph-volume left {missing}" if missing else ""
+
+
+def _command(plan: prepare_orders.Plan, number: int, record: prepare_records.Record) -> list[str]:
+    """Return ceph-volume's arguments for one OSD. First create the volumes that it needs."""
+    if plan.mode == "raw":
+        return ceph_volume_commands.raw(plan.order)
+    osd = str(uuid.uuid4())
+    volumes = {one.kind: osd_volumes.provide(one, osd, record.output) for one in plan.shares}
+    return ceph_volume_commands.volume(plan.order, number, osd, volumes)
 
 
 def _describe_missing_osds(

@@ -1,6 +1,6 @@
 """Chooses the command with which ceph-volume prepares a device, or refuses the device.
 
-With LVM a disk may already hold some of its OSDs, and a metadata device may hold databases of other
+With LVM a disk may already hold some of its OSDs, and a metadata or WAL device may serve other
 OSDs. All these OSDs must belong to this cluster, and nothing else may be on the devices.
 """
 
@@ -17,13 +17,16 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.mana
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import blank, lvm_list
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
     ceph_volume_commands,
-    ceph_volume_run,
+    osd_volumes,
 )
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
 _SECONDS = 120.0
+_KEYS = {"db": "metadata_device", "wal": "wal_device"}
+_NAMES = {"db": "metadata device", "wal": "WAL device"}
+_REMEDIES = {"db": "databaseSizeMB", "wal": "walSizeMB"}
 _LOOP = {"CEPH_VOLUME_ALLOW_LOOP_DEVICES": "1"}
 
 
@@ -31,16 +34,18 @@ _LOOP = {"CEPH_VOLUME_ALLOW_LOOP_DEVICES": "1"}
 class Plan:
     """The plan for creating OSDs on one device with ceph-volume.
 
-    - `mode`: "raw", or one of the LVM modes "batch" and "volume"
+    - `mode`: "raw", or "volume" for logical volumes
     - `count`: the number of OSDs to create
     - `seen`: the state of the devices when the plan was made
+    - `shares`: for logical volumes, what each OSD gets of each device
     """
 
     mode: str
     count: int
-    command: tuple[str, ...]
+    order: ceph_volume_commands.Order
     environment: Mapping[str, str]
     seen: tuple[blank.Look, ...] = ()
+    shares: tuple[osd_volumes.Share, ...] = ()
 
 
 def list_lvm_osds() -> list[lvm_list.LvmOsd]:
@@ -53,17 +58,18 @@ def list_lvm_osds() -> list[lvm_list.LvmOsd]:
 
 
 def osds_on_device(
-    osds: Sequence[lvm_list.LvmOsd], device: str, fsid: str, *, database: bool = False
+    osds: Sequence[lvm_list.LvmOsd], device: str, fsid: str, kind: str = "block"
 ) -> list[lvm_list.LvmOsd]:
-    """List the cluster's OSDs that have their data on the given device.
-
-    If `database` is true, list the OSDs that have their DB there instead.
-    """
+    """List the cluster's OSDs that have a volume of this kind on the given device."""
     return [
         osd
         for osd in lvm_list.filter_by_cluster(osds, fsid)
-        if device in map(blank.resolve, osd.db_devices if database else (*osd.devices, osd.path))
+        if device in map(blank.resolve, _devices_of(osd, kind))
     ]
+
+
+def _devices_of(osd: lvm_list.LvmOsd, kind: str) -> tuple[str, ...]:
+    return {"block": (*osd.devices, osd.path), "db": osd.db_devices, "wal": osd.wal_devices}[kind]
 
 
 class Orders:
@@ -77,7 +83,7 @@ class Orders:
         self._allow_loop: bool = parameters["allow_loop_devices"]
         self._entries: Sequence[Mapping[str, Any]] = parameters["devices"]
         self._conflicts = ceph_volume_commands.metadata_conflicts(
-            (entry, blank.resolve(entry["path"]), _metadata_device_path(entry))
+            (entry, blank.resolve(entry["path"]), _device_path(entry, "db"))
             for entry in self._entries
         )
         self._slots: dict[str, int] = {}
@@ -85,7 +91,7 @@ class Orders:
     def plan(self, entry: Mapping[str, Any], seen: blank.Look) -> Plan:
         """Check the device and plan how to prepare it.
 
-        Raise HostError or ReportError if something is wrong.
+        Raise HostError if something is wrong.
         """
         wrong = ceph_volume_commands.refusal_reason(entry, seen.type, seen.size)
         wrong = wrong or self._conflicts.get(seen.device, "")
@@ -93,121 +99,117 @@ class Orders:
             raise HostError(wrong)
         mode = ceph_volume_commands.choose_mode(entry, seen.type)
         environment = _LOOP if seen.type == "loop" else {}
+        order = ceph_volume_commands.Order(
+            device=blank.mapper_path(seen.device),
+            device_class=entry["device_class"],
+            encrypted=bool(entry.get("encrypted")),
+            osd_ids=tuple(entry.get("osd_ids") or ()),
+        )
         if mode == "raw":
             self._require_blank(seen)
-            order = ceph_volume_commands.Order(
-                blank.mapper_path(seen.device), entry["device_class"], osd_ids=_osd_ids(entry)
-            )
-            return Plan(mode, 1, tuple(ceph_volume_commands.raw(order)), environment, (seen,))
-        return self._plan_with_lvm(entry, seen, mode, environment)
+            return Plan(mode, 1, order, environment, (seen,))
+        osds = list_lvm_osds()
+        count, data = self._data_share(entry, seen, osds)
+        others = {
+            kind: blank.inspect_device(path)
+            for kind in _KEYS
+            if (path := _device_path(entry, kind))
+        }
+        shares = [self._share(kind, entry, look, osds, count) for kind, look in others.items()]
+        return Plan(mode, count, order, environment, (seen, *others.values()), (data, *shares))
 
     def _require_blank(self, inspection: blank.Look) -> None:
         reason = blank.refusal_reason(inspection, allow_loop=self._allow_loop)
         if reason:
             raise HostError(reason)
 
-    def _plan_with_lvm(
-        self,
-        entry: Mapping[str, Any],
-        inspection: blank.Look,
-        mode: str,
-        environment: Mapping[str, str],
-    ) -> Plan:
-        osds = list_lvm_osds()
-        total = entry.get("osds_per_device") or 1
-        there = osds_on_device(osds, inspection.device, self.fsid)
+    def _data_share(
+        self, entry: Mapping[str, Any], seen: blank.Look, osds: Sequence[lvm_list.LvmOsd]
+    ) -> tuple[int, osd_volumes.Share]:
+        """Check the data device. Return how many OSDs are missing, and what each of them gets."""
+        there = osds_on_device(osds, seen.device, self.fsid)
         if there:
-            _refuse_foreign_content(inspection, len(there))
+            _refuse_foreign_content(seen, len(there))
         else:
-            self._require_blank(inspection)
-        name = _metadata_device_path(entry)
-        fast = blank.inspect_device(name) if name else None
-        order = self._build_order(entry, inspection, fast, osds, total - len(there))
-        looks = (inspection, fast) if fast else (inspection,)
-        if mode == "volume" or order.metadata_is_partition:
-            return Plan("volume", 1, tuple(ceph_volume_commands.volume(order)), environment, looks)
-        if (
-            fast
-            and order.total == 1
-            and osds_on_device(osds, fast.device, self.fsid, database=True)
-        ):
-            # In Ceph 16 and 18, `lvm batch` finds no free slot on a device that has a database.
-            return Plan(mode, 1, tuple(ceph_volume_commands.volume(order)), environment, looks)
-        said = ceph_volume_run.report(ceph_volume_commands.batch(order, report=True), environment)
-        ceph_volume_commands.check_report(said, order, blank.resolve)
-        command = ceph_volume_commands.batch(order, report=False)
-        return Plan(mode, order.count, tuple(command), environment, looks)
+            self._require_blank(seen)
+        count = _osd_count(entry) - len(there)
+        return count, _checked_share("block", seen, count, slots=_osd_count(entry))
 
-    def _build_order(
+    def _share(
         self,
+        kind: str,
         entry: Mapping[str, Any],
-        inspection: blank.Look,
-        metadata_inspection: blank.Look | None,
+        seen: blank.Look,
         osds: Sequence[lvm_list.LvmOsd],
         count: int,
-    ) -> ceph_volume_commands.Order:
-        partition = (
-            self._check_metadata(entry, metadata_inspection, osds) if metadata_inspection else False
-        )
-        metadata = metadata_inspection.device if metadata_inspection else ""
-        return ceph_volume_commands.Order(
-            device=blank.mapper_path(inspection.device),
-            device_class=entry["device_class"],
-            encrypted=bool(entry.get("encrypted")),
-            total=entry.get("osds_per_device") or 1,
-            count=count,
-            metadata=blank.mapper_path(metadata) if metadata else "",
-            metadata_is_partition=partition,
-            slots=self._slots.get(metadata, 0),
-            database_bytes=ceph_volume_commands.database_bytes(entry.get("database_size_mb") or 0),
-            volume=volume_name(inspection.device) if inspection.type == "lvm" else "",
-            osd_ids=_osd_ids(entry),
-        )
-
-    def _check_metadata(
-        self, entry: Mapping[str, Any], inspection: blank.Look, osds: Sequence[lvm_list.LvmOsd]
-    ) -> bool:
-        """Check that the metadata device is usable. Return whether it is a partition.
-
-        Raise HostError if the device holds anything but DB volumes of our OSDs, or if several OSDs
-        would share a partition. The first call for a device also counts the OSDs that will share
-        it.
-        """
-        named = f"its metadata device {entry['metadata_device']}"
-        metadata = inspection.device
-        there = osds_on_device(osds, metadata, self.fsid, database=True)
+    ) -> osd_volumes.Share:
+        """Check a metadata or WAL device, and return what each of `count` new OSDs gets of it."""
+        named = f"its {_NAMES[kind]} {entry[_KEYS[kind]]}"
+        there = osds_on_device(osds, seen.device, self.fsid, kind)
+        users = [one for one in self._entries if _device_path(one, kind) == seen.device]
         try:
-            if there and inspection.type != "part":
-                _refuse_foreign_content(inspection, len(there))
-            else:
-                self._require_blank(inspection)
+            self._check_shared_device(kind, seen, len(there), users)
         except HostError as error:
             raise HostError(f"{named}: {error}") from None
-        users = [one for one in self._entries if _metadata_device_path(one) == metadata]
-        if inspection.type == "part" and (
-            len(users) > 1 or (entry.get("osds_per_device") or 1) > 1
-        ):
-            raise HostError(f"{named} is a partition, which can serve one OSD only")
-        wanted = sum((one.get("osds_per_device") or 1) for one in users)
-        served = [
-            osd
-            for one in users
-            for osd in osds_on_device(there, blank.resolve(one["path"]), self.fsid)
-        ]
-        self._slots.setdefault(metadata, wanted + len(there) - len(served))
-        return inspection.type == "part"
+        slots = self._slots.setdefault(seen.device, self._count_slots(users, there))
+        try:
+            return _checked_share(kind, seen, count, slots=slots, size=_size(entry, kind))
+        except HostError as error:
+            remedy = f"set a smaller {_REMEDIES[kind]}, or name another device"
+            raise HostError(f"{named}: {error}; {remedy}") from None
+
+    def _check_shared_device(
+        self, kind: str, seen: blank.Look, volumes: int, users: Sequence[Mapping[str, Any]]
+    ) -> None:
+        """Refuse a metadata or WAL device that has, or is wanted for, anything else."""
+        part = {"part": "a partition", "lvm": "a logical volume"}.get(seen.type)
+        if volumes and not part:
+            _refuse_foreign_content(seen, volumes)
+        else:
+            self._require_blank(seen)
+        if part and sum(map(_osd_count, users)) > 1:
+            raise HostError(f"it is {part}, which can serve one OSD only")
+        if seen.device in {blank.resolve(one["path"]) for one in self._entries}:
+            raise HostError("it is wanted for data too")
+        others = (_device_path(one, key) for one in self._entries for key in _KEYS if key != kind)
+        if seen.device in others:
+            raise HostError("it is wanted both as metadata device and as WAL device")
+
+    def _count_slots(
+        self, users: Sequence[Mapping[str, Any]], there: Sequence[lvm_list.LvmOsd]
+    ) -> int:
+        """Count the OSDs that share a device in the end: the wanted ones, and all others on it."""
+        served = sum(
+            len(osds_on_device(there, blank.resolve(one["path"]), self.fsid)) for one in users
+        )
+        return sum(map(_osd_count, users)) + len(there) - served
 
 
-def _osd_ids(entry: Mapping[str, Any]) -> tuple[int, ...]:
-    return tuple(entry.get("osd_ids") or ())
+def _checked_share(
+    kind: str, seen: blank.Look, count: int, *, slots: int, size: int = 0
+) -> osd_volumes.Share:
+    volume = volume_name(seen.device) if seen.type == "lvm" else ""
+    share = osd_volumes.Share(kind, blank.mapper_path(seen.device), slots, size, volume)
+    osd_volumes.check_room(share, seen.size, count)
+    return share
 
 
-def _metadata_device_path(entry: Mapping[str, Any]) -> str:
-    """Return the real path of the metadata device.
+def _osd_count(entry: Mapping[str, Any]) -> int:
+    return int(entry.get("osds_per_device") or 1)
+
+
+def _size(entry: Mapping[str, Any], kind: str) -> int:
+    if kind == "wal":
+        return ceph_volume_commands.wal_bytes(entry.get("wal_size_mb") or 0)
+    return ceph_volume_commands.database_bytes(entry.get("database_size_mb") or 0)
+
+
+def _device_path(entry: Mapping[str, Any], kind: str) -> str:
+    """Return the real path of the metadata or WAL device.
 
     Like Rook, accept a kernel name such as nvme0n1.
     """
-    name = str(entry.get("metadata_device") or "")
+    name = str(entry.get(_KEYS[kind]) or "")
     return blank.resolve(name if name.startswith("/") else f"/dev/{name}") if name else ""
 
 

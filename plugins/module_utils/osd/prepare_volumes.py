@@ -2,21 +2,28 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
+import os
 from typing import TYPE_CHECKING
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
     bluestore_label,
+    device_head,
     lvm_list,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
     prepare_orders,
     prepare_verdict,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Mapping, Sequence
+    from collections.abc import Collection, Iterator, Mapping, Sequence
 
     from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import prepare_records
 
@@ -35,18 +42,46 @@ def destroy_unfinished(
         if osd.uuid in uuids
     }
     destroy, purge = prepare_verdict.decide_volumes(uuids, finished, osds_in_map)
-    own_volume = record.mode == "volume"
-    for uuid in destroy:
-        zap = ["ceph-volume", "lvm", "zap", "--osd-fsid", uuid]
-        program.run(zap if own_volume else [*zap, "--destroy"], _SECONDS)
     kept = [uuid for uuid in uuids if uuid not in destroy]
-    for argv in cleanup_commands(
-        record.volumes(), record.groups(), kept, read_volume_tags(), read_group_disks()
-    ):
-        program.run(argv, _SECONDS)
+    options = [] if record.mode == "volume" else ["--destroy"]  # older records have the mode batch
+    with blanking_freed_disks(record.groups()):
+        for uuid in destroy:
+            program.run(["ceph-volume", "lvm", "zap", "--osd-fsid", uuid, *options], _SECONDS)
+        for argv in cleanup_commands(
+            record.volumes(), record.groups(), kept, read_volume_tags(), read_group_disks()
+        ):
+            program.run(argv, _SECONDS)
     whole = len(finished.keys() & kept)
     words = f"{whole} of {len(uuids)} OSDs are complete" if uuids else "it had made no OSD yet"
     return prepare_verdict.Verdict(purge=purge, dead=destroy, why=words)
+
+
+@contextlib.contextmanager
+def blanking_freed_disks(groups: Collection[str]) -> Iterator[None]:
+    """Make the disks of these volume groups blank, if the caller removes the groups.
+
+    LVM leaves the description of a removed group on its disks. We would take that for unknown data,
+    and never use the disks again.
+    """
+    before = read_group_disks() if groups else {}
+    yield
+    after = read_group_disks() if before else {}
+    used = {disk for disks in after.values() for disk in disks}
+    for group in (before.keys() - after.keys()) & set(groups):
+        for disk in set(before[group]) - used:
+            _clear_head(disk)
+
+
+def _clear_head(disk: str) -> None:
+    try:
+        descriptor = os.open(disk, os.O_WRONLY | os.O_EXCL | os.O_CLOEXEC)
+        try:
+            device_head.clear(descriptor)
+        finally:
+            os.close(descriptor)
+    except OSError as error:
+        raise HostError(f"{disk}: cannot be made blank: {error.strerror}") from None
+    systemctl.trigger_udev([disk], _SECONDS)
 
 
 def _is_mkfs_complete(osd: lvm_list.LvmOsd) -> bool | None:

@@ -50,6 +50,7 @@ def host(monkeypatch: pytest.MonkeyPatch) -> list[list[str]]:
     monkeypatch.setattr(ceph_osd_disk.program, "run", lambda argv, _seconds: done.append(argv))
     monkeypatch.setattr(lvm_list, "list_osds", lambda _seconds, _errors: [OSD, THEIRS])
     monkeypatch.setattr(prepare_records, "all_records", list)
+    monkeypatch.setattr(ceph_osd_disk.prepare_volumes, "read_group_disks", dict)
     return done
 
 

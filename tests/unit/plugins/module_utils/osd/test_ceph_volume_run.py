@@ -126,11 +126,6 @@ def test_it_keeps_inherited_descriptors(volume: Program, tmp_path: Path) -> None
     assert volume.output.read_text().strip() == str(tmp_path / "lock")
 
 
-def test_a_report_is_standard_output_only(volume: Program) -> None:
-    volume.says("echo '[]'; echo warning >&2")
-    assert ceph_volume_run.report(["lvm", "batch", "--report"], {}) == "[]\n"
-
-
 @pytest.mark.parametrize("before", [[], ["/var/lib/ceph/osd/ceph-0", "/var/lib/ceph/osd/ceph-1"]])
 def test_the_tmpfs_that_it_leaves_is_unmounted(
     volume: Program, monkeypatch: pytest.MonkeyPatch, before: list[str]

@@ -20,8 +20,10 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import
     device_hold,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
+    ceph_volume_commands,
     ceph_volume_run,
     osd_prepare,
+    osd_volumes,
     prepare_orders,
     prepare_records,
     prepare_recovery,
@@ -38,6 +40,8 @@ PARAMETERS: dict[str, Any] = {
     "bootstrap_key": "AQBOOTSTRAP",
     "cleaner_key": "AQCLEANER",
 }
+Order = ceph_volume_commands.Order
+SHARE = osd_volumes.Share("block", "/dev/sdb", 2)
 MADE = bluestore_label.parse(label({"ceph_fsid": FSID, "whoami": "3", "ready": "ready"}))
 
 
@@ -51,6 +55,7 @@ class Host:
         self.settled: list[str] = []
         self.kept: list[tuple[str, ...]] = []
         self.changed = ""
+        self.commands: list[list[str]] = []
 
     def prepare(
         self, command: list[str], _environment: object, output: Path, held: list[int]
@@ -59,7 +64,7 @@ class Host:
         self.during.append((self.keyring.read_text(), len(records)))
         output.write_text(f"Running command: ceph osd new {UUID}\n")
         assert held == [7]
-        assert command[0] == "raw"
+        self.commands.append(command)
         assert self.kept[-1:] != [()]
         if self.failure:
             raise ceph_volume_run.CephVolumeError(self.failure)
@@ -107,6 +112,7 @@ def test_a_device_is_prepared(host: Host) -> None:
     assert "AQBOOTSTRAP" in keyring
     assert "AQCLEANER" not in keyring
     assert records == 1
+    assert host.commands == [["raw", "prepare", "--bluestore", "--data", "/dev/sdb"]]
     assert host.kept == [("/dev/sdb",), ()]
     assert prepare_records.all_records() == []
     assert not host.keyring.exists()
@@ -161,12 +167,14 @@ def test_with_lvm_all_wanted_osds_must_be_found(
     osd = prepare_orders.lvm_list.LvmOsd(
         id=3, uuid=UUID, fsid=FSID, path="/dev/vg/lv", devices=("/dev/sdb",)
     )
-    plan = prepare_orders.Plan("batch", 2, ("raw",), {}, (host.look,))
+    plan = prepare_orders.Plan("volume", 2, Order("/dev/sdb"), {}, (host.look,), (SHARE,))
+    monkeypatch.setattr(osd_volumes, "provide", lambda _share, uuid, _output: f"vg/{uuid}")
     monkeypatch.setattr(prepare_orders.Orders, "plan", lambda *_arguments: plan)
     monkeypatch.setattr(prepare_orders, "list_lvm_osds", lambda: [osd] * count)
     (attempt,) = host.run()
     assert words in attempt.reason
     assert bool(words) == bool(attempt.reason)
+    assert len({command[-1] for command in host.commands}) == 2
 
 
 def test_the_admins_own_bootstrap_key_is_restored(host: Host) -> None:

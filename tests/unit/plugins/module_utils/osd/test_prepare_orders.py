@@ -1,6 +1,5 @@
-"""The command for a wanted device, and refusals if it or its metadata device has other data."""
+"""The plan for a wanted device, and refusals if it or its metadata device has other data."""
 
-import json
 from typing import Any
 
 import pytest
@@ -10,22 +9,21 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.mana
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import blank, lvm_list
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
-    ceph_volume_commands,
-    ceph_volume_run,
+    osd_volumes,
     prepare_orders,
 )
 
 FSID = "0a1b2c3d-1111-4222-8333-444455556666"
 LINK = "/dev/disk/by-id/nvme-EXAMPLE_0001"
 FAST = "/dev/nvme0n1"
+Share = osd_volumes.Share
 
 
 class Host:
     def __init__(self) -> None:
         self.looks: dict[str, blank.Look] = {}
         self.osds: list[lvm_list.LvmOsd] = []
-        self.rows: list[dict[str, str]] | None = None
-        self.asked: list[list[str]] = []
+        self.groups: dict[str, osd_volumes.Group] = {}
 
     def add(self, device: str, **fields: Any) -> blank.Look:
         plain = {"type": "disk", "size": 100 << 30}
@@ -47,15 +45,6 @@ class Host:
     def look(self, path: str) -> blank.Look:
         return self.looks.get(path) or blank.Look(path, path, problem="it does not exist")
 
-    def report(self, arguments: list[str], _environment: dict[str, str]) -> str:
-        self.asked.append(arguments)
-        if self.rows is not None:
-            return json.dumps(self.rows)
-        count = int(arguments[arguments.index("--osds-per-device") + 1])
-        *_words, data = [word for word in arguments if word.startswith("/dev/sd")]
-        row = {"data": data, "encryption": "None"}
-        return json.dumps([{**row, "block_db": FAST} if FAST in arguments else row] * count)
-
     def plan(self, *entries: dict[str, Any]) -> prepare_orders.Plan:
         """Plan the last of the wanted devices."""
         full = [{"device_class": "", **entry} for entry in entries]
@@ -70,7 +59,7 @@ def host(monkeypatch: pytest.MonkeyPatch) -> Host:
     monkeypatch.setattr(blank, "resolve", lambda path: FAST if path == LINK else path)
     monkeypatch.setattr(blank, "inspect_device", host.look)
     monkeypatch.setattr(prepare_orders, "list_lvm_osds", lambda: host.osds)
-    monkeypatch.setattr(ceph_volume_run, "report", host.report)
+    monkeypatch.setattr(osd_volumes, "find_group", host.groups.get)
     host.add(FAST)
     host.add("/dev/sdb")
     host.add("/dev/sdc")
@@ -80,9 +69,8 @@ def host(monkeypatch: pytest.MonkeyPatch) -> Host:
 def test_plain_devices_are_prepared_raw(host: Host) -> None:
     plan = host.plan({"path": "/dev/sdb", "device_class": "ssd"})
     assert (plan.mode, plan.count, plan.environment) == ("raw", 1, {})
-    assert plan.command[:2] == ("raw", "prepare")
+    assert (plan.order.device, plan.order.device_class, plan.shares) == ("/dev/sdb", "ssd", ())
     assert [one.device for one in plan.seen] == ["/dev/sdb"]
-    assert host.asked == []
 
 
 def test_another_device_with_the_same_name_is_refused(host: Host) -> None:
@@ -97,12 +85,9 @@ def test_two_disks_with_two_osds_each_share_a_metadata_device(host: Host) -> Non
         for path in ("/dev/sdb", "/dev/sdc")
     ]
     plan = host.plan(*both)
-    assert (plan.mode, plan.count) == ("batch", 2)
+    assert (plan.mode, plan.count) == ("volume", 2)
     assert [one.device for one in plan.seen] == ["/dev/sdc", FAST]
-    words = " ".join(plan.command)
-    assert "--block-db-slots 4" in words
-    assert words.endswith("/dev/sdc --db-devices /dev/nvme0n1")
-    assert len(host.asked) == 1
+    assert plan.shares == (Share("block", "/dev/sdc", 2), Share("db", FAST, 4))
 
 
 def test_the_second_disk_gets_the_same_share_after_an_interruption(host: Host) -> None:
@@ -113,24 +98,41 @@ def test_the_second_disk_gets_the_same_share_after_an_interruption(host: Host) -
     host.add(FAST, children=("dm-2", "dm-3"), signatures=("LVM2_member",))
     host.osd(1, "/dev/sdb", FAST)
     host.osd(2, "/dev/sdb", FAST)
-    assert "--block-db-slots 4" in " ".join(host.plan(*both).command)
-    assert "--block-db-slots 4" in " ".join(host.plan(both[1]).command)
+    assert host.plan(*both).shares[1] == host.plan(both[1]).shares[1] == Share("db", FAST, 4)
 
 
 def test_only_missing_osds_are_made(host: Host) -> None:
     host.add("/dev/sdb", children=("dm-2",), signatures=("LVM2_member",))
     host.osd(1, "/dev/sdb")
-    host.rows = [{"data": "/dev/sdb", "encryption": "None"}]
     plan = host.plan({"path": "/dev/sdb", "osds_per_device": 2})
     assert plan.count == 1
-    assert "--osds-per-device 2" in " ".join(plan.command)
+    assert plan.shares == (Share("block", "/dev/sdb", 2),)
 
 
-def test_nothing_is_written_if_the_report_differs(host: Host) -> None:
-    host.rows = [{"data": "/dev/sdb", "encryption": "None", "block_db": FAST}] * 3
-    entry = {"path": "/dev/sdb", "osds_per_device": 2, "metadata_device": LINK}
-    with pytest.raises(ceph_volume_commands.ReportError, match="nothing was written"):
-        host.plan(entry)
+def test_a_full_metadata_device_is_refused_with_a_remedy(host: Host) -> None:
+    host.add(FAST, children=("dm-2",), signatures=("LVM2_member",))
+    host.osd(1, "/dev/sdc", FAST)
+    host.groups[FAST] = osd_volumes.Group("ceph-a", 4 << 20, total=1000, free=100)
+    with pytest.raises(HostError, match=r"400 MiB free.* 1 x 2000 MiB; set a smaller databaseSize"):
+        host.plan({"path": "/dev/sdb", "metadata_device": LINK})
+    plan = host.plan({"path": "/dev/sdb", "metadata_device": LINK, "database_size_mb": 400})
+    assert plan.shares[1].size == 400 << 20
+
+
+def test_a_wal_device_gives_each_osd_a_volume_of_one_size(host: Host) -> None:
+    plan = host.plan({"path": "/dev/sdb", "metadata_device": LINK, "wal_device": "sdc"})
+    assert plan.shares[2] == Share("wal", "/dev/sdc", 1, 2 << 30)
+    assert [one.device for one in plan.seen] == ["/dev/sdb", FAST, "/dev/sdc"]
+
+
+def test_a_wal_device_serves_no_other_purpose(host: Host) -> None:
+    with pytest.raises(HostError, match="both as metadata device and as WAL device"):
+        host.plan({"path": "/dev/sdb", "metadata_device": LINK, "wal_device": FAST})
+    with pytest.raises(HostError, match="its WAL device sdc: it is wanted for data too"):
+        host.plan({"path": "/dev/sdc"}, {"path": "/dev/sdb", "wal_device": "sdc"})
+    host.add(FAST, signatures=("ext4",))
+    with pytest.raises(HostError, match=r"its WAL device .* holds ext4"):
+        host.plan({"path": "/dev/sdb", "wal_device": LINK})
 
 
 @pytest.mark.parametrize(
@@ -150,7 +152,6 @@ def test_a_metadata_device_with_other_data_is_refused(
     host.add(FAST, **fields)
     with pytest.raises(HostError, match=words):
         host.plan({"path": "/dev/sdb", "metadata_device": LINK})
-    assert host.asked == []
 
 
 @pytest.mark.parametrize("fsid", [FSID, "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"])
@@ -171,19 +172,18 @@ def test_a_data_disk_with_other_volumes_is_refused(host: Host) -> None:
         host.plan({"path": "/dev/sdb", "osds_per_device": 2})
 
 
-def test_conflicts_are_reported_before_ceph_volume_is_asked(host: Host) -> None:
+def test_conflicts_are_reported_before_anything_is_written(host: Host) -> None:
     with pytest.raises(HostError, match="conflicting osds_per_device"):
         host.plan(
             {"path": "/dev/sdb", "metadata_device": LINK, "osds_per_device": 2},
             {"path": "/dev/sdc", "metadata_device": "nvme0n1", "osds_per_device": 3},
         )
-    assert host.asked == []
 
 
 def test_a_metadata_partition_serves_only_one_osd(host: Host) -> None:
     host.add("/dev/nvme0n1p2", type="part")
     plan = host.plan({"path": "/dev/sdb", "metadata_device": "nvme0n1p2"})
-    assert plan.command[-2:] == ("--block.db", "/dev/nvme0n1p2")
+    assert plan.shares[1] == Share("db", "/dev/nvme0n1p2", 1)
     assert [one.device for one in plan.seen] == ["/dev/sdb", "/dev/nvme0n1p2"]
     with pytest.raises(HostError, match="can serve one OSD only"):
         host.plan({"path": "/dev/sdb", "metadata_device": "nvme0n1p2", "osds_per_device": 2})
@@ -198,7 +198,9 @@ def test_a_logical_volume_is_named_as_in_lvm(host: Host, monkeypatch: pytest.Mon
     host.add("/dev/mapper/vg-lv", type="lvm")
     monkeypatch.setattr(program, "run", lambda *_arguments: "  vg/lv\n")
     plan = host.plan({"path": "/dev/mapper/vg-lv"})
-    assert (plan.mode, plan.command[-1]) == ("volume", "vg/lv")
+    assert (plan.mode, plan.shares[0].volume) == ("volume", "vg/lv")
+    plan = host.plan({"path": "/dev/sdb", "metadata_device": "/dev/mapper/vg-lv"})
+    assert [one.volume for one in plan.shares] == ["", "vg/lv"]
     monkeypatch.setattr(program, "run", lambda *_arguments: "\n")
     with pytest.raises(HostError, match="no logical volume"):
         host.plan({"path": "/dev/mapper/vg-lv"})
@@ -209,10 +211,9 @@ def test_a_multipath_device_is_named_as_ceph_volume_knows_it(
 ) -> None:
     monkeypatch.setattr(blank, "mapper_path", {"/dev/dm-3": "/dev/mapper/mpatha"}.get)
     host.add("/dev/dm-3", type="mpath")
-    assert host.plan({"path": "/dev/dm-3"}).command[-1] == "/dev/mapper/mpatha"
-    host.rows = [{"data": "/dev/mapper/mpatha", "encryption": "dmcrypt"}]
+    assert host.plan({"path": "/dev/dm-3"}).order.device == "/dev/mapper/mpatha"
     plan = host.plan({"path": "/dev/dm-3", "encrypted": True})
-    assert plan.command[-1] == host.asked[0][-1] == "/dev/mapper/mpatha"
+    assert plan.shares[0].device == "/dev/mapper/mpatha"
     assert [one.device for one in plan.seen] == ["/dev/dm-3"]
 
 

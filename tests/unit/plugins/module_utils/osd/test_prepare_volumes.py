@@ -152,3 +152,18 @@ def test_a_complete_osd_that_ceph_does_not_know_is_kept(
     )
     assert (verdict.purge, verdict.dead) == ((), ())
     assert {argv[0] for argv in ran} == {"lvs", "pvs"}
+
+
+def test_only_the_disks_of_a_named_group_that_is_gone_are_made_blank(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    disks = {name: tmp_path / name for name in ("gone", "stays", "theirs", "reused")}
+    for path in disks.values():
+        path.write_bytes(b"LVM")
+    before = {name: [str(path)] for name, path in disks.items()}
+    states = iter([before, {"stays": before["stays"], "new": before["reused"]}])
+    monkeypatch.setattr(prepare_volumes, "read_group_disks", lambda: next(states))
+    monkeypatch.setattr(program, "run", lambda *_arguments: "")
+    with prepare_volumes.blanking_freed_disks(["gone", "stays", "reused"]):
+        assert disks["gone"].read_bytes() == b"LVM"
+    assert [path.read_bytes() for path in disks.values()] == [bytes(3), b"LVM", b"LVM", b"LVM"]

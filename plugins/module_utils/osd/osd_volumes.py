@@ -1,0 +1,111 @@
+"""Creates the logical volumes of a new OSD: for its data, its database and its WAL.
+
+ceph-volume can do this too, but each release does it differently. Ceph 16 and 18 find no room on a
+device that has databases already. Ceph 20 forgets a database on a partition, and gives a WAL only
+to the last OSD of a disk. Volumes that exist work in all releases. They get the names that
+ceph-volume would give them, so Ceph's own tools treat them as usual.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import uuid
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import blank
+
+if TYPE_CHECKING:
+    from pathlib import Path
+
+_SECONDS = 120.0
+_MIB = 1 << 20
+_ENOUGH = 0.99  # LVM keeps a little of each device for itself
+_FIELDS = "pv_name,vg_name,vg_extent_size,pv_pe_count,pv_pe_alloc_count"
+
+
+@dataclass(frozen=True)
+class Share:
+    """The part of a device that each new OSD gets.
+
+    - `kind`: `block`, `db` or `wal`
+    - `size`: the size of the part in bytes; if it is 0, the device is divided into `slots` parts
+    - `volume`: the device's name as `vg/lv`, if it is a logical volume; the OSD gets all of it
+    """
+
+    kind: str
+    device: str
+    slots: int = 1
+    size: int = 0
+    volume: str = ""
+
+
+@dataclass(frozen=True)
+class Group:
+    """The volume group on a device. `total` and `free` count the extents on this device."""
+
+    name: str
+    extent: int
+    total: int
+    free: int
+
+
+def find_group(device: str) -> Group | None:
+    options = ["--reportformat", "json", "--units", "b", "--nosuffix", "--options", _FIELDS]
+    for row in json.loads(program.run(["pvs", *options], _SECONDS))["report"][0]["pv"]:
+        if row["vg_name"] and blank.resolve(row["pv_name"]) == blank.resolve(device):
+            total = int(row["pv_pe_count"])
+            free = total - int(row["pv_pe_alloc_count"])
+            return Group(row["vg_name"], int(row["vg_extent_size"]), total, free)
+    return None
+
+
+def check_room(share: Share, device_size: int, count: int) -> None:
+    """Raise HostError if the device has no room for `count` more volumes."""
+    if share.volume:
+        return
+    group = find_group(share.device)
+    free = group.free * group.extent if group else device_size
+    total = group.total * group.extent if group else device_size
+    each = share.size or total // share.slots
+    if free < each * (count - 1 + _ENOUGH):
+        needed = f"{count} x {each // _MIB} MiB"
+        raise HostError(f"it has {free // _MIB} MiB free, and the new volumes need {needed}")
+
+
+def provide(share: Share, osd_uuid: str, output: Path) -> str:
+    """Return the volume for one OSD as `vg/lv`. Create it, unless the device is a volume itself."""
+    if share.volume:
+        return share.volume
+    group = find_group(share.device) or _create_group(share.device, output)
+    wanted = share.size // group.extent if share.size else group.total // share.slots
+    extents = group.free if wanted * _ENOUGH <= group.free < wanted else wanted
+    name = f"osd-{share.kind}-{osd_uuid}"
+    _run(["lvcreate", "--yes", "-l", str(extents), "-n", name, group.name, share.device], output)
+    return f"{group.name}/{name}"
+
+
+def _create_group(device: str, output: Path) -> Group:
+    _run(["vgcreate", "--yes", f"ceph-{uuid.uuid4()}", device], output)
+    group = find_group(device)
+    if group is None:
+        raise HostError(f"LVM does not list the new volume group on {device}")
+    return group
+
+
+def _run(command: list[str], output: Path) -> None:
+    """Write the command into `output` as ceph-volume does, and then run it.
+
+    After an interruption, `output` tells which volumes must be removed.
+    """
+    with output.open("a", encoding="utf-8") as stream:
+        output.chmod(0o600)
+        stream.write(f"Running command: {' '.join(command)}\n")
+        stream.flush()
+        os.fsync(stream.fileno())
+    program.run(command, _SECONDS)
