@@ -46,9 +46,11 @@ def _osds(host: Host, cluster: Cluster) -> Iterator[tuple[str, Fields]]:
         if osd.uuid in classes:
             device = osd.devices[0] if _is_made_from_disk(osd) else osd.path
             database = next(iter(osd.db_devices), "")
+            log = next((one for one in osd.wal_devices if one != database), "")
             config = without_empty(
                 deviceClass=classes.pop(osd.uuid),
                 metadataDevice=lasting.get(database, database),
+                walDevice=lasting.get(log, log),
                 encryptedDevice=osd.encrypted and "true",
             )
             yield lasting.get(device, device), config

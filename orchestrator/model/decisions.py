@@ -30,7 +30,8 @@ class Mode(StrEnum):
 class WantedDevice:
     """A blank device on which we will create OSDs, with the settings for these OSDs.
 
-    - `database_size_mb`: 0 means that ceph-volume decides the size
+    - `database_size_mb`: 0 means that the metadata device is shared evenly
+    - `wal_size_mb`: 0 means the default size
     - `initial_weight`, `primary_affinity`: numbers as written in the manifest; if they are empty,
       Ceph's defaults apply
     - `osd_ids`: the ids of destroyed OSDs that the new ones take over
@@ -46,6 +47,8 @@ class WantedDevice:
     encrypted: bool = False
     metadata_device: str = ""
     database_size_mb: int = 0
+    wal_device: str = ""
+    wal_size_mb: int = 0
     initial_weight: str = ""
     primary_affinity: str = ""
     osd_ids: tuple[OsdId, ...] = ()

@@ -96,7 +96,7 @@ class LvmOsd:
     """An OSD on logical volumes, as described by their LVM tags.
 
     - `devices`: the disks with the OSD's data
-    - `db_devices`: the disks with the OSD's database
+    - `db_devices`, `wal_devices`: the disks with the OSD's database and write-ahead log
     - `db`, `wal`: the volumes with the database and the write-ahead log
     """
 
@@ -108,6 +108,7 @@ class LvmOsd:
     db: str = ""
     db_devices: tuple[str, ...] = ()
     wal: str = ""
+    wal_devices: tuple[str, ...] = ()
     encrypted: bool = False
 
 

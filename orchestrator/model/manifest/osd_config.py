@@ -48,6 +48,15 @@ def warn_unknown_keys(spec: CephClusterSpec) -> Iterator[Finding]:
                 yield Finding((*path, key), *_unknown_key_message(path, key), value)
 
 
+def warn_wal_size_without_device(spec: CephClusterSpec) -> Iterator[Finding]:
+    if any(config.get("walDevice") for _, config in configs(spec)):
+        return
+    for path, config in configs(spec):
+        if value := config.get("walSizeMB"):
+            message = "has no effect without walDevice: the log is in the database"
+            yield Finding((*path, "walSizeMB"), message, "remove it, or set walDevice", value)
+
+
 def _unknown_key_message(path: Path, key: str) -> tuple[str, str]:
     if key in _SELECTORS:
         where = "storage.config and in the config of nodes"
@@ -128,6 +137,7 @@ _CHECKS: Mapping[str, Callable[[str], str]] = {
     "metadataDevice": _accept_any_value,
     "osdsPerDevice": _check_count,
     "primaryAffinity": _check_fraction,
+    "walDevice": _accept_any_value,
     "walSizeMB": _check_megabytes,
 }
 

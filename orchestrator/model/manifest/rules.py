@@ -215,6 +215,7 @@ WARNINGS = (
     Rule(mgr_rules.warn_privileged_port),
     Rule(mgr_rules.warn_shared_dashboard_port),
     Rule(osd_config.warn_unknown_keys),
+    Rule(osd_config.warn_wal_size_without_device),
     Rule(config_rules.warn_mclock_options),
     Rule(daemon_kinds.warn_unknown_types),
 )

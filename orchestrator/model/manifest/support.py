@@ -24,6 +24,8 @@ _SETTINGS = (
     "metadataDevice",
     "osdsPerDevice",
     "primaryAffinity",
+    "walDevice",
+    "walSizeMB",
 )
 _SELECTORS = ("limit", "model", "rotational", "size", "vendor")
 # Kinds of pods that may be keys of a section.

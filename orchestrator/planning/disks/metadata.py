@@ -2,7 +2,7 @@
 
 The manifest may use any name of the device. The device never holds data itself. If it cannot be
 used as the manifest wants, the plan says so before anything is written. If a host does not have the
-device, no OSD is created on that host.
+device, no OSD is created on that host. The same rules apply to a device for write-ahead logs.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -20,6 +20,7 @@ OURS = "/dev/mapper/ceph--"
 """The path prefix of all logical volumes that ceph-volume creates. Other volumes are not ours."""
 
 PARTS = frozenset({"part", "lvm"})
+KEYS = ("metadataDevice", "walDevice")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -55,28 +56,30 @@ def check_metadata_devices(
 
     A disk is skipped if its metadata device cannot be used. The decision then has the reason.
     """
-    missing = next(_missing_device_names(metadata, drafts), "")
+    missing = next(_missing_devices(metadata, drafts), "")
     conflicts = _conflicts(metadata, drafts)
     for decision, wanted in drafts:
-        found = metadata.disks.get(wanted.metadata_device)
+        names = wanted.other_devices.items()
+        found = {key: disk for key, name in names if (disk := metadata.disks.get(name))}
+        problems = (
+            conflicts.get(disk.name) or next(_problems(key, disk, wanted, tree, fsid), None)
+            for key, disk in found.items()
+        )
         if missing:
-            text = f"metadataDevice {missing} is not on this host, so nothing is prepared here"
+            text = f"{missing} is not on this host, so nothing is prepared here"
             yield _mark_skipped(decision, ("MetadataDeviceMissing", text))
-        elif found is None:
-            yield replace(decision, wanted=wanted.wanted(decision.disk, ""))
-        elif problem := conflicts.get(found.name) or next(
-            _problems(found, wanted, tree, fsid), None
-        ):
+        elif problem := next(filter(None, problems), None):
             yield _mark_skipped(decision, problem)
         else:
-            yield replace(decision, wanted=wanted.wanted(decision.disk, found.stable_path))
+            paths = (found[key].stable_path if key in found else "" for key in KEYS)
+            yield replace(decision, wanted=wanted.wanted(decision.disk, *paths))
 
 
-def _missing_device_names(metadata: Metadata, drafts: Sequence[Draft]) -> Iterator[str]:
+def _missing_devices(metadata: Metadata, drafts: Sequence[Draft]) -> Iterator[str]:
     for _, wanted in drafts:
-        name = wanted.metadata_device
-        if name and metadata.disks.get(name) is None:
-            yield name
+        for key, name in wanted.other_devices.items():
+            if metadata.disks.get(name) is None:
+                yield f"{key} {name}"
 
 
 def _mark_skipped(decision: Decision, finding: Finding) -> Decision:
@@ -98,10 +101,15 @@ def _conflicts(metadata: Metadata, drafts: Sequence[Draft]) -> dict[str, Finding
         if found:
             _, shapes = wishes.setdefault(found.name, (found.stable_path, set()))
             shapes.add((wanted.osds_per_device, wanted.database_size_mb))
+    logs = {log.name for _, wanted in drafts if (log := metadata.disks.get(wanted.wal_device))}
+    both = "is both metadataDevice and walDevice; a log on the database's device needs no walDevice"
     return {
-        name: ("MetadataConflict", _contradiction(path, shapes))
+        name: (
+            "MetadataConflict",
+            f"{path} {both}" if name in logs else _contradiction(path, shapes),
+        )
         for name, (path, shapes) in wishes.items()
-        if len(shapes) > 1
+        if len(shapes) > 1 or name in logs
     }
 
 
@@ -114,14 +122,16 @@ def _contradiction(path: str, shapes: set[tuple[int, int]]) -> str:
     return f"devices that share the metadata device {path} ask for {values}; give them one value"
 
 
-def _problems(disk: Disk, wanted: OsdSettings, tree: Tree, fsid: Fsid | None) -> Iterator[Finding]:
-    if disk.type in PARTS and wanted.shared_metadata:
+def _problems(
+    key: str, disk: Disk, wanted: OsdSettings, tree: Tree, fsid: Fsid | None
+) -> Iterator[Finding]:
+    named = f"{key} {wanted.other_devices[key]}"
+    if disk.type in PARTS and (wanted.shared_wal if key == "walDevice" else wanted.shared_metadata):
         kind = "a partition" if disk.type == "part" else "a logical volume"
-        only = "which only one devices entry can name"
-        yield "MetadataPartition", f"metadataDevice {wanted.metadata_device} is {kind}, {only}"
+        yield "MetadataPartition", f"{named} is {kind}, which only one devices entry can name"
     reason = next(_unusable_reasons(disk, tree, fsid), "")
     if reason:
-        yield "MetadataDeviceUnusable", f"metadataDevice {wanted.metadata_device} {reason}"
+        yield "MetadataDeviceUnusable", f"{named} {reason}"
 
 
 def _unusable_reasons(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[str]:
@@ -147,7 +157,7 @@ def _unusable_reasons(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[str
 
 
 def _holds_db_of(disk: Disk, osd: LvmOsd) -> bool:
-    return any(name in osd.db_devices for name in device_names(disk))
+    return any(name in (*osd.db_devices, *osd.wal_devices) for name in device_names(disk))
 
 
 def _holds_our_volumes(disk: Disk, tree: Tree) -> bool:

@@ -17,7 +17,8 @@ class OsdSettings:
     """How the OSDs of one device are prepared.
 
     `metadata_device` is the device name from the manifest. `shared_metadata` is true if the
-    manifest sets it for all devices, and false if it sets it only for this device.
+    manifest sets it for all devices, and false if it sets it only for this device. `wal_device` and
+    `shared_wal` say the same about the device for the write-ahead log.
     """
 
     device_class: str = ""
@@ -26,18 +27,27 @@ class OsdSettings:
     metadata_device: str = ""
     shared_metadata: bool = True
     database_size_mb: int = 0
+    wal_device: str = ""
+    shared_wal: bool = True
+    wal_size_mb: int = 0
     initial_weight: str = ""
     primary_affinity: str = ""
+
+    @property
+    def other_devices(self) -> dict[str, str]:
+        """The names of the metadata device and the WAL device, by their key in the manifest."""
+        named = {"metadataDevice": self.metadata_device, "walDevice": self.wal_device}
+        return {key: name for key, name in named.items() if name}
 
     def mode(self, disk: Disk) -> Mode:
         """Whether the OSD uses the device directly (raw) or a logical volume.
 
         As in Rook, it is raw unless something needs logical volumes, such as encryption.
         """
-        needs_lvm = self.encrypted or self.metadata_device or self.osds_per_device > 1
+        needs_lvm = self.encrypted or self.other_devices or self.osds_per_device > 1
         return Mode.LVM if needs_lvm or disk.type == "lvm" else Mode.RAW
 
-    def wanted(self, disk: Disk, metadata_path: str) -> WantedDevice:
+    def wanted(self, disk: Disk, metadata_path: str, wal_path: str = "") -> WantedDevice:
         return WantedDevice(
             path=disk.stable_path,
             size=0 if disk.by_id else disk.size,
@@ -47,6 +57,8 @@ class OsdSettings:
             encrypted=self.encrypted,
             metadata_device=metadata_path,
             database_size_mb=self.database_size_mb,
+            wal_device=wal_path,
+            wal_size_mb=self.wal_size_mb if wal_path else 0,
             initial_weight=self.initial_weight,
             primary_affinity=self.primary_affinity,
         )
@@ -65,6 +77,9 @@ def parse_osd_settings(
         metadata_device=merged.get("metadataDevice", ""),
         shared_metadata="metadataDevice" not in mine,
         database_size_mb=_number(merged, "databaseSizeMB"),
+        wal_device=merged.get("walDevice", ""),
+        shared_wal="walDevice" not in mine,
+        wal_size_mb=_number(merged, "walSizeMB"),
         initial_weight=merged.get("initialWeight", ""),
         primary_affinity=merged.get("primaryAffinity", ""),
     )

@@ -84,7 +84,9 @@ class Tree:
         above = self.parent(disk) if disk.type == "crypt" else None
         known = {*device_names(disk), *(device_names(above) if above else ())} - {""}
         return tuple(
-            osd for osd in self.host.osds_lvm if known & {osd.db, osd.wal, *osd.db_devices}
+            osd
+            for osd in self.host.osds_lvm
+            if known & {osd.db, osd.wal, *osd.db_devices, *osd.wal_devices}
         )
 
     def ours(self, disk: Disk, fsid: Fsid | None) -> tuple[OsdId, ...]:

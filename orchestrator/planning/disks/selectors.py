@@ -109,9 +109,9 @@ class Selector:
 
     @property
     def metadata_names(self) -> tuple[str, ...]:
-        """The names of all metadata devices that the manifest has for this host."""
+        """The names of all metadata and WAL devices that the manifest has for this host."""
         every = (self.settings, *(entry.settings for entry in self.entries.values()))
-        return tuple(dict.fromkeys(one.metadata_device for one in every if one.metadata_device))
+        return tuple(dict.fromkeys(name for one in every for name in one.other_devices.values()))
 
 
 def paths(disk: Disk) -> tuple[str, ...]:

@@ -107,7 +107,7 @@ class DeviceJudge:
 
     def _refusal(self, disk: Disk) -> Finding | None:
         if self.metadata.disks and self.metadata.is_one(disk):
-            return "MetadataDevice", "is the metadataDevice of other disks"
+            return "MetadataDevice", "is the metadataDevice or walDevice of other disks"
         return next(refusals(disk, self.tree, self.fsid), None)
 
     def _not_selected_reason(self, disk: Disk) -> Finding:

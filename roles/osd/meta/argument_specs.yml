@@ -74,6 +74,12 @@ argument_specs:
           database_size_mb:
             description: The size of each DB. By default the metadata device is shared evenly.
             type: int
+          wal_device:
+            description: A device for the write-ahead log, by any name or link.
+            type: str
+          wal_size_mb:
+            description: The size of each log on the WAL device. By default it is 2048.
+            type: int
           osd_ids:
             description: Ids of destroyed OSDs that the new ones take over.
             type: list

@@ -57,7 +57,7 @@ def test_rooks_defaults_cause_no_warning():
         ),
         (
             {"storage": {"devices": ({"name": "x", "config": {"size": "1G", "walSizeMB": "1"}},)}},
-            ["storage.devices[0].config.size", "storage.devices[0].config.walSizeMB"],
+            ["storage.devices[0].config.size"],
         ),
         (
             {

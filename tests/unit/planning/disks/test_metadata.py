@@ -160,3 +160,30 @@ def test_volumes_with_databases_of_another_cluster_are_refused(fsid, code):
     storage = {**ALL, "config": {"metadataDevice": LINK}}
 
     assert codes(storage, disk("sdb"), used, volume, osds_lvm=(osd,))["sdb"] == code
+
+
+def test_a_wal_device_needs_lvm_and_never_holds_data():
+    storage = {**ALL, "config": {"walDevice": "nvme0n1", "walSizeMB": "512"}}
+
+    found = {one.disk.name: one for one in decisions(storage, *DISKS)}
+
+    wanted = found["sdb"].wanted
+    assert (wanted.mode, wanted.wal_device, wanted.wal_size_mb) == ("lvm", LINK, 512)
+    assert found["nvme0n1"].code == "MetadataDevice"
+
+
+@pytest.mark.parametrize(
+    ("config", "code", "words"),
+    [
+        ({"walDevice": "sdx"}, "MetadataDeviceMissing", "walDevice sdx is not on this host"),
+        ({"walDevice": "sdc"}, "MetadataDeviceUnusable", "walDevice sdc holds ext4"),
+        ({"walDevice": LINK, "metadataDevice": "nvme0n1"}, "MetadataConflict", "is both"),
+    ],
+)
+def test_a_wal_device_that_cannot_be_used(config, code, words):
+    disks = (disk("sdb"), disk("sdc", filesystem="ext4"), NVME)
+
+    (found,) = (one for one in decisions(node(config, {"name": "sdb"}), *disks) if one.mistaken)
+
+    assert found.code == code
+    assert words in found.reason
