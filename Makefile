@@ -30,7 +30,7 @@ COLLECTION := .venv/collections/ansible_collections/ceph_orchestrator/ceph
 READY := .venv/ready-$(firstword $(shell sha256sum pyproject.toml))
 CLUSTER := -f examples/demo.yaml -i .lab/inventory.yml
 SCENARIOS := default mon mgr osd kubernetes
-IMAGES := image-20 image-16 image-node image-plain image-older
+IMAGES := image-20 image-16 image-node image-plain image-older image-guest
 LINTERS := ruff format mypy mypy-plugins imports yaml ansible docs
 
 .PHONY: help demo demo-kubernetes demo-down test test-fast test-hosts test-kubernetes test-long lint bench molecule \
@@ -159,6 +159,9 @@ $(READY): pyproject.toml | packages
 kubernetes: packages ## download Kubernetes for the lab, if it isn't in the cache
 	@$(MAKE) packages PACKAGES='$(KUBERNETES_PACKAGES)'
 	@$(PYTHON) -m lab.kubernetes.binaries
+
+image-guest: image-20
+	@$(PYTHON) -m lab.guests
 
 image-%: packages
 	@$(PYTHON) -m lab.images $*

@@ -90,3 +90,7 @@ def _make(suite: str) -> None:
         if old != part:
             shutil.rmtree(old)
     part.rename(wanted)
+
+
+if __name__ == "__main__":  # needs only the standard library: make runs it while pip installs
+    ensure()

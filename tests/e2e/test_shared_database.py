@@ -7,9 +7,9 @@ from functools import partial
 import pytest
 
 from tests.applications import witness
+from tests.e2e import volumes
 from tests.e2e.retirement import DISK, ask, osds
 from tests.e2e.site import Site, checked, thrown_away
-from tests.e2e.test_volumes import SPEC
 
 pytestmark = pytest.mark.long
 
@@ -21,20 +21,13 @@ def site() -> Iterator[Site]:
 
 
 def using(site: Site, letters: str, **config: str) -> Site:
-    devices = [
-        {"name": DISK + one, "config": {"metadataDevice": f"{DISK}d", **config}} for one in letters
-    ]
-    spec = {**SPEC, "storage": {"useAllNodes": True, "devices": devices}}
-    return replace(site, manifest=site.changed_manifest(letters, **spec))
+    devices = {DISK + one: {"metadataDevice": f"{DISK}d", **config} for one in letters}
+    return replace(site, manifest=volumes.manifest(site, devices))
 
 
-def volumes(site: Site, letter: str) -> dict[str, str]:
+def sizes(site: Site, letter: str) -> dict[str, str]:
     listed = site.ssh("ceph-1", f"lsblk --noheadings --raw --bytes -o NAME,SIZE {DISK}{letter}")
     return dict(line.split() for line in listed.splitlines() if "osd--" in line)
-
-
-def is_encrypted(site: Site, letter: str) -> bool:
-    return "crypt" in site.ssh("ceph-1", f"lsblk --noheadings -o TYPE {DISK}{letter}").split()
 
 
 def replace_and_remove_the_second_osd(site: Site, **config: str) -> None:
@@ -42,21 +35,21 @@ def replace_and_remove_the_second_osd(site: Site, **config: str) -> None:
     site = using(site, "abc", **config)
     shell = partial(site.ssh, "ceph-1")
     witness.create_pool(shell)
-    before, databases, data = osds(site), volumes(site, "d"), volumes(site, "b")
+    before, databases, data = osds(site), sizes(site, "d"), sizes(site, "b")
     with witness.writing(shell):
         assert "DELETE its database" in checked(ask(site, "osd replace 1 -y --wait"))
     after = osds(site)
     assert [(one["up"], one["in"]) for one in after.values()] == [(1, 1), (1, 1)]
     assert after[0]["up_from"] == before[0]["up_from"]
     assert after[1]["uuid"] != before[1]["uuid"]
-    assert len(volumes(site, "d").keys() & databases.keys()) == 1
-    assert sorted(volumes(site, "d").values()) == sorted(databases.values())
-    assert volumes(site, "b") == data
-    assert is_encrypted(site, "c") == ("encryptedDevice" in config)
+    assert len(sizes(site, "d").keys() & databases.keys()) == 1
+    assert sorted(sizes(site, "d").values()) == sorted(databases.values())
+    assert sizes(site, "b") == data
+    assert ("crypt" in volumes.kinds(site, f"{DISK}c")) == ("encryptedDevice" in config)
 
     checked(ask(site, "osd remove 1 --zap -y --wait"))
     assert list(osds(site)) == [0]
-    assert (volumes(site, "b"), volumes(site, "c"), len(volumes(site, "d"))) == (data, {}, 1)
+    assert (sizes(site, "b"), sizes(site, "c"), len(sizes(site, "d"))) == (data, {}, 1)
 
 
 def test_the_id_is_kept_and_the_other_database_stays(site: Site) -> None:
@@ -65,9 +58,8 @@ def test_the_id_is_kept_and_the_other_database_stays(site: Site) -> None:
 
 def test_an_encrypted_osd_is_replaced_and_a_new_one_joins_the_metadata_device(site: Site) -> None:
     replace_and_remove_the_second_osd(site, encryptedDevice="true")
-    keys = [key for key in site.ceph("config-key", "ls") if key.startswith("dm-crypt/")]
-    assert keys == [f"dm-crypt/osd/{osds(site)[0]['uuid']}/luks"]
+    assert volumes.owners_of_keys(site) == {osds(site)[0]["uuid"]}
 
     checked(ask(using(site, "ac", encryptedDevice="true"), "osd forget 1 -y"))
     assert [one["up"] for one in osds(site).values()] == [1, 1]
-    assert len(volumes(site, "d")) == 2
+    assert len(sizes(site, "d")) == 2
