@@ -42,3 +42,7 @@ def test_the_list_of_devices_names_disks_and_no_volumes(site: Site) -> None:
         (f"{DISK}c", "skipped"),
     ]
     assert len(told) == 4  # with the host's own disk
+
+
+def test_systemd_starts_multipathd_as_on_a_machine_of_its_own(site: Site) -> None:
+    assert site.ssh("ceph-1", "systemctl", "is-active", "multipathd") == "active\n"
