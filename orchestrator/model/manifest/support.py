@@ -35,7 +35,7 @@ _BESIDE = ("crashcollector", "exporter")
 _JOBS = ("prepareosd", "cleanup")
 
 _OF_DEVICE_SETS = (
-    *("name", "count", "portable", "volumeClaimTemplates", "tuneDeviceClass"),
+    *("name", "count", "portable", "volumeClaimTemplates[]", "tuneDeviceClass"),
     *("tuneFastDeviceClass", "placement", "preparePlacement", "resources", "schedulerName"),
 )
 
