@@ -10,6 +10,8 @@ from tests.e2e import volumes
 from tests.e2e.retirement import DISK, osds
 from tests.e2e.site import Site, checked, thrown_away
 
+pytestmark = pytest.mark.long
+
 DEVICES = {f"{DISK}a": {"encryptedDevice": "true"}, f"{DISK}b": {"metadataDevice": f"{DISK}c"}}
 
 
@@ -33,7 +35,6 @@ def test_osds_on_volumes_come_up_and_come_back_after_a_power_cut(site: Site) -> 
     assert site.orchestrator("plan").code == 0
 
 
-@pytest.mark.long
 def test_the_list_of_devices_names_disks_and_no_volumes(site: Site) -> None:
     told = json.loads(site.orchestrator("devices", "-o", "json").out)["devices"]
     assert [(one["device"], one["state"]) for one in told if one["device"].startswith(DISK)] == [
