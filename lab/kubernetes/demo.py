@@ -28,13 +28,13 @@ def given() -> Path | None:
     return Path(path) if path else None
 
 
-def prepare(made: Cluster) -> Path:
+def prepare(made: Cluster, nodes: int | None = None) -> Path:
     """Start the operator of this clone in Kubernetes. Return the kubeconfig of that cluster."""
     path = given()
     if path:
         _apply_operator(path, DEPLOY)
         return path
-    cluster.up(made, None, made.lab.options() or Options())
+    cluster.up(made, nodes, made.lab.options() or Options())
     new = pods.load(made.lab, made.nodes, *operator_image.ensure())
     _apply_operator(made.kubeconfig, ON_NODES)
     if new:  # the image has changed but not its name, so pods must be restarted

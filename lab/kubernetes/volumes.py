@@ -30,7 +30,7 @@ def add_block(lab: Lab, kubeconfig: Path, node: str, name: str, storage_class: s
         proc.run(["truncate", "--size", SIZE.removesuffix("i"), str(file)])
     device = _device(lab, file) or proc.run(["losetup", "--find", "--show", str(file)]).strip()
     podman.run("exec", lab.container(node), "sh", "-ec", _ALLOW_LOOP_DEVICES)
-    _apply(kubeconfig, file.stem, node, storage_class, volumeMode="Block", local={"path": device})
+    apply(kubeconfig, file.stem, node, storage_class, volumeMode="Block", local={"path": device})
     return file
 
 
@@ -39,7 +39,7 @@ def add_folder(
 ) -> None:
     path = f"{FOLDERS}/{name}"
     podman.run("exec", lab.container(node), "mkdir", "--parents", path)
-    _apply(kubeconfig, _full_name(lab, node, name), node, storage_class, local={"path": path})
+    apply(kubeconfig, _full_name(lab, node, name), node, storage_class, local={"path": path})
 
 
 def image(lab: Lab, volume: str) -> Path:
@@ -89,7 +89,7 @@ def _device(lab: Lab, file: Path) -> str:
     return next((f"/dev/{one.name}" for one in loops), "")
 
 
-def _apply(kubeconfig: Path, name: str, node: str, storage_class: str, **source: Any) -> None:  # noqa: ANN401 - JSON
+def apply(kubeconfig: Path, name: str, node: str, storage_class: str, **source: Any) -> None:  # noqa: ANN401 - JSON
     here = {"key": "kubernetes.io/hostname", "operator": "In", "values": [node]}
     spec = {
         "storageClassName": storage_class,
