@@ -9,8 +9,10 @@ LABS ?= 2
 # Debian packages for the lab and the tools.
 PACKAGES := conmon iproute2 iptables mmdebstrap mount netavark nftables openssh-client podman \
   python3 python3-venv runc
-# More packages for the tests: a browser for the report's page, and tools for file systems.
-TEST_PACKAGES := chromium e2fsprogs
+# More packages for the tests: a browser for the report's page, and tools for volumes.
+TEST_PACKAGES := chromium cryptsetup-bin e2fsprogs
+# A KMIP server for the long tests.
+LONG_TEST_PACKAGES := python3-pykmip
 # More packages for the lab's Kubernetes: its database, and a compiler for the first process of pods.
 KUBERNETES_PACKAGES := ca-certificates etcd-server gcc libc6-dev
 
@@ -76,7 +78,7 @@ test-hosts:
 
 # Many long tests go on with the cluster that a short one has left, so the short ones run too.
 test-long: venv ## run all tests, also the slow ones with more cases and old versions
-	@$(MAKE) packages PACKAGES='$(TEST_PACKAGES) $(KUBERNETES_PACKAGES)'
+	@$(MAKE) packages PACKAGES='$(TEST_PACKAGES) $(LONG_TEST_PACKAGES) $(KUBERNETES_PACKAGES)'
 	@$(TOGETHER) $(IMAGES) image-guest kubernetes
 	pytest -m '' --numprocesses $(LABS) --dist loadgroup
 	@$(MAKE) test-oldest
