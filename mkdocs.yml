@@ -59,6 +59,7 @@ nav:
       - Networks: networks.md
       - Zones and stretch clusters: stretch.md
       - Mons and OSDs on volume claims: claims.md
+      - Encrypted OSDs on claims: encryption.md
       - Disks: storage.md
       - Upgrades: upgrades.md
       - Filesystems: filesystems.md

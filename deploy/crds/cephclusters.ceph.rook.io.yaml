@@ -2163,16 +2163,13 @@ spec:
                         enabled:
                           type: boolean
                           nullable: true
-                          description: Asks to rotate encryption keys periodically. This release does
-                            not act on it.
+                          description: Rotates encryption keys periodically.
                         schedule:
                           type: string
                           nullable: true
-                          description: When to rotate encryption keys, in cron format. This release does
-                            not act on it.
+                          description: When to rotate encryption keys, in cron format.
                       nullable: true
-                      description: Periodic rotation of the passphrases of encrypted OSDs. This release
-                        does not act on it.
+                      description: Periodic rotation of the passphrases of encrypted OSDs.
                     kms:
                       type: object
                       properties:
@@ -2182,16 +2179,13 @@ spec:
                             type: string
                           x-kubernetes-preserve-unknown-fields: true
                           nullable: true
-                          description: The type, address and options of the key management service. This
-                            release does not act on it.
+                          description: The type, address and options of the key management service.
                         tokenSecretName:
                           type: string
                           nullable: true
-                          description: The Secret with the token for the key management service. This
-                            release does not act on it.
+                          description: The Secret with the token for the key management service.
                       nullable: true
-                      description: A key management service for the passphrases of encrypted OSDs. This
-                        release does not act on it.
+                      description: A key management service for the passphrases of encrypted OSDs.
                   nullable: true
                   description: Keys for authentication and for encrypted disks.
                 skipUpgradeChecks:
@@ -2562,8 +2556,7 @@ spec:
                           encrypted:
                             type: boolean
                             nullable: true
-                            description: Asks to encrypt the OSDs of the set. This release does not act
-                              on it.
+                            description: Encrypts the volumes of new OSDs of the set.
                           name:
                             type: string
                             description: The name of the set.

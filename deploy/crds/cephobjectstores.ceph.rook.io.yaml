@@ -1700,8 +1700,8 @@ spec:
                         enabled:
                           type: boolean
                           nullable: true
-                          description: Asks to rotate encryption keys periodically. This release does
-                            not act on it.
+                          description: Rotates encryption keys periodically. This release does not act
+                            on it.
                         schedule:
                           type: string
                           nullable: true

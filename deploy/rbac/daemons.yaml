@@ -15,13 +15,39 @@ metadata:
   namespace: rook-ceph
 automountServiceAccountToken: false
 ---
-# For OSDs and the Jobs that prepare their disks. They need no rights: the operator works in them.
+# For OSDs and the Jobs that prepare their disks. Only the containers that handle the key of an
+# encrypted OSD on claims get a token.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: rook-ceph-osd
   namespace: rook-ceph
 automountServiceAccountToken: false
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: rook-ceph-osd
+  namespace: rook-ceph
+rules:
+  # An encrypted OSD reads and rotates its key, or reads the token for its key store.
+  - apiGroups: [""]
+    resources: [secrets]
+    verbs: [get, update]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: rook-ceph-osd
+  namespace: rook-ceph
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: rook-ceph-osd
+subjects:
+  - kind: ServiceAccount
+    name: rook-ceph-osd
+    namespace: rook-ceph
 ---
 # For the Job that finds out which Ceph an image has. The operator reads its log.
 apiVersion: v1

@@ -235,7 +235,7 @@ model.spec.security.CsiKeyPolicy:
     with a removed user lose access.
 
 model.spec.security.KeyRotation:
-  enabled: Asks to rotate encryption keys periodically.
+  enabled: Rotates encryption keys periodically.
   schedule: When to rotate encryption keys, in cron format.
 
 model.spec.security.KeyManagement:

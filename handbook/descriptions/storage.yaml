@@ -51,7 +51,7 @@ model.spec.storage.StorageClassDeviceSet:
   count: The number of OSDs in the set.
   volumeClaimTemplates: The claims of each OSD, named `data`, `metadata` or `wal`.
   config: Settings for the OSDs of the set.
-  encrypted: Asks to encrypt the OSDs of the set.
+  encrypted: Encrypts the volumes of new OSDs of the set.
   placement: Where the OSDs of the set may run.
   portable: Whether an OSD may move to another node with its volume.
   preparePlacement: Where the Jobs that prepare the OSDs may run.

@@ -27,6 +27,7 @@ class ClaimJob:
     - `record`: a hash of the settings with which it was made
     - `seconds`: its age
     - `volumes`: the names of its claims, by their role
+    - `key_store`: where it puts the key; empty if it does not encrypt
     """
 
     name: str
@@ -38,6 +39,16 @@ class ClaimJob:
     volumes: Mapping[str, str] = field(default_factory=dict)
     osd_id: int = -1
     osd_uuid: str = ""
+    key_store: Mapping[str, Any] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Rotation:
+    """The CronJob that rotates an OSD's key. `failed_job` is set if its last Job has failed."""
+
+    name: str
+    record: str = ""
+    failed_job: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -49,6 +60,7 @@ class ClaimedOsd:
     - `volumes`: the names of its claims, by their role
     - `plain`: false if Rook made it with encryption or LVM
     - `settings`: what its device set said when its Deployment was last written
+    - `key_store`: where its key is; empty unless we have encrypted it
     """
 
     id: OsdId
@@ -60,6 +72,7 @@ class ClaimedOsd:
     affinity: str = ""
     plain: bool = True
     settings: Mapping[str, Any] = field(default_factory=dict)
+    key_store: Mapping[str, Any] = field(default_factory=dict)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -68,7 +81,7 @@ class VolumeClaim:
 
     - `requested`, `capacity`: in bytes; the capacity is 0 until the claim has a volume
     - `fsid`: the cluster whose data it holds; empty until that is certain
-    - `osd`, `job`: only a data claim has them
+    - `osd`, `job`, `rotation`: only a data claim has them
     """
 
     name: str
@@ -83,3 +96,4 @@ class VolumeClaim:
     fsid: str = ""
     osd: ClaimedOsd | None = None
     job: ClaimJob | None = None
+    rotation: Rotation | None = None

@@ -1,7 +1,7 @@
 """Refuses manifest fields that are not implemented in Kubernetes and are unsafe to ignore.
 
 Most fields without effect only cause a warning. But if these fields were ignored, OSDs could
-be created in the wrong place, or without encryption.
+be created in the wrong place, or on the wrong network.
 """
 
 from collections.abc import Iterator
@@ -11,7 +11,6 @@ from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
 
 SETS = "OSDs on claims are made only for device sets; use spec.storage.storageClassDeviceSets"
-ENCRYPTED = "OSDs on claims cannot be encrypted; use a storage class that encrypts its volumes"
 MULTUS = "pods can only use the network of Kubernetes or of their host; leave it out, or say host"
 
 
@@ -29,8 +28,6 @@ def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
 
 def _unsupported_fields(spec: CephClusterSpec) -> Iterator[tuple[str, str]]:
     storage = spec.storage
-    if any(one.encrypted for one in storage.storage_class_device_sets):
-        yield "spec.storage.storageClassDeviceSets[].encrypted", ENCRYPTED
     if storage.volume_claim_templates:
         yield "spec.storage.volumeClaimTemplates", SETS
     if any(node.volume_claim_templates for node in storage.nodes):

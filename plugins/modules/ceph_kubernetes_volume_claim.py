@@ -22,13 +22,20 @@ options:
         its device set, C(templates) by role, and the settings of the C(job).
       - V(note) writes the fsid and a description of the C(osd) into annotations of a claim.
       - V(grow) requests a larger C(size) for a claim.
-      - V(delete) deletes a claim, but only if its annotation names this cluster.
+      - V(delete) deletes a claim, but only if its annotation names this cluster. The Secret with
+        its key is deleted too.
       - V(remove_job) deletes a Job.
+      - V(rotate) writes the CronJob that rotates the key of the encrypted OSD on a data claim.
+      - V(remove_rotation) deletes such a CronJob.
     type: list
     elements: dict
     required: true
   program:
     description: The source of the Python program that a Job runs.
+    type: str
+    default: ""
+  encryption_program:
+    description: The source of the Python program that a Job runs if its OSD is encrypted.
     type: str
     default: ""
 attributes:
@@ -68,6 +75,12 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
     cluster as kubernetes_cluster,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    key_rotation as kubernetes_key_rotation,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    osd_encryption as kubernetes_osd_encryption,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     volume_claims as kubernetes_volume_claims,
 )
 
@@ -86,6 +99,7 @@ class Keeper:
         self._cluster = kubernetes_cluster.parse(parameters["cluster"])
         self._api = kubernetes_api.Api(self._cluster.namespace)
         self._fsid, self._program, self._check = parameters["fsid"], parameters["program"], check
+        self._encryption = parameters["encryption_program"]
         self.actions: list[str] = []
 
     def prepare(self, order: Mapping[str, Any]) -> None:
@@ -101,12 +115,17 @@ class Keeper:
         names = {role: one["metadata"]["name"] for role, one in claims.items()}
         if not self._jobs(kubernetes_claim_job.name(names["data"])):
             job, data = {**order["job"], "volumes": names}, claims["data"]
-            self._create(
-                kubernetes_claim_job.job(self._cluster, job, data, self._fsid, self._program)
-            )
+            store = job.get("key_store")
+            if store and store["provider"] != "vault" and not self._key_secret(names["data"]):
+                self._create(kubernetes_osd_encryption.empty_secret(self._cluster, names["data"]))
+            program = self._encryption if store else self._program
+            self._create(kubernetes_claim_job.job(self._cluster, job, data, self._fsid, program))
 
     def note(self, order: Mapping[str, Any]) -> None:
+        """Rook's Secret with the key loses its owner too. Without it the claim would be useless."""
         osd = order.get("osd")
+        if secret := self._key_secret(order["name"]):
+            self._replace(secret, kubernetes_volume_claims.without_cluster_as_owner(secret))
         self._change(order, lambda live: kubernetes_volume_claims.with_note(live, self._fsid, osd))
 
     def grow(self, order: Mapping[str, Any]) -> None:
@@ -115,11 +134,29 @@ class Keeper:
     def delete(self, order: Mapping[str, Any]) -> None:
         metadata = (self._api.get(_KIND, order["name"]) or {}).get("metadata") or {}
         if (metadata.get("annotations") or {}).get(kubernetes_volume_claims.FSID) == self._fsid:
+            if secret := self._key_secret(order["name"]):
+                self._delete("Secret", secret["metadata"])
             self._delete(_KIND, metadata)
 
     def remove_job(self, order: Mapping[str, Any]) -> None:
         for job in self._jobs(order["name"]):
             self._delete("Job", job["metadata"])
+
+    def rotate(self, order: Mapping[str, Any]) -> None:
+        if claim := self._api.get(_KIND, order["name"]):
+            version = self._api.newest(kubernetes_cluster.CRON_JOB)
+            body = kubernetes_key_rotation.cron_job(
+                self._cluster, order, claim, version, self._encryption
+            )
+            if self._api.ensure(body, check=self._check):
+                self.actions.append(f"write {body['kind']} {body['metadata']['name']}")
+
+    def remove_rotation(self, order: Mapping[str, Any]) -> None:
+        if live := self._api.get(kubernetes_cluster.CRON_JOB, order["name"]):
+            self._delete(kubernetes_cluster.CRON_JOB, live["metadata"])
+
+    def _key_secret(self, claim: str) -> Object | None:
+        return self._api.get("Secret", kubernetes_osd_encryption.secret_name(claim))
 
     def _jobs(self, name: str) -> list[Object]:
         return self._api.list("Job", fields=f"metadata.name={name}")
@@ -131,11 +168,14 @@ class Keeper:
         return made
 
     def _change(self, order: Mapping[str, Any], changed: Callable[[Object], Object]) -> None:
-        live = self._api.get(_KIND, order["name"])
-        if live and changed(live) != live:
+        if live := self._api.get(_KIND, order["name"]):
+            self._replace(live, changed(live))
+
+    def _replace(self, live: Object, wanted: Object) -> None:
+        if wanted != live:
             if not self._check:
-                self._api.replace(changed(live))
-            self.actions.append(f"change {_KIND} {order['name']}")
+                self._api.replace(wanted)
+            self.actions.append(f"change {live['kind']} {live['metadata']['name']}")
 
     def _delete(self, kind: str, metadata: Mapping[str, Any]) -> None:
         if not self._check:
@@ -145,7 +185,10 @@ class Keeper:
 
 _ACTIONS = {
     one.__name__: one
-    for one in (Keeper.prepare, Keeper.note, Keeper.grow, Keeper.delete, Keeper.remove_job)
+    for one in (
+        *(Keeper.prepare, Keeper.note, Keeper.grow, Keeper.delete, Keeper.remove_job),
+        *(Keeper.rotate, Keeper.remove_rotation),
+    )
 }
 
 
@@ -174,6 +217,7 @@ def main() -> None:
             "fsid": {"type": "str", "required": True},
             "orders": {"type": "list", "elements": "dict", "required": True},
             "program": {"type": "str", "default": ""},
+            "encryption_program": {"type": "str", "default": ""},
         },
         supports_check_mode=True,
     )

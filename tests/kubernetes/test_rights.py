@@ -159,12 +159,27 @@ def test_the_discovery_writes_configmaps_and_nothing_else(server: Path):
     assert not any(may(server, "rook-discover", "get", what) for what in ("secrets", "pods"))
 
 
+def test_an_osd_may_rotate_its_key_but_gets_no_token_by_default(server: Path):
+    verbs = ("get", "list", "create", "update", "delete")
+    assert [one for one in verbs if may(server, "rook-ceph-osd", one, "secrets")] == [
+        "get",
+        "update",
+    ]
+    assert not may(server, "rook-ceph-osd", "get", "secrets", ELSEWHERE)
+    assert not any(may(server, "rook-ceph-osd", "get", what) for what in ("configmaps", "pods"))
+    assert not has_token(server, "rook-ceph-osd")
+
+
 @pytest.mark.parametrize(
     "account",
-    ["rook-ceph-default", "rook-ceph-osd", "rook-ceph-rgw", "rook-ceph-cmd-reporter"],
+    ["rook-ceph-default", "rook-ceph-rgw", "rook-ceph-cmd-reporter"],
 )
 def test_daemons_that_need_no_rights_have_none(server: Path, account: str):
     assert not any(may(server, account, "get", what) for what in (*MANAGED, "pods"))
+    assert not has_token(server, account)
+
+
+def has_token(server: Path, account: str) -> bool:
     mounted = ("get", "serviceaccount", account, "--namespace", HERE)
     words = ("--output", "jsonpath={.automountServiceAccountToken}")
-    assert kubectl.run(server, *mounted, *words) == "false"
+    return kubectl.run(server, *mounted, *words) != "false"

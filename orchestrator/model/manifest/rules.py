@@ -12,6 +12,7 @@ from orchestrator.model.manifest import (
     config_rules,
     daemon_kinds,
     device_set_rules,
+    key_store_rules,
     mgr_rules,
     mon_rules,
     osd_config,
@@ -195,6 +196,8 @@ _IN_PODS = (
     ),
     Rule(device_set_rules.check_device_sets, ("storage.storageClassDeviceSets.**",)),
     Rule(device_set_rules.check_mon_templates, ("mon.**",)),
+    Rule(key_store_rules.check_key_store, ("storage.storageClassDeviceSets.**", "security.kms.**")),
+    Rule(key_store_rules.check_schedule, ("storage.storageClassDeviceSets.**", "security.**")),
     Rule(_reserved_data_dir, ("dataDirHostPath",)),
     Rule(_missing_data_dir, ("dataDirHostPath", "storage.useAllNodes")),
 )
@@ -217,5 +220,6 @@ WARNINGS = (
     Rule(osd_config.warn_unknown_keys),
     Rule(osd_config.warn_wal_size_without_device),
     Rule(config_rules.warn_mclock_options),
+    Rule(key_store_rules.warn_unused_settings),
     Rule(daemon_kinds.warn_unknown_types),
 )

@@ -37,6 +37,7 @@ _JOBS = ("prepareosd", "cleanup")
 _OF_DEVICE_SETS = (
     *("name", "count", "portable", "volumeClaimTemplates[]", "tuneDeviceClass"),
     *("tuneFastDeviceClass", "placement", "preparePlacement", "resources", "schedulerName"),
+    "encrypted",
 )
 
 # Paths below spec; `*` stands for any key of a map, `[]` for any element of a list.
@@ -182,6 +183,11 @@ _IN_PODS = frozenset(
         "security.cephx.csi.keyGeneration",
         "security.cephx.csi.keyRotationPolicy",
         "security.cephx.csi.keyType",
+        "security.keyRotation.enabled",
+        "security.keyRotation.schedule",
+        "security.kms.connectionDetails.*",
+        "security.kms.tokenSecretName",
+        *(f"{section}.keyrotation.*" for section in ("annotations", "labels")),
         "storage.flappingRestartIntervalHours",
         *(f"mon.{at}volumeClaimTemplate" for at in ("", "zones[].", "stretchCluster.zones[].")),
         *(f"storage.storageClassDeviceSets[].{name}" for name in _OF_DEVICE_SETS),

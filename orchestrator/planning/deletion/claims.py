@@ -11,10 +11,13 @@ from orchestrator.model.names import Fsid
 from orchestrator.model.plan import Action, Change, ClaimStep
 from orchestrator.planning.osds import claim_steps
 
+_DELETED = "the cluster is deleted"
+
 
 def steps(facts: Facts, fsid: Fsid, *, destroy: bool) -> Iterator[ClaimStep]:
     claims = facts.claims or ()
-    work = [claim_steps.job_removal(one.job, "the cluster is deleted") for one in claims if one.job]
+    work = [claim_steps.job_removal(one.job, _DELETED) for one in claims if one.job]
+    work += [claim_steps.rotation_removal(one.rotation, _DELETED) for one in claims if one.rotation]
     for one in claims:
         if destroy and one.fsid == fsid and not one.deleting:
             why = "confirmed by cleanupPolicy"

@@ -89,6 +89,7 @@ def _new_osd(
         node=host.name,
         location=topology.location(context.spec, context.survey.buckets, host, bucket),
         volumes=job.volumes,
+        key_store=job.key_store,
         portable=portable,
         affinity=labels[-1] if portable and labels else "",
     )

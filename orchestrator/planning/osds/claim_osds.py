@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from orchestrator.model import claim_templates
+from orchestrator.model import claim_templates, key_stores
 from orchestrator.model.facts import Daemon, DaemonType, Host
 from orchestrator.model.plan import Action, Change, OsdHost, OsdStep
 from orchestrator.model.volume_claims import DATA, ClaimedOsd
@@ -33,10 +33,12 @@ class Wanted:
     osd: ClaimedOsd
     settings: Mapping[str, Any]
     restart_on: str
+    key_store: Mapping[str, Any]
 
     @property
     def record(self) -> str:
-        at_start = config_hash(restart_on=self.restart_on, **self.settings)
+        keys = {"key_store": self.key_store} if self.key_store else {}
+        at_start = config_hash(restart_on=self.restart_on, **keys, **self.settings)
         affinity = self.annotation(claim_templates.PRIMARY_AFFINITY)
         return f"{config_hash(type='osd', primary_affinity=affinity)}.{at_start}"
 
@@ -66,6 +68,7 @@ def wanted_osds(context: Context, groups: Sequence[Group], network: str) -> dict
             else one.osd.settings,
             # An OSD uses a volume that has grown only after a restart.
             restart_on=f"{network} bytes={sum(claim.capacity for claim in one.used)}".strip(),
+            key_store=key_stores.for_osd(context.spec, one.osd.key_store),
         )
         for one in groups
         if one.osd
@@ -172,5 +175,6 @@ def _claim_variables(wanted: Wanted, host: Host) -> dict[str, Any]:
         "affinity": osd.affinity,
         "restart_on": wanted.restart_on,
         "settings": dict(wanted.settings),
+        "key_store": dict(wanted.key_store),
         "scheduling": device_sets.portable(fields, osd.affinity) if osd.portable else fields,
     }

@@ -102,6 +102,9 @@ def _differences(context: Context, groups: Sequence[Group]) -> Iterator[str]:
         roles = set(claim_templates.by_role(wanted)) if wanted else set()
         if osd and wanted and (osd.portable, set(osd.volumes)) != (wanted.portable, roles):
             yield f"osd.{osd.id} stays as it is: only new OSDs get `portable` and other claims"
+        if osd and wanted and osd.plain and bool(osd.key_store) != wanted.encrypted:
+            state = "encrypted" if osd.key_store else "without encryption"
+            yield f"osd.{osd.id} stays {state}: only new OSDs follow `encrypted`"
     for claim, template in claim_steps.claims_with_templates(context, groups):
         if 0 < claim_templates.size(template) < claim.requested:
             yield f"the claim {claim.name} is larger than its template, and cannot shrink"

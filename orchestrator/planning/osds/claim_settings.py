@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from orchestrator.model import claim_templates
+from orchestrator.model import claim_templates, key_stores
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.kube import Resources
 from orchestrator.model.spec.storage import StorageClassDeviceSet
@@ -48,6 +48,7 @@ def for_job(spec: CephClusterSpec, device_set: StorageClassDeviceSet) -> dict[st
         "device_class": claim_templates.annotation(device_set, claim_templates.DEVICE_CLASS),
         "scheduling": device_sets.for_job(spec, device_set),
         "resources": device_sets.as_written(device_set.resources),
+        **({"key_store": key_stores.from_spec(spec)} if device_set.encrypted else {}),
     }
 
 

@@ -7,13 +7,13 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import asdict
 from typing import Any
 
-from orchestrator.model import claim_templates, wording
+from orchestrator.model import claim_templates, key_stores, wording
 from orchestrator.model.facts import DaemonType
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import Action, Change, ClaimStep
 from orchestrator.model.spec.kube import VolumeClaimTemplate
 from orchestrator.model.spec.storage import StorageClassDeviceSet
-from orchestrator.model.volume_claims import DATA, ClaimJob, JobState, VolumeClaim
+from orchestrator.model.volume_claims import DATA, ClaimJob, JobState, Rotation, VolumeClaim
 from orchestrator.planning.context import Context
 from orchestrator.planning.options.records import config_hash
 from orchestrator.planning.osds import claim_settings
@@ -100,6 +100,11 @@ def job_removal(job: ClaimJob, why: str) -> Work:
     return (change,), {"action": "remove_job", "name": job.name}
 
 
+def rotation_removal(rotation: Rotation, why: str) -> Work:
+    change = Change(action=Action.REMOVE, subject=f"CronJob {rotation.name}", reason=why)
+    return (change,), {"action": "remove_rotation", "name": rotation.name}
+
+
 def _preparation(context: Context, device_set: StorageClassDeviceSet, group: Group) -> Work:
     templates, name = claim_templates.by_role(device_set), f"{device_set.name}/{group.index}"
     changes = [
@@ -112,6 +117,9 @@ def _preparation(context: Context, device_set: StorageClassDeviceSet, group: Gro
         if role not in group.claims
     ]
     why = f"the device set has count {device_set.count}; its volumes must be blank"
+    if device_set.encrypted:
+        store = key_stores.describe(key_stores.from_spec(context.spec))
+        why += f"; encrypted, with the key in {store}"
     return (*changes, Change(action=Action.PREPARE, subject=f"osd on {name}", reason=why)), {
         "action": "prepare",
         "index": group.index,

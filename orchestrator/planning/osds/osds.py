@@ -32,6 +32,7 @@ from orchestrator.planning.options import resources
 from orchestrator.planning.options.records import config_hash
 from orchestrator.planning.osds import (
     claim_groups,
+    claim_keys,
     claim_osds,
     claim_reasons,
     claim_steps,
@@ -118,7 +119,7 @@ def plan_osds(context: Context) -> Part:
     )
     found = osd_restarts.plan_round(context, waiting, None if known is None else len(known), trials)
     return Part(
-        claims=tuple(claim_steps.steps(context, groups)),
+        claims=(*claim_steps.steps(context, groups), *claim_keys.steps(context, groups)),
         steps=tuple(_steps(context, works, needs, found)),
         blocked=(
             *osd_reasons.blocking_reasons(context),
@@ -131,6 +132,7 @@ def plan_osds(context: Context) -> Part:
             *osd_removal.notices(context),
             *found.notices,
             *claim_reasons.notices(context, groups),
+            *claim_keys.notices(context, groups),
         ),
         restarts=found.restarts,
         asks=found.batch.asks,

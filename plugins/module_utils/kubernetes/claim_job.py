@@ -1,6 +1,7 @@
 """Builds the Job that makes an OSD on the claims of a device set, with Rook's name and labels.
 
-Kubernetes chooses the node. The pod sees only these volumes, and is not privileged.
+Kubernetes chooses the node. The pod sees only these volumes. It is privileged only if it encrypts
+them.
 
 Pure: nothing is read or written here.
 """
@@ -17,6 +18,12 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     osd as kubernetes_osd,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    osd_encryption as kubernetes_osd_encryption,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    osd_on_claims as kubernetes_osd_on_claims,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     pod as kubernetes_pod,
@@ -62,13 +69,17 @@ def job(
         kubernetes_volume_claims.SET: order["device_set"],
     }
     notes = kubernetes_cluster.labels_or_annotations(cluster, "annotations", _KEY)
-    owner = {"apiVersion": "v1", "kind": kubernetes_volume_claims.KIND, "name": data, "uid": uid}
-    metadata = cluster.metadata(name(data), labels, {kubernetes_cluster.RECORD: order["record"]})
-    pod = _pod(cluster, order, [program, f"--fsid={fsid}", f"--uuid={uid}"])
+    own = {kubernetes_cluster.RECORD: order["record"]}
+    own |= kubernetes_osd_encryption.annotation(order)
+    metadata = cluster.metadata(name(data), labels, own)
+    osd = [f"--fsid={fsid}", f"--uuid={uid}", f"--device-class={order['device_class']}"]
+    pod = _pod(cluster, order, program, osd)
+    if order.get("key_store"):
+        pod = _with_encryption(cluster, pod, order, program, osd)
     return {
         "apiVersion": "batch/v1",
         "kind": "Job",
-        "metadata": {**metadata, "ownerReferences": [owner]},
+        "metadata": {**metadata, "ownerReferences": [kubernetes_volume_claims.as_owner(claim)]},
         "spec": {
             "backoffLimit": 0,
             "ttlSecondsAfterFinished": RETRY_SECONDS,
@@ -77,17 +88,14 @@ def job(
     }
 
 
-def _pod(cluster: Cluster, order: Mapping[str, Any], program: list[str]) -> Object:
+def _pod(cluster: Cluster, order: Mapping[str, Any], program: str, osd: list[str]) -> Object:
     admin, claims = kubernetes_identity.ADMIN_KEYRING, order["volumes"]
     conf = [kubernetes_pod.mounts()[0], kubernetes_osd.admin_mount()]
     container = {
         **kubernetes_pod.container(cluster, "provision", conf),
         "envFrom": [kubernetes_osd.ENVIRONMENT],
-        "command": ["python3", "-c", *program],
-        "args": [
-            f"--device-class={order['device_class']}",
-            *(f"--{role}=/{claim}" for role, claim in sorted(claims.items())),
-        ],
+        "command": ["python3", "-c", program],
+        "args": [*osd, *(f"--{role}=/{claim}" for role, claim in sorted(claims.items()))],
         "volumeDevices": kubernetes_volume_claims.devices(claims),
         "resources": kubernetes_pod.resources(cluster, _KEY) or order["resources"],
         "terminationMessagePolicy": "FallbackToLogsOnError",
@@ -104,4 +112,26 @@ def _pod(cluster: Cluster, order: Mapping[str, Any], program: list[str]) -> Obje
             {"name": admin, "secret": {"secretName": admin}},
             *map(kubernetes_volume_claims.volume, sorted(claims.values())),
         ],
+    }
+
+
+def _with_encryption(
+    cluster: Cluster, pod: Object, order: Mapping[str, Any], program: str, osd: list[str]
+) -> Object:
+    """A privileged container may get no volumeDevices, so an init container copies their nodes."""
+    (plain,), folder = pod["containers"], {"name": "bridge", "mountPath": "/mnt"}
+    mapper = kubernetes_osd_on_claims.device_mapper(cluster, order, folder)
+    own = kubernetes_osd_encryption.container(cluster, "prepare", order, folder, program)
+    container = {
+        **own,
+        **{field: plain[field] for field in ("name", "envFrom", "resources")},
+        "args": [*osd, *own["args"]],
+        "volumeMounts": [*plain["volumeMounts"], *own["volumeMounts"]],
+    }
+    nodes = {"name": folder["name"], "emptyDir": {"medium": "Memory"}}
+    return {
+        **pod,
+        "initContainers": [{**mapper, "volumeMounts": [folder], "resources": plain["resources"]}],
+        "containers": [container],
+        "volumes": [*pod["volumes"], nodes, kubernetes_osd_encryption.account_volume()],
     }

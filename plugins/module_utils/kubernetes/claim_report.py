@@ -15,7 +15,13 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
     daemons as kubernetes_daemons,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    key_rotation as kubernetes_key_rotation,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     mon as kubernetes_mon,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    osd_encryption as kubernetes_osd_encryption,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     osd_on_claims as kubernetes_osd_on_claims,
@@ -63,10 +69,17 @@ def report(api: Api, snapshot: kubernetes_daemons.Known) -> list[dict[str, Any]]
         for one in snapshot.daemons
         if kubernetes_daemons.kind_of(one) == "osd" and kubernetes_daemons.claim_of(one)
     }
+    rotations = {
+        one["metadata"]["labels"][kubernetes_volume_claims.OF_OSD]: one
+        for one in api.list(kubernetes_cluster.CRON_JOB, kubernetes_volume_claims.OF_OSD)
+    }
     return [
         {
             **_claim(one),
             "osd": osds.get(name) or _parse(_notes(one).get(kubernetes_volume_claims.OSD)) or None,
+            "rotation": kubernetes_key_rotation.report(rotations[name], list(jobs.values()))
+            if name in rotations
+            else None,
             "job": _job(job, snapshot, roles) if job else None,
         }
         for one in claims
@@ -126,6 +139,7 @@ def _osd_of_deployment(deployment: Object, roles: Mapping[str, str]) -> dict[str
     encrypted = labels.get("encrypted") == "true" or "-dmcrypt" in variables.get(
         "ROOK_BLOCK_PATH", ""
     )
+    key_store = _parse(notes.get(kubernetes_osd_encryption.KEY_STORE))
     return {
         "id": int(kubernetes_daemons.id_of(deployment)),
         "uuid": variables.get("ROOK_OSD_UUID", ""),
@@ -134,7 +148,8 @@ def _osd_of_deployment(deployment: Object, roles: Mapping[str, str]) -> dict[str
         "location": next(words, "")[len(_LOCATION) :],
         "affinity": variables.get("ROOK_TOPOLOGY_AFFINITY", ""),
         "volumes": _volumes(pod, roles),
-        "plain": variables.get("ROOK_CV_MODE") == "raw" and not encrypted,
+        "plain": variables.get("ROOK_CV_MODE") == "raw" and (not encrypted or bool(key_store)),
+        "key_store": key_store,
         "settings": _parse(notes.get(kubernetes_osd_on_claims.SETTINGS)),
     }
 
@@ -150,6 +165,7 @@ def _job(job: Object, snapshot: kubernetes_daemons.Known, roles: Mapping[str, st
         "seconds": snapshot.now
         - kubernetes_cluster.parse_timestamp(job["metadata"].get("creationTimestamp")),
         "node": snapshot.hostnames.get(node, node),
+        "key_store": _parse(_notes(job).get(kubernetes_osd_encryption.KEY_STORE)),
         "volumes": _volumes(job["spec"]["template"]["spec"], roles),
         **_progress(job, pod.get("status") or {}),
     }

@@ -15,6 +15,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
     osd as kubernetes_osd,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    osd_encryption as kubernetes_osd_encryption,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     pod as kubernetes_pod,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
@@ -50,6 +53,7 @@ def deployment(
     told = {
         **daemon,
         "path": f"/mnt/{data}",
+        "encrypted": bool(claim.get("key_store")),
         "crush_location": claim["location"],
         "restart_on": claim["restart_on"],
         **({"conf_map": kubernetes_pod.CONF_MAP} if claim["portable"] else {}),
@@ -58,12 +62,16 @@ def deployment(
     built = kubernetes_osd.deployment(cluster, told, fsid, node, programs)
     template = built["spec"]["template"]
     template["spec"] = _pod(cluster, template["spec"], claim, str(daemon["id"]))
+    if claim.get("key_store"):
+        program = programs[kubernetes_osd_encryption.PROGRAM]
+        template["spec"] = _with_encryption(cluster, template["spec"], claim, program)
     for metadata in (built["metadata"], template["metadata"]):
         metadata["labels"].update(_labels(claim))
     built["metadata"]["annotations"].update(
         {
             SETTINGS: json.dumps(claim["settings"], sort_keys=True),
             kubernetes_cluster.HOST: claim["node"],
+            **kubernetes_osd_encryption.annotation(claim),
         }
     )
     return built
@@ -82,7 +90,7 @@ def _pod(cluster: Cluster, pod: Object, claim: Mapping[str, Any], osd: str) -> O
     bridge = {"name": f"{data}-bridge", "mountPath": folder, "subPath": f"ceph-{osd}"}
     dropped = (*_PLACEMENT, *(["nodeSelector"] if claim["portable"] else []))
     amounts = claim["settings"].get("resources") or {}
-    first = [_device_mapper(cluster, claim["volumes"], bridge), *pod["initContainers"]]
+    first = [device_mapper(cluster, claim, bridge), *pod["initContainers"]]
     daemon, *beside = (_with_bridge(one, bridge) for one in pod["containers"])
     return {
         **{name: value for name, value in pod.items() if name not in dropped},
@@ -97,13 +105,30 @@ def _pod(cluster: Cluster, pod: Object, claim: Mapping[str, Any], osd: str) -> O
     }
 
 
-def _device_mapper(cluster: Cluster, claims: Mapping[str, str], bridge: Object) -> Object:
+def _with_encryption(
+    cluster: Cluster, pod: Object, claim: Mapping[str, Any], program: str
+) -> Object:
+    mapper, *later = pod["initContainers"]
+    (folder,) = mapper["volumeMounts"]
+    opener = kubernetes_osd_encryption.container(cluster, "open", claim, folder, program)
+    holder = kubernetes_osd_encryption.holder(cluster, claim["volumes"], folder)
+    return {
+        **pod,
+        "initContainers": [mapper, {**opener, "resources": mapper["resources"]}, *later],
+        "containers": [*pod["containers"], holder],
+        "volumes": [*pod["volumes"], kubernetes_osd_encryption.account_volume()],
+    }
+
+
+def device_mapper(cluster: Cluster, osd: Mapping[str, Any], bridge: Object) -> Object:
     """Return the init container that copies the device nodes into the OSD's folder.
 
     It must not be privileged: some container runtimes give such a container no volumeDevices.
     """
     built = kubernetes_pod.container(cluster, "blkdevmapper", [])
-    pairs = ((f"/{name}", f"{bridge['mountPath']}/{_FILES[role]}") for role, name in claims.items())
+    claims, folder = osd["volumes"], bridge["mountPath"]
+    end = kubernetes_osd_encryption.SUFFIX if osd.get("key_store") else ""
+    pairs = ((f"/{name}", f"{folder}/{_FILES[role]}{end}") for role, name in claims.items())
     return {
         **built,
         "command": ["sh", "-c", _COPY, "blkdevmapper"],

@@ -93,10 +93,20 @@ def with_note(live: Mapping[str, Any], fsid: str, osd: Mapping[str, Any] | None)
     """Return the claim with annotations that say what it holds, and without Rook's owner."""
     metadata = live["metadata"]
     notes = {FSID: fsid, **({OSD: json.dumps(osd, sort_keys=True)} if osd else {})}
+    changed = {"annotations": {**(metadata.get("annotations") or {}), **notes}}
+    return without_cluster_as_owner({**live, "metadata": {**metadata, **changed}})
+
+
+def without_cluster_as_owner(live: Mapping[str, Any]) -> Object:
+    metadata = live["metadata"]
     owners = [one for one in metadata.get("ownerReferences") or () if one["kind"] != "CephCluster"]
-    changed: Object = {"annotations": {**(metadata.get("annotations") or {}), **notes}}
-    changed |= {"ownerReferences": owners} if metadata.get("ownerReferences") else {}
+    changed = {"ownerReferences": owners} if metadata.get("ownerReferences") else {}
     return {**live, "metadata": {**metadata, **changed}}
+
+
+def as_owner(claim: Mapping[str, Any]) -> Object:
+    metadata = claim["metadata"]
+    return {"apiVersion": "v1", "kind": KIND, "name": metadata["name"], "uid": metadata["uid"]}
 
 
 def mounted_by(pod: Mapping[str, Any]) -> list[str]:

@@ -4,7 +4,7 @@
     cluster: "{{ daemon_cluster }}"
     node: "{{ inventory_hostname }}"
     conf: "{{ daemon_conf }}"
-    files: "{{ daemon_files + [_daemon_watcher] }}"
+    files: "{{ daemon_files + [_daemon_watcher, _daemon_encryption] }}"
     daemons: "{{ daemon_instances }}"
     wait: "{{ daemon_start_timeout }}"
   register: daemon_kept

@@ -6,3 +6,8 @@ _daemon_keyring: {entity: "{entity}", key: "{key}", state: "{state}"}
 _daemon_watcher:
   path: watch-active
   content: "{{ lookup('ansible.builtin.file', 'ceph_mgr_watch_active.py', rstrip=false) }}"
+_daemon_encryption:
+  path: encryption
+  content: >-
+    {{ lookup('ceph_orchestrator.ceph.encryption_program')
+       if daemon_instances | selectattr('claim', 'defined') | list else '' }}

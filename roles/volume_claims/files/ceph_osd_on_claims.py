@@ -15,7 +15,10 @@ import subprocess
 import sys
 import tempfile
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
 
 MAGIC = b"bluestore block device\n"
 BLOCK = 4096
@@ -131,12 +134,27 @@ def make(volumes: dict[str, str], fsid: str, uuid: str, device_class: str) -> No
         run("ceph-osd", "--mkfs", *osd, *quiet, "--keyfile", "-", given=key)
 
 
-def prepare(volumes: dict[str, str], fsid: str, uuid: str, device_class: str) -> dict[str, Any]:
+def prepare(
+    volumes: dict[str, str], fsid: str, uuid: str, device_class: str, *, encrypted: bool = False
+) -> dict[str, Any]:
+    """Give the OSD. Encrypted volumes were checked before they got their header."""
     if osd := finished_osd(volumes, fsid):
         return osd
-    require_blank(volumes, uuid)
+    require_blank({} if encrypted else volumes, uuid)
     make(volumes, fsid, uuid, device_class)
     return finished_osd(volumes, fsid) or sys.exit("ceph-osd --mkfs has left no finished OSD")
+
+
+def report(work: Callable[[], dict[str, Any]]) -> None:
+    """Do the work, and write its result into the pod's status."""
+    try:
+        osd = work()
+    except RefusedError as error:
+        LAST_WORD.write_text(str(error))
+        sys.exit(REFUSED)
+    except subprocess.CalledProcessError as error:
+        sys.exit(f"{error.cmd[0]} ended with {error.returncode}")
+    LAST_WORD.write_text(json.dumps(osd))
 
 
 def main() -> None:
@@ -145,14 +163,7 @@ def main() -> None:
         parser.add_argument(f"--{option}", default="", required=option in {"fsid", "uuid", "data"})
     wanted = parser.parse_args()
     volumes = {role: path for role in FILES if (path := getattr(wanted, role))}
-    try:
-        osd = prepare(volumes, wanted.fsid, wanted.uuid, wanted.device_class)
-    except RefusedError as error:
-        LAST_WORD.write_text(str(error))
-        sys.exit(REFUSED)
-    except subprocess.CalledProcessError as error:
-        sys.exit(f"{error.cmd[0]} ended with {error.returncode}")
-    LAST_WORD.write_text(json.dumps(osd))
+    report(lambda: prepare(volumes, wanted.fsid, wanted.uuid, wanted.device_class))
 
 
 if __name__ == "__main__":

@@ -5,6 +5,7 @@
     fsid: "{{ ceph_fsid }}"
     orders: "{{ volume_claims_orders }}"
     program: "{{ lookup('ansible.builtin.file', 'ceph_osd_on_claims.py', rstrip=false) }}"
+    encryption_program: "{{ lookup('ceph_orchestrator.ceph.encryption_program') }}"
   delegate_to: "{{ ceph_admin_host | default(inventory_hostname) }}"
   run_once: true
   when: volume_claims_orders | length > 0

@@ -10,7 +10,6 @@ from tests.fakes import facts
 
 BLOCK = {"volumeMode": "Block", "resources": {"requests": {"storage": "1Gi"}}}
 CLAIM = {"metadata": {"name": "data"}, "spec": BLOCK}
-SET = {"name": "set1", "count": 3, "encrypted": True, "volumeClaimTemplates": [CLAIM]}
 
 
 def in_pods():
@@ -19,10 +18,6 @@ def in_pods():
 
 
 ASKED = [
-    (
-        {"storage": {"storageClassDeviceSets": [SET]}},
-        "spec.storage.storageClassDeviceSets[].encrypted",
-    ),
     ({"storage": {"volumeClaimTemplates": [CLAIM]}}, "spec.storage.volumeClaimTemplates"),
     (
         {"storage": {"nodes": [{"name": "x", "volumeClaimTemplates": [CLAIM]}]}},
@@ -55,6 +50,6 @@ def test_supported_fields_are_not_refused():
 
 
 def test_a_deletion_is_not_refused():
-    spec = facts.spec(storage={"storageClassDeviceSets": [SET]})
+    spec = facts.spec(storage={"volumeClaimTemplates": [CLAIM]})
     plan = planning.plan(spec, in_pods(), deleting=True)
     assert "NotBuiltYet" not in [one.code for one in plan.blocked]

@@ -1,0 +1,56 @@
+"""Where the keys of encrypted OSDs on claims are: in Secrets, or in the store of `security.kms`."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from orchestrator.model.spec import CephClusterSpec
+
+PROVIDER = "KMS_PROVIDER"
+SECRETS, VAULT, KMIP = "secrets", "vault", "kmip"
+IN_CLOUDS = ("azure-kv", "ibmkeyprotect")
+"""Rook has these providers too. They are not built."""
+
+OPTIONS: Mapping[str, tuple[str, ...]] = {
+    SECRETS: (),
+    VAULT: (
+        *("VAULT_ADDR", "VAULT_BACKEND_PATH", "VAULT_NAMESPACE"),
+        *("VAULT_AUTH_METHOD", "VAULT_AUTH_KUBERNETES_ROLE", "VAULT_AUTH_MOUNT_PATH"),
+        *("VAULT_CACERT", "VAULT_CLIENT_CERT", "VAULT_CLIENT_KEY"),
+        *("VAULT_SKIP_VERIFY", "VAULT_TLS_SERVER_NAME"),
+    ),
+    KMIP: ("KMIP_ENDPOINT", "TLS_SERVER_NAME"),
+}
+"""The keys of `connectionDetails` that pods get. None of them has a secret value."""
+
+_NAMES = {SECRETS: "a Secret", VAULT: "Vault", KMIP: "a KMIP server"}
+
+
+def is_needed(spec: CephClusterSpec) -> bool:
+    return any(one.encrypted for one in spec.storage.storage_class_device_sets)
+
+
+def details(spec: CephClusterSpec) -> dict[str, str]:
+    """The entries of `connectionDetails` that have a value."""
+    given = spec.security.kms.connection_details
+    return {name: value.strip() for name, value in given.items() if value.strip()}
+
+
+def provider(spec: CephClusterSpec) -> str:
+    return details(spec).get(PROVIDER, SECRETS)
+
+
+def from_spec(spec: CephClusterSpec) -> dict[str, Any]:
+    """What a pod needs to reach the store of new keys."""
+    name = provider(spec)
+    known = {key: value for key, value in details(spec).items() if key in OPTIONS.get(name, ())}
+    secret = spec.security.kms.token_secret_name if known else ""
+    return {"provider": name, "details": known, "secret": secret}
+
+
+def for_osd(spec: CephClusterSpec, held: Mapping[str, Any]) -> dict[str, Any]:
+    """The settings for an OSD whose key is in the store `held`. A key never moves by itself."""
+    return from_spec(spec) if held.get("provider") == provider(spec) else dict(held)
+
+
+def describe(store: Mapping[str, Any]) -> str:
+    return _NAMES.get(store["provider"], str(store["provider"]))

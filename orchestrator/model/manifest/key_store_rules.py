@@ -1,0 +1,96 @@
+"""Refuses settings in `spec.security` with which an encrypted OSD could not reach its key."""
+
+import re
+from collections.abc import Iterator, Mapping
+
+from orchestrator.model import key_stores
+from orchestrator.model.manifest import fields
+from orchestrator.model.manifest.problems import Finding, Path
+from orchestrator.model.spec import CephClusterSpec
+
+_KMS: Path = ("security", "kms")
+_DETAILS: Path = (*_KMS, "connectionDetails")
+_HOST = r"(\[[0-9a-fA-F:.]+\]|[A-Za-z0-9_-]{1,63}(\.[A-Za-z0-9_-]{1,63})*\.?)"
+_PORT = r":([1-9]\d{0,3}|[1-5]\d{4}|6[0-4]\d{3}|65[0-4]\d\d|655[0-2]\d|6553[0-5])"
+_FORMS = {
+    "VAULT_ADDR": (rf"https?://{_HOST}({_PORT})?(/[\w./-]*)?", "https://vault.example.com:8200"),
+    "VAULT_AUTH_METHOD": ("token|kubernetes", "token or kubernetes"),
+    "VAULT_BACKEND": ("v1|v2|kv|kv-v2", "v1 or v2, or leave it out"),
+    "VAULT_SECRET_ENGINE": ("kv", "kv"),
+    "VAULT_SKIP_VERIFY": ("(?i)true|false|0|1", '"true" or "false"'),
+    "KMIP_ENDPOINT": (_HOST + _PORT, "kmip.example.com:5696"),
+}
+"""A pattern and a valid value for each option that has a fixed form."""
+
+_HARMLESS = (key_stores.PROVIDER, "VAULT_BACKEND", "VAULT_SECRET_ENGINE")
+_MACROS = "@(yearly|annually|monthly|weekly|daily|midnight|hourly|every +[0-9hms.]+)"
+_SCHEDULE = re.compile(rf"{_MACROS}|[\w*?/,-]+(\s+[\w*?/,-]+){{4}}")
+
+
+def check_key_store(spec: CephClusterSpec) -> Iterator[Finding]:
+    if not key_stores.is_needed(spec):
+        return
+    name, details = key_stores.provider(spec), key_stores.details(spec)
+    if name in key_stores.IN_CLOUDS:
+        remedy = "use vault or kmip, or remove `kms` to keep the keys in Secrets"
+        yield Finding((*_DETAILS, key_stores.PROVIDER), f"{name} is not supported", remedy)
+    elif name not in key_stores.OPTIONS or (details and name == key_stores.SECRETS):
+        yield Finding((*_DETAILS, key_stores.PROVIDER), "names no key store", "write vault or kmip")
+    elif details:
+        yield from _check_details(name, details)
+        by_account = details.get("VAULT_AUTH_METHOD") == "kubernetes"
+        if not by_account and not spec.security.kms.token_secret_name:
+            held = "token" if name == key_stores.VAULT else "CA_CERT, CLIENT_CERT and CLIENT_KEY"
+            yield Finding((*_KMS, "tokenSecretName"), "is required", f"name a Secret with {held}")
+
+
+def _check_details(provider: str, details: Mapping[str, str]) -> Iterator[Finding]:
+    for name, remedy in _required(provider, details):
+        if name not in details:
+            yield Finding((*_DETAILS, name), "is required", remedy)
+    for name, (pattern, example) in _FORMS.items():
+        if name in details and not re.fullmatch(pattern, details[name], re.ASCII):
+            yield Finding((*_DETAILS, name), "is not valid", f"write {example}")
+    if "VAULT_TOKEN" in details:
+        remedy = "put it into a Secret, and name that in tokenSecretName"
+        yield Finding((*_DETAILS, "VAULT_TOKEN"), "must not be in the manifest", remedy)
+
+
+def _required(provider: str, details: Mapping[str, str]) -> Iterator[tuple[str, str]]:
+    address = "VAULT_ADDR" if provider == key_stores.VAULT else "KMIP_ENDPOINT"
+    yield address, f"add it, such as {_FORMS[address][1]}"
+    if details.get("VAULT_AUTH_METHOD") == "kubernetes":
+        yield "VAULT_AUTH_KUBERNETES_ROLE", "name Vault's role for the account rook-ceph-osd"
+    pair = ("VAULT_CLIENT_CERT", "VAULT_CLIENT_KEY")
+    if any(one in details for one in pair):
+        yield from ((one, "name the Secrets of both the certificate and its key") for one in pair)
+
+
+def check_schedule(spec: CephClusterSpec) -> Iterator[Finding]:
+    rotation = spec.security.key_rotation
+    matters = key_stores.is_needed(spec) and rotation.enabled and rotation.schedule
+    if matters and not _SCHEDULE.fullmatch(rotation.schedule.strip()):
+        path, remedy = ("security", "keyRotation", "schedule"), 'write "0 3 * * 0" or "@weekly"'
+        yield Finding(path, "is no schedule in cron's format", remedy, rotation.schedule)
+
+
+def warn_unused_settings(spec: CephClusterSpec) -> Iterator[Finding]:
+    """Without device sets, the keys of `encryptedDevice` are easy to expect in the wrong place."""
+    if key_stores.is_needed(spec):
+        yield from _unknown_options(spec)
+        return
+    used = {"kms": key_stores.details(spec), "keyRotation": spec.security.key_rotation.enabled}
+    for name in (name for name, value in used.items() if value):
+        yield Finding(
+            ("security", name),
+            "is only for device sets with encrypted: true, and the manifest has none",
+            "remove it; the keys of encryptedDevice are always in the mons' store",
+        )
+
+
+def _unknown_options(spec: CephClusterSpec) -> Iterator[Finding]:
+    known = (*_HARMLESS, *key_stores.OPTIONS.get(key_stores.provider(spec), ()))
+    for name in (name for name in key_stores.details(spec) if name not in known):
+        near = fields.closest_match(name, known)
+        remedy = f"did you mean {near}?" if near else "remove it"
+        yield Finding((*_DETAILS, name), "has no effect", remedy)

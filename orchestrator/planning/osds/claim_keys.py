@@ -1,0 +1,80 @@
+"""Decides which encrypted OSDs on claims get a CronJob that rotates their key."""
+
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+from orchestrator.model import key_stores
+from orchestrator.model.facts import DaemonType
+from orchestrator.model.plan import Action, Change, ClaimStep, Reason
+from orchestrator.model.volume_claims import DATA, ClaimedOsd
+from orchestrator.planning.context import Context
+from orchestrator.planning.options.records import config_hash
+from orchestrator.planning.osds import claim_groups, claim_settings, claim_steps
+from orchestrator.planning.osds.claim_groups import Group
+
+WEEKLY = "@weekly"
+
+
+def steps(context: Context, groups: Sequence[Group]) -> Iterator[ClaimStep]:
+    work = (one for group, osd in _encrypted(groups) for one in _work(context, group, osd))
+    yield from claim_steps.step(work, context.fsid, context.admin_host)
+
+
+def _encrypted(groups: Sequence[Group]) -> Iterator[tuple[Group, ClaimedOsd]]:
+    return ((one, one.osd) for one in groups if one.osd and one.osd.key_store)
+
+
+def _work(context: Context, group: Group, osd: ClaimedOsd) -> Iterator[claim_steps.Work]:
+    held = group.claims[DATA].rotation
+    deployed = {one.osd_uuid for _, one in context.facts.daemons(DaemonType.OSD)}
+    if why := _why_not_rotated(context, group, osd):
+        yield from [claim_steps.rotation_removal(held, why)] if held else ()
+    elif osd.uuid in deployed:
+        order = _order(context, group, osd)
+        if held is None or held.record != order["record"]:
+            change = Change(
+                action=Action.UPDATE if held else Action.CREATE,
+                subject=f"key rotation of osd.{osd.id}",
+                reason=f"{order['schedule']}, in {key_stores.describe(osd.key_store)}",
+            )
+            yield (change,), order
+
+
+def _why_not_rotated(context: Context, group: Group, osd: ClaimedOsd) -> str:
+    if not context.spec.security.key_rotation.enabled:
+        return "security.keyRotation is not enabled"
+    gone = group.deleting or claim_groups.is_purged(context, osd)
+    return f"osd.{osd.id} is gone" if gone else ""
+
+
+def _order(context: Context, group: Group, osd: ClaimedOsd) -> dict[str, Any]:
+    spec = context.spec
+    settings = claim_settings.for_osd(spec, group.wanted) if group.wanted else osd.settings
+    order = {
+        "action": "rotate",
+        "name": osd.volumes[DATA],
+        "id": osd.id,
+        "volumes": dict(osd.volumes),
+        "key_store": key_stores.for_osd(spec, osd.key_store),
+        "schedule": spec.security.key_rotation.schedule.strip() or WEEKLY,
+        "tolerations": settings.get("scheduling", {}).get("tolerations", []),
+    }
+    maps = (spec.labels, spec.annotations)
+    marks = [one.get(key) for one in maps for key in ("all", "keyrotation")]
+    shared = [spec.ceph_version.image, spec.priority_class_names, marks]
+    return {**order, "record": config_hash(shared=shared, **order)}
+
+
+def notices(context: Context, groups: Sequence[Group]) -> Iterator[Reason]:
+    for group, osd in _encrypted(groups):
+        rotation = group.claims[DATA].rotation
+        if rotation and rotation.failed_job:
+            text = (
+                f"the last rotation of the key of osd.{osd.id} has failed. The stored key still "
+                f"works; see `kubectl logs job/{rotation.failed_job}`"
+            )
+            yield Reason(code="DiskKeyNotRotated", message=text)
+        if osd.key_store["provider"] != key_stores.provider(context.spec):
+            place = key_stores.describe(osd.key_store)
+            text = f"the key of osd.{osd.id} stays in {place}: only new OSDs follow security.kms"
+            yield Reason(code="ClaimDiffers", message=text)

@@ -1,0 +1,121 @@
+"""Builds the containers that encrypt, open and rekey the volumes of an OSD on claims.
+
+Only these containers get a token for the API. They fetch the key themselves, so the operator and
+Ansible never see it.
+
+Pure: nothing is read or written here.
+"""
+
+from __future__ import annotations
+
+import json
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    pod as kubernetes_pod,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
+        Cluster,
+    )
+
+    Object = dict[str, Any]
+
+PROGRAM = "encryption"
+"""The name of the program among the files that the role `daemon` passes."""
+
+KEY_STORE = f"{kubernetes_cluster.GROUP}/key-store"
+"""This annotation of a Job or a Deployment says where the key of its OSD is."""
+
+SUFFIX = "-tmp"
+"""The node of an encrypted volume has this suffix. That of its plain content has none."""
+
+FOR_PROGRAM = {
+    "requests": {"cpu": "50m", "memory": "64Mi"},
+    "limits": {"cpu": "1", "memory": "256Mi"},
+}
+
+_MAPPINGS = {"data": "block-dmcrypt", "metadata": "db-dmcrypt", "wal": "wal-dmcrypt"}
+_ACCOUNT = "key-store-access"
+_PRIVILEGED = {"privileged": True, "runAsUser": 0}
+_LITTLE = {"cpu": "50m", "memory": "64Mi"}
+_HOLD = """set -eu
+cd "$1"; shift
+exec 3<block
+[ ! -b block.db ] || exec 4<block.db
+[ ! -b block.wal ] || exec 5<block.wal
+for name; do DM_DISABLE_UDEV=1 cryptsetup close --deferred "$name"; done
+trap 'exit 0' TERM
+sleep infinity & wait
+"""
+
+
+def secret_name(claim: str) -> str:
+    return f"rook-ceph-osd-encryption-key-{claim}"
+
+
+def empty_secret(cluster: Cluster, claim: str) -> Object:
+    """Return the Secret that a Job fills. It has no owner, because the claim has none."""
+    metadata = {"name": secret_name(claim), "namespace": cluster.namespace}
+    return {
+        "apiVersion": "v1",
+        "kind": "Secret",
+        "type": "kubernetes.io/rook",
+        "metadata": {**metadata, "labels": {"pvc_name": claim}},
+    }
+
+
+def annotation(osd: Mapping[str, Any]) -> dict[str, str]:
+    store = osd.get("key_store")
+    return {KEY_STORE: json.dumps(store, sort_keys=True)} if store else {}
+
+
+def container(
+    cluster: Cluster, action: str, osd: Mapping[str, Any], folder: Object, program: str
+) -> Object:
+    """Return a container that runs one action of the program.
+
+    `osd` has `volumes` and `key_store`. `folder` mounts the folder with the device nodes.
+    """
+    account = {"name": _ACCOUNT, "mountPath": "/var/run/secrets/kubernetes.io/serviceaccount"}
+    return {
+        **kubernetes_pod.container(cluster, f"encryption-{action}", [folder, account]),
+        "command": ["python3", "-c", program, action],
+        "args": [
+            f"--folder={folder['mountPath']}",
+            # Kubernetes would replace $(NAME) with the value of a variable.
+            f"--key-store={annotation(osd)[KEY_STORE]}".replace("$", "$$"),
+            *(f"--{role}={claim}" for role, claim in sorted(osd["volumes"].items())),
+        ],
+        "securityContext": _PRIVILEGED,
+        "terminationMessagePolicy": "FallbackToLogsOnError",
+    }
+
+
+def holder(cluster: Cluster, claims: Mapping[str, str], folder: Object) -> Object:
+    """Return the container that keeps the volumes open while the OSD's container restarts.
+
+    The kernel closes them when the pod ends, in whatever way. No key stays on the node then, and
+    the volumes can be detached.
+    """
+    names = (f"{claim}-{_MAPPINGS[role]}" for role, claim in sorted(claims.items()))
+    return {
+        **kubernetes_pod.container(cluster, "encryption-hold", [folder]),
+        "command": ["sh", "-c", _HOLD, "encryption-hold"],
+        "args": [folder["mountPath"], *names],
+        "securityContext": _PRIVILEGED,
+        # A quota refuses containers without these. Equal values keep the pod's class of service.
+        "resources": {"requests": _LITTLE, "limits": _LITTLE},
+    }
+
+
+def account_volume() -> Object:
+    authority = {"name": "kube-root-ca.crt", "items": [{"key": "ca.crt", "path": "ca.crt"}]}
+    sources = [{"serviceAccountToken": {"path": "token"}}, {"configMap": authority}]
+    return {"name": _ACCOUNT, "projected": {"sources": sources}}

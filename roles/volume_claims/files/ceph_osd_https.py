@@ -1,0 +1,86 @@
+"""Connections to key stores, with Python's standard library only.
+
+Redirects are not followed and proxies are not used, so a token goes only to the given address.
+"""
+
+from __future__ import annotations
+
+import http.client
+import json
+import socket
+import ssl
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING, Any
+from urllib.parse import quote, urlsplit
+
+from ceph_osd_luks import in_memory
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+SECONDS = 20
+
+
+class StoreError(Exception):
+    """A key store cannot be reached, or it refuses. The text has no secret."""
+
+
+def tls(authority: str = "", certificate: str = "", private_key: str = "") -> ssl.SSLContext:
+    """Give TLS settings from PEM texts. Without an authority, those of the image are trusted."""
+    try:
+        context = ssl.create_default_context(cadata=authority or None)
+        if certificate:
+            with in_memory(f"{certificate}\n{private_key}") as file:
+                context.load_cert_chain(file)
+    except (ssl.SSLError, TypeError) as error:
+        raise StoreError(f"a certificate or its key cannot be read as PEM: {error}") from None
+    # Python 3.13 would refuse the authorities of many clusters, which lack a key identifier.
+    context.verify_flags &= ~ssl.VERIFY_X509_STRICT
+    return context
+
+
+def connect(url: str, context: ssl.SSLContext, server_name: str = "") -> socket.socket:
+    address = urlsplit(url)
+    plain = address.scheme == "http"
+    port = address.port or (http.client.HTTP_PORT if plain else http.client.HTTPS_PORT)
+    made = socket.create_connection((address.hostname, port), SECONDS)
+    name = server_name or address.hostname
+    return made if plain else context.wrap_socket(made, server_hostname=name)
+
+
+@dataclass(frozen=True)
+class Server:
+    """A server that speaks JSON over HTTP."""
+
+    url: str
+    context: ssl.SSLContext
+    server_name: str = ""
+    headers: Mapping[str, str] = field(default_factory=dict, repr=False)
+
+    def ask(self, method: str, path: str, body: object = None) -> dict[str, Any]:
+        """Give the answer. It is empty if a GET finds nothing."""
+        try:
+            status, text = self._exchange(method, path, body)
+            if status == http.client.NOT_FOUND and method == "GET":
+                return {}
+            if status >= http.client.MULTIPLE_CHOICES:
+                # The text of the answer is left out, because it may quote the request.
+                reason = f"{status} {http.client.responses.get(status, '')}"
+                raise StoreError(f"{self.url} answers {method} {path} with {reason}")
+            return dict(json.loads(text or "{}"))
+        except (OSError, http.client.HTTPException, json.JSONDecodeError) as error:
+            raise StoreError(f"{self.url} gives no answer: {error}") from None
+        except ValueError:  # its text would quote the header with the token
+            raise StoreError(
+                f"the token for {self.url} has a character that is not allowed"
+            ) from None
+
+    def _exchange(self, method: str, path: str, body: object) -> tuple[int, bytes]:
+        address = urlsplit(self.url)
+        connection = http.client.HTTPConnection(address.netloc)
+        with connect(self.url, self.context, self.server_name) as connection.sock:
+            sent = None if body is None else json.dumps(body)
+            headers = {"Content-Type": "application/json", **self.headers}
+            connection.request(method, address.path.rstrip("/") + quote(path), sent, headers)
+            with connection.getresponse() as answer:
+                return answer.status, answer.read()

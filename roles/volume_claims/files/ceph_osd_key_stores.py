@@ -1,0 +1,165 @@
+"""The places for the key of an encrypted OSD: a Secret, Vault or a KMIP server.
+
+Names and formats are Rook's. `read` gives "" only if the store says that it has no such key.
+"""
+
+from __future__ import annotations
+
+import base64
+import os
+import ssl
+import sys
+from dataclasses import replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Protocol
+
+from ceph_osd_https import Server, StoreError, tls
+from ceph_osd_kmip import Kmip
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
+FIELD = "dmcrypt-key"
+
+
+class Store(Protocol):
+    """The place of one key."""
+
+    def read(self) -> str: ...
+
+    def write(self, key: str) -> None: ...
+
+
+class Secrets:
+    """The Secrets of the pod's namespace."""
+
+    def __init__(self) -> None:
+        host, port = (os.environ[f"KUBERNETES_SERVICE_{one}"] for one in ("HOST", "PORT"))
+        self.account_token = (ACCOUNT / "token").read_text().strip()
+        self._server = Server(
+            f"https://[{host}]:{port}" if ":" in host else f"https://{host}:{port}",
+            tls((ACCOUNT / "ca.crt").read_text()),
+            headers={"Authorization": f"Bearer {self.account_token}"},
+        )
+        self._path = f"/api/v1/namespaces/{os.environ['POD_NAMESPACE']}/secrets/"
+
+    def get(self, name: str) -> dict[str, Any]:
+        return self._server.ask("GET", self._path + name)
+
+    def put(self, secret: Mapping[str, Any]) -> None:
+        self._server.ask("PUT", self._path + secret["metadata"]["name"], secret)
+
+    def required(self, name: str, field: str) -> str:
+        if value := value_of(self.get(name), field).strip():
+            return value
+        raise StoreError(f"the Secret {name} is missing, or has no key {field}")
+
+
+def value_of(secret: Mapping[str, Any], field: str) -> str:
+    return base64.b64decode((secret.get("data") or {}).get(field, "")).decode("utf-8", "replace")
+
+
+class InSecret:
+    """The key is in a Secret. The operator creates it empty, so it never sees the key."""
+
+    def __init__(self, secrets: Secrets, name: str) -> None:
+        self._secrets, self._name = secrets, name
+
+    def read(self) -> str:
+        return value_of(self._secrets.get(self._name), FIELD)
+
+    def write(self, key: str) -> None:
+        secret = self._secrets.get(self._name)
+        if not secret:
+            raise StoreError(f"the Secret {self._name} is missing")
+        self._secrets.put({**secret, "stringData": {FIELD: key}})
+
+
+class InKmip:
+    """The key is on a KMIP server, and its id is in a Secret."""
+
+    def __init__(self, secrets: Secrets, name: str, settings: Mapping[str, Any]) -> None:
+        fields, details = ("CA_CERT", "CLIENT_CERT", "CLIENT_KEY"), settings["details"]
+        context = tls(*(secrets.required(settings["secret"], one) for one in fields))
+        self._server = Kmip(details["KMIP_ENDPOINT"], context, details.get("TLS_SERVER_NAME", ""))
+        self._id = InSecret(secrets, name)
+
+    def read(self) -> str:
+        key_id = self._id.read()
+        return self._key(key_id) if key_id else ""
+
+    def write(self, key: str) -> None:
+        old, new = self._id.read(), self._server.register(base64.b64decode(key))
+        if self._key(new) != key:
+            raise StoreError("the KMIP server gives back another key than it got")
+        self._id.write(new)
+        if old:
+            self._destroy(old)
+
+    def _key(self, key_id: str) -> str:
+        return base64.b64encode(self._server.get(key_id)).decode()
+
+    def _destroy(self, key_id: str) -> None:
+        """A server may forbid this. The rotation must go on, so that the old key opens nothing."""
+        try:
+            self._server.destroy(key_id)
+        except StoreError as error:
+            sys.stderr.write(f"the old key {key_id} stays on the server: {error}\n")
+
+
+class InVault:
+    """The key is in a key-value engine of Vault, of version 1 or 2."""
+
+    def __init__(self, secrets: Secrets, name: str, settings: Mapping[str, Any]) -> None:
+        self._server, self._name = log_in_to_vault(secrets, settings), name
+        folder = settings["details"].get("VAULT_BACKEND_PATH", "secret").strip("/") + "/"
+        engine = self._server.ask("GET", f"/v1/sys/internal/ui/mounts/{folder}").get("data") or {}
+        if engine.get("type") not in {"kv", "generic"}:
+            raise StoreError(f"Vault has no key-value engine at {folder}")
+        self._versioned = (engine.get("options") or {}).get("version") == "2"
+        below = folder[len(engine["path"]) :]
+        self._path = f"/v1/{engine['path']}{'data/' if self._versioned else ''}{below}{name}"
+
+    def read(self) -> str:
+        found = self._server.ask("GET", self._path).get("data") or {}
+        fields = found.get("data") or {} if self._versioned else found
+        return str(fields.get(self._name, ""))
+
+    def write(self, key: str) -> None:
+        fields = {self._name: key}
+        self._server.ask("PUT", self._path, {"data": fields} if self._versioned else fields)
+
+
+def log_in_to_vault(secrets: Secrets, settings: Mapping[str, Any]) -> Server:
+    details = settings["details"]
+    space = {"X-Vault-Namespace": name} if (name := details.get("VAULT_NAMESPACE")) else {}
+    server_name = details.get("VAULT_TLS_SERVER_NAME", "")
+    server = Server(details["VAULT_ADDR"], tls_for_vault(secrets, details), server_name, space)
+    if details.get("VAULT_AUTH_METHOD") == "kubernetes":
+        method = details.get("VAULT_AUTH_MOUNT_PATH", "kubernetes").strip("/")
+        login = {"role": details["VAULT_AUTH_KUBERNETES_ROLE"], "jwt": secrets.account_token}
+        token = server.ask("PUT", f"/v1/auth/{method}/login", login)["auth"]["client_token"]
+    else:
+        token = secrets.required(settings["secret"], "token")
+    return replace(server, headers={**space, "X-Vault-Token": token})
+
+
+def tls_for_vault(secrets: Secrets, details: Mapping[str, str]) -> ssl.SSLContext:
+    fields = {"VAULT_CACERT": "cert", "VAULT_CLIENT_CERT": "cert", "VAULT_CLIENT_KEY": "key"}
+    named = ((details.get(option), field) for option, field in fields.items())
+    context = tls(*(secrets.required(name, field) if name else "" for name, field in named))
+    if details.get("VAULT_SKIP_VERIFY", "").lower() in {"true", "1"}:
+        context.check_hostname = False
+        context.verify_mode = ssl.CERT_NONE
+    return context
+
+
+def store_for(claim: str, settings: Mapping[str, Any]) -> Store:
+    """Give the place of the key for the OSD on this data claim."""
+    secrets, name = Secrets(), f"rook-ceph-osd-encryption-key-{claim}"
+    if settings["provider"] == "vault":
+        return InVault(secrets, name, settings)
+    if settings["provider"] == "kmip":
+        return InKmip(secrets, name, settings)
+    return InSecret(secrets, name)

@@ -1,0 +1,96 @@
+"""The clients in the pods of encrypted OSDs, with a real Vault and a real KMIP server."""
+
+import base64
+
+import pytest
+
+from lab import key_stores
+from tests.unit.roles.encryption import https, program, stores
+
+pytestmark = pytest.mark.long
+
+HOST, NAME = "127.0.0.1", "rook-ceph-osd-encryption-key-set1-data-0abcde"
+
+
+class Secrets(stores.Secrets):
+    def __init__(self, **given):
+        self.held = {NAME: {}, **given}
+
+    def get(self, name):
+        data = {key: base64.b64encode(text.encode()) for key, text in self.held[name].items()}
+        return {"metadata": {"name": name}, "data": data}
+
+    def put(self, secret):
+        self.held[secret["metadata"]["name"]] = secret["stringData"]
+
+
+@pytest.fixture(scope="module")
+def vault(tmp_path_factory):
+    with key_stores.vault(tmp_path_factory.mktemp("vault"), HOST) as server:
+        yield server
+
+
+@pytest.fixture(scope="module")
+def kmip(tmp_path_factory):
+    with key_stores.kmip(tmp_path_factory.mktemp("kmip"), HOST) as server:
+        yield server
+
+
+def in_vault(vault, token, **details):
+    secrets = Secrets(token={"token": token}, authority={"cert": vault.authority})
+    details = {"VAULT_ADDR": vault.url, "VAULT_CACERT": "authority", **details}
+    return stores.InVault(secrets, NAME, {"details": details, "secret": "token"})
+
+
+@pytest.mark.parametrize(
+    ("version", "path", "stored_at"),
+    [(1, "one", "one"), (2, "two/", "two/data"), (2, "three/a b", "three/data/a%20b")],
+)
+def test_a_key_is_where_rook_looks_for_it(vault, version, path, stored_at):
+    token = vault.add_engine(path.partition("/")[0], version)
+    store = in_vault(vault, f"{token}\n", VAULT_BACKEND_PATH=path)
+    assert store.read() == ""
+
+    program.save(store, "first")
+    program.save(store, "second")
+
+    found = vault.ask(f"{stored_at}/{NAME}")["data"]
+    assert found.get("data", found) == {NAME: "second"}
+
+
+@pytest.mark.parametrize(
+    ("token", "details", "why"),
+    [
+        ("wrong-token", {}, "403 Forbidden"),
+        ("wrong\ntoken", {}, "has a character that is not allowed"),
+        (key_stores.ROOT_TOKEN, {"VAULT_BACKEND_PATH": "absent"}, "403 Forbidden"),
+        (key_stores.ROOT_TOKEN, {"VAULT_BACKEND_PATH": "cubbyhole"}, "no key-value engine"),
+        (key_stores.ROOT_TOKEN, {"VAULT_CACERT": ""}, "CERTIFICATE_VERIFY_FAILED"),
+        (key_stores.ROOT_TOKEN, {"VAULT_TLS_SERVER_NAME": "other"}, "Hostname mismatch"),
+    ],
+)
+def test_a_refusal_is_no_missing_key_and_shows_no_token(vault, token, details, why):
+    with pytest.raises(https.StoreError, match=why) as refused:
+        in_vault(vault, token, **details).read()
+    assert not any(part in str(refused.value) for part in ("wrong", key_stores.ROOT_TOKEN))
+
+
+def test_the_check_of_the_certificate_can_be_turned_off(vault):
+    unchecked = {"VAULT_CACERT": "", "VAULT_SKIP_VERIFY": "true"}
+    assert in_vault(vault, key_stores.ROOT_TOKEN, **unchecked).read() == ""
+
+
+def test_a_kmip_server_gets_the_new_key_and_loses_the_old(kmip):
+    secrets = Secrets(login=kmip.secret)
+    settings = {"details": {"KMIP_ENDPOINT": kmip.endpoint}, "secret": "login"}
+    store = stores.InKmip(secrets, NAME, settings)
+    assert store.read() == ""
+    program.save(store, program.new_key())
+    first = secrets.held[NAME]
+
+    second = program.save(store, program.new_key())
+
+    assert store.read() == second
+    secrets.held[NAME] = first
+    with pytest.raises(https.StoreError, match="refuses Get: Could not locate object"):
+        store.read()

@@ -1,0 +1,148 @@
+"""How volumes get their LUKS header and a new key. cryptsetup is real; files stand for volumes."""
+
+import json
+import subprocess
+from pathlib import Path
+
+import pytest
+
+from tests.fakes.facts import OTHER, OURS, uuid
+from tests.unit.roles.encryption import https, luks, plain, program
+
+
+class CutOffError(Exception):
+    pass
+
+
+class Store:
+    key = ""
+
+    def read(self):
+        return self.key
+
+    def write(self, key):
+        self.key = key
+
+
+@pytest.fixture(autouse=True)
+def osd_map(monkeypatch):
+    osds = []
+    monkeypatch.setattr(plain, "ceph", lambda *_words: json.dumps({"osds": osds}))
+    return osds
+
+
+@pytest.fixture
+def volumes(tmp_path):
+    found = [program.Volume(role, f"set1-{role}-0abcde", tmp_path) for role in ("data", "wal")]
+    for one in found:
+        with Path(one.encrypted).open("wb") as file:
+            file.truncate(32 << 20)
+    return found
+
+
+@pytest.fixture
+def store(volumes):
+    made = Store()
+    program.encrypt(volumes, made, OURS, uuid(1))
+    return made
+
+
+def opened_by(key, volumes):
+    return [luks.slot_of(one.encrypted, key) is not None for one in volumes]
+
+
+def contents(volumes):
+    return [Path(one.encrypted).read_bytes() for one in volumes]
+
+
+def test_new_volumes_get_the_stored_key_and_rooks_marks(volumes, store):
+    header = luks.cryptsetup("luksDump", volumes[0].encrypted).stdout
+
+    assert opened_by(store.key, volumes) == [True, True]
+    assert "pvc_name=set1-data-0abcde" in header
+    assert f"ceph_fsid={OURS}" in header
+
+
+def test_a_second_attempt_writes_nothing(volumes, store):
+    before = (store.key, contents(volumes))
+    program.encrypt(volumes, store, OURS, uuid(1))
+    assert (store.key, contents(volumes)) == before
+
+
+def test_nothing_is_written_if_the_store_does_not_keep_the_key(volumes):
+    forgetful = Store()
+    forgetful.write = lambda _key: None
+
+    with pytest.raises(https.StoreError, match="does not give back the key"):
+        program.encrypt(volumes, forgetful, OURS, uuid(1))
+    assert not any(one.strip(b"\0") for one in contents(volumes))
+
+
+def test_one_used_volume_keeps_all_unwritten(volumes):
+    subprocess.run(["mkswap", "--quiet", volumes[1].encrypted], check=True, capture_output=True)
+    before, store = contents(volumes), Store()
+
+    with pytest.raises(plain.RefusedError, match="the wal volume holds swap"):
+        program.encrypt(volumes, store, OURS, uuid(1))
+    assert (store.key, contents(volumes)) == ("", before)
+
+
+@pytest.mark.parametrize(("fsid", "osd"), [(OURS, uuid(2)), (OTHER, uuid(1))])
+def test_the_volumes_of_another_osd_are_refused(volumes, store, fsid, osd):
+    with pytest.raises(plain.RefusedError, match="the data volume holds crypto_LUKS"):
+        program.encrypt(volumes, store, fsid, osd)
+
+
+def test_a_lost_key_never_leads_to_a_new_header_once_the_osd_has_run(volumes, store, osd_map):
+    osd_map.append({"osd": 4, "uuid": uuid(1), "up_from": 12})
+    before = contents(volumes)
+
+    with pytest.raises(plain.RefusedError, match=r"osd\.4 has run on it"):
+        program.encrypt(volumes, Store(), OURS, uuid(1))
+    assert contents(volumes) == before
+
+
+def test_a_rotation_replaces_our_key_and_keeps_a_recovery_key(volumes, store):
+    old, path = store.key, volumes[0].encrypted
+    with luks.in_memory(old) as ours, luks.in_memory("recovery") as theirs:
+        luks.cryptsetup("luksAddKey", *luks.QUICK_HASH, f"--key-file={ours}", path, theirs)
+
+    program.rotate(volumes, store)
+
+    assert opened_by(store.key, volumes) == [True, True]
+    assert opened_by(old, volumes) == [False, False]
+    assert luks.used_slots(path) == {0, 31}
+
+
+def test_a_wrong_key_in_the_store_removes_no_slot(volumes, store):
+    before, store.key = contents(volumes), "wrong"
+
+    with pytest.raises(luks.LuksError, match="does not open"):
+        program.rotate(volumes, store)
+    assert (store.key, contents(volumes)) == ("wrong", before)
+
+
+@pytest.mark.parametrize("writes", range(1, 6))
+def test_the_stored_key_works_wherever_a_rotation_is_cut_off(volumes, store, monkeypatch, writes):
+    left = [writes]
+
+    def counted(function):
+        def call(*words, **options):
+            result = function(*words, **options)
+            left[0] -= words[0] not in {"luksDump", "open"}
+            if not left[0]:
+                raise CutOffError
+            return result
+
+        return call
+
+    with monkeypatch.context() as patch:
+        patch.setattr(luks, "cryptsetup", counted(luks.cryptsetup))
+        patch.setattr(store, "write", counted(store.write))
+        with pytest.raises(CutOffError):
+            program.rotate(volumes, store)
+    assert opened_by(store.key, volumes) == [True, True]
+
+    program.rotate(volumes, store)
+    assert opened_by(store.key, volumes) == [True, True]
+    assert [len(luks.used_slots(one.encrypted)) for one in volumes] == [1, 1]
