@@ -8,7 +8,7 @@ import os
 import resource
 import subprocess
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
 from pathlib import Path
 from statistics import median
@@ -45,33 +45,42 @@ def measure(folder: str, count: int = MANY, rounds: int = ROUNDS) -> dict[str, f
 
 
 def measure_in(lab: Lab, rounds: int) -> dict[str, float]:
-    """Compare a plan for a few hosts of the lab with a plan for all of them."""
-    counts = (FEW, len(lab.hosts()))
+    """Compare plans for a few hosts of the lab with plans for all of them."""
+    count = len(lab.hosts())
     with tempfile.TemporaryDirectory(prefix="bench-fleet-") as state:
-        _plan_twice(lab, FEW, state)  # the first run packs the module for all later ones
-        taken = [[_plan_twice(lab, count, state) for count in counts] for _ in range(rounds)]
-    found = {}
-    for at, name in enumerate(("host_connect_cpu_seconds", "host_cpu_seconds")):
-        few, many = (median(one[at] for one in runs) for runs in zip(*taken, strict=True))
-        found[name] = (many - few) / (counts[1] - FEW)
-    return found
+        _plans(lab, FEW, 1, state)  # the first run packs the module for all later ones
+        few, many = (_plans(lab, hosts, 1 + rounds, state) for hosts in (FEW, count))
+    return for_each_host(few, many, count - FEW)
 
 
-def _plan_twice(lab: Lab, count: int, state: str) -> tuple[float, float]:
-    """Return the processor time of two plans: one opens the connections, and one uses them."""
+def for_each_host(few: Sequence[float], many: Sequence[float], added: int) -> dict[str, float]:
+    """Divide the extra time of the larger plans by the hosts that they have more.
+
+    The first plan of each list has opened the connections, and the others have used them.
+    """
+    return {
+        "host_connect_cpu_seconds": (many[0] - few[0]) / added,
+        "host_cpu_seconds": (median(many[1:]) - median(few[1:])) / added,
+    }
+
+
+def _plans(lab: Lab, count: int, plans: int, state: str) -> list[float]:
+    """Return the processor time of each of several plans for the first `count` hosts."""
     path, net = lab.dir / "fleet.yml", labs.subnet(lab)
     hosts = {host: network.address(net, host) for host in lab.hosts()[:count]}
     path.write_text(inventory.text(hosts, ""))
+    taken = []
     with adopting_orphans():
         try:
-            marks = [children_seconds()]
-            for _ in range(2):
+            for _ in range(plans):
+                before = children_seconds()
                 _plan(path, state)
-                marks.append(children_seconds())
+                taken.append(children_seconds() - before)
+                click.echo(f"a plan for {count} hosts: {taken[-1]:.2f} s", err=True)
         finally:
             path.unlink()
             keys.close_connections(lab)
-    return marks[1] - marks[0], marks[2] - marks[1]
+    return taken
 
 
 def _plan(hosts: Path, state: str) -> None:

@@ -3,6 +3,7 @@
 import subprocess
 import sys
 
+from bench import fleet
 from tests.e2e.site import ROOT
 
 # In a process of its own, because it adopts and reaps children.
@@ -28,3 +29,8 @@ with fleet.adopting_orphans():
 def test_a_process_that_outlives_its_parent_and_still_runs_is_counted():
     said = subprocess.check_output([sys.executable, "-c", MEASURE], cwd=ROOT, text=True)
     assert float(said) >= 0.3
+
+
+def test_the_first_plan_counts_for_new_connections_and_the_median_of_the_others_for_a_look():
+    found = fleet.for_each_host([3.0, 2.0, 9.0, 1.0], [11.0, 6.0, 5.0, 30.0], 16)
+    assert found == {"host_connect_cpu_seconds": 0.5, "host_cpu_seconds": 0.25}
