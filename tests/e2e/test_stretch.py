@@ -1,4 +1,4 @@
-"""The stretch cluster of docs/stretch.md on hosts. The tests follow each other."""
+"""Rook's example of a stretch cluster on hosts. The tests follow each other."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -7,7 +7,7 @@ from functools import partial
 import pytest
 import yaml
 
-from tests import guides
+from tests import rook_examples
 from tests.applications import witness
 from tests.e2e.retirement import ask
 from tests.e2e.site import Site, checked, thrown_away
@@ -16,7 +16,6 @@ from tests.faults.cluster import until_ceph_warns
 
 pytestmark = pytest.mark.long
 
-DISK = {"name": "/dev/disk/by-id/lab-disk-a"}
 ZONES = {"ceph-1": "b", "ceph-2": "b", "ceph-3": "c", "ceph-4": "c", "ceph-5": "a", "ceph-6": "a"}
 
 
@@ -29,12 +28,8 @@ def stretched() -> Iterator[Site]:
             inventory["all"]["hosts"][name]["ceph_labels"] = {"topology.kubernetes.io/zone": zone}
         lab.inventory.write_text(yaml.safe_dump(inventory))
 
-        cluster, pool = guides.manifests("stretch.md")
-        for_lab = yaml.safe_load(lab.manifest.read_text())["spec"]
-        cluster["spec"] |= {name: for_lab[name] for name in ("cephConfig", "healthCheck")}
-        cluster["spec"]["storage"] = {"useAllNodes": True, "devices": [DISK]}  # a loop device
         site = replace(lab, manifest=lab.folder / "stretched.yaml")
-        site.manifest.write_text(yaml.safe_dump_all([cluster, pool]))
+        site.manifest.write_text(yaml.safe_dump_all(rook_examples.stretched(lab.manifest)))
         checked(site.orchestrator("run", "--timeout", "300"))
         yield site
 
@@ -52,7 +47,7 @@ def test_mons_mgrs_and_copies_are_in_both_sites(stretched: Site) -> None:
     osds = {one["id"]: ZONES[one["hostname"]] for one in stretched.ceph("osd", "metadata")}
     copies = stretched.ceph("osd", "map", "images", "any")["acting"]
     assert sorted(osds[one] for one in copies) == sorted(osds.values()) == ["b", "b", "c", "c"]
-    assert checked(stretched.orchestrator("plan")).strip() == "rook-ceph/stretched: nothing to do"
+    assert ": nothing to do" in checked(stretched.orchestrator("plan"))
 
 
 def test_no_write_is_lost_while_a_site_is_off(stretched: Site, record_property) -> None:

@@ -1,88 +1,99 @@
-"""A stretch cluster on three nodes: each site is one node, with two OSDs.
+"""Rook's example of a stretch cluster, in its own Kubernetes with five nodes.
 
-The tests follow each other. They replace the example's cluster, and make it again in the end.
+The tests follow each other.
 """
 
 from collections.abc import Iterator
 from functools import partial
 
 import pytest
-import yaml
 
+from lab import hosts
 from lab.kubernetes import cluster, demo
-from tests import guides
+from lab.settings import Options
+from tests import rook_examples
 from tests.applications import witness
-from tests.kubernetes.deletion import CONFIRMED, apply, delete, gone, manifest, until_gone
-from tests.kubernetes.outage import lose_a_node, mons, node_of
+from tests.contract.paths import ROOT
+from tests.kubernetes.deletion import apply
+from tests.kubernetes.outage import in_quorum, mons, node_of
 from tests.kubernetes.served import until_ready
-from tests.kubernetes.site import MANIFESTS, OPERATORS, Site, until
+from tests.kubernetes.site import MANIFESTS, OPERATORS, TOOLBOX, Site, until
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
 ZONE = "topology.kubernetes.io/zone"
-POOL = "cephblockpool/images"
-ONE_HOST_REPORTS = {"mon_osd_reporter_subtree_level": "osd"}
-
-
-def destroy_cluster(site: Site) -> None:
-    if not gone(site):
-        site.patch(CONFIRMED)
-        delete(site)
-        site.kubectl("delete", POOL, "--ignore-not-found")
-        until_gone(site)
+ZONES = "abbcc"
+CONTROL_PLANE = "node-role.kubernetes.io/control-plane:NoSchedule"
 
 
 @pytest.fixture(scope="module")
-def zones(site: Site) -> Iterator[dict[str, str]]:
+def five() -> Iterator[Site]:
+    if demo.given():
+        pytest.skip("it turns nodes off")
+    made = cluster.Cluster(ROOT / ".lab-stretch")
+    cluster.down(made)
+    try:
+        cluster.up(made, len(ZONES), Options(disks=1))
+        yield Site(demo.prepare(made), made)
+    finally:
+        cluster.down(made)
+
+
+@pytest.fixture(scope="module")
+def zones(five: Site) -> dict[str, str]:
     """The zone of each node. The arbiter is with the operator, so that both stay up."""
-    if site.cluster is None:
-        pytest.skip("it destroys the cluster, and turns a node off")
-    destroy_cluster(site)
-    first = node_of(site, OPERATORS)
-    nodes = sorted(site.cluster.nodes, key=lambda node: node != first)
-    found = dict(zip(nodes, "abc", strict=True))
+    assert five.cluster is not None
+    arbiter = node_of(five, OPERATORS)
+    nodes = sorted(five.cluster.nodes, key=lambda node: node != arbiter)
+    found = dict(zip(nodes, ZONES, strict=True))
     for node, zone in found.items():
-        site.kubectl("label", "node", node, f"{ZONE}={zone}", "--overwrite")
+        five.kubectl("label", "node", node, f"{ZONE}={zone}")
 
-    guide, pool = guides.manifests("stretch.md")
-    stretch = {**guide["spec"]["mon"]["stretchCluster"], "subFailureDomain": "osd"}
-    spec = yaml.safe_load(demo.EXAMPLE.read_text())["spec"]
-    spec["mon"] = {"count": 3, "stretchCluster": stretch}
-    spec.setdefault("cephConfig", {}).setdefault("mon", {}).update(ONE_HOST_REPORTS)
-    apply(site, manifest(spec), pool)
-    until_ready(site, demo.NAME, POOL)
-    site.kubectl("apply", "--filename", str(MANIFESTS / "toolbox.yaml"))
-    site.renew_toolbox()
-    yield found
-
-    destroy_cluster(site)
-    site.kubectl("label", "nodes", "--all", f"{ZONE}-")
-    demo.build(site.kubeconfig)
-    site.renew_toolbox()
+    wanted, *pools = rook_examples.stretched(demo.EXAMPLE)
+    if "arbiter" in wanted["spec"].get("placement", {}):
+        five.kubectl("taint", "node", arbiter, CONTROL_PLANE)
+    wanted["metadata"]["name"] = demo.NAMESPACE
+    apply(five, wanted, *pools)
+    until_ready(five, demo.NAME, *(f"cephblockpool/{one['metadata']['name']}" for one in pools))
+    five.kubectl("apply", "--filename", str(MANIFESTS / "toolbox.yaml"))
+    five.kubectl("rollout", "status", TOOLBOX, "--timeout=360s", timeout=400)
+    return found
 
 
-def test_mons_and_copies_are_in_their_zones(site: Site, zones: dict[str, str]) -> None:
-    site.healthy()
-    monmap = site.ceph("mon", "dump")
-    assert {one["name"]: one["crush_location"][0]["val"] for one in monmap["mons"]} == {
-        mon: zones[node] for mon, node in mons(site).items()
-    }
-    assert zones[mons(site)[monmap["tiebreaker_mon"]]] == "a"
-    copies = site.ceph("osd", "map", "images", "any")["acting"]
-    places = [site.ceph("osd", "find", str(osd))["crush_location"]["zone"] for osd in copies]
-    assert sorted(places) == ["b", "b", "c", "c"]
+def test_mons_mgrs_and_copies_are_in_their_zones(five: Site, zones: dict[str, str]) -> None:
+    five.healthy()
+    monmap, placed = five.ceph("mon", "dump"), mons(five)
+    located = {one["name"]: one["crush_location"][0]["val"] for one in monmap["mons"]}
+    assert located == {mon: zones[node] for mon, node in placed.items()}
+    assert sorted(located.values()) == list(ZONES)
+    assert located[monmap["tiebreaker_mon"]] == "a"
+    assert sorted(zones[node_of(five, f"mgr={mgr}")] for mgr in "ab") == ["b", "c"]
+    for pool in (".mgr", "images"):
+        copies = five.ceph("osd", "map", pool, "any")["acting"]
+        places = [five.ceph("osd", "find", str(osd))["crush_location"]["zone"] for osd in copies]
+        assert sorted(places) == ["b", "b", "c", "c"]
 
 
-def test_no_write_is_lost_while_a_site_is_off(site: Site, zones: dict[str, str]) -> None:
+def test_no_write_is_lost_while_a_site_is_off(
+    five: Site, zones: dict[str, str], record_property
+) -> None:
     def is_degraded() -> bool:
-        return "DEGRADED_STRETCH_MODE" in site.ceph("health")["checks"]
+        return "DEGRADED_STRETCH_MODE" in five.ceph("health")["checks"]
 
-    assert site.cluster is not None
-    with witness.writing(partial(site.toolbox, "bash", "-c"), "images") as client:
-        lost = lose_a_node(site)
-        assert zones[lost] != "a"
+    assert five.cluster is not None
+    before = mons(five)
+    off = "c" if zones[node_of(five, "app=rook-ceph-tools")] == "b" else "b"
+    lost = [node for node, zone in zones.items() if zone == off]
+    with witness.writing(partial(five.toolbox, "bash", "-c"), "images") as client:
+        for node in lost:
+            hosts.vanish(five.cluster.lab, node)
         until(is_degraded, 120, "Ceph goes on with one site")
         client.wait_for_a_write()
-        cluster.start(site.cluster, lost)
+        for node in lost:
+            cluster.start(five.cluster, node)
         until(lambda: not is_degraded(), 300, "both sites have all data")
-    site.healthy()
+    record_property("longest_pause", client.longest_pause)
+    until(lambda: five.ceph("health")["status"] == "HEALTH_OK", 300, "Ceph is healthy")
+    five.healthy()
+    assert mons(five) == before
+    assert in_quorum(five) == set(before)
