@@ -8,13 +8,13 @@ from collections.abc import Iterator
 from typing import Any
 
 import pytest
-import yaml
 
 from lab import proc
 from lab.kubernetes import demo, volumes
 from lab.kubernetes.cluster import Cluster
-from tests import guides
-from tests.kubernetes.deletion import CONFIRMED, apply, delete, gone, manifest, pods, until_gone
+from tests import guides, rook_examples
+from tests.kubernetes.deletion import pods
+from tests.kubernetes.on_volumes import cluster_on_volumes, destroy_cluster, without_cluster
 from tests.kubernetes.site import MANIFESTS, Site, until
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
@@ -24,33 +24,11 @@ pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 OSDS = "app=rook-ceph-osd"
 
 
-def destroy_cluster(site: Site) -> None:
-    if not gone(site):
-        site.patch(CONFIRMED)
-        delete(site)
-        until_gone(site)
-
-
 @pytest.fixture(scope="module")
 def nodes(site: Site) -> Iterator[Cluster]:
-    made = site.cluster
-    if made is None:
-        pytest.skip("it destroys the cluster, and needs the lab's volumes")
-    had_cluster = not gone(site)
-    destroy_cluster(site)
-    for node in made.nodes[:3]:
-        volumes.add_folder(made.lab, site.kubeconfig, node, "mon")
-        volumes.add_block(made.lab, site.kubeconfig, node, "osd-0")
-    example = yaml.safe_load(demo.EXAMPLE.read_text())["spec"]
-    small = {name: example[name] for name in ("cephConfig", "healthCheck")}
-    apply(site, manifest({**GUIDE["spec"], **small}))
-    yield made
-    destroy_cluster(site)
-    site.kubectl("delete", "persistentvolumeclaims", "--all")
-    volumes.remove_all(made.lab, site.kubeconfig, made.nodes)
-    if had_cluster:
-        demo.build(site.kubeconfig)
-        site.renew_toolbox()
+    wanted = rook_examples.for_lab(GUIDE, demo.EXAMPLE)
+    with without_cluster(site) as made, cluster_on_volumes(site, made, wanted):
+        yield made
 
 
 def template(name: str, storage_class: str, size: str = "10Gi") -> dict[str, Any]:

@@ -1,0 +1,49 @@
+"""Replaces the example's cluster with one on the lab's static local volumes."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import Any
+
+import pytest
+
+from lab.kubernetes import demo, volumes
+from lab.kubernetes.cluster import Cluster
+from tests.kubernetes.deletion import CONFIRMED, apply, delete, gone, until_gone
+from tests.kubernetes.site import Site
+
+
+def destroy_cluster(site: Site) -> None:
+    if not gone(site):
+        site.patch(CONFIRMED)
+        delete(site)
+        until_gone(site)
+
+
+@contextmanager
+def without_cluster(site: Site) -> Iterator[Cluster]:
+    """Destroy the example's cluster if there is one, and make it again after the block."""
+    if site.cluster is None:
+        pytest.skip("it destroys the cluster, and needs the lab's volumes")
+    had_cluster = not gone(site)
+    destroy_cluster(site)
+    yield site.cluster
+    if had_cluster:
+        demo.build(site.kubeconfig)
+        site.renew_toolbox()
+
+
+@contextmanager
+def cluster_on_volumes(
+    site: Site, made: Cluster, wanted: dict[str, Any], storage_class: str = volumes.CLASS
+) -> Iterator[None]:
+    """Give three nodes a volume for a mon and one for an OSD, and apply the CephCluster."""
+    try:
+        for node in made.nodes[:3]:
+            volumes.add_folder(made.lab, site.kubeconfig, node, "mon", storage_class)
+            volumes.add_block(made.lab, site.kubeconfig, node, "osd-0", storage_class)
+        apply(site, wanted)
+        yield
+    finally:
+        destroy_cluster(site)
+        site.kubectl("delete", "persistentvolumeclaims", "--all")
+        volumes.remove_all(made.lab, site.kubeconfig, made.nodes)

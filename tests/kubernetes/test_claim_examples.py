@@ -1,0 +1,63 @@
+"""Rook's two examples of clusters on claims. The lab's local volumes stand for their storage.
+
+They replace the example's cluster, and make it again in the end.
+"""
+
+import ssl
+from collections.abc import Iterator
+from urllib.request import HTTPSHandler, ProxyHandler, build_opener
+
+import pytest
+
+from lab.kubernetes import demo
+from lab.kubernetes.cluster import Cluster
+from tests import rook_examples
+from tests.contract.paths import beside_rooks
+from tests.kubernetes.on_volumes import cluster_on_volumes, without_cluster
+from tests.kubernetes.site import Site
+from tests.waiting import eventually
+
+pytestmark = [pytest.mark.kubernetes, pytest.mark.long, beside_rooks]
+
+ZONE = "topology.kubernetes.io/zone"
+
+
+@pytest.fixture(scope="module")
+def nodes(site: Site) -> Iterator[Cluster]:
+    """Each node is a zone, because cluster-on-pvc.yaml spreads its Jobs over zones."""
+    with without_cluster(site) as made:
+        for node in made.nodes:
+            site.kubectl("label", "node", node, f"{ZONE}=zone-{node}", "--overwrite")
+        yield made
+        site.kubectl("label", "nodes", "--all", f"{ZONE}-")
+
+
+def dashboard_page(site: Site) -> str:
+    """The first page, or the error while the Service has no active mgr."""
+    service = site.get("service/rook-ceph-mgr-dashboard")["spec"]
+    url = f"https://{service['clusterIP']}:{service['ports'][0]['port']}"
+    self_signed = ssl.create_default_context()
+    self_signed.check_hostname, self_signed.verify_mode = False, ssl.CERT_NONE
+    web = build_opener(ProxyHandler({}), HTTPSHandler(context=self_signed))
+    try:
+        with web.open(url, timeout=20) as answer:
+            return str(answer.read())
+    except OSError as error:
+        return str(error)
+
+
+@pytest.mark.parametrize("name", ["cluster-on-local-pvc.yaml", "cluster-on-pvc.yaml"])
+def test_it_gets_healthy_and_serves_its_dashboard(site: Site, nodes: Cluster, name: str) -> None:
+    (example,) = rook_examples.read(name)
+    storage_class = example["spec"]["mon"]["volumeClaimTemplate"]["spec"]["storageClassName"]
+    wanted = rook_examples.for_lab(example, demo.EXAMPLE)
+
+    with cluster_on_volumes(site, nodes, wanted, storage_class):
+        site.healthy()
+
+        assert [one["status"]["phase"] for one in site.get("pvc")["items"]] == ["Bound"] * 6
+        osds = site.get("deployments", "--selector", "app=rook-ceph-osd")["items"]
+        assert [one["status"].get("readyReplicas") for one in osds] == [1] * 3
+        used = sorted(one["metadata"]["labels"]["ceph.rook.io/pvc"] for one in osds)
+        assert used == site.names("pvc", "ceph.rook.io/DeviceSet=set1")
+        eventually(lambda: dashboard_page(site), good=lambda page: "<html" in page, pause=2)
