@@ -1,0 +1,9 @@
+"""The workstation and the hosts know the users of bucket claims by the same prefixes."""
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.buckets import policies
+
+from orchestrator.kinds.buckets import bindings
+
+
+def test_both_have_rooks_prefixes() -> None:
+    assert policies._OF_CLAIMS == bindings._ROOKS_USERS == ("obc-", "ceph-user-")
