@@ -15,7 +15,7 @@ PROGRAM = "a program that the role puts on the hosts"
 def wanted() -> set[str]:
     """Ansible's own modules are under the GPL, and only they may be programs."""
     modules = (path.name for path in (ROOT / "plugins" / "modules").glob("*.py"))
-    programs = ROOT.glob("roles/*/files/*.py")
+    programs = (one for one in ROOT.glob("roles/*/files/*.py") if one.read_text().startswith("#!"))
     return {
         *(
             f"plugins/modules/{name} validate-modules:missing-gplv3-license  # {LICENCE}"

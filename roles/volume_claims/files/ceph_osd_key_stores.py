@@ -20,6 +20,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
 
 ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
+NAME = "rook-ceph-osd-encryption-key-{claim}"
 FIELD = "dmcrypt-key"
 
 
@@ -157,7 +158,7 @@ def tls_for_vault(secrets: Secrets, details: Mapping[str, str]) -> ssl.SSLContex
 
 def store_for(claim: str, settings: Mapping[str, Any]) -> Store:
     """Give the place of the key for the OSD on this data claim."""
-    secrets, name = Secrets(), f"rook-ceph-osd-encryption-key-{claim}"
+    secrets, name = Secrets(), NAME.format(claim=claim)
     if settings["provider"] == "vault":
         return InVault(secrets, name, settings)
     if settings["provider"] == "kmip":
