@@ -2,7 +2,9 @@
 
 import contextlib
 import json
+import os
 import shutil
+import signal
 import socket
 import ssl
 import time
@@ -103,6 +105,7 @@ def _client_secret(authority: Pair, client: Pair) -> dict[str, str]:
 @contextlib.contextmanager
 def _running(daemon: Daemon, command: Sequence[str | Path], when_ready: str) -> Iterator[None]:
     daemon.start(command, bound=True)
+    group = daemon.pid()
     try:
         deadline = time.monotonic() + READY_SECONDS
         while when_ready not in daemon.log.read_text(errors="replace"):
@@ -111,6 +114,9 @@ def _running(daemon: Daemon, command: Sequence[str | Path], when_ready: str) -> 
             time.sleep(0.2)
         yield
     finally:
+        if group:  # PyKMIP has children that would outlive it
+            with contextlib.suppress(ProcessLookupError):
+                os.killpg(group, signal.SIGKILL)
         daemon.stop()
 
 
