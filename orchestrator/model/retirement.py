@@ -162,9 +162,12 @@ def are_requests_unknown(facts: Facts) -> bool:
     If so, we do not know which hosts are drained or in maintenance, or which disks were
     removed.
     """
-    if facts.cluster and facts.cluster.intents is None:
-        return bool(facts.cluster.errors)
-    return bool(unreadable_request_keys(facts))
+    return are_requests_unanswered(facts) or bool(unreadable_request_keys(facts))
+
+
+def are_requests_unanswered(facts: Facts) -> bool:
+    """Whether the mons have a quorum, but did not list the stored requests."""
+    return bool(facts.cluster and facts.cluster.intents is None and facts.cluster.errors)
 
 
 def maintenances(facts: Facts) -> tuple[HostRequest, ...]:

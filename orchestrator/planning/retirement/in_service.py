@@ -4,7 +4,7 @@ from dataclasses import replace
 from types import MappingProxyType
 
 from orchestrator.model import inventory_groups, retirement
-from orchestrator.model.facts import DaemonType, Facts, Host
+from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.retirement import HostGoal, OsdGoal
 from orchestrator.planning.retirement import host_steps, retiring_osd
 
@@ -18,7 +18,25 @@ def hide_out_of_service(facts: Facts) -> Facts:
     if facts.cluster and retirement.are_requests_unknown(facts):
         # Any mon may be in maintenance, and any OSD may have a low weight because it leaves.
         facts = replace(facts, outages={}, cluster=replace(facts.cluster, grown_osds=()))
+    if retirement.are_requests_unanswered(facts):
+        facts = _without_starts(facts)
     return _without_lost_hosts(_with_maintenance(_without_stopped_osds(facts)))
+
+
+def _without_starts(facts: Facts) -> Facts:
+    """The facts in which stopped daemons are not touched, because each may be stopped on purpose.
+
+    This case is common: Ceph answers late just after somebody has stopped a mon for a maintenance.
+    """
+    hosts = {
+        name: replace(host, daemons=tuple(map(_left_alone_if_stopped, host.daemons)))
+        for name, host in facts.hosts.items()
+    }
+    return replace(facts, hosts=MappingProxyType(hosts))
+
+
+def _left_alone_if_stopped(daemon: Daemon) -> Daemon:
+    return daemon if daemon.running else replace(daemon, left_alone=True, upgrade_to="")
 
 
 def _without_stopped_osds(facts: Facts) -> Facts:

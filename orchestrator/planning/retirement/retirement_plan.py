@@ -62,8 +62,9 @@ def add_to_plan(spec: CephClusterSpec, plan: Plan, facts: Facts) -> Plan:
 
 def _unknown_request_reasons(facts: Facts, cluster: Cluster) -> Iterator[Reason]:
     held = "no daemon is added or replaced, and no mon or OSD restarts"
-    if cluster.intents is None and cluster.errors:
-        text = f"Ceph did not list the stored requests ({'; '.join(cluster.errors)}), so {held}"
+    if retirement.are_requests_unanswered(facts):
+        why = f"Ceph did not list the stored requests ({'; '.join(cluster.errors)})"
+        text = f"{why}, so stopped daemons stay stopped, {held}"
         yield Reason(code="RequestUnreadable", message=text, transient=True)
     for key in retirement.unreadable_request_keys(facts):
         text = (

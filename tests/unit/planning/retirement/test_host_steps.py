@@ -156,7 +156,6 @@ def test_unknown_requests_hold_what_a_request_could_forbid(unknown, found, held)
     assert plan(in_ceph(found, **unknown)).blocked[0].code == "RequestUnreadable"
 
 
-@pytest.mark.parametrize("unknown", UNKNOWN)
-def test_a_stopped_daemon_is_started_although_requests_are_unknown(unknown):
+def test_a_stopped_daemon_is_started_although_a_request_is_not_understood():
     found = with_daemon(DaemonType.OSD, active="inactive")
-    assert changes(in_ceph(found, **unknown)) == ["start osd.0"]
+    assert changes(in_ceph(found, **UNKNOWN[1])) == ["start osd.0"]
