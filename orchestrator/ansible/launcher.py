@@ -28,6 +28,9 @@ ALLOCATIONS_BETWEEN_COLLECTIONS = 100_000
 POLL_SECONDS = 0.005
 """How often Ansible checks whether a task has ended. Its default of 1 ms keeps a processor busy."""
 
+POLL_SECONDS_FOR_EACH_WORKER = 0.001
+"""Each check asks the kernel about all workers, so many workers are checked less often."""
+
 _OUR_MODULES = ("ansible_collections.ceph_orchestrator.", "ansible.modules.")
 _NO_MODULES = (".lock", "-part")
 
@@ -108,6 +111,10 @@ def _is_private(folder: Path) -> bool:
     return state.st_uid == os.geteuid() and not state.st_mode & 0o077
 
 
+def poll_seconds(workers: int) -> float:
+    return max(POLL_SECONDS, workers * POLL_SECONDS_FOR_EACH_WORKER)
+
+
 def prepare_workers() -> None:
     """Before Ansible forks a worker, load what the worker needs and wait for a free place."""
     sys.path.append(str(Path(__file__).parents[2]))  # the orchestrator may run from a clone
@@ -130,6 +137,7 @@ def prepare_workers() -> None:
             compiler.prepare(*given[1:3])
         if listed := getattr(self, "_workers", None):
             places.wait_for_one(listed)
+            constants.DEFAULT_INTERNAL_POLL_INTERVAL = poll_seconds(len(listed))
         return usual(self, *given, **named)
 
     StrategyBase._queue_task = queue_task  # noqa: SLF001
