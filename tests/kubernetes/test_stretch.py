@@ -68,6 +68,7 @@ def test_mons_mgrs_and_copies_are_in_their_zones(five: Site, zones: dict[str, st
     assert sorted(located.values()) == list(ZONES)
     assert located[monmap["tiebreaker_mon"]] == "a"
     assert sorted(zones[node_of(five, f"mgr={mgr}")] for mgr in "ab") == ["b", "c"]
+    five.kubectl("wait", "deployments", "--all", "--for=condition=Available", "--timeout=100s")
     for pool in (".mgr", "images"):
         copies = five.ceph("osd", "map", pool, "any")["acting"]
         places = [five.ceph("osd", "find", str(osd))["crush_location"]["zone"] for osd in copies]

@@ -33,13 +33,16 @@ class Purpose:
     looks_for_mons: bool = False
 
 
+_MONS_AND_OSDS = ("all", "mon", "arbiter", "osd")
+"""`arbiter` is the placement of the tiebreaker mon in a stretch cluster."""
+
 PREPARE = Purpose(
     template="rook-ceph-osd-prepare-{}",
     labels={"app": "rook-ceph-osd-prepare"},
     key="prepareosd",
     beside=("all", "osd"),
 )
-BEGIN = replace(PREPARE, beside=("all", "mon", "osd"), looks_for_mons=True)
+BEGIN = replace(PREPARE, beside=_MONS_AND_OSDS, looks_for_mons=True)
 """The Job for a node that will get an initial mon. It searches for mon data of other clusters.
 
 Its pod keeps running and is reused for the node's disk scan.
@@ -49,7 +52,7 @@ CLEANUP = Purpose(
     template="cluster-cleanup-job-{}",
     labels={"app": "rook-ceph-cleanup", "rook-ceph-cleanup": "true"},
     key="cleanup",
-    beside=("all", "mon", "osd"),
+    beside=_MONS_AND_OSDS,
 )
 APPS = ",".join(one.labels["app"] for one in (PREPARE, CLEANUP))
 DEADLINE_SECONDS = 1800

@@ -1,4 +1,4 @@
-"""How long the pod that gives access to a node's disks may live."""
+"""How long the pod that gives access to a node's disks may live, and where it may run."""
 
 import pytest
 
@@ -21,3 +21,15 @@ def test_only_a_pod_that_overwrites_whole_disks_lives_for_days(purpose, method, 
     job = jobs.job(cluster, "node-1", purpose)["spec"]
     assert job["activeDeadlineSeconds"] == seconds
     assert f"sleep {seconds} " in job["template"]["spec"]["containers"][0]["command"][-1]
+
+
+@pytest.mark.parametrize(
+    ("purpose", "keys"), [(jobs.BEGIN, ["a"]), (jobs.CLEANUP, ["a"]), (jobs.PREPARE, [])]
+)
+def test_jobs_for_the_data_of_mons_may_run_on_the_node_of_the_tiebreaker(purpose, keys):
+    cluster = {
+        "metadata": {"name": "c", "namespace": "rook-ceph", "uid": "u-1"},
+        "spec": {"placement": {"arbiter": {"tolerations": [{"key": "a"}]}}},
+    }
+    pod = jobs.job(cluster, "node-1", purpose)["spec"]["template"]["spec"]
+    assert [one["key"] for one in pod["tolerations"]] == keys
