@@ -130,7 +130,7 @@ def tolerations(cluster: Cluster, name: str) -> Object:
     """
     placement = cluster.section("placement")
     found: list[Object] = []
-    for kind in ("all", *daemon_types.TYPES, SECTIONS[name]):
+    for kind in ("all", *daemon_types.TYPES, "arbiter", SECTIONS[name]):
         listed = (placement.get(kind) or {}).get("tolerations") or []
         found += [dict(one) for one in listed if one not in found]
     return {"tolerations": found} if found else {}

@@ -131,6 +131,12 @@ def test_it_has_the_tolerations_of_all_daemons():
     assert "tolerations" not in pod(built("crash"))
 
 
+def test_it_may_run_on_the_node_of_the_tiebreaker():
+    tolerations = [{"key": "control-plane"}]
+    found = pod(built("crash", placement={"arbiter": {"tolerations": tolerations}}))
+    assert found["tolerations"] == tolerations
+
+
 def test_a_long_node_name_becomes_rooks_hash():
     found = built("crash", node="n" * 70)
     name = found["metadata"]["name"]
