@@ -147,6 +147,8 @@ class Daemon:
     - `held`: it must not restart, because that would upgrade it too early; set with `upgrade_to`
     - `made_seconds`: the age of its Deployment; -1 if unknown
     - `key_digest`: the digest of an OSD's key, to compare it with the one in Ceph
+    - `grown`: a device of an OSD has grown since the OSD started
+    - `growth_error`: why an OSD did not take new room at its last start
     - `replace_request`, `replace_stage`: what Rook's annotations say about an OSD's replacement
     - `claim`: the PersistentVolumeClaim with the data of a mon or an OSD
     - `problem`: why the data of a mon cannot be read
@@ -175,6 +177,8 @@ class Daemon:
     held: bool = False
     made_seconds: float = -1.0
     key_digest: str = ""
+    grown: bool = False
+    growth_error: str = ""
     replace_request: str = ""
     replace_stage: str = ""
     claim: str = ""

@@ -228,7 +228,7 @@ class OsdHost:
     - `ignored`: uuids of OSDs that must not run here, although their disks are here
     - `restarts`: running OSDs that restart because their startup settings (`restart_on`) changed
     - `rekeyed`: OSDs whose key changed in Ceph, and whether each OSD must restart
-    - `renewed`: OSDs that restart because they read their new key only when they start
+    - `renewed`: OSDs that restart because they take a new key or new room only when they start
     - `classes`: resources by device class, if there are any; an empty name stands for all other
       classes
     - `device_classes`: the class of each OSD, as Ceph says

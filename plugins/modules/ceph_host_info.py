@@ -221,7 +221,8 @@ host:
           seconds ago the map changed. Both are -1 if unknown.
         - C(unreached) lists members to which a running mon without a quorum cannot connect.
         - OSDs also have C(key_digest), the digest of their key. It shows whether the key has
-          changed.
+          changed. C(grown) says that a device has grown since the OSD started, and C(growth_error)
+          why the OSD did not take new room at that start.
         - C(problem) says why neither a mon nor its store could be read. C(store) is then C(refused)
           if the store can be repaired, C(broken) if it cannot, and otherwise empty.
       type: list

@@ -37,6 +37,7 @@ from orchestrator.planning.osds import (
     claim_reasons,
     claim_steps,
     osd_classes,
+    osd_growth,
     osd_keys,
     osd_reasons,
     osd_removal,
@@ -130,6 +131,7 @@ def plan_osds(context: Context) -> Part:
         notices=(
             *osd_reasons.notices(context, known),
             *osd_removal.notices(context),
+            *osd_growth.notices(work.quiet.host for work in works),
             *found.notices,
             *claim_reasons.notices(context, groups),
             *claim_keys.notices(context, groups),
@@ -205,7 +207,7 @@ def _host(context: Context, work: Work) -> OsdHost:
         restarts=work.restarts,
         restart_on=startup_network_options(context.spec),
         rekeyed={} if work.host.pods else {osd: rekeyed[osd] for osd in changed},
-        renewed=tuple(changed) if work.host.pods else (),
+        renewed=tuple(changed) if work.host.pods else osd_growth.among(work.host, work.restarts),
         classes=_classes(context, work.host),
         device_classes=context.told_classes,
     )
@@ -341,12 +343,14 @@ def _needs(context: Context, host: Host, present: Mapping[OsdId, str]) -> Iterat
             mons=context.mons,
             location=location,
         )
-        restarts = osd_trials.needs_restart(daemon, expected)
+        restarts = osd_trials.needs_restart(daemon, expected) or osd_growth.is_due(daemon)
         if restarts and not daemon.upgrade_to and context.survey.selector(host) is None:
             continue  # only an upgrade restarts an OSD that the manifest omits
         if osd in rekeyed:
             stops = restarts or osd_keys.needs_ok_to_stop(context, host, osd)
             yield Need(osd=osd, change=osd_keys.change(host, daemon), restarts=stops)
+        elif osd_growth.is_due(daemon) and not daemon.upgrade_to:
+            yield Need(osd=osd, change=osd_growth.change(host, daemon), restarts=True)
         elif need and not (need.conf_only and conf_named):
             conf_named = conf_named or need.conf_only
             yield Need(osd=osd, change=need.change, restarts=restarts)

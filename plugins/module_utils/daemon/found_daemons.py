@@ -28,6 +28,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import 
     monmap,
     store_problem,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import osd_sizes
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import unit_states
 
 if TYPE_CHECKING:
@@ -81,6 +82,8 @@ class Mon(Daemon):
 @dataclass
 class Osd(Daemon):
     key_digest: str = ""
+    grown: bool = False
+    growth_error: str = ""
 
 
 _MORE: dict[str, type[Daemon]] = {"mon": Mon, "osd": Osd}
@@ -228,6 +231,7 @@ def _daemon(kind: str, daemon_id: str, states: Mapping[str, unit_states.Unit] | 
         daemon.fsid, daemon.osd_uuid = _read_text(folder / "ceph_fsid"), _read_text(folder / "fsid")
         key = keyring.key_of(_read_text(folder / "keyring"), f"osd.{daemon_id}")
         daemon.key_digest = owned.digest(key) if key else ""
+        daemon.grown, daemon.growth_error = osd_sizes.compare(daemon_id)
     return daemon
 
 

@@ -32,6 +32,7 @@ OSDS = Path("/var/lib/ceph/osd")
 ADMIN = Path("/etc/ceph/admin-keyring-store/keyring")
 KEY = re.compile(rb"^\s*key\s*=\s*(\S+)", re.MULTILINE)
 LAST_WORD = Path("/dev/termination-log")
+GROW = Path("/usr/local/libexec/ceph-orchestrator/ceph-osd-grow")
 MONS = "ROOK_CEPH_MON_HOST"
 
 
@@ -206,6 +207,16 @@ def tell(folder: Path) -> None:
         LAST_WORD.write_text(f"sha256:{hashlib.sha256(found[1]).hexdigest()}" if found else "")
 
 
+def grow(osd_id: str) -> None:
+    """Let the OSD take new room of its devices. If that fails, the OSD starts all the same.
+
+    A pod does not have this program: it has an init container for that.
+    """
+    if GROW.exists():
+        with contextlib.suppress(OSError):
+            subprocess.run([GROW, osd_id], check=False)
+
+
 def ceph() -> tuple[int, int]:
     """Give the numeric ids of the user ceph and of its group."""
     return pwd.getpwnam("ceph").pw_uid, grp.getgrnam("ceph").gr_gid
@@ -225,6 +236,7 @@ def main() -> None:
         prime(find(*osd, wanted.hint), folder)
     rekey(folder, wanted.id, wanted.uuid)
     tell(folder)
+    grow(wanted.id)
 
 
 if __name__ == "__main__":

@@ -162,7 +162,7 @@ argument_specs:
       osd_renewed:
         description:
           - OSDs of this host, by number, that are started again though their description is the same,
-            because they read what changed when they start, such as their key.
+            because they read what changed when they start, such as their key or a larger device.
         type: list
         elements: int
         default: []

@@ -36,8 +36,11 @@
       - path: "{{ _osd_activate }}"
         content: "{{ lookup('ansible.builtin.file', 'ceph_osd_activate.py', rstrip=false) }}"
         mode: "0755"
+      - path: "{{ _osd_activate | dirname }}/ceph-osd-grow"
+        content: "{{ lookup('ansible.builtin.file', 'ceph_osd_grow.py', rstrip=false) }}"
+        mode: "0755"
 
-- name: Restart OSDs that run with an old key
+- name: Restart OSDs that have an old key or a device that has grown
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon
     tasks_from: restart

@@ -218,3 +218,14 @@ def test_files_that_ceph_volume_makes_in_memory_are_copied(
     assert (below / "keyring").read_text() == "the key"
     assert (below / "block").readlink() == Path("/dev/mapper/abc")
     assert sorted(path.name for path in below.iterdir()) == ["block", "keyring"]
+
+
+def test_the_osd_starts_if_growth_fails_or_its_program_is_missing(
+    script: ModuleType, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(script, "GROW", tmp_path / "grow")
+    script.grow("4")
+    script.GROW.write_text(f'#!/bin/sh\necho "$1" > {tmp_path}/called; exit 1\n')
+    script.GROW.chmod(0o755)
+    script.grow("4")
+    assert (tmp_path / "called").read_text() == "4\n"

@@ -1,0 +1,34 @@
+"""Restarts an OSD whose disk or volume has grown. An OSD takes new room only when it starts."""
+
+from collections.abc import Iterable, Iterator
+
+from orchestrator.model.facts import Daemon, DaemonType, Host
+from orchestrator.model.names import OsdId
+from orchestrator.model.plan import Action, Change, Reason
+
+
+def is_due(daemon: Daemon) -> bool:
+    return daemon.grown and daemon.running and not daemon.left_alone
+
+
+def among(host: Host, osds: Iterable[OsdId]) -> tuple[OsdId, ...]:
+    """Those of `osds` that must restart to grow."""
+    due = {daemon.id for daemon in host.daemons_of(DaemonType.OSD) if is_due(daemon)}
+    return tuple(osd for osd in osds if str(osd) in due)
+
+
+def change(host: Host, daemon: Daemon) -> Change:
+    reason = "its device has grown, and it takes the new room when it starts"
+    return Change(action=Action.RESTART, subject=daemon.name, host=host.name, reason=reason)
+
+
+def notices(hosts: Iterable[Host]) -> Iterator[Reason]:
+    for host in hosts:
+        for daemon in host.daemons_of(DaemonType.OSD):
+            if daemon.growth_error and not daemon.grown:
+                text = (
+                    f"{daemon.name} did not take the new room of its device: "
+                    f"{daemon.growth_error}. It tries again at its next start. "
+                    f"`orchestrator osd replace {daemon.id} --zap` makes it again with all the room"
+                )
+                yield Reason(code="OsdNotGrown", host=host.name, message=text)

@@ -1,0 +1,270 @@
+#!/usr/bin/env python3
+"""Gives an OSD the room by which its disk or volume has grown. This runs before every start.
+
+It goes upwards through the layers: the disk below LVM, the logical volume, dm-crypt, BlueStore.
+Each step compares two sizes first, so the next start continues after an interruption. If a step
+fails, the OSD starts all the same. Only Python's standard library is needed.
+"""
+
+from __future__ import annotations
+
+import fcntl
+import json
+import os
+import re
+import struct
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+from typing import IO, TYPE_CHECKING, NamedTuple
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+OSDS = Path("/var/lib/ceph/osd")
+NOTES = Path("/run/ceph-orchestrator")
+SYS = Path("/sys/dev/block")
+LEAST = 128 << 20  # more than the headers of LVM and dm-crypt
+SECTOR, BLOCK = 512, 4096
+SIZE_IN_LABEL = 82
+SHARE = "ceph-orchestrator.share="
+NO_BACKUP = ("--config", "backup { backup = 0 archive = 0 }")  # /etc is read-only in an OSD's unit
+SECONDS = 120
+TOOL_SECONDS = 3000  # it may read the list of all objects; three calls fit into the unit's limit
+TOOL = "ceph-bluestore-tool"
+# After a crash the tool adds the new room twice. Only this allocator takes no harm from that.
+ALLOCATOR = "--bluestore_allocator=bitmap"
+MAP_IN_DATABASE = "--bluestore_allocation_from_file=false"
+MAP_FROM_OBJECTS = "--bluestore_debug_inject_allocation_from_file_failure=1"
+EXTENT_FIELD = re.compile(rb'"(?:offset|length)": "(0x[0-9a-f]+)"')
+ROOM_FOR_TOOL = 256 << 20
+BROKEN_RELEASES = ((19, 2, 0), (19, 2, 1), (19, 2, 2))
+
+
+class GrowthError(Exception):
+    """A program has failed, or growth would not be safe."""
+
+
+class Layers(NamedTuple):
+    """One device of an OSD, and what is below it. Each layer is a folder of sysfs.
+
+    - `volume`: the device below Ceph's dm-crypt; without encryption it is `top`
+    - `disk`: the disk below a data volume that belongs to Ceph
+    """
+
+    link: Path
+    top: Path
+    volume: Path
+    disk: Path | None
+
+
+def find_layers(link: Path) -> Layers:
+    number = link.stat().st_rdev
+    top = volume = (SYS / f"{os.major(number)}:{os.minor(number)}").resolve()
+    if mapper(top, "uuid").startswith("CRYPT-") and (link.parent / "lockbox.keyring").exists():
+        (volume,) = below(top)
+    name, disks = mapper(volume, "name"), below(volume)
+    ours = name.startswith("ceph--") and "-osd--block--" in name and len(disks) == 1
+    return Layers(link, top, volume, disks[0] if ours else None)
+
+
+def mapper(device: Path, field: str) -> str:
+    """Give the name or the uuid of a device of the device-mapper, and "" for other devices."""
+    path = device / "dm" / field
+    return path.read_text().strip() if path.exists() else ""
+
+
+def below(device: Path) -> list[Path]:
+    return [one.resolve() for one in device.glob("slaves/*")]
+
+
+def size(device: Path) -> int:
+    return int((device / "size").read_text()) * SECTOR
+
+
+def read_label(link: Path) -> bytes:
+    with link.open("rb", buffering=0) as device:
+        # The kernel may have an older copy, because Ceph writes around its cache.
+        os.posix_fadvise(device.fileno(), 0, 0, os.POSIX_FADV_DONTNEED)
+        return device.read(BLOCK)
+
+
+def number_in(label: bytes, key: bytes) -> int:
+    """Give the number that a label has under this key, and 0 if it has none."""
+    found = re.search(key + rb".\0\0\0(\d+)", label, re.DOTALL)
+    return int(found[1]) if found else 0
+
+
+def size_in_label(link: Path) -> int:
+    """Give the size that BlueStore knows.
+
+    If a data device grows, older releases change only the size of its map of free room.
+    """
+    label = read_label(link)
+    return number_in(label, b"bfm_size") or int(struct.unpack_from("<Q", label, SIZE_IN_LABEL)[0])
+
+
+def run(*command: str, given: bytes = b"", output: IO[bytes] | None = None) -> bytes:
+    done = subprocess.run(
+        command,
+        check=False,
+        input=given,
+        stdout=output or subprocess.PIPE,
+        stderr=subprocess.PIPE,
+        timeout=TOOL_SECONDS if command[0] == TOOL else SECONDS,
+    )
+    if done.returncode:
+        lines = done.stderr.decode("utf-8", "replace").strip().splitlines() or [""]
+        aborts = (one for one in lines if "ceph_assert" in one or "ceph_abort" in one)
+        raise GrowthError(f"{command[0]}: rc {done.returncode}: {next(aborts, lines[-1]).strip()}")
+    return done.stdout
+
+
+def report(kind: str, fields: str, subject: str) -> list[dict[str, str]]:
+    options = ("--reportformat", "json", "--units", "b", "--nosuffix", "--options", fields)
+    rows: list[dict[str, str]] = json.loads(run(f"{kind}s", *options, subject))["report"][0][kind]
+    return rows
+
+
+def volumes(group: str) -> list[dict[str, str]]:
+    return report("lv", "lv_path,lv_dm_path,lv_size,lv_tags,vg_size,vg_free,vg_extent_size", group)
+
+
+def share(volume: dict[str, str]) -> float:
+    """Give the part of the disk that a volume's tag promises it, and 0 without such a tag."""
+    tags = (tag for tag in volume["lv_tags"].split(",") if tag.startswith(SHARE))
+    return float(next(tags, "0").removeprefix(SHARE))
+
+
+def grow_volume(name: str, disk: str) -> None:
+    """Let a volume keep its part of a disk that has grown.
+
+    Other OSDs may share the disk, and a part may be free for an OSD that is being replaced. So each
+    volume gets a tag with its part before the group grows.
+    """
+    (found,) = report("pv", "vg_name,pv_count,pv_size,dev_size", disk)
+    group = found["vg_name"]
+    if found["pv_count"] == "1" and int(found["dev_size"]) - int(found["pv_size"]) >= LEAST:
+        for one in volumes(group):
+            if not share(one):
+                tag = f"{SHARE}{int(one['lv_size']) / int(one['vg_size']):.9f}"
+                run("lvchange", *NO_BACKUP, "--addtag", tag, one["lv_path"])
+        run("pvresize", *NO_BACKUP, disk)
+    (own,) = (one for one in volumes(group) if Path(one["lv_dm_path"]).name == name)
+    more = min(int(share(own) * int(own["vg_size"])) - int(own["lv_size"]), int(own["vg_free"]))
+    if more >= LEAST:
+        extents = more // int(own["vg_extent_size"])
+        run("lvextend", *NO_BACKUP, "--extents", f"+{extents}", own["lv_path"])
+
+
+def grow_encryption(name: str, folder: Path) -> None:
+    """Resize an open dm-crypt device. Its key comes from the mons, and goes through a pipe."""
+    uuid = (folder / "fsid").read_text().strip()
+    user = (f"--name=client.osd-lockbox.{uuid}", f"--keyring={folder / 'lockbox.keyring'}")
+    key = run("ceph", *user, "config-key", "get", f"dm-crypt/osd/{uuid}/luks")
+    run("cryptsetup", "resize", "--key-file", "-", name, given=key.strip())
+
+
+def release() -> tuple[int, ...]:
+    found = re.search(rb"version (\d+)\.(\d+)\.(\d+)", run("ceph-osd", "--version"))
+    if not found:
+        raise GrowthError("ceph-osd does not tell its version")
+    return tuple(map(int, found.groups()))
+
+
+def tool(action: str, folder: Path, *options: str, output: IO[bytes] | None = None) -> None:
+    run(TOOL, "--command", action, "--path", str(folder), ALLOCATOR, *options, output=output)
+
+
+def has_map_in_database(folder: Path) -> bool:
+    """Say whether BlueStore keeps its map of free room in RocksDB, as it does on hard disks.
+
+    On other disks it saves the map in a file when it stops, and refuses to open with this option.
+    """
+    try:
+        tool("free-score", folder, "--allocator", "block", MAP_IN_DATABASE)
+    except GrowthError:
+        return False
+    return True
+
+
+def free_extents(folder: Path) -> Iterator[range]:
+    """List the parts of the whole data device that no object uses. Nothing is written."""
+    with tempfile.TemporaryFile() as listed:  # the list can be large
+        tool("free-dump", folder, "--allocator", "block", MAP_FROM_OBJECTS, output=listed)
+        listed.seek(0)
+        numbers = (int(found, 16) for line in listed for found in EXTENT_FIELD.findall(line))
+        for start in numbers:
+            yield range(start, start + next(numbers, 0))
+
+
+def check_new_room(folder: Path, old: int, new: int) -> None:
+    """Raise GrowthError unless the tool can add the new room without harm.
+
+    After a crash BlueStore builds its map again, for the whole device. So an OSD that has started
+    on the larger device may have data there. The tool would call that room free, and would write
+    a copy of the label into it.
+    """
+    before = inside = 0
+    for extent in free_extents(folder):
+        before += len(range(extent.start, min(extent.stop, old)))
+        inside += len(range(max(extent.start, old), min(extent.stop, new)))
+    if inside != new - old:
+        raise GrowthError("it has data in the new room already, and Ceph's tool would destroy that")
+    # Before Ceph 19 the tool first writes to the database, and then calls all the new room free.
+    if before < ROOM_FOR_TOOL and release() < (19,):
+        raise GrowthError(f"Ceph's tool needs {ROOM_FOR_TOOL >> 20} MiB free in the old room")
+
+
+def grow_bluestore(folder: Path, data_size: int) -> None:
+    """Let BlueStore take all its devices whole."""
+    if release() in BROKEN_RELEASES:
+        raise GrowthError("Ceph 19.2.0 to 19.2.2 can break an OSD that grows; upgrade Ceph")
+    # Without the option the tool may move the map into a file, against the cluster's settings.
+    options = [MAP_IN_DATABASE] if has_map_in_database(folder) else []
+    unit = number_in(read_label(folder / "block"), b"bfm_bytes_per_block") or BLOCK
+    old, new = size_in_label(folder / "block"), data_size - data_size % unit
+    if new > old and not options:
+        check_new_room(folder, old, new)
+    tool("bluefs-bdev-expand", folder, *options)
+
+
+def unused(disk: Path) -> int:
+    return size(disk) - sum(map(size, disk.glob("holders/*")))
+
+
+def grow(devices: list[Layers], folder: Path) -> None:
+    """Grow all layers of an OSD. The first of `devices` has its data."""
+    for one in devices:
+        if one.disk and unused(one.disk) >= LEAST:
+            with (NOTES / "growth.lock").open("w") as lock:  # OSDs of one disk may start together
+                fcntl.flock(lock, fcntl.LOCK_EX)
+                grow_volume(mapper(one.volume, "name"), f"/dev/{one.disk.name}")
+        if size(one.volume) - size(one.top) >= LEAST:
+            grow_encryption(mapper(one.top, "name"), folder)
+    if any(size(one.top) - size_in_label(one.link) >= LEAST for one in devices):
+        grow_bluestore(folder, size(devices[0].top))
+
+
+def main() -> None:
+    """Grow the OSD, and write down the sizes. The orchestrator compares them with later ones."""
+    (osd_id,) = sys.argv[1:]
+    folder, note = OSDS / f"ceph-{osd_id}", NOTES / f"osd.{osd_id}.sizes"
+    NOTES.mkdir(mode=0o700, exist_ok=True)
+    note.unlink(missing_ok=True)
+    links = (folder / name for name in ("block", "block.db", "block.wal"))
+    devices, problem = [find_layers(link) for link in links if link.is_block_device()], ""
+    try:
+        grow(devices, folder)
+    except (GrowthError, OSError, ValueError, subprocess.TimeoutExpired) as error:
+        problem = str(error)
+    watched = (layer for one in devices for layer in (one.volume, one.disk) if layer)
+    note.write_text(
+        json.dumps({"sizes": {str(one): size(one) for one in watched}, "error": problem})
+    )
+    sys.exit(problem or None)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,130 @@
+"""The program that lets an OSD grow, with the real tools of each release and without a cluster.
+
+The OSD's device is a loop device on a file in memory, so Ceph takes it for an SSD. From Ceph 17 on,
+such an OSD saves its map of free room only when it stops.
+"""
+
+import json
+import os
+import re
+import subprocess
+import tempfile
+import uuid
+from collections.abc import Iterator
+from contextlib import ExitStack
+from dataclasses import dataclass
+
+import pytest
+
+from lab import images, podman, proc
+from lab.settings import SUITES
+from tests.e2e.site import ROOT
+
+pytestmark = pytest.mark.long
+
+MIB = 1 << 20
+OLD, NEW = 384 * MIB, 1280 * MIB  # Ceph 19 and later keep a copy of the label at 1 GiB
+IN_DATABASE = "--bluestore_allocation_from_file=false"
+FOLDER = "/var/lib/ceph/osd/ceph-0"
+OSD = "ceph-osd -i 0 --no-mon-config --conf /dev/null --log-file /log"
+TOOL = f"ceph-bluestore-tool --path {FOLDER} --command"
+NO_LOGIN = " ".join(f"--auth-{one}-required none" for one in ("client", "cluster", "service"))
+
+
+@dataclass(frozen=True)
+class Store:
+    container: str
+    file: str
+    device: str
+
+    def attempt(self, script: str) -> subprocess.CompletedProcess[str]:
+        return podman.attempt("exec", self.container, "sh", "-ec", script)
+
+    def shell(self, script: str) -> str:
+        done = self.attempt(script)
+        assert done.returncode == 0, done.stdout[-2000:] + done.stderr[:4000]
+        return done.stdout
+
+    def create(self, options: str = "") -> None:
+        self.resize(OLD)
+        self.shell(
+            f"""mkdir -p {FOLDER}; ln -s {self.device} {FOLDER}/block
+            {OSD} --mkfs --fsid {uuid.uuid4()} {options}"""
+        )
+
+    def resize(self, size: int) -> None:
+        os.truncate(self.file, size)
+        proc.run(["losetup", "--set-capacity", self.device])
+
+    def crash(self) -> None:
+        """Start the OSD, and kill it when it has opened its store. It never finds a mon."""
+        self.shell(
+            f""": > /log; {OSD} -f --mon-host 127.0.0.1 {NO_LOGIN} > /dev/null 2>&1 &
+            timeout 120 sh -c 'until grep -q load_pgs /log; do sleep 0.1; done'
+            kill -9 $!; wait"""
+        )
+
+    def fill(self, size: int) -> None:
+        self.shell(
+            f"""truncate --size {size} /data
+            {TOOL} bluefs-import --input-file /data --dest-file db/data"""
+        )
+
+    def grow(self) -> str:
+        """Run the program, and return the error that it has noted."""
+        self.attempt("python3 /program/ceph_osd_grow.py 0")
+        return str(json.loads(self.shell("cat /run/ceph-orchestrator/osd.0.sizes"))["error"])
+
+    def check_free_room(self, options: str = "") -> None:
+        listed = self.shell(f"{TOOL} fsck {options}; {TOOL} free-dump --allocator block {options}")
+        free = sum(int(one, 16) for one in re.findall(r'"length": "(\w+)"', listed))
+        assert NEW - OLD < free < NEW
+
+
+@pytest.fixture(params=SUITES, ids=lambda major: f"release{major}")
+def store(request: pytest.FixtureRequest) -> Iterator[Store]:
+    image = images.ensure(SUITES[request.param])
+    with ExitStack() as stack:
+        file = stack.enter_context(tempfile.NamedTemporaryFile(dir="/dev/shm")).name
+        os.truncate(file, OLD)
+        device = proc.run(["losetup", "--find", "--show", file]).strip()
+        stack.callback(proc.run, ["losetup", "--detach", device])
+        container = podman.run(
+            *("run", "--detach", "--network", "none", "--privileged", "--systemd=false"),
+            *("--volume", f"{ROOT}/roles/osd/files:/program:ro", *podman.limits()),
+            *("--pull", "never", image, "sleep", "3600"),
+        ).strip()
+        stack.callback(podman.run, "rm", "--force", "--time", "0", container)
+        yield Store(container, file, device)
+
+
+@pytest.mark.parametrize("crashed", [False, True], ids=["stopped", "crashed"])
+def test_an_osd_gets_the_new_room_once(store: Store, *, crashed: bool) -> None:
+    store.create()
+    if crashed:
+        store.crash()
+    store.resize(NEW)
+    assert store.grow() == ""
+    store.check_free_room()
+    store.crash()  # it still starts
+    store.shell("rm /usr/bin/ceph-bluestore-tool")
+    assert store.grow() == ""
+
+
+@pytest.mark.parametrize("store", [20, 18], indirect=True, ids=lambda major: f"release{major}")
+def test_a_map_of_free_room_stays_in_the_database(store: Store) -> None:
+    store.create(IN_DATABASE)
+    store.resize(NEW)
+    assert store.grow() == ""
+    store.check_free_room(IN_DATABASE)
+
+
+@pytest.mark.parametrize("store", [20, 18], indirect=True, ids=lambda major: f"release{major}")
+def test_an_osd_that_took_the_room_after_a_crash_is_not_touched(store: Store) -> None:
+    store.create()
+    store.crash()
+    store.resize(NEW)
+    store.fill(OLD + 32 * MIB)
+    before = store.shell(f"cksum {store.device}")
+    assert "it has data in the new room already" in store.grow()
+    assert store.shell(f"cksum {store.device}") == before

@@ -1,0 +1,168 @@
+"""The program that lets an OSD grow at its start."""
+
+import importlib.util
+import json
+from pathlib import Path
+from types import SimpleNamespace
+
+import pytest
+
+SCRIPT = Path(__file__).parents[3] / "roles" / "osd" / "files" / "ceph_osd_grow.py"
+GIB, EXTENT = 1 << 30, 4 << 20
+
+
+@pytest.fixture
+def program():
+    spec = importlib.util.spec_from_file_location("ceph_osd_grow", SCRIPT)
+    module = importlib.util.module_from_spec(spec)
+    spec.loader.exec_module(module)
+    return module
+
+
+class Lvm:
+    """A group of 12 GiB with two volumes of 4 GiB. The third part waits for a new OSD."""
+
+    def __init__(self, disk):
+        self.disk, self.group = disk * GIB, 12 * GIB
+        self.volumes = {
+            name: SimpleNamespace(size=4 * GIB, tags="ceph.type=block") for name in "ab"
+        }
+        self.fails = ""
+
+    def run(self, name, *words):
+        if name == self.fails:
+            raise InterruptedError
+        if name == "lvchange":
+            self.volumes[words[-1]].tags += f",{words[-2]}"
+        elif name == "pvresize":
+            self.group = self.disk
+        elif name == "lvextend":
+            self.volumes[words[-1]].size += int(words[-2]) * EXTENT
+        disk = {"vg_name": "g", "pv_count": "1", "pv_size": self.group, "dev_size": self.disk}
+        return json.dumps({"report": [{"pv": [disk], "lv": list(map(self.row, self.volumes))}]})
+
+    def row(self, name):
+        return {
+            "lv_path": name,
+            "lv_dm_path": f"/dev/mapper/{name}",
+            "lv_size": self.volumes[name].size,
+            "lv_tags": self.volumes[name].tags,
+            "vg_size": self.group,
+            "vg_free": self.group - sum(one.size for one in self.volumes.values()),
+            "vg_extent_size": EXTENT,
+        }
+
+    def sizes(self):
+        return [round(one.size / GIB, 1) for one in self.volumes.values()]
+
+
+@pytest.mark.parametrize(("disk", "each"), [(12, 4), (18, 6)])
+def test_each_volume_keeps_its_part_of_the_disk(program, disk, each):
+    lvm = Lvm(disk)
+    program.run = lvm.run
+    program.grow_volume("a", "/dev/sdb")
+    assert lvm.sizes() == [each, 4]
+    for name in "bab":
+        program.grow_volume(name, "/dev/sdb")
+    assert lvm.sizes() == [each, each]
+
+
+@pytest.mark.parametrize("step", ["lvchange", "pvresize", "lvextend"])
+def test_the_next_start_continues_after_an_interruption(program, step):
+    lvm = Lvm(18)
+    program.run, lvm.fails = lvm.run, step
+    with pytest.raises(InterruptedError):
+        program.grow_volume("a", "/dev/sdb")
+    lvm.fails = ""
+    program.grow_volume("a", "/dev/sdb")
+    assert lvm.sizes() == [6, 4]
+
+
+def test_a_failure_is_noted_with_the_new_sizes(program, tmp_path, monkeypatch):
+    (tmp_path / "size").write_text("4194304\n")
+    program.NOTES = tmp_path
+    program.find_layers = lambda link: program.Layers(link, tmp_path, tmp_path, None)
+    program.grow = lambda *_arguments: program.run("sh", "-c", "echo no room >&2; exit 5")
+    monkeypatch.setattr(Path, "is_block_device", lambda link: link.name == "block")
+    monkeypatch.setattr("sys.argv", ["grow", "3"])
+    with pytest.raises(SystemExit, match="no room"):
+        program.main()
+    noted = json.loads((tmp_path / "osd.3.sizes").read_text())
+    assert noted == {"sizes": {str(tmp_path): 2 * GIB}, "error": "sh: rc 5: no room"}
+
+
+class Ceph:
+    """Ceph's programs for an OSD whose device has grown from 4 to 6 GiB."""
+
+    def __init__(self, version, free):
+        self.version, self.free, self.expanded = version, free, []
+
+    def run(self, *words, output=None):
+        if words[0] == "ceph-osd":
+            return f"ceph version {self.version} (0123) stable".encode()
+        if "free-dump" in words:
+            extents = [{"offset": hex(at), "length": hex(end - at)} for at, end in self.free]
+            output.write(json.dumps({"extents": extents}, indent=4).encode())
+        if "bluefs-bdev-expand" in words:
+            self.expanded.append(words[5:])
+        return b""
+
+
+@pytest.fixture
+def grow(program, tmp_path):
+    def with_ceph(ceph, *, in_database=False):
+        (tmp_path / "block").write_bytes(bytes(90) + b"bfm_size\x0a\0\0\0%d\x06" % (4 * GIB))
+        program.run, program.has_map_in_database = ceph.run, lambda _folder: in_database
+        program.grow_bluestore(tmp_path, 6 * GIB + 512)
+
+    return with_ceph
+
+
+@pytest.mark.parametrize(
+    ("version", "free"),
+    [
+        ("18.2.7", [(GIB, 6 * GIB)]),
+        ("19.2.3", [(4 * GIB, 5 * GIB), (5 * GIB, 6 * GIB)]),
+    ],
+)
+def test_bluestore_takes_room_that_is_all_free(grow, version, free):
+    ceph = Ceph(version, free)
+    grow(ceph)
+    assert ceph.expanded == [("--bluestore_allocator=bitmap",)]
+
+
+def test_a_map_in_the_database_needs_no_check_and_stays_there(grow):
+    ceph = Ceph("20.2.4", [])
+    grow(ceph, in_database=True)
+    assert ceph.expanded == [
+        ("--bluestore_allocator=bitmap", "--bluestore_allocation_from_file=false")
+    ]
+
+
+@pytest.mark.parametrize(
+    ("version", "free", "reason"),
+    [
+        ("20.2.4", [(GIB, 5 * GIB), (5 * GIB + 4096, 6 * GIB)], "data in the new room"),
+        ("20.2.4", [(GIB, 4 * GIB)], "data in the new room"),
+        ("20.2.4", [], "data in the new room"),
+        ("18.2.7", [(4 * GIB - EXTENT, 6 * GIB)], "needs 256 MiB free in the old room"),
+        ("19.2.2", [(GIB, 6 * GIB)], "upgrade Ceph"),
+    ],
+)
+def test_bluestore_is_not_touched_if_the_tool_could_harm_it(program, grow, version, free, reason):
+    ceph = Ceph(version, free)
+    with pytest.raises(program.GrowthError, match=reason):
+        grow(ceph)
+    assert ceph.expanded == []
+
+
+def test_an_osd_whose_devices_did_not_grow_starts_no_program(program, tmp_path):
+    volume = tmp_path / "holders" / "dm-0"
+    volume.mkdir(parents=True)
+    (tmp_path / "size").write_text(str(4 * GIB // 512))
+    (volume / "size").write_text(str((4 * GIB - EXTENT) // 512))
+    (tmp_path / "block").write_bytes(bytes(82) + (4 * GIB - EXTENT).to_bytes(8, "little"))
+    started = []
+    program.run = lambda *words, **_options: started.append(words)
+    program.grow([program.Layers(tmp_path / "block", volume, volume, tmp_path)], tmp_path)
+    assert started == []
