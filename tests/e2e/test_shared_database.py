@@ -9,14 +9,14 @@ import pytest
 from tests.applications import witness
 from tests.e2e import volumes
 from tests.e2e.retirement import DISK, ask, osds
-from tests.e2e.site import Site, checked, thrown_away
+from tests.e2e.site import Site, checked
 
 pytestmark = pytest.mark.long
 
 
 @pytest.fixture
 def site() -> Iterator[Site]:
-    with thrown_away("database", "--own-kernel", "--hosts", "1", "--disks", "4") as found:
+    with volumes.guest("database", "--disks", "4") as found:
         yield found
 
 

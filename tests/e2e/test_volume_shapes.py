@@ -1,4 +1,4 @@
-"""One guest with OSDs of many shapes. They are made, cut off, replaced and removed.
+"""One guest with OSDs of many shapes. They are made, cut off, grown, replaced and removed.
 
 The tests of a release share the guest, and each goes on from the one before.
 
@@ -20,11 +20,10 @@ import pytest
 from tests.applications import witness
 from tests.e2e import volumes
 from tests.e2e.retirement import DISK, ask, osds, wait_until_clean
-from tests.e2e.site import Site, checked, thrown_away
+from tests.e2e.site import Site, checked
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(1800)]
 
-GIB = 1 << 30
 PARTITION = "/dev/ubdd1"
 DEVICES = {
     "/dev/mapper/pair": {
@@ -51,14 +50,12 @@ SET_UP = f"""set -e
     udevadm settle"""
 
 
-@pytest.fixture(scope="module", params=["20"], ids=lambda major: f"release{major}")
+@pytest.fixture(scope="module", params=["20", "18", "16"], ids=lambda major: f"release{major}")
 def guest(request: pytest.FixtureRequest) -> Iterator[Site]:
-    shape = ("--own-kernel", "--hosts", "1", "--disks", "4", "--disk-size", "12G")
-    with thrown_away("shapes", *shape, ceph=request.param) as found:
+    with volumes.guest("shapes", "--disks", "4", "--disk-size", "12G", ceph=request.param) as found:
         found.ssh("ceph-1", SET_UP)
-        first = dict(list(DEVICES.items())[1:])  # all at once take too long on a busy machine
-        checked(found.orchestrator("run", manifest=volumes.manifest(found, first, copies=2)))
-        yield replace(found, manifest=volumes.manifest(found, DEVICES, copies=2))
+        manifest = volumes.manifest(found, DEVICES, copies=2, allowOsdCrushWeightUpdate=True)
+        yield replace(found, manifest=manifest)
 
 
 class Ids(NamedTuple):
@@ -83,16 +80,16 @@ def ids(guest: Site) -> Ids:
     return Ids(first, second, own, raw)
 
 
-def sizes(guest: Site, osd: int) -> list[int]:
-    """Return the sizes of the OSD's data, database and WAL in GiB, as their labels tell them."""
-    script = f"""for name in block block.db block.wal; do
-        [ ! -e /var/lib/ceph/osd/ceph-{osd}/$name ] || dd if=/var/lib/ceph/osd/ceph-{osd}/$name \
-          iflag=direct bs=4096 count=1 status=none | od -An -j82 -N8 -tu8; done"""
-    return [round(int(word) / GIB + 0.1) for word in guest.ssh("ceph-1", script).split()]
+def sizes(guest: Site, ids: Ids) -> list[list[int]]:
+    return [volumes.sizes(guest, osd) for osd in ids]
+
+
+def check_data(guest: Site) -> None:
+    guest.ssh("ceph-1", "rados -p witness get kept - | cmp - /root/kept")
 
 
 def test_each_osd_gets_the_devices_that_the_manifest_names(guest: Site, ids: Ids) -> None:
-    assert [sizes(guest, osd) for osd in ids] == [[6, 2, 1], [6, 2, 1], [5, 2, 1], [6]]
+    assert sizes(guest, ids) == [[6, 2, 1], [6, 2, 1], [5, 2, 1], [6]]
     told = {one["id"]: one for one in guest.ceph("osd", "metadata")}
     assert [told[osd]["bluefs_dedicated_db"] for osd in ids] == ["1", "1", "1", "0"]
     assert [told[osd]["bluefs_dedicated_wal"] for osd in ids] == ["1", "1", "1", "0"]
@@ -101,35 +98,58 @@ def test_each_osd_gets_the_devices_that_the_manifest_names(guest: Site, ids: Ids
     assert volumes.owners_of_keys(guest) == {osds(guest)[osd]["uuid"] for osd in ids[:2]}
     listed = json.loads(checked(guest.orchestrator("devices", "-o", "json")))["devices"]
     assert sum(one["code"] == "MultipathMember" for one in listed) == 4
-    assert guest.orchestrator("plan").code == 0
+    checked(guest.orchestrator("plan"))
 
 
-def test_after_a_power_cut_they_come_back(guest: Site, ids: Ids) -> None:
+def test_after_a_power_cut_they_come_back_and_fill_disks_that_have_grown(
+    guest: Site, ids: Ids
+) -> None:
     shell = partial(guest.ssh, "ceph-1")
     witness.create_pool(shell)
     shell("head -c 1M /dev/urandom > /root/kept; rados -p witness put kept /root/kept")
+    # The disks get these sizes at the next boot.
+    shell("cd /var/lib/lab-multipath; truncate -s 16G pair; truncate -s 8G raw; sync")
     volumes.cut_power(guest)
-    assert volumes.up(guest) == sorted(ids)
-    shell("rados -p witness get kept - | cmp - /root/kept")
+    assert sizes(guest, ids) == [[8, 2, 1], [8, 2, 1], [5, 2, 1], [8]]
+    check_data(guest)
+
+
+def test_a_run_restarts_the_osd_whose_volumes_have_grown_and_raises_weights(
+    guest: Site, ids: Ids
+) -> None:
+    wait_until_clean(guest)
+    before = osds(guest)
+    # At 10 GiB, Ceph 19 and later need one more copy of the label.
+    guest.ssh("ceph-1", "lvextend --size 10.25G own/data && lvextend --size 1.6G own/log")
+    with witness.writing(partial(guest.ssh, "ceph-1")):
+        assert "its device has grown" in checked(guest.orchestrator("run", "--output", "plain"))
+    assert volumes.sizes(guest, ids.own) == [10, 2, 2]
+    after = osds(guest)
+    assert [osd for osd in after if after[osd]["up_from"] != before[osd]["up_from"]] == [ids.own]
+    weights = {one["id"]: one["crush_weight"] for one in guest.ceph("osd", "df")["nodes"]}
+    # Ceph counts the database too.
+    assert [round(weights[osd] * 1024) for osd in (ids.first, ids.raw)] == [10, 8]
 
 
 def test_replaced_osds_keep_their_ids_and_use_their_devices_again(guest: Site, ids: Ids) -> None:
-    for group in ({ids.second, ids.own}, {ids.raw}):
-        wait_until_clean(guest)
-        before = osds(guest)
-        checked(ask(guest, f"osd replace {' '.join(map(str, group))} --zap -y --wait"))
-        after = osds(guest)
-        assert {one for one in after if after[one]["uuid"] != before[one]["uuid"]} == group
-    assert volumes.up(guest) == [0, 1, 2, 3]
-    assert [sizes(guest, osd) for osd in ids] == [[6, 2, 1], [6, 2, 1], [5, 2, 1], [6]]
-    assert volumes.owners_of_keys(guest) == {osds(guest)[osd]["uuid"] for osd in ids[:2]}
-    guest.ssh("ceph-1", "rados -p witness get kept - | cmp - /root/kept")
+    for pool in guest.ceph("osd", "pool", "ls"):  # so that three of four OSDs can leave together
+        guest.ssh("ceph-1", f"ceph osd pool set {pool} size 1 --yes-i-really-mean-it")
+    wait_until_clean(guest)
+    before = osds(guest)
+    checked(ask(guest, f"osd replace {ids.second} {ids.own} {ids.raw} --zap -y --wait"))
+    after = osds(guest)
+    assert {one for one in after if after[one]["uuid"] != before[one]["uuid"]} == set(ids[1:])
+    assert [one["up"] for one in after.values()] == [1, 1, 1, 1]
+    assert sizes(guest, ids) == [[8, 2, 1], [8, 2, 1], [10, 2, 2], [8]]
+    assert volumes.owners_of_keys(guest) == {after[osd]["uuid"] for osd in ids[:2]}
+    check_data(guest)
 
 
 def test_removed_osds_leave_no_key_and_blank_devices(guest: Site, ids: Ids) -> None:
     wait_until_clean(guest)
-    checked(ask(guest, f"osd remove {ids.first} {ids.second} --zap -y --wait"))
-    assert (volumes.up(guest), volumes.owners_of_keys(guest)) == (sorted([ids.own, ids.raw]), set())
-    for device in ("/dev/mapper/pair", f"{DISK}a", f"{DISK}b"):
+    checked(ask(guest, f"osd remove {ids.first} {ids.second} {ids.own} --zap -y --wait"))
+    assert (list(osds(guest)), volumes.owners_of_keys(guest)) == ([ids.raw], set())
+    shared = ("/dev/mapper/pair", f"{DISK}a", f"{DISK}b")
+    for device in (*shared, "/dev/own/data", PARTITION, "/dev/own/log"):
         guest.ssh("ceph-1", f"cmp --bytes 4M {device} /dev/zero")
-    guest.ssh("ceph-1", "rados -p witness get kept - | cmp - /root/kept")
+    check_data(guest)

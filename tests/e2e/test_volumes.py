@@ -1,14 +1,17 @@
 """An encrypted OSD and one with a metadata device, on a host with the device-mapper."""
 
 import json
+import os
 from collections.abc import Iterator
 from dataclasses import replace
 
 import pytest
 
+from lab import disks
+from lab.settings import Lab
 from tests.e2e import volumes
 from tests.e2e.retirement import DISK, osds
-from tests.e2e.site import Site, checked, thrown_away
+from tests.e2e.site import Site, checked
 
 pytestmark = pytest.mark.long
 
@@ -17,11 +20,11 @@ DEVICES = {f"{DISK}a": {"encryptedDevice": "true"}, f"{DISK}b": {"metadataDevice
 
 @pytest.fixture(scope="module")
 def site() -> Iterator[Site]:
-    with thrown_away("volumes", "--own-kernel", "--hosts", "1", "--disks", "3") as found:
+    with volumes.guest("volumes", "--disks", "3") as found:
         yield replace(found, manifest=volumes.manifest(found, DEVICES))
 
 
-def test_osds_on_volumes_come_up_and_come_back_after_a_power_cut(site: Site) -> None:
+def test_osds_on_volumes_come_up_and_come_back_larger_after_a_power_cut(site: Site) -> None:
     checked(site.orchestrator("run", "--output", "plain"))
     assert volumes.up(site) == [0, 1]
     assert [volumes.kinds(site, DISK + letter) for letter in "abc"] == [
@@ -31,7 +34,9 @@ def test_osds_on_volumes_come_up_and_come_back_after_a_power_cut(site: Site) -> 
     ]
     assert volumes.owners_of_keys(site) == {osds(site)[0]["uuid"]}
 
+    os.truncate(disks.image(Lab.at(site.folder), "ceph-1", "a"), 8 * volumes.GIB)
     volumes.cut_power(site)
+    assert [volumes.sizes(site, osd) for osd in (0, 1)] == [[8], [6, 6]]
     assert site.orchestrator("plan").code == 0
 
 

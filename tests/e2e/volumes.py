@@ -1,16 +1,38 @@
 """What the tests of OSDs on LVM, dm-crypt and multipath share. Their one host is a guest."""
 
-from collections.abc import Mapping
+import base64
+import re
+import struct
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from pathlib import Path
 
 import yaml
 
 from tests.e2e.retirement import osds
-from tests.e2e.site import Site
+from tests.e2e.site import Site, thrown_away
 from tests.waiting import eventually
 
+GIB = 1 << 30
+# On purpose, cryptsetup computes for seconds before it formats or opens a device. Tests skip that.
+QUICK_KEYS = """cat > /usr/local/sbin/cryptsetup << 'END'
+#!/bin/sh
+case "$*" in *luksFormat*) set -- --pbkdf pbkdf2 --pbkdf-force-iterations 1000 "$@" ;; esac
+exec /sbin/cryptsetup "$@"
+END
+chmod +x /usr/local/sbin/cryptsetup"""
 
-def manifest(site: Site, devices: Mapping[str, Mapping[str, str]], copies: int = 1) -> Path:
+
+@contextmanager
+def guest(name: str, *options: str, ceph: str = "20") -> Iterator[Site]:
+    with thrown_away(name, "--own-kernel", "--hosts", "1", *options, ceph=ceph) as site:
+        site.ssh("ceph-1", QUICK_KEYS)
+        yield site
+
+
+def manifest(
+    site: Site, devices: Mapping[str, Mapping[str, str]], copies: int = 1, **storage: bool
+) -> Path:
     """Write the manifest of a cluster with these devices, each with its `config`."""
     spec = {
         "dataDirHostPath": "/var/lib/rook",
@@ -28,6 +50,7 @@ def manifest(site: Site, devices: Mapping[str, Mapping[str, str]], copies: int =
         },
         "storage": {
             "useAllNodes": True,
+            **storage,
             "devices": [{"name": name, "config": dict(one)} for name, one in devices.items()],
         },
     }
@@ -55,12 +78,26 @@ def cut_power(site: Site) -> None:
         now = osds(site)  # at first the map still says that the old processes are up
         return [one for one in before if not now[one]["up"] or now[one]["up_from"] == before[one]]
 
-    eventually(missing, 600, good=lambda found: not found, pause=3)
+    eventually(missing, 600, good=lambda found: not found, pause=8)  # each look slows the guest
 
 
 def kinds(site: Site, device: str) -> list[str]:
     """Return the types of a device and of all devices on it, such as `lvm` and `crypt`."""
     return site.ssh("ceph-1", f"lsblk --noheadings -o TYPE {device}").split()
+
+
+def sizes(site: Site, osd: int) -> list[int]:
+    """Return the sizes of the OSD's data, database and WAL in GiB, as their labels tell them."""
+    script = f"""cd /var/lib/ceph/osd/ceph-{osd}; for name in block block.db block.wal; do
+        [ ! -e $name ] || dd if=$name iflag=direct bs=4096 count=1 status=none | base64 -w0; echo
+        done"""
+    labels = map(base64.b64decode, site.ssh("ceph-1", script).split())
+    return [round(_size(label) / GIB + 0.1) for label in labels]
+
+
+def _size(label: bytes) -> int:
+    grown = re.search(rb"bfm_size.{4}(\d+)", label, re.DOTALL)  # Ceph 16 updates only this one
+    return int(grown[1] if grown else struct.unpack_from("<Q", label, 82)[0])
 
 
 def owners_of_keys(site: Site) -> set[str]:
