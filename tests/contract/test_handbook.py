@@ -48,6 +48,7 @@ def test_fields_have_the_types_defaults_and_effects_of_the_models() -> None:
         "cleanup",
         "crashcollector",
         "exporter",
+        "keyrotation",
         "mgr",
         "mon",
         "monitoring",
