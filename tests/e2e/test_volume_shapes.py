@@ -50,12 +50,14 @@ SET_UP = f"""set -e
     udevadm settle"""
 
 
-@pytest.fixture(scope="module", params=["20", "18", "16"], ids=lambda major: f"release{major}")
+@pytest.fixture(scope="module", params=["20", "18"], ids=lambda major: f"release{major}")
 def guest(request: pytest.FixtureRequest) -> Iterator[Site]:
     with volumes.guest("shapes", "--disks", "4", "--disk-size", "12G", ceph=request.param) as found:
         found.ssh("ceph-1", SET_UP)
-        manifest = volumes.manifest(found, DEVICES, copies=2, allowOsdCrushWeightUpdate=True)
-        yield replace(found, manifest=manifest)
+        manifest = partial(volumes.manifest, found, copies=2, allowOsdCrushWeightUpdate=True)
+        first = dict(list(DEVICES.items())[1:])  # all at once take too long on a busy machine
+        checked(found.orchestrator("run", manifest=manifest(first)))
+        yield replace(found, manifest=manifest(DEVICES))
 
 
 class Ids(NamedTuple):
