@@ -1,0 +1,290 @@
+"""Encrypted OSDs on claims, with their keys in a Secret, on a KMIP server and in Vault.
+
+The tests follow each other. They have their own Kubernetes, with a node that has the device-mapper.
+LAB_KEEP=1 leaves it up.
+"""
+
+import base64
+import json
+import os
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+
+from lab import hosts, key_stores, proc
+from lab.kubernetes import cluster, demo, guest_node, volumes
+from lab.kubernetes.cluster import Cluster
+from lab.settings import Options
+from tests import guides
+from tests.contract.paths import ROOT
+from tests.kubernetes.deletion import apply, manifest, pods
+from tests.kubernetes.on_volumes import destroy_cluster
+from tests.kubernetes.site import MANIFESTS, Site, until
+
+pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
+
+(GUIDE,) = guides.manifests("encryption.md")
+(SET,) = GUIDE["spec"]["storage"]["storageClassDeviceSets"]
+OSDS, KEY = "app=rook-ceph-osd", "rook-ceph-osd-encryption-key-{}"
+TEXT = "a text that no volume may show"
+MADE = Cluster(ROOT / ".lab-encryption")
+
+
+@pytest.fixture(scope="module")
+def own() -> Iterator[Site]:
+    try:
+        MADE.lab.remember(Options(disks=0))
+        found = Site(demo.prepare(MADE, nodes=1), MADE)
+        if guest_node.NAME not in hosts.states(MADE.lab):
+            guest_node.add(MADE, volumes.CLASS, disks=5)
+        yield found
+    finally:
+        if not os.environ.get("LAB_KEEP"):
+            cluster.down(MADE)
+
+
+@pytest.fixture(scope="module")
+def vault(own: Site, tmp_path_factory: pytest.TempPathFactory) -> Iterator[key_stores.Vault]:
+    with key_stores.vault(tmp_path_factory.mktemp("vault"), str(MADE.subnet()[1])) as server:
+        add_secret(own, "vault-authority", {"cert": server.authority})
+        add_secret(own, "rook-vault-token", {"token": server.add_engine("rook", version=2)})
+        yield server
+
+
+@pytest.fixture(scope="module")
+def kmip(own: Site, tmp_path_factory: pytest.TempPathFactory) -> Iterator[key_stores.Kmip]:
+    with key_stores.kmip(tmp_path_factory.mktemp("kmip"), str(MADE.subnet()[1])) as server:
+        add_secret(own, "kmip-credentials", server.secret)
+        yield server
+
+
+def add_secret(site: Site, name: str, content: dict[str, str]) -> None:
+    metadata = {"name": name}
+    apply(site, {"apiVersion": "v1", "kind": "Secret", "metadata": metadata, "stringData": content})
+
+
+def device_set(name: str, *roles: str, size: str = "10Gi") -> dict[str, Any]:
+    spec = {**SET["volumeClaimTemplates"][0]["spec"], "resources": {"requests": {"storage": size}}}
+    templates = [{"metadata": {"name": one}, "spec": spec} for one in ("data", *roles)]
+    placement = {"tolerations": [guest_node.TOLERATION]}
+    own = {"name": name, "count": 1, "placement": placement, "volumeClaimTemplates": templates}
+    return {**SET, **own}
+
+
+SETS = [device_set("in-secret", "metadata", "wal"), device_set("in-kmip"), device_set("in-vault")]
+
+
+def apply_cluster(site: Site, sets: list[dict[str, Any]], kms: dict[str, Any]) -> None:
+    example = yaml.safe_load(demo.EXAMPLE.read_text())["spec"]
+    example["cephConfig"]["global"] |= {"osd_pool_default_size": "1"}
+    small = {
+        **{name: example[name] for name in ("cephConfig", "healthCheck")},
+        **{name: {"count": 1} for name in ("mon", "mgr")},
+        "crashCollector": {"disable": True},
+        "skipUpgradeChecks": True,  # each object has one copy, so Ceph would allow no restart
+        "storage": {"storageClassDeviceSets": sets},
+        "security": {"kms": kms} if kms else {},
+    }
+    apply(site, manifest({**GUIDE["spec"], **small}))
+
+
+def in_vault(server: key_stores.Vault, **more: str) -> dict[str, Any]:
+    kms = GUIDE["spec"]["security"]["kms"]
+    here = {"VAULT_ADDR": server.url, "VAULT_TLS_SERVER_NAME": "localhost", **more}
+    return {**kms, "connectionDetails": {**kms["connectionDetails"], **here}}
+
+
+def claims(site: Site, name: str) -> list[dict[str, Any]]:
+    """The claims of a set. The data claim is the first."""
+    found = site.get("pvc", "--selector", f"ceph.rook.io/DeviceSet={name}")["items"]
+    return sorted(found, key=lambda one: one["metadata"]["name"])
+
+
+def files(site: Site, name: str) -> list[Path]:
+    return [volumes.image(MADE.lab, one["spec"]["volumeName"]) for one in claims(site, name)]
+
+
+def key_name(site: Site, name: str) -> str:
+    return KEY.format(claims(site, name)[0]["metadata"]["name"])
+
+
+def in_secret(site: Site, name: str) -> str:
+    return base64.b64decode(
+        site.get("secret", key_name(site, name))["data"]["dmcrypt-key"]
+    ).decode()
+
+
+def key_in_vault(site: Site, server: key_stores.Vault) -> str:
+    name = key_name(site, "in-vault")
+    return str(server.ask(f"rook/data/{name}")["data"]["data"][name])
+
+
+def opens(file: Path, key: str) -> bool:
+    command = ["cryptsetup", "open", "--test-passphrase", "--disable-locks", "--key-file=-"]
+    done = proc.attempt([*command, str(file)], stdin=key)
+    assert done.returncode in {0, 2}, done.stderr
+    return done.returncode == 0
+
+
+def boots(site: Site) -> list[int]:
+    """The epoch in which each OSD has started, or 0 if it is down."""
+    return [one["up_from"] if one["up"] else 0 for one in site.ceph("osd", "dump")["osds"]]
+
+
+def until_up(site: Site, count: int) -> None:
+    until(lambda: sum(map(bool, boots(site))) == count, 300, f"{count} OSDs are up", pause=10)
+
+
+def stored_text(site: Site) -> str:
+    return site.toolbox("rados", "--pool=data", "get", "text", "-", timeout=600)
+
+
+def test_all_volumes_of_an_osd_are_encrypted_with_the_key_in_a_secret(own: Site) -> None:
+    apply_cluster(own, SETS[:1], {})
+    until(lambda: bool(own.names("deployments", OSDS)), 300, "the OSD has a Deployment", pause=5)
+    own.kubectl("apply", "--filename", str(MANIFESTS / "toolbox.yaml"))
+    own.renew_toolbox()
+    until_up(own, 1)
+    own.toolbox("ceph", "osd", "pool", "create", "data", "1", "--autoscale-mode=off")
+    own.toolbox("sh", "-ec", f"printf '{TEXT}' | rados -p data put text -", timeout=600)
+
+    assert stored_text(own) == TEXT
+    about, key = own.ceph("osd", "metadata", "0"), in_secret(own, "in-secret")
+    assert (about["bluefs_dedicated_db"], about["bluefs_dedicated_wal"]) == ("1", "1")
+    assert [opens(one, key) for one in files(own, "in-secret")] == [True, True, True]
+    assert [shows(one, TEXT) for one in files(own, "in-secret")] == [False, False, False]
+    assert "ownerReferences" not in own.get("secret", key_name(own, "in-secret"))["metadata"]
+
+
+def shows(file: Path, text: str) -> bool:
+    """tar leaves out the holes of the file."""
+    search = 'tar --create --sparse --file - "$1" 2>/dev/null | grep -caF "$2"'
+    return int(proc.attempt(["sh", "-c", search, "sh", str(file), text]).stdout) > 0
+
+
+def test_a_new_osd_has_its_key_on_a_kmip_server(own: Site, kmip: key_stores.Kmip) -> None:
+    before = pods(own, OSDS)
+    details = {"KMS_PROVIDER": "kmip", "KMIP_ENDPOINT": kmip.endpoint}
+
+    apply_cluster(
+        own, SETS[:2], {"connectionDetails": details, "tokenSecretName": "kmip-credentials"}
+    )
+
+    until_up(own, 2)
+    assert in_secret(own, "in-kmip").isdecimal()  # PyKMIP counts its keys
+    assert not opens(files(own, "in-kmip")[0], in_secret(own, "in-kmip"))
+    assert before.items() <= pods(own, OSDS).items()
+
+
+def test_nothing_is_written_until_vault_has_the_key(own: Site, vault: key_stores.Vault) -> None:
+    before = pods(own, OSDS)
+
+    apply_cluster(own, SETS, in_vault(vault, VAULT_BACKEND_PATH="not-allowed"))
+
+    until(lambda: "403 Forbidden" in str(own.status()), 300, "the status says why", pause=5)
+    (file,) = files(own, "in-vault")
+    assert file.stat().st_blocks == 0
+
+    apply_cluster(own, SETS, in_vault(vault))
+
+    until_up(own, 3)
+    assert opens(file, key_in_vault(own, vault))
+    assert key_name(own, "in-vault") not in own.names("secrets")
+    assert before.items() <= pods(own, OSDS).items()
+
+
+def test_an_osd_logs_in_to_vault_with_its_account(own: Site, vault: key_stores.Vault) -> None:
+    own.kubectl("create", "serviceaccount", "vault")
+    reviewer = ("--clusterrole=system:auth-delegator", f"--serviceaccount={demo.NAMESPACE}:vault")
+    own.kubectl("create", "clusterrolebinding", "vault", *reviewer)
+    api = MADE.plane(MADE.subnet()).where
+    vault.ask("sys/auth/kubernetes", {"type": "kubernetes"})
+    server = {"kubernetes_host": api.url, "kubernetes_ca_cert": (api.pki / "ca.crt").read_text()}
+    token = own.kubectl("create", "token", "vault", "--duration=5h").strip()
+    vault.ask("auth/kubernetes/config", {**server, "token_reviewer_jwt": token})
+    bound = {"names": "rook-ceph-osd", "namespaces": demo.NAMESPACE}
+    role = {f"bound_service_account_{name}": value for name, value in bound.items()}
+    vault.ask("auth/kubernetes/role/ceph", {**role, "policies": "rook"})
+    before = boots(own)
+    own.kubectl("delete", "secret", "rook-vault-token")
+
+    login = {"VAULT_AUTH_METHOD": "kubernetes", "VAULT_AUTH_KUBERNETES_ROLE": "ceph"}
+    own.patch({"security": {"kms": {"connectionDetails": login, "tokenSecretName": None}}})
+
+    until(lambda: boots(own)[2] > before[2], 300, "osd.2 has restarted", pause=10)
+    assert boots(own)[:2] == before[:2]
+
+
+@pytest.mark.usefixtures("kmip")
+def test_all_keys_are_rotated_while_the_osds_run(own: Site, vault: key_stores.Vault) -> None:
+    def keys() -> list[str]:
+        return [in_secret(own, "in-secret"), in_secret(own, "in-kmip"), key_in_vault(own, vault)]
+
+    old, before = keys(), pods(own, OSDS)
+    own.patch({"security": {"keyRotation": {"enabled": True, "schedule": "0 0 29 2 *"}}})
+    names = [f"rook-ceph-osd-key-rotation-{osd}" for osd in range(3)]
+    until(lambda: own.names("cronjobs") == names, 120, "each OSD has its CronJob")
+
+    for name in names:
+        own.kubectl("create", "job", name, f"--from=cronjob/{name}")
+    wait = ("wait", "--for=condition=Complete", "--timeout=600s", "job", *names)
+    own.kubectl(*wait, timeout=2000)
+
+    new = keys()
+    assert not set(old) & set(new)
+    for name, place in (("in-secret", 0), ("in-vault", 2)):
+        assert all(
+            opens(one, new[place]) and not opens(one, old[place]) for one in files(own, name)
+        )
+    assert pods(own, OSDS) == before
+    started = own.names("pods", "app!=rook-discover")  # the guest lacks the image of that one
+    logs = [own.kubectl("logs", one, "--all-containers") for one in started]
+    seen = json.dumps([logs, own.get("pods,jobs,deployments,events,cephclusters,pvc")])
+    assert not any(key in seen for key in (old[0], old[2], new[0], new[2]))
+
+
+@pytest.mark.usefixtures("kmip", "vault")
+def test_all_osds_come_back_after_a_power_cut_and_one_on_a_larger_volume(own: Site) -> None:
+    before = boots(own)
+
+    hosts.kill(MADE.lab, guest_node.NAME)
+    os.truncate(files(own, "in-secret")[0], 12 << 30)
+    guest_node.start(MADE)
+
+    until(lambda: min(boots(own)) > max(before), 300, "all OSDs have started again", pause=10)
+    assert int(own.ceph("osd", "metadata", "0")["bluestore_bdev_size"]) > 11 << 30
+    assert stored_text(own) == TEXT
+
+
+@pytest.mark.usefixtures("kmip", "vault")
+def test_a_confirmed_deletion_closes_the_volumes_and_deletes_the_secrets(own: Site) -> None:
+    assert len(open_mappings(own)) == 5
+    own.patch({"cleanupPolicy": {"allowUninstallWithVolumes": True}})
+
+    destroy_cluster(own)
+
+    until(lambda: own.names("pvc,cronjobs") == [], 90, "claims and CronJobs are gone")
+    assert own.names("secrets", "pvc_name") == []
+    assert open_mappings(own) == []
+
+
+def open_mappings(site: Site) -> list[str]:
+    there = {"spec": {"nodeName": guest_node.NAME, "tolerations": [guest_node.TOLERATION]}}
+    image = f"--image={GUIDE['spec']['cephVersion']['image']}"
+    once = ("--rm", "--attach", "--quiet", "--restart=Never", "--pod-running-timeout=10m")
+    script = "cat /sys/block/dm-*/dm/name 2>/dev/null || true"
+    words = (
+        "run",
+        "look",
+        image,
+        *once,
+        f"--overrides={json.dumps(there)}",
+        "--",
+        "sh",
+        "-c",
+        script,
+    )
+    return sorted(set(site.kubectl(*words, timeout=900).split()))
