@@ -209,7 +209,9 @@ def _tolerations(spec: Mapping[str, Any], purpose: Purpose) -> list[Object]:
     They include the tolerations of the daemons that the Job prepares or removes.
     """
     placement = spec.get("placement") or {}
-    kinds = (*purpose.beside, purpose.key)
-    return [
-        dict(one) for kind in kinds for one in (placement.get(kind) or {}).get("tolerations") or ()
-    ]
+    sets = (spec.get("storage") or {}).get("storageClassDeviceSets") or ()
+    places = (
+        *(placement.get(kind) for kind in (*purpose.beside, purpose.key)),
+        *(one.get("placement") for one in sets),
+    )
+    return [dict(one) for place in places for one in (place or {}).get("tolerations") or ()]

@@ -129,9 +129,11 @@ def tolerations(cluster: Cluster, name: str) -> Object:
     The crash collector and the metrics exporter must run on every node that has a Ceph daemon.
     """
     placement = cluster.section("placement")
+    kinds = ("all", *daemon_types.TYPES, "arbiter", SECTIONS[name])
+    sets = cluster.section("storage").get("storageClassDeviceSets") or ()
     found: list[Object] = []
-    for kind in ("all", *daemon_types.TYPES, "arbiter", SECTIONS[name]):
-        listed = (placement.get(kind) or {}).get("tolerations") or []
+    for place in (*map(placement.get, kinds), *(one.get("placement") for one in sets)):
+        listed = (place or {}).get("tolerations") or []
         found += [dict(one) for one in listed if one not in found]
     return {"tolerations": found} if found else {}
 

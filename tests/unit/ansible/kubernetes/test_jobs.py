@@ -33,3 +33,14 @@ def test_jobs_for_the_data_of_mons_may_run_on_the_node_of_the_tiebreaker(purpose
     }
     pod = jobs.job(cluster, "node-1", purpose)["spec"]["template"]["spec"]
     assert [one["key"] for one in pod["tolerations"]] == keys
+
+
+@pytest.mark.parametrize("purpose", [jobs.PREPARE, jobs.CLEANUP])
+def test_the_jobs_of_a_deletion_may_run_on_the_nodes_of_device_sets(purpose):
+    sets = [{"name": "one"}, {"name": "two", "placement": {"tolerations": [{"key": "storage"}]}}]
+    cluster = {
+        "metadata": {"name": "c", "namespace": "rook-ceph", "uid": "u-1"},
+        "spec": {"storage": {"storageClassDeviceSets": sets}},
+    }
+    pod = jobs.job(cluster, "node-1", purpose)["spec"]["template"]["spec"]
+    assert pod["tolerations"] == [{"key": "storage"}]

@@ -131,6 +131,13 @@ def test_it_has_the_tolerations_of_all_daemons():
     assert "tolerations" not in pod(built("crash"))
 
 
+def test_it_may_run_beside_the_osds_of_a_device_set():
+    tolerations = [{"key": "storage"}]
+    sets = [{"name": "one"}, {"name": "two", "placement": {"tolerations": tolerations}}]
+    found = pod(built("crash", storage={"storageClassDeviceSets": sets}))
+    assert found["tolerations"] == tolerations
+
+
 def test_it_may_run_on_the_node_of_the_tiebreaker():
     tolerations = [{"key": "control-plane"}]
     found = pod(built("crash", placement={"arbiter": {"tolerations": tolerations}}))
