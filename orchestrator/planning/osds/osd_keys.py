@@ -17,7 +17,8 @@ from orchestrator.planning.context import Context
 def find_outdated_keys(context: Context, host: Host) -> Mapping[OsdId, bool]:
     """Finds the host's OSDs with an outdated cephx key. Maps each to True if it must restart now.
 
-    An OSD must restart if it runs, but Ceph says that it is down: then the old key no longer works.
+    An OSD must restart if Ceph says that it is down: then the old key no longer works. That holds
+    for a stopped unit too, because systemd may start it again before the step runs.
     An OSD that is up can work with the old key for some time, so it need not restart now.
     """
     cluster, known = context.facts.cluster, context.known_osds or {}
@@ -30,7 +31,7 @@ def find_outdated_keys(context: Context, host: Host) -> Mapping[OsdId, bool]:
         if one.id.isdecimal() and _has_outdated_key(one, keys.get(one.name, ""))
         if not key_generations.is_unfinished(context.facts, f"osd/{one.name}")
     }
-    return {osd: one.running and not known[osd].up for osd, one in found.items() if osd in known}
+    return {osd: not known[osd].up for osd in found if osd in known}
 
 
 def needs_ok_to_stop(context: Context, host: Host, osd: OsdId) -> bool:

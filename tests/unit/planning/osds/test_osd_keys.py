@@ -46,6 +46,10 @@ def test_an_osd_that_could_not_connect_is_restarted_with_the_new_key():
     assert changes(seen(NEW, active="failed")) == [("osd.0", "store-a", REASON)]
 
 
+def test_an_osd_that_systemd_may_start_before_the_step_is_restarted_and_not_told():
+    assert rekeyed(seen(NEW, active="deactivating")) == [{"id": 0, "restart": True}]
+
+
 def test_an_equal_or_unknown_key_needs_nothing():
     assert changes(seen(OLD)) == []
     assert changes(seen("")) == []
