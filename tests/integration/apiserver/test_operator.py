@@ -190,7 +190,7 @@ def test_a_field_without_effect_gives_an_event(site: Site) -> None:
         eventually(site.ready)
 
         (text,) = (text for _, reason, text in site.events() if reason == "FieldWithoutEffect")
-        assert "spec.security.keyRotation.enabled" in text
+        assert "spec.security.keyRotation: is only for device sets" in text
 
 
 def test_the_label_do_not_reconcile_stops_all_passes(site: Site) -> None:
