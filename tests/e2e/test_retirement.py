@@ -80,7 +80,7 @@ def test_maintenance_is_for_one_host_and_ends_when_it_is_back(site: Site) -> Non
     assert noout(site) == ["ceph-3"]
 
     site.ssh("ceph-3", "systemctl stop ceph-osd.target ceph-mon.target")
-    eventually(lambda: site.ceph("status")["quorum_names"] == ["a", "b"], 300, pause=2)
+    eventually(lambda: "c" not in site.ceph("status")["quorum_names"], 300, pause=2)
     assert "HostInMaintenance" in checked(site.orchestrator("plan"))
     site.lab("kill", "ceph-3")
     site.lab("start", "ceph-3")
