@@ -325,9 +325,12 @@ def _too_few_hosts_reason(spec: CephClusterSpec, possible: int) -> Reason:
 
 
 def electing(facts: Facts) -> bool:
-    """Whether a majority of the mons runs and has not elected a leader yet."""
+    """Whether an election of the mons has kept Ceph from answering.
+
+    Either a majority of the mons runs and has no leader yet, or the election has only just begun.
+    """
     if facts.cluster:
-        return False
+        return bool(facts.cluster.errors) and _is_quorum_outdated(facts, facts.cluster.quorum_names)
     held = [mon for _, mon in facts.daemons(DaemonType.MON) if mon.fsid]
     newest = max(held, key=lambda mon: mon.monmap_epoch, default=None)
     if newest is None:
@@ -335,3 +338,15 @@ def electing(facts: Facts) -> bool:
     members = {member.name for member in newest.monmap}
     running = {mon.id for mon in held if mon.running and mon.mon_state}
     return 2 * len(running & members) > len(members)
+
+
+def _is_quorum_outdated(facts: Facts, quorum: Collection[str]) -> bool:
+    """Whether the state of a mon contradicts the quorum that the leader has reported.
+
+    The leader notices only after about ten seconds that a mon has stopped. Queries that arrive in
+    this time wait for the election, and they can time out.
+    """
+    return any(
+        mon.mon_state not in ("leader", "peon") if mon.id in quorum else mon.mon_state == "electing"
+        for _, mon in facts.daemons(DaemonType.MON)
+    )

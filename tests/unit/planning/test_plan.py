@@ -105,6 +105,28 @@ def test_running_mons_without_a_quorum_are_awaited():
     )
 
 
+@pytest.mark.parametrize(
+    ("state", "quorum", "errors", "electing"),
+    [
+        ("", "abc", ("auth ls: no answer",), True),
+        ("electing", "ab", ("auth ls: no answer",), True),
+        ("", "abc", (), False),
+        ("", "ab", ("auth ls: no answer",), False),
+        ("probing", "ab", ("auth ls: no answer",), False),
+        ("peon", "abc", ("auth ls: no answer",), False),
+    ],
+)
+def test_missing_answers_are_put_down_to_an_election_only_while_the_quorum_changes(
+    state, quorum, errors, electing
+):
+    seen = facts.healthy()
+    for host, own in (("store-a", "leader"), ("store-b", "peon"), ("store-c", state)):
+        seen = facts.with_daemon(seen, host, DaemonType.MON, mon_state=own)
+    seen = replace(seen, cluster=facts.view(quorum_names=tuple(quorum), errors=errors))
+
+    assert planning.electing(seen) is electing
+
+
 def test_a_silent_host_is_reported_and_the_others_continue():
     seen = facts.changed(facts.healthy(), facts.silent("store-c"))
     seen = facts.with_daemon(seen, "store-b", DaemonType.OSD, active="failed")
