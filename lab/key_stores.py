@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from lab import cache, proc
+from lab import cache, conda, proc
 from lab.kubernetes import certificates
 from lab.kubernetes.certificates import Pair
 from lab.kubernetes.daemons import Daemon
@@ -134,7 +134,5 @@ def _vault_program() -> Path:
         if not (prefix / "bin" / "vault").exists():
             if not shutil.which("micromamba"):
                 raise LabError("this test needs the program vault, or micromamba to download it")
-            words = ("create", "--yes", "--quiet", "--no-rc", "--prefix", str(prefix))
-            channel = ("--channel", "conda-forge", "--override-channels")
-            proc.run(["micromamba", *words, *channel, f"vault={VAULT_VERSION}"])
+            proc.run(conda.install_command("micromamba", prefix, f"vault={VAULT_VERSION}"))
     return prefix / "bin" / "vault"

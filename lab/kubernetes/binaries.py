@@ -11,7 +11,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-from lab import cache, proc
+from lab import cache, conda, proc
 from lab.kubernetes import release
 from lab.proc import LabError
 
@@ -72,10 +72,7 @@ def remove_all() -> None:
 
 
 def install_command(micromamba: str, prefix: Path) -> list[str]:
-    """Return the micromamba command. It ignores the user's settings and channels."""
-    words = ("create", "--yes", "--quiet", "--no-rc", "--prefix", str(prefix))
-    channel = ("--channel", "conda-forge", "--override-channels")
-    return [micromamba, *words, *channel, *(f"{name}={version()}" for name in PACKAGES)]
+    return conda.install_command(micromamba, prefix, *(f"{one}={version()}" for one in PACKAGES))
 
 
 def _fetch(wanted: Path) -> None:
