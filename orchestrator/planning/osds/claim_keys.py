@@ -16,7 +16,12 @@ WEEKLY = "@weekly"
 
 
 def steps(context: Context, groups: Sequence[Group]) -> Iterator[ClaimStep]:
-    work = (one for group, osd in _encrypted(groups) for one in _work(context, group, osd))
+    deployed = {one.osd_uuid for _, one in context.facts.daemons(DaemonType.OSD)}
+    work = (
+        one
+        for group, osd in _encrypted(groups)
+        for one in _work(context, group, osd, deployed=osd.uuid in deployed)
+    )
     yield from claim_steps.step(work, context.fsid, context.admin_host)
 
 
@@ -24,12 +29,13 @@ def _encrypted(groups: Sequence[Group]) -> Iterator[tuple[Group, ClaimedOsd]]:
     return ((one, one.osd) for one in groups if one.osd and one.osd.key_store)
 
 
-def _work(context: Context, group: Group, osd: ClaimedOsd) -> Iterator[claim_steps.Work]:
+def _work(
+    context: Context, group: Group, osd: ClaimedOsd, *, deployed: bool
+) -> Iterator[claim_steps.Work]:
     held = group.claims[DATA].rotation
-    deployed = {one.osd_uuid for _, one in context.facts.daemons(DaemonType.OSD)}
     if why := _why_not_rotated(context, group, osd):
         yield from [claim_steps.rotation_removal(held, why)] if held else ()
-    elif osd.uuid in deployed:
+    elif deployed:
         order = _order(context, group, osd)
         if held is None or held.record != order["record"]:
             change = Change(
@@ -49,7 +55,7 @@ def _why_not_rotated(context: Context, group: Group, osd: ClaimedOsd) -> str:
 
 def _order(context: Context, group: Group, osd: ClaimedOsd) -> dict[str, Any]:
     spec = context.spec
-    settings = claim_settings.for_osd(spec, group.wanted) if group.wanted else osd.settings
+    settings = claim_settings.for_existing_osd(spec, group.wanted, osd)
     order = {
         "action": "rotate",
         "name": osd.volumes[DATA],

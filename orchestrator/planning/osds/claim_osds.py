@@ -63,9 +63,7 @@ def wanted_osds(context: Context, groups: Sequence[Group], network: str) -> dict
         one.osd.uuid: Wanted(
             group=one,
             osd=one.osd,
-            settings=claim_settings.for_osd(context.spec, one.wanted)
-            if one.wanted
-            else one.osd.settings,
+            settings=claim_settings.for_existing_osd(context.spec, one.wanted, one.osd),
             # An OSD uses a volume that has grown only after a restart.
             restart_on=f"{network} bytes={sum(claim.capacity for claim in one.used)}".strip(),
             key_store=key_stores.for_osd(context.spec, one.osd.key_store),

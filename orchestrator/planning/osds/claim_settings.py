@@ -1,11 +1,13 @@
 """The settings that a device set gives to the pods of its OSDs and of their Jobs."""
 
+from collections.abc import Mapping
 from typing import Any
 
 from orchestrator.model import claim_templates, key_stores
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.kube import Resources
 from orchestrator.model.spec.storage import StorageClassDeviceSet
+from orchestrator.model.volume_claims import ClaimedOsd
 from orchestrator.planning.placement import device_sets
 
 SLOW = {"osd-recovery-sleep": 0.1, "osd-snap-trim-sleep": 2, "osd-delete-sleep": 2}
@@ -27,6 +29,13 @@ FAST = {
     "bluestore-deferred-batch-ops": 16,
 }
 """Rook's values for `tuneFastDeviceClass`. They are for fast volumes that seem to rotate."""
+
+
+def for_existing_osd(
+    spec: CephClusterSpec, device_set: StorageClassDeviceSet | None, osd: ClaimedOsd
+) -> Mapping[str, Any]:
+    """An OSD keeps its last settings if its device set has left the manifest."""
+    return for_osd(spec, device_set) if device_set else osd.settings
 
 
 def for_osd(spec: CephClusterSpec, device_set: StorageClassDeviceSet) -> dict[str, Any]:
