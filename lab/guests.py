@@ -17,7 +17,6 @@ from lab.settings import Lab, Options
 SETUP = Path(__file__).parent / "files" / "guest-image.sh"
 OLDER_SETUP = SETUP.with_name("guest-older.sh")
 SUITE = "forky"  # of the kernel and its container; older kernels take much longer to boot
-SUITES = (SUITE, "trixie")
 SCRIPTS = "/usr/local/lib/lab"
 DISKS = "/disks"
 FIRST_DISK = "b"  # disk a has the guest's system
@@ -27,7 +26,8 @@ CPU_SHARES = 4096  # otherwise a whole guest gets as little as one process
 
 def folder(suite: str = SUITE) -> Path:
     """Return the folder with the kernel and the system disk for new guests."""
-    parent, script = (cache.folder("guests"), SETUP) if suite == SUITE else (folder(), OLDER_SETUP)
+    newest = suite == SUITE
+    parent, script = (cache.folder("guests"), SETUP) if newest else (folder() / suite, OLDER_SETUP)
     text = f"{images.recipe(suite).image}\n{script.read_text()}"
     return parent / hashlib.sha256(text.encode()).hexdigest()[:12]
 
@@ -79,7 +79,7 @@ def _make(suite: str) -> None:
     older = ("--volume", f"{folder()}:/newest:ro", "--volume", f"{OLDER_SETUP}:/older.sh:ro")
     print("making the kernel and the disk of guests (half a minute, once)", flush=True)
     part = wanted.with_suffix(".part")
-    part.mkdir(exist_ok=True)
+    part.mkdir(parents=True, exist_ok=True)
     podman.run(
         *("run", "--rm", "--network", "host", "--privileged", "--systemd=false", *podman.limits()),
         *("--volume", f"{part}:/out", "--volume", f"{SETUP}:/setup.sh:ro", "--pull", "never"),

@@ -20,8 +20,6 @@ def up(lab: Lab, count: int | None, options: Options, *, rebuild: bool = False) 
         down(lab)  # if the folder is gone, its keys are too, and old hosts are useless
     elif made != options:
         raise LabError(refusal(lab, made, options))
-    if options.own_kernel and options.suite not in guests.SUITES:
-        raise LabError("--own-kernel works only with --ceph 20 or 18")
     if options.own_kernel and options.empty:
         raise LabError("--own-kernel does not work with --empty")
     if options.own_kernel and options.cluster_network:

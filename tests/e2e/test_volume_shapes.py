@@ -50,7 +50,7 @@ SET_UP = f"""set -e
     udevadm settle"""
 
 
-@pytest.fixture(scope="module", params=["20", "18"], ids=lambda major: f"release{major}")
+@pytest.fixture(scope="module", params=["20", "18", "16"], ids=lambda major: f"release{major}")
 def guest(request: pytest.FixtureRequest) -> Iterator[Site]:
     with volumes.guest("shapes", "--disks", "4", "--disk-size", "12G", ceph=request.param) as found:
         found.ssh("ceph-1", SET_UP)

@@ -43,11 +43,18 @@ def test_a_guest_that_does_not_answer_is_not_up_yet(lab, monkeypatch):
     assert guests.ready(lab, "name", "10.224.0.11").words == ("exec", "name", "false")
 
 
-def test_ceph_16_has_no_guests_and_guests_keep_their_disks(lab, monkeypatch):
+@pytest.mark.usefixtures("lab")
+def test_a_new_disk_for_one_release_keeps_those_of_the_others(monkeypatch):
+    monkeypatch.setattr(guests.images, "ensure", lambda suite: suite)
+    monkeypatch.setattr(guests.podman, "run", lambda *_words, **_options: "")
+    for suite in ("trixie", "bookworm"):
+        guests.ensure(suite)
+
+    assert [guests.folder(one).exists() for one in ("forky", "trixie", "bookworm")] == [True] * 3
+
+
+def test_guests_keep_their_disks(lab, monkeypatch):
     monkeypatch.setattr(labs.os, "geteuid", lambda: 0)
-    lab.remember(Options(own_kernel=True, ceph=16))
-    with pytest.raises(LabError, match="--own-kernel works only with --ceph 20"):
-        labs.up(lab, 1, Options(own_kernel=True, ceph=16))
     (lab.dir / "hosts" / "ceph-1").mkdir(parents=True)
     with pytest.raises(LabError, match="can get no more disks"):
         labs.add_disk(lab, "ceph-1", None)
