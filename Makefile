@@ -32,7 +32,7 @@ COLLECTION := .venv/collections/ansible_collections/ceph_orchestrator/ceph
 READY := .venv/ready-$(firstword $(shell sha256sum pyproject.toml))
 CLUSTER := -f examples/demo.yaml -i .lab/inventory.yml
 SCENARIOS := default mon mgr osd kubernetes
-IMAGES := image-20 image-16 image-node image-plain image-older
+IMAGES := image-20 image-16 image-node image-plain image-older image-guest
 LINTERS := ruff format mypy mypy-plugins imports yaml ansible docs
 
 .PHONY: help demo demo-kubernetes demo-down test test-fast test-hosts test-kubernetes test-long lint bench molecule \
@@ -79,7 +79,7 @@ test-hosts:
 # Many long tests go on with the cluster that a short one has left, so the short ones run too.
 test-long: venv ## run all tests, also the slow ones with more cases and old versions
 	@$(MAKE) packages PACKAGES='$(TEST_PACKAGES) $(LONG_TEST_PACKAGES) $(KUBERNETES_PACKAGES)'
-	@$(TOGETHER) $(IMAGES) image-guest kubernetes
+	@$(TOGETHER) $(IMAGES) kubernetes
 	pytest -m '' --numprocesses $(LABS) --dist loadgroup
 	@$(MAKE) test-oldest
 

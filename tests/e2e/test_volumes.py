@@ -13,8 +13,6 @@ from tests.e2e import volumes
 from tests.e2e.retirement import DISK, osds
 from tests.e2e.site import Site, checked
 
-pytestmark = pytest.mark.long
-
 DEVICES = {f"{DISK}a": {"encryptedDevice": "true"}, f"{DISK}b": {"metadataDevice": f"{DISK}c"}}
 
 
