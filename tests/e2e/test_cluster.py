@@ -8,6 +8,7 @@ import pytest
 import yaml
 
 from tests.e2e.site import BIN, Done, Site, call, checked
+from tests.waiting import eventually
 
 pytestmark = pytest.mark.usefixtures("built")
 
@@ -147,7 +148,10 @@ def test_what_is_removed_by_hand_comes_back(site: Site) -> None:
     (user,) = site.ceph("auth", "get", "osd.0")
     for host, command, _ in DAMAGES:
         site.ssh(host, command)
-    planned = json.loads(site.orchestrator("plan", "-o", "json").out)
+    planned = eventually(
+        lambda: json.loads(site.orchestrator("plan", "-o", "json").out),
+        good=lambda plan: "MonSilent" not in {one["code"] for one in plan["blocked"]},
+    )
     subjects = {one["subject"] for step in planned["steps"] for one in step["changes"]}
     types = {subject.partition(".")[0] for subject in subjects}
     assert {subject for *_, subject in DAMAGES} <= subjects | types

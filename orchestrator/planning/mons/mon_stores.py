@@ -22,6 +22,16 @@ from orchestrator.model.plan import (
 )
 from orchestrator.planning.mons.mon_places import Mons
 
+STARTING_SECONDS = 30.0
+
+
+def is_starting(mon: Daemon) -> bool:
+    """Whether the mon's process is new and does not answer yet.
+
+    Its store cannot be examined now, and may be damaged. systemd starts such a mon again and again.
+    """
+    return bool(mon.problem) and 0 <= mon.running_seconds < STARTING_SECONDS
+
 
 def without_damaged_mons(facts: Facts) -> Facts:
     """The facts as if the damaged data of mons were already moved aside.
@@ -53,12 +63,13 @@ def _needs_recreation(facts: Facts, mon: Daemon) -> bool:
 
 
 def _real_quorum(facts: Facts) -> tuple[str, ...]:
-    """The mons in quorum, without those that cannot open their data.
+    """The mons in quorum, without those that cannot open their data or are just starting.
 
     Ceph still lists a mon in the quorum for some seconds after it has stopped.
     """
-    stopped = {mon.id for _, mon in facts.daemons(DaemonType.MON) if mon.store}
-    working = {mon.id for _, mon in facts.daemons(DaemonType.MON) if not mon.store}
+    mons = [mon for _, mon in facts.daemons(DaemonType.MON)]
+    stopped = {mon.id for mon in mons if mon.store or is_starting(mon)}
+    working = {mon.id for mon in mons if not (mon.store or is_starting(mon))}
     listed = facts.cluster.quorum_names if facts.cluster else ()
     return tuple(name for name in listed if name not in stopped - working)
 

@@ -28,7 +28,13 @@ from orchestrator.planning.daemons.daemon_repair import (
     merge_ceph_conf_changes,
     needed_repair,
 )
-from orchestrator.planning.mons import mon_maintenance, mon_messengers, mon_peers, mon_removal_steps
+from orchestrator.planning.mons import (
+    mon_maintenance,
+    mon_messengers,
+    mon_peers,
+    mon_removal_steps,
+    mon_stores,
+)
 from orchestrator.planning.mons.mon_places import Mons
 from orchestrator.planning.mons.monmap_order import Remove, Transition
 from orchestrator.planning.options import full_ratios, option_values, resources
@@ -167,7 +173,7 @@ def _repairs(facts: Facts, fsid: Fsid | None, mons: Mons) -> Batches:
             need = needed_repair(
                 host, daemon, record=mon_record(mon, mons.limits), fsid=fsid, mons=mons.wanted
             )
-            if need is None:
+            if need is None or mon_stores.is_starting(daemon):
                 continue
             if need.restarts and not lost and may_restart(facts, mon.name):
                 alone.append([(need.change, mon)])

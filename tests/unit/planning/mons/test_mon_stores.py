@@ -87,6 +87,17 @@ def test_a_starting_mon_is_awaited_and_other_work_continues():
     assert ("start", "osd.1", "store-b") in lines(plan)
 
 
+@pytest.mark.parametrize("cluster", [WITHOUT_C, facts.view()], ids=["outside", "still listed"])
+@pytest.mark.parametrize(("seconds", "repaired"), [(2.0, False), (300.0, True)])
+def test_a_silent_mon_is_not_repaired_in_its_first_seconds(cluster, seconds, repaired):
+    silent = {**STARTING, "active": "active", "running_seconds": seconds, "record": ""}
+
+    plan = planning.plan(SPEC, seen(silent, cluster))
+
+    assert (("update", "mon.c", "store-c") in lines(plan)) is repaired
+    assert repaired or codes(plan) == [("MonSilent", "store-c")]
+
+
 def test_a_busy_mon_in_quorum_is_not_reported():
     busy = {**STARTING, "active": "active", "problem": "mon.c: no answer within 10 s"}
 
