@@ -19,6 +19,7 @@ from tests.waiting import eventually
 
 ROOT = Path(__file__).resolve().parents[2]
 BIN = Path(sys.executable).parent
+BLOCKED = 3
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,6 +68,16 @@ class Site:
     def orchestrator(self, verb: str, *words: str, manifest: Path | None = None) -> Done:
         files = ["-f", str(manifest or self.manifest), "-i", str(self.inventory)]
         return call([str(BIN / "orchestrator"), verb, *files, *words], env=self.environment())
+
+    def settled_plan(self, *words: str, manifest: Path | None = None) -> Done:
+        """The first plan that is not blocked, for example by a mgr that is still starting."""
+        return eventually(
+            lambda: self.orchestrator("plan", *words, manifest=manifest),
+            300,
+            good=lambda done: done.code != BLOCKED,
+            tell=lambda done: done.text,
+            pause=2,
+        )
 
     def environment(self) -> dict[str, str]:
         return {**os.environ, "XDG_STATE_HOME": str(self.state)}

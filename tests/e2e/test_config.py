@@ -15,6 +15,7 @@ import yaml
 
 from tests.e2e.site import BIN, Site, call, checked
 from tests.e2e.web import answer, served
+from tests.waiting import eventually
 
 pytestmark = pytest.mark.usefixtures("built")
 
@@ -139,7 +140,7 @@ def test_wishes_of_the_manifest_are_planned_and_set(site: Site, words: tuple[str
     checked(done)
     assert lines == []
     assert processes(site) == started
-    again = site.orchestrator("plan", *words, manifest=manifest)
+    again = site.settled_plan(*words, manifest=manifest)
     assert (again.code, again.out.strip()) == (0, "rook-ceph/demo: nothing to do")
     assert option(site, "osd", "osd_max_scrubs") == "2"
     assert option(site, "client.rgw.x", "rgw_dns_name") == MARKER
@@ -195,10 +196,11 @@ def test_an_empty_workstation_removes_only_our_own_settings(
     assert not any("osd_scrub_sleep" in one for one in unset)
     assert f"health {CODE}" in planned.out
     checked(call([str(BIN / "orchestrator"), "run", "--timeout", "300", *files], env=empty))
+    eventually(lambda: "dashboard" not in site.ceph("mgr", "services"), 300, pause=1)
     # A standby starts anew when modules change: the first workstation waits for it, and no more.
     again = checked(site.orchestrator("run", "--timeout", "120", "--output", "json"))
     assert json.loads(again.splitlines()[-1])["steps"] == []
-    assert site.orchestrator("plan").code == 0
+    assert site.settled_plan().code == 0
     assert option(site, "osd", "osd_max_scrubs") != "2"
     assert float(option(site, "osd", "osd_scrub_sleep")) == 0.5
     assert muted(site) == {KEPT}

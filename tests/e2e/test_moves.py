@@ -48,11 +48,14 @@ def test_disks_that_change_their_names_start_the_right_osds(pair: Site) -> None:
     assert len(before) == 4
     disks = pair.folder / "disks"
     first, second, aside = (disks / name for name in ("ceph-2-a.img", "ceph-2-b.img", "aside"))
+    last = max(since(pair).values())
     pair.lab("kill", "ceph-2")
     first.rename(aside)
     second.rename(first)
     aside.rename(second)
     pair.lab("start", "ceph-2")
+    # At first the map still says that the old processes are up.
+    eventually(lambda: sum(epoch > last for epoch in since(pair).values()) == 2, 300, pause=2)
     assert until_up(pair, 4) == before
     planned = pair.orchestrator("plan", manifest=manifest(pair))
     assert planned.code == 0, planned.text

@@ -23,6 +23,7 @@ from hypothesis import strategies as st
 
 from tests.e2e.cuts import HUNG_SECONDS, Cutter, begin, end_all, processes
 from tests.e2e.site import Site, checked, thrown_away
+from tests.waiting import eventually
 
 SEED = int(os.environ.get("ORCHESTRATOR_SEED", "0")) or random.SystemRandom().randrange(1, 10**6)
 OTHER = "other-state"
@@ -214,12 +215,20 @@ def changes(draw: st.DrawFn) -> dict[str, Any]:
 )
 @given(spec=changes())
 def test_a_run_does_exactly_what_the_plan_lists(trio: Site, spec: dict[str, Any]) -> None:
-    wanted = manifest(trio, "drawn", **spec)
+    wanted, active = manifest(trio, "drawn", **spec), trio.ceph("mgr", "dump")["active_gid"]
     announced = json.loads(trio.orchestrator("plan", "-o", "json", manifest=wanted).out)
     listed = [line(one) for step in announced["steps"] for one in step["changes"]]
     done = checked(trio.orchestrator("run", "-o", "json", manifest=wanted))
     events = [json.loads(text) for text in done.splitlines()]
     assert [line(one) for one in events if one["event"] == "change"] == listed
+    if any(subject.startswith("mgr module") for _, subject, _ in listed):
+        # The mgrs restart now. The next example's plan depends on which one is active.
+        eventually(
+            lambda: trio.ceph("mgr", "dump"),
+            300,
+            good=lambda now: now["available"] and now["active_gid"] != active,
+            pause=1,
+        )
 
 
 def line(change: dict[str, Any]) -> tuple[str, str, str | None]:

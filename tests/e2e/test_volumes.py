@@ -35,7 +35,7 @@ def test_osds_on_volumes_come_up_and_come_back_larger_after_a_power_cut(site: Si
     os.truncate(disks.image(Lab.at(site.folder), "ceph-1", "a"), 8 * volumes.GIB)
     volumes.cut_power(site)
     assert [volumes.sizes(site, osd) for osd in (0, 1)] == [[8], [6, 6]]
-    assert site.orchestrator("plan").code == 0
+    assert site.settled_plan().code == 0
 
 
 def test_the_list_of_devices_names_disks_and_no_volumes(site: Site) -> None:

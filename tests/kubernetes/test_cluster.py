@@ -32,7 +32,7 @@ def in_quorum(site: Site) -> list[str]:
 
 
 def test_the_manifest_becomes_a_healthy_cluster(built: Site):
-    status = built.get("cephcluster/rook-ceph")["status"]
+    status = built.healthy()["status"]
     assert (status["state"], status["phase"]) == ("Created", "Ready")
     assert status["ceph"]["health"] == "HEALTH_OK"
     assert status["version"]["version"] == "20.2.4-0"

@@ -91,7 +91,7 @@ def test_when_the_leader_is_killed_the_other_replica_takes_over_and_changes_noth
     until(lambda: holder(built) == other, 2 * LEASE_SECONDS, "the other replica has the Lease")
     until(lambda: checked(built) > killed, 20, "the new leader looks at Ceph at once")
     until(lambda: built.passes(other) > 0, 60, "the new leader has made a pass")
-    assert built.passes(other) == built.passes(other, "converged")
+    until(lambda: built.passes(other) == built.passes(other, "converged"), 20, "all have converged")
     assert changed(before, written(built)) == []
     assert built.healthy()["status"]["ceph"]["fsid"] == fsid
     built.kubectl("scale", demo.OPERATOR, "--replicas=1")

@@ -91,15 +91,15 @@ def test_edited_objects_are_restored(built: Site) -> None:
         name: built.get(name)["spec"]
         for name in (f"service/{mon}", "service/rook-ceph-mgr", "pdb/rook-ceph-osd")
     }
+    hosts = built.get(CONFIG)["data"]["mon_host"]
     wrong = {"app": "nobody"}
     patch(built, f"service/{mon}", spec={"selector": wrong})
     patch(built, "service/rook-ceph-mgr", spec={"selector": wrong})
     patch(built, "pdb/rook-ceph-osd", spec={"maxUnavailable": 3})
     patch(built, CONFIG, stringData={"mon_host": "[v2:192.0.2.1:3300]"})
-    hosts = built.get(CONFIG)["data"]["mon_host"]
     for name, spec in was.items():
         until(lambda n=name, s=spec: built.get(n)["spec"] == s, SECONDS, name)  # type: ignore[misc]
-    until(lambda: built.get(CONFIG)["data"]["mon_host"] != hosts, SECONDS, CONFIG)
+    until(lambda: built.get(CONFIG)["data"]["mon_host"] == hosts, SECONDS, CONFIG)
     assert pods(built) == before
     built.healthy()
 

@@ -12,6 +12,7 @@ from tests.applications.mirroring import FILESYSTEM, NAMESPACE, POOL, SENDING_FI
 from tests.kubernetes.deletion import apply
 from tests.kubernetes.site import Site, until
 from tests.kubernetes.test_resources import assert_hidden, secret
+from tests.waiting import eventually
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.usefixtures("mirrored")]
 
@@ -69,8 +70,15 @@ def test_rooks_secrets_have_tokens_that_open_the_cluster(built: Site) -> None:
 
 
 def test_the_status_has_rooks_fields(built: Site) -> None:
-    until(lambda: "mode" in status(built, VMS)["mirroringInfo"], 90, "Ceph has answered")
-    pool, tenant = status(built, VMS), status(built, TENANT)
+    def has_schedules(found: dict[str, Any]) -> bool:
+        return bool(found.get("snapshotScheduleStatus", {}).get("snapshotSchedules"))
+
+    pool, tenant = eventually(
+        lambda: (status(built, VMS), status(built, TENANT)),
+        300,
+        good=lambda both: all(map(has_schedules, both)) and "mode" in both[0]["mirroringInfo"],
+        pause=2,
+    )
 
     assert pool["mirroringInfo"]["mode"] == "image"
     assert pool["mirroringStatus"]["summary"]["image_health"] == "OK"
