@@ -37,13 +37,13 @@ def pod(built):
     return built["spec"]["template"]["spec"]
 
 
-def osd(**spec):
+def osd(programs=(), **spec):
     known = kubernetes_desired.Daemons(
         cluster=cluster(**spec),
         fsid=FSID,
         node="node-1",
         conf={"osd": {"crush_location": "root=default host=node-1 rack=r1"}},
-        programs={"/x/activate": "print()"},
+        programs={"/x/activate": "print()", **dict(programs)},
     )
     return known.deployment(
         {

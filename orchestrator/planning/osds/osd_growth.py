@@ -28,7 +28,9 @@ def notices(hosts: Iterable[Host]) -> Iterator[Reason]:
             if daemon.growth_error and not daemon.grown:
                 text = (
                     f"{daemon.name} did not take the new room of its device: "
-                    f"{daemon.growth_error}. It tries again at its next start. "
-                    f"`orchestrator osd replace {daemon.id} --zap` makes it again with all the room"
+                    f"{daemon.growth_error}. It tries again at its next start"
                 )
+                if not daemon.claim:
+                    command = f"`orchestrator osd replace {daemon.id} --zap`"
+                    text += f". {command} makes it again with all the room"
                 yield Reason(code="OsdNotGrown", host=host.name, message=text)

@@ -418,6 +418,7 @@ def _osd_report(
         "osd_uuid": environment.get("ROOK_OSD_UUID", ""),
         **kubernetes_replacement.report(deployment),
         "key_digest": _key_digest(snapshot, deployment),
+        "growth_error": max(_last_words(snapshot, deployment, kubernetes_osd.GROWTH), default=""),
     }
 
 
@@ -427,16 +428,21 @@ def _key_digest(snapshot: Known, deployment: Mapping[str, Any]) -> str:
     The digest is the termination message of the init container `activate`. Pods from Rook or from
     an earlier release of this operator lack the message.
     """
+    told = _last_words(snapshot, deployment, kubernetes_osd.ACTIVATION)
+    return told.pop() if len(told) == 1 and all(map(_DIGEST.fullmatch, told)) else ""
+
+
+def _last_words(snapshot: Known, deployment: Mapping[str, Any], init_container: str) -> set[str]:
+    """Return the termination messages of one init container in the pods of a Deployment."""
     wanted = deployment["spec"]["selector"]["matchLabels"]
     pods = [one for one in snapshot.pods if _matches(one, wanted) and not _is_terminating(one)]
     ended = [
         (one.get("state") or {}).get("terminated") or {}
         for pod in pods
         for one in (pod.get("status") or {}).get("initContainerStatuses") or []
-        if one.get("name") == kubernetes_osd.ACTIVATION
+        if one.get("name") == init_container
     ]
-    told = {str(one.get("message") or "").strip() for one in ended}
-    return told.pop() if len(told) == 1 and all(map(_DIGEST.fullmatch, told)) else ""
+    return {str(one.get("message") or "").strip() for one in ended}
 
 
 def environment_of(deployment: Mapping[str, Any]) -> dict[str, str]:

@@ -47,6 +47,11 @@ ENVIRONMENT = {"configMapRef": {"name": "rook-ceph-osd-env-override", "optional"
 ACTIVATION = "activate"
 """The init container that finds the OSD's disk. It finally reports a digest of the OSD's key."""
 
+GROWTH = "expand-bluefs"
+"""The init container that gives an OSD new room of its devices. It finally reports a problem."""
+
+GROWTH_TOOL = "ceph-bluestore-tool"
+
 _DATA, _DEVICES, _UDEV = "activate-osd", "devices", "run-udev"
 _ADMIN = kubernetes_identity.ADMIN_KEYRING
 
@@ -78,7 +83,7 @@ def deployment(
                 _init_container(cluster, daemon, step, mounted, programs, node)
                 for step in daemon["before_start"]
             ),
-            {**_expand_bluefs_container(cluster, mounted, data), "resources": amounts},
+            {**_growth_container(cluster, mounted, data, programs), "resources": amounts},
             kubernetes_pod.chown_container(cluster, mounted, [data], amounts),
         ],
         "containers": [
@@ -188,12 +193,14 @@ def admin_mount() -> Object:
     return {"name": _ADMIN, "mountPath": "/etc/ceph/admin-keyring-store/", "readOnly": True}
 
 
-def _expand_bluefs_container(
-    cluster: Cluster, volume_mounts: Sequence[Object], data_dir: str
+def _growth_container(
+    cluster: Cluster, volume_mounts: Sequence[Object], data_dir: str, programs: Mapping[str, str]
 ) -> Object:
+    """Our program calls Ceph's tool only if the tool cannot destroy data in the new room."""
+    text = next((one for path, one in programs.items() if path.endswith("/ceph-osd-grow")), "")
     return {
-        **_privileged_container(cluster, "expand-bluefs", volume_mounts),
-        "command": ["ceph-bluestore-tool"],
+        **_privileged_container(cluster, GROWTH, volume_mounts),
+        "command": ["python3", "-c", text] if text else [GROWTH_TOOL],
         "args": ["bluefs-bdev-expand", "--path", data_dir],
     }
 

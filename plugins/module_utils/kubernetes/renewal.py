@@ -23,6 +23,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
     identity as kubernetes_identity,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    osd as kubernetes_osd,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     pod as kubernetes_pod,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
@@ -122,8 +125,11 @@ def _restart_relevant_parts(template: Mapping[str, Any]) -> Object:
 def _container(container: Mapping[str, Any]) -> Object:
     listed = container.get("env") or []
     arguments = container.get("args") or []
+    # An earlier release called Ceph's tool directly, with the same arguments.
+    grows = container["name"] == kubernetes_osd.GROWTH
     return {
         **_mask_scripts(container),
+        **({"command": [kubernetes_osd.GROWTH_TOOL]} if grows else {}),
         "volumeMounts": _without_admin_keyring(container.get("volumeMounts")),
         "env": [one for one in listed if not _is_rook_only_variable(one)],
         "args": [_mask_scripts(one) for one in arguments if not one.startswith(_BOUND)],

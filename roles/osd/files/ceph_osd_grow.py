@@ -3,7 +3,8 @@
 
 It goes upwards through the layers: the disk below LVM, the logical volume, dm-crypt, BlueStore.
 Each step compares two sizes first, so the next start continues after an interruption. If a step
-fails, the OSD starts all the same. Only Python's standard library is needed.
+fails, the OSD starts all the same. In a pod only BlueStore grows. Only Python's standard library
+is needed.
 """
 
 from __future__ import annotations
@@ -25,12 +26,14 @@ if TYPE_CHECKING:
 OSDS = Path("/var/lib/ceph/osd")
 NOTES = Path("/run/ceph-orchestrator")
 SYS = Path("/sys/dev/block")
+LAST_WORD = Path("/dev/termination-log")
 LEAST = 128 << 20  # more than the headers of LVM and dm-crypt
 SECTOR, BLOCK = 512, 4096
 SIZE_IN_LABEL = 82
 SHARE = "ceph-orchestrator.share="
 NO_BACKUP = ("--config", "backup { backup = 0 archive = 0 }")  # /etc is read-only in an OSD's unit
 SECONDS = 120
+LONGEST_ERROR = 300
 TOOL_SECONDS = 3000  # it may read the list of all objects; three calls fit into the unit's limit
 TOOL = "ceph-bluestore-tool"
 # After a crash the tool adds the new room twice. Only this allocator takes no harm from that.
@@ -44,6 +47,9 @@ BROKEN_RELEASES = ((19, 2, 0), (19, 2, 1), (19, 2, 2))
 
 class GrowthError(Exception):
     """A program has failed, or growth would not be safe."""
+
+
+FAILURES = (GrowthError, OSError, ValueError, subprocess.TimeoutExpired)
 
 
 class Layers(NamedTuple):
@@ -117,7 +123,8 @@ def run(*command: str, given: bytes = b"", output: IO[bytes] | None = None) -> b
     if done.returncode:
         lines = done.stderr.decode("utf-8", "replace").strip().splitlines() or [""]
         aborts = (one for one in lines if "ceph_assert" in one or "ceph_abort" in one)
-        raise GrowthError(f"{command[0]}: rc {done.returncode}: {next(aborts, lines[-1]).strip()}")
+        said = next(aborts, lines[-1]).strip()
+        raise GrowthError(f"{command[0]}: rc {done.returncode}: {said[:LONGEST_ERROR]}")
     return done.stdout
 
 
@@ -247,23 +254,49 @@ def grow(devices: list[Layers], folder: Path) -> None:
         grow_bluestore(folder, size(devices[0].top))
 
 
-def main() -> None:
+def links(folder: Path) -> list[Path]:
+    found = (folder / name for name in ("block", "block.db", "block.wal"))
+    return [link for link in found if link.exists()]
+
+
+def device_size(link: Path) -> int:
+    with link.open("rb") as device:
+        return device.seek(0, os.SEEK_END)
+
+
+def grow_in_pod(folder: Path) -> None:
+    """Grow BlueStore. A problem is written into the pod's status, where the operator finds it."""
+    try:
+        if any(device_size(link) - size_in_label(link) >= LEAST for link in links(folder)):
+            grow_bluestore(folder, device_size(folder / "block"))
+    except FAILURES as error:
+        LAST_WORD.write_text(str(error))
+
+
+def grow_on_host(osd_id: str) -> None:
     """Grow the OSD, and write down the sizes. The orchestrator compares them with later ones."""
-    (osd_id,) = sys.argv[1:]
     folder, note = OSDS / f"ceph-{osd_id}", NOTES / f"osd.{osd_id}.sizes"
     NOTES.mkdir(mode=0o700, exist_ok=True)
     note.unlink(missing_ok=True)
-    links = (folder / name for name in ("block", "block.db", "block.wal"))
-    devices, problem = [find_layers(link) for link in links if link.is_block_device()], ""
+    devices, problem = [find_layers(link) for link in links(folder) if link.is_block_device()], ""
     try:
         grow(devices, folder)
-    except (GrowthError, OSError, ValueError, subprocess.TimeoutExpired) as error:
+    except FAILURES as error:
         problem = str(error)
     watched = (layer for one in devices for layer in (one.volume, one.disk) if layer)
     note.write_text(
         json.dumps({"sizes": {str(one): size(one) for one in watched}, "error": problem})
     )
     sys.exit(problem or None)
+
+
+def main() -> None:
+    """Take the id of an OSD on a host, or in a pod the arguments that Rook gives to Ceph's tool."""
+    *tools_words, last = sys.argv[1:]
+    if tools_words:
+        grow_in_pod(Path(last))
+    else:
+        grow_on_host(last)
 
 
 if __name__ == "__main__":

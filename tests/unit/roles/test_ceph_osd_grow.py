@@ -80,7 +80,7 @@ def test_the_next_start_continues_after_an_interruption(program, step):
 
 def test_a_failure_is_noted_with_the_new_sizes(program, tmp_path, monkeypatch):
     (tmp_path / "size").write_text("4194304\n")
-    program.NOTES = tmp_path
+    program.NOTES, program.links = tmp_path, lambda folder: [folder / "block"]
     program.find_layers = lambda link: program.Layers(link, tmp_path, tmp_path, None)
     program.grow = lambda *_arguments: program.run("sh", "-c", "echo no room >&2; exit 5")
     monkeypatch.setattr(Path, "is_block_device", lambda link: link.name == "block")
@@ -166,3 +166,28 @@ def test_an_osd_whose_devices_did_not_grow_starts_no_program(program, tmp_path):
     program.run = lambda *words, **_options: started.append(words)
     program.grow([program.Layers(tmp_path / "block", volume, volume, tmp_path)], tmp_path)
     assert started == []
+
+
+@pytest.mark.parametrize(
+    ("gibibytes", "free", "expansions", "told"),
+    [
+        (4, [], 0, ""),
+        (6, [(GIB, 6 * GIB)], 1, ""),
+        (6, [(GIB, 5 * GIB)], 0, "it has data in the new room already"),
+    ],
+)
+def test_a_pod_has_the_same_guard_and_starts_all_the_same(  # noqa: PLR0917
+    program, tmp_path, monkeypatch, gibibytes, free, expansions, told
+):
+    with (tmp_path / "block").open("wb") as device:
+        device.write(bytes(82) + (4 * GIB).to_bytes(8, "little"))
+        device.truncate(gibibytes * GIB)
+    ceph, program.LAST_WORD = Ceph("20.2.4", free), tmp_path / "last word"
+    program.LAST_WORD.touch()
+    program.run, program.has_map_in_database = ceph.run, lambda _folder: False
+    monkeypatch.setattr("sys.argv", ["-c", "bluefs-bdev-expand", "--path", str(tmp_path)])
+
+    program.main()
+
+    assert len(ceph.expanded) == expansions
+    assert program.LAST_WORD.read_text().partition(",")[0] == told

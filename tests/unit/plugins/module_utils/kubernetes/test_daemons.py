@@ -502,10 +502,10 @@ def test_the_hash_of_an_earlier_release_stays_valid(memory, released):
 KEY = f"sha256:{'ab' * 32}"
 
 
-def activated(message, **metadata):
+def activated(message, growth=f"sha256:{'cd' * 32}", **metadata):
     """A pod of osd.3 whose activation ended with these words."""
     labels = osd(3, "node-1")["spec"]["template"]["metadata"]["labels"]
-    steps = {"activate": message, "expand-bluefs": f"sha256:{'cd' * 32}"}
+    steps = {"activate": message, "expand-bluefs": growth}
     ended = [
         {"name": name, "state": {"terminated": {"exitCode": 0, "message": text}}}
         for name, text in steps.items()
@@ -532,6 +532,13 @@ def test_an_osd_tells_by_a_digest_which_key_it_started_with(pods, digest):
     found = known(deployments=[osd(3, "node-1")], pods=pods)
     *_, one = kubernetes_daemons.list_on_node(found, "node-1", first=False)
     assert one["key_digest"] == digest
+
+
+@pytest.mark.parametrize("told", ["", "it has data in the new room already"])
+def test_an_osd_tells_why_it_did_not_grow(told):
+    found = known(deployments=[osd(3, "node-1")], pods=[activated(KEY, told)])
+    *_, one = kubernetes_daemons.list_on_node(found, "node-1", first=False)
+    assert one["growth_error"] == told
 
 
 def test_the_daemons_of_an_object_are_reported_once_with_what_they_share():

@@ -11,6 +11,10 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
     cluster as kubernetes_cluster,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    drift,
+    renewal,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     osd as kubernetes_osd,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
@@ -23,6 +27,15 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.
 from orchestrator.model import kube_names
 from tests.fakes.deployments import FSID, cluster, mon, osd, pod
 from tests.waiting import eventually
+
+
+def test_our_program_guards_the_growth_and_restarts_no_osd_of_an_earlier_release():
+    earlier, built = osd(), osd({"/x/ceph-osd-grow": "import os\n"})
+
+    assert pod(earlier)["initContainers"][1]["command"] == ["ceph-bluestore-tool"]
+    assert pod(built)["initContainers"][1]["command"] == ["python3", "-c", "import os\n"]
+    assert not renewal.needs_new_pod(drift.with_last_applied(earlier), built)
+    assert renewal.pod_hash(earlier) == renewal.pod_hash(built)
 
 
 def test_an_osds_deployment_is_like_rooks():
