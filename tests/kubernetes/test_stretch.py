@@ -14,7 +14,9 @@ from lab.settings import Options
 from tests import rook_examples
 from tests.applications import witness
 from tests.contract.paths import ROOT
+from tests.kubernetes import footprint
 from tests.kubernetes.deletion import apply
+from tests.kubernetes.on_volumes import destroy_cluster
 from tests.kubernetes.outage import in_quorum, mons, node_of
 from tests.kubernetes.served import until_ready
 from tests.kubernetes.site import MANIFESTS, OPERATORS, TOOLBOX, Site, until
@@ -98,3 +100,16 @@ def test_no_write_is_lost_while_a_site_is_off(
     five.healthy()
     assert mons(five) == before
     assert in_quorum(five) == set(before)
+
+
+def test_a_confirmed_deletion_reaches_the_tainted_node(five: Site, zones: dict[str, str]) -> None:
+    assert five.cluster is not None
+    stores = partial(footprint.folders, five.cluster, "mon-*")
+    assert {place.partition(":")[0] for place in stores()} == set(zones)
+    five.patch({"cleanupPolicy": {"allowUninstallWithVolumes": True}})
+    five.kubectl("annotate", "cephblockpools", "--all", "rook.io/force-deletion=true")
+    five.kubectl("delete", "cephblockpools", "--all", "--timeout=600s", timeout=700)
+
+    destroy_cluster(five)
+
+    assert stores() == {}

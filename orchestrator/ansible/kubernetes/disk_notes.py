@@ -6,20 +6,22 @@ before that scan. The cached result is outdated when this state changes.
 This module does no I/O.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
 from orchestrator import planning
 from orchestrator.ansible import facts as answers
-from orchestrator.ansible.kubernetes import disk_selection, nodes
+from orchestrator.ansible.kubernetes import disk_selection, jobs, nodes
 from orchestrator.ansible.kubernetes.discovery import Discovered
 from orchestrator.model.facts import DaemonType, Host
 from orchestrator.model.manifest import parse_object
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.spec.kube import Toleration
 from orchestrator.model.spec.lifecycle import DESTROY
+from orchestrator.planning.placement import tolerations
 
 Raw = Mapping[str, Any]
 
@@ -74,14 +76,19 @@ def node_states(
 
 
 def possible_osd_nodes(
-    cluster: Raw, all_nodes: Sequence[nodes.Node], outcome: Outcome, *, asked: bool
+    cluster: Raw,
+    all_nodes: Sequence[nodes.Node],
+    outcome: Outcome,
+    *,
+    asked: bool,
+    scanned: Callable[[], Collection[HostName]] = tuple,
 ) -> list[Host]:
     """Return the nodes that may have OSDs on their disks, now or later.
 
     If Ceph has not answered (`asked=False`), the result is empty, because OSDs need a mon quorum.
 
     During cluster deletion, only the cleanup policy matters. If it wipes the disks, all nodes are
-    returned. Otherwise the result is empty.
+    returned that the cluster may have used. Otherwise the result is empty.
     """
     deleting = "deletionTimestamp" in cluster["metadata"]
     spec = _spec(cluster)
@@ -90,9 +97,20 @@ def possible_osd_nodes(
         return []
     seen = answers.build_facts(tuple(node.member for node in all_nodes), outcome)
     if deleting:
-        return list(seen.hosts.values())
+        known = scanned()
+        return [
+            one for one in seen.hosts.values() if one.name in known or _may_be_used(one, cluster)
+        ]
     survey, _ = planning.survey(spec, seen)
     return [host for host in survey.hosts if survey.selector(host) is not None]
+
+
+def _may_be_used(node: Host, cluster: Raw) -> bool:
+    """False for a node whose taints keep the cluster away, such as one of the control plane."""
+    of_scan = jobs.tolerations(cluster["spec"], jobs.LAST_SCAN)
+    allowed = [Toleration.model_validate(one) for one in of_scan]
+    has_data = node.daemons_of(DaemonType.MON) or node.daemons_of(DaemonType.OSD)
+    return bool(has_data) or not tolerations.blocking_taints(node.taints, allowed)
 
 
 def first_mons(

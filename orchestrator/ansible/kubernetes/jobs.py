@@ -54,6 +54,9 @@ CLEANUP = Purpose(
     key="cleanup",
     beside=_MONS_AND_OSDS,
 )
+LAST_SCAN = replace(PREPARE, beside=(*CLEANUP.beside, CLEANUP.key))
+"""The disk scan before a cleanup. It must run wherever the cleanup can."""
+
 APPS = ",".join(one.labels["app"] for one in (PREPARE, CLEANUP))
 DEADLINE_SECONDS = 1800
 """Kubernetes ends the pod after this time, in case the operator was killed."""
@@ -146,7 +149,7 @@ def _pod(metadata: Mapping[str, Any], spec: Mapping[str, Any], purpose: Purpose)
         "restartPolicy": "Never",
         "terminationGracePeriodSeconds": 5,
         "serviceAccountName": "rook-ceph-osd",
-        "tolerations": _tolerations(spec, purpose),
+        "tolerations": tolerations(spec, purpose),
         **({"priorityClassName": priority} if priority else {}),
         **({"hostNetwork": True, "dnsPolicy": "ClusterFirstWithHostNet"} if on_host else {}),
         **(
@@ -203,7 +206,7 @@ def _mon_search_container(spec: Mapping[str, Any], purpose: Purpose) -> Object:
     }
 
 
-def _tolerations(spec: Mapping[str, Any], purpose: Purpose) -> list[Object]:
+def tolerations(spec: Mapping[str, Any], purpose: Purpose) -> list[Object]:
     """Return the Job's tolerations.
 
     They include the tolerations of the daemons that the Job prepares or removes.

@@ -203,8 +203,11 @@ class ClusterRunner:
 
         The image isn't checked while the cluster is being deleted.
         """
-        deleting = "deletionTimestamp" in self._cluster_object()["metadata"]
-        return "" if deleting else self._images.trouble()
+        return "" if self._is_deleted else self._images.trouble()
+
+    @property
+    def _is_deleted(self) -> bool:
+        return "deletionTimestamp" in self._cluster_object()["metadata"]
 
     def release(self, variables: Variables) -> Outcome:
         """Do nothing: in Kubernetes, the operator's Lease is the only lock."""
@@ -390,7 +393,7 @@ class ClusterRunner:
     ) -> list[HostName]:
         """Return the nodes that may hold OSDs and need a new disk scan."""
         hosts = disk_notes.possible_osd_nodes(
-            self._cluster_object(), all_nodes, outcome, asked=asked
+            self._cluster_object(), all_nodes, outcome, asked=asked, scanned=self._disks.notes
         )
         return (
             disk_notes.hosts_to_rescan(hosts, self._node_states(all_nodes), self._disks.notes())
@@ -405,7 +408,8 @@ class ClusterRunner:
 
         Returns a failure for each node that gave no report.
         """
-        with self._disks.looked_into(names) as pods:
+        purpose = jobs.LAST_SCAN if self._is_deleted else jobs.PREPARE
+        with self._disks.looked_into(names, purpose) as pods:
             made_on = self._node_states(self._nodes())
             there = [name for name in names if name in pods]
             outcome = self._missing_pod_outcome(LOOK, [name for name in names if name not in pods])

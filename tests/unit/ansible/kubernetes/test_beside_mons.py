@@ -24,7 +24,7 @@ class Machine:
         self.began = {runner.FORM: threading.Event(), runner.LOOK: threading.Event()}
         self.heard = []
         self.refused = ""
-        self.runner = cluster_runner(tmp_path)
+        self.runner = cluster_runner(tmp_path, lambda: {"metadata": {}})
         self.runner._soon = [NODE]
         self.runner._disks = SimpleNamespace(reached=self.reached, looked_into=self.looked_into)
         for name, value in {
@@ -41,7 +41,7 @@ class Machine:
         yield {}
 
     @contextmanager
-    def looked_into(self, names):
+    def looked_into(self, names, _purpose):
         if self.refused:
             self.began[runner.LOOK].set()
             raise OSError(self.refused)

@@ -86,3 +86,31 @@ MON = {
 )
 def test_nodes_are_looked_at_only_before_the_first_mon(raw, daemons, names):
     assert disk_notes.first_mons(raw, NODES, reported(*daemons)) == names
+
+
+TOLERANT = {"tolerations": [{"key": "control-plane", "operator": "Exists"}]}
+
+
+@pytest.mark.parametrize(
+    ("placement", "daemons", "scanned", "names"),
+    [
+        ({}, (), "", []),
+        ({"arbiter": TOLERANT}, (), "", ["a"]),
+        ({"cleanup": TOLERANT}, (), "", ["a"]),
+        ({}, (MON,), "", ["a"]),
+        ({}, (), "a", ["a"]),
+    ],
+)
+def test_a_deletion_leaves_out_a_tainted_node_that_was_never_used(
+    placement, daemons, scanned, names
+):
+    metadata = {"name": "a", "labels": {"kubernetes.io/hostname": "a"}}
+    taints = [{"key": "control-plane", "effect": "NoSchedule"}]
+    tainted = nodes.read([{"metadata": metadata, "spec": {"taints": taints}}])
+    raw = cluster(deleted=True, placement=placement, **DESTROY)
+
+    found = disk_notes.possible_osd_nodes(
+        raw, tainted, reported(*daemons), asked=True, scanned=lambda: list(scanned)
+    )
+
+    assert [host.name for host in found] == names

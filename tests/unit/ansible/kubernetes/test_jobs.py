@@ -35,7 +35,7 @@ def test_jobs_for_the_data_of_mons_may_run_on_the_node_of_the_tiebreaker(purpose
     assert [one["key"] for one in pod["tolerations"]] == keys
 
 
-@pytest.mark.parametrize("purpose", [jobs.PREPARE, jobs.CLEANUP])
+@pytest.mark.parametrize("purpose", [jobs.LAST_SCAN, jobs.CLEANUP])
 def test_the_jobs_of_a_deletion_may_run_on_the_nodes_of_device_sets(purpose):
     sets = [{"name": "one"}, {"name": "two", "placement": {"tolerations": [{"key": "storage"}]}}]
     cluster = {
