@@ -12,6 +12,7 @@ import fcntl
 import json
 import os
 import sys
+import time
 import uuid as uuids
 from dataclasses import dataclass
 from pathlib import Path
@@ -26,6 +27,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
 KEY_BYTES = 32
+LATE_WRITE_SECONDS = 120  # by default Kubernetes gives up a request after 60 s, Vault after 90 s
 SUFFIXES = {"data": "block-dmcrypt", "metadata": "db-dmcrypt", "wal": "wal-dmcrypt"}
 
 
@@ -105,6 +107,9 @@ def rotate(volumes: Sequence[Volume], store: Store) -> None:
     """Add a new key to all volumes, store it, and only then remove the old one."""
     with Path(volumes[0].folder, "key-rotation.lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)  # two rotations could remove each other's new key
+        if any(luks.has_two_keys(one.encrypted) for one in volumes):
+            # An earlier rotation was cut off. The store may still carry out its write.
+            time.sleep(LATE_WRITE_SECONDS)
         old, new = required_key(store), new_key()
         for one in volumes:
             luks.keep_only(one.encrypted, old)

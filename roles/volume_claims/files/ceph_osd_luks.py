@@ -78,6 +78,10 @@ def used_slots(path: str) -> set[int]:
     return {int(one) for one in re.findall(r"^ +(\d+): luks2$", listed, re.MULTILINE)}
 
 
+def has_two_keys(path: str) -> bool:
+    return used_slots(path).issuperset(SLOTS)
+
+
 def slot_of(path: str, key: str) -> int | None:
     """Give the one of our slots that this key opens."""
     with in_memory(key) as file:

@@ -3,6 +3,7 @@
 import json
 import subprocess
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
@@ -29,6 +30,11 @@ def osd_map(monkeypatch):
     osds = []
     monkeypatch.setattr(plain, "ceph", lambda *_words: json.dumps({"osds": osds}))
     return osds
+
+
+@pytest.fixture(autouse=True)
+def no_pause(monkeypatch):
+    monkeypatch.setattr(program, "LATE_WRITE_SECONDS", 0)
 
 
 @pytest.fixture
@@ -146,3 +152,20 @@ def test_the_stored_key_works_wherever_a_rotation_is_cut_off(volumes, store, mon
     program.rotate(volumes, store)
     assert opened_by(store.key, volumes) == [True, True]
     assert [len(luks.used_slots(one.encrypted)) for one in volumes] == [1, 1]
+
+
+def test_the_key_of_a_write_that_arrives_late_is_not_removed(volumes, store, monkeypatch):
+    queued = []
+    with monkeypatch.context() as patch:
+        patch.setattr(store, "write", queued.append)
+        with pytest.raises(https.StoreError):
+            program.rotate(volumes, store)
+
+    def arrive(_seconds):
+        store.key = queued.pop()
+        assert opened_by(store.key, volumes) == [True, True]
+
+    monkeypatch.setattr(program, "time", SimpleNamespace(sleep=arrive))
+    program.rotate(volumes, store)
+
+    assert (queued, opened_by(store.key, volumes)) == ([], [True, True])
