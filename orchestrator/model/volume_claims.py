@@ -1,6 +1,6 @@
 """What is known about the PersistentVolumeClaims of OSDs and mons."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import Any
@@ -97,3 +97,10 @@ class VolumeClaim:
     osd: ClaimedOsd | None = None
     job: ClaimJob | None = None
     rotation: Rotation | None = None
+
+
+def osd_uuids(claims: Iterable[VolumeClaim] | None) -> frozenset[str]:
+    """The uuids of OSDs on claims. A new OSD gets the uid of its claim."""
+    of_sets = [one for one in claims or () if one.device_set]
+    made = (one.osd.uuid for one in of_sets if one.osd)
+    return frozenset((*made, *(one.uid for one in of_sets)))

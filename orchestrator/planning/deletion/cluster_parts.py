@@ -4,7 +4,7 @@ Two clusters may share a host. The data of a mon or OSD contains the fsid. The d
 not, so the host's ceph.conf decides to which cluster the mgr belongs.
 """
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host, PutAside
@@ -60,16 +60,21 @@ def fsid_of(facts: Facts) -> Fsid | None:
     return next((one.fsid for host in facts.hosts.values() for one in fsids_on_host(host)), None)
 
 
-def find_on_host(host: Host, fsid: Fsid) -> ClusterParts:
-    """Everything on `host` that belongs to the cluster. The host must have answered."""
-    volumes = {osd.uuid: osd for osd in host.osds_lvm if osd.fsid == fsid}
+def find_on_host(host: Host, fsid: Fsid, claimed: Collection[str] = ()) -> ClusterParts:
+    """Everything on `host` that belongs to the cluster. The host must have answered.
+
+    The disks of the OSDs with the uuids `claimed` are left out. They belong to their claims.
+    """
+    volumes = {
+        one.uuid: one for one in host.osds_lvm if one.fsid == fsid and one.uuid not in claimed
+    }
     raw = {
         disk.stable_path: disk.osd.id
         for disk in host.devices
         if disk.osd
         and disk.osd.fsid == fsid
         and not disk.multipath_member
-        and disk.osd.uuid not in volumes
+        and disk.osd.uuid not in {*volumes, *claimed}
     }
     disks = (*raw.items(), *((osd.path, osd.id) for osd in volumes.values()))
     daemons = tuple(one for one in host.daemons if _is_ours(host, one, fsid))

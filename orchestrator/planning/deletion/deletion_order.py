@@ -8,6 +8,7 @@ what is left. Other clusters are not touched.
 
 from collections.abc import Iterator, Mapping, Sequence
 
+from orchestrator.model import volume_claims
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import (
@@ -51,8 +52,11 @@ def plan(spec: CephClusterSpec, facts: Facts) -> Plan:
     silent = tuple(_unreachable_host_reasons(facts, destroy))
     if fsid is None:
         return Plan(blocked=silent)
+    claimed = volume_claims.osd_uuids(facts.claims)
     found = [
-        cluster_parts.find_on_host(host, fsid) for host in facts.hosts.values() if host.reachable
+        cluster_parts.find_on_host(host, fsid, claimed)
+        for host in facts.hosts.values()
+        if host.reachable
     ]
     holding = tuple(volumes.blocking_reasons(spec, facts, found)) if destroy else ()
     if holding:

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cached_property
 
-from orchestrator.model import inventory_groups, retirement
+from orchestrator.model import inventory_groups, retirement, volume_claims
 from orchestrator.model.decisions import Decision
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.inventory_groups import GROUPS
@@ -54,10 +54,7 @@ class Survey:
 
     @cached_property
     def claimed(self) -> frozenset[str]:
-        """The uuids of OSDs on claims. A new OSD gets the uid of its claim."""
-        claims = [one for one in self.facts.claims or () if one.device_set]
-        made = (one.osd.uuid for one in claims if one.osd)
-        return frozenset((*made, *(one.uid for one in claims)))
+        return volume_claims.osd_uuids(self.facts.claims)
 
     @cached_property
     def cloned(self) -> frozenset[str]:

@@ -173,6 +173,18 @@ def test_a_deletion_takes_only_our_claims_and_only_if_confirmed(policy, deleted)
     assert orders == [{"action": "delete", "name": name} for name in deleted]
 
 
+def test_a_deletion_clears_no_disk_behind_a_claim():
+    seen = cluster(USED)
+    node = seen.hosts["store-b"]
+    seen = facts.changed(seen, replace(node, devices=(*node.devices, facts.osd_disk("sdc", 3))))
+    spec = facts.spec(cleanupPolicy={"confirmation": "yes-really-destroy-data"})
+
+    changes = planning.plan(spec, seen, deleting=True).changes
+
+    cleared = [f"{one.subject} {one.reason}" for one in changes if one.host == "store-b"]
+    assert [any(disk in one for one in cleared) for disk in ("sdb", "sdc")] == [True, False]
+
+
 @pytest.mark.parametrize(("goal", "zap"), [(OsdGoal.REPLACE, False), (OsdGoal.REMOVE, True)])
 def test_an_osd_on_a_claim_is_not_replaced_or_wiped(goal, zap):
     with pytest.raises(RefusedError, match=f"osd.3 is on the claim {NAME}"):
