@@ -86,6 +86,8 @@ def test_a_portable_osd_gets_its_database_and_log_and_a_used_volume_is_refused(
         head = content.read(1 << 20)
     used = {"name": "used", "count": 1, "volumeClaimTemplates": [template("data", "used")]}
 
+    at_birth = {f"bluestore_min_alloc_size_{kind}": "8192" for kind in ("hdd", "ssd")}
+    site.patch({"cephConfig": {"osd": at_birth}})
     set_sets(site, SET, fast_set(), used)
 
     until(lambda: site.ceph("osd", "stat")["num_up_osds"] == 4, 300, "the new OSD is up")
@@ -94,6 +96,7 @@ def test_a_portable_osd_gets_its_database_and_log_and_a_used_volume_is_refused(
         assert content.read(1 << 20) == head
     about = site.ceph("osd", "metadata", "3")
     assert (about["bluefs_dedicated_db"], about["bluefs_dedicated_wal"]) == ("1", "1")
+    assert about["bluestore_min_alloc_size"] == "8192"
     (data,) = site.names("pvc", "ceph.rook.io/DeviceSetPVCId=fast-data-0")
     assert site.ceph("osd", "find", "3")["crush_location"]["host"] == data
     assert site.ceph("osd", "crush", "class", "ls-osd", "nvme") == [3]

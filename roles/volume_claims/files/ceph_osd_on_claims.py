@@ -105,10 +105,13 @@ def run(*command: str, given: str = "") -> str:
     ).stdout
 
 
+def mon_host() -> str:
+    return f"--mon-host={os.environ['ROOK_CEPH_MON_HOST']}"
+
+
 def ceph(*words: str, given: str = "") -> str:
     login = ("--name=client.admin", f"--keyring={ADMIN}", "--connect-timeout=60")
-    mons = f"--mon-host={os.environ['ROOK_CEPH_MON_HOST']}"
-    return run("ceph", *login, mons, *words, given=given)
+    return run("ceph", *login, mon_host(), *words, given=given)
 
 
 def require_blank(volumes: dict[str, str], uuid: str) -> None:
@@ -130,8 +133,9 @@ def make(volumes: dict[str, str], fsid: str, uuid: str, device_class: str) -> No
             clear_attempt(path)
             Path(folder, FILES[role]).symlink_to(path)
         osd = (f"--id={number}", f"--osd-uuid={uuid}", f"--fsid={fsid}", f"--osd-data={folder}")
-        quiet = ("--no-mon-config", "--log-to-file=false", "--osd-objectstore=bluestore")
-        run("ceph-osd", "--mkfs", *osd, *quiet, "--keyfile", "-", given=key)
+        # It asks the mons for options, because some have an effect only now.
+        more = (mon_host(), "--log-to-file=false", "--osd-objectstore=bluestore")
+        run("ceph-osd", "--mkfs", *osd, *more, "--keyfile", "-", given=key)
 
 
 def prepare(
