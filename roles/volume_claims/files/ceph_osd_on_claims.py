@@ -114,11 +114,15 @@ def ceph(*words: str, given: str = "") -> str:
     return run("ceph", *login, mon_host(), *words, given=given)
 
 
+def osd_map() -> list[dict[str, Any]]:
+    return list(json.loads(ceph("osd", "dump", "--format=json"))["osds"])
+
+
 def require_blank(volumes: dict[str, str], uuid: str) -> None:
     for role, path in volumes.items():
         if held := content(path, uuid):
             raise RefusedError(f"the {role} volume holds {held}")
-    for osd in json.loads(ceph("osd", "dump", "--format=json"))["osds"]:
+    for osd in osd_map():
         if osd["uuid"] == uuid and osd["up_from"]:
             raise RefusedError(f"osd.{osd['osd']} has run on it, but its label is gone or damaged")
 
@@ -143,6 +147,8 @@ def prepare(
 ) -> dict[str, Any]:
     """Give the OSD. Encrypted volumes were checked before they got their header."""
     if osd := finished_osd(volumes, fsid):
+        if osd["uuid"] not in {one["uuid"] for one in osd_map()}:
+            raise RefusedError(f"it holds osd.{osd['id']}, which was removed from the cluster")
         return osd
     require_blank({} if encrypted else volumes, uuid)
     make(volumes, fsid, uuid, device_class)

@@ -54,12 +54,17 @@ def test_a_used_log_volume_stops_the_whole_osd(tmp_path):
         program.prepare(volumes, OURS, uuid(1), "")
 
 
-def test_a_finished_osd_is_reported_if_it_is_ours_and_refused_otherwise(tmp_path):
+def test_a_finished_osd_is_reported_if_it_is_ours_and_refused_otherwise(tmp_path, monkeypatch):
     volumes = {"data": volume(tmp_path / "data", {0: label(2, OURS)})}
+    monkeypatch.setattr(program, "osd_map", lambda: [{"uuid": uuid(2)}])
 
     assert program.prepare(volumes, OURS, uuid(1), "") == {"id": 2, "uuid": uuid(2)}
     with pytest.raises(program.RefusedError, match=f"of the cluster {OURS}"):
         program.prepare(volumes, OTHER, uuid(1), "")
+
+    monkeypatch.setattr(program, "osd_map", list)
+    with pytest.raises(program.RefusedError, match=r"osd\.2, which was removed"):
+        program.prepare(volumes, OURS, uuid(1), "")
 
 
 def test_an_attempt_is_cleared_with_the_copies_of_its_label(tmp_path):
