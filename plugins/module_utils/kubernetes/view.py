@@ -174,8 +174,8 @@ class Objects:
 
     @cached_property
     def secrets(self) -> list[Object]:
-        """The Secrets of type `kubernetes.io/rook`. Other Secrets are not read."""
-        return self.api.list("Secret", fields=f"type={kubernetes_cluster.SECRET_TYPE}")
+        """The Secrets of type `kubernetes.io/rook`. Those with the keys of disks are not read."""
+        return self.api.list("Secret", "!pvc_name", fields=f"type={kubernetes_cluster.SECRET_TYPE}")
 
     @cached_property
     def keyrings(self) -> frozenset[str]:
