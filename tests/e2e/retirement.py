@@ -3,7 +3,7 @@
 import json
 from typing import Any
 
-from tests.e2e.site import BIN, Done, Site, call, checked
+from tests.e2e.site import Done, Site, checked
 from tests.waiting import eventually
 
 DISK = "/dev/disk/by-id/lab-disk-"
@@ -11,7 +11,7 @@ DISK = "/dev/disk/by-id/lab-disk-"
 
 def ask(site: Site, command: str) -> Done:
     files = ["-f", str(site.manifest), "-i", str(site.inventory)]
-    return call([str(BIN / "orchestrator"), *command.split(), *files], env=site.environment())
+    return site.cli(*command.split(), *files)
 
 
 def osds(site: Site) -> dict[int, dict[str, Any]]:

@@ -20,6 +20,7 @@ from tests.waiting import eventually
 ROOT = Path(__file__).resolve().parents[2]
 BIN = Path(sys.executable).parent
 BLOCKED = 3
+LONGEST_COMMAND = 600.0
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,6 +43,7 @@ class Site:
     folder: Path
     ceph_major: str
     manifest: Path
+    longest_command: float = LONGEST_COMMAND
 
     @property
     def inventory(self) -> Path:
@@ -67,7 +69,11 @@ class Site:
 
     def orchestrator(self, verb: str, *words: str, manifest: Path | None = None) -> Done:
         files = ["-f", str(manifest or self.manifest), "-i", str(self.inventory)]
-        return call([str(BIN / "orchestrator"), verb, *files, *words], env=self.environment())
+        return self.cli(verb, *files, *words)
+
+    def cli(self, *words: str) -> Done:
+        command = [str(BIN / "orchestrator"), *words]
+        return call(command, env=self.environment(), seconds=self.longest_command)
 
     def settled_plan(self, *words: str, manifest: Path | None = None) -> Done:
         """The first plan that is not blocked, for example by a mgr that is still starting."""
@@ -140,7 +146,13 @@ def remove(site: Site) -> None:
     shutil.rmtree(site.folder, ignore_errors=True)
 
 
-def call(command: list[str], *, env: dict[str, str] | None = None, cwd: Path | None = None) -> Done:
+def call(
+    command: list[str],
+    *,
+    env: dict[str, str] | None = None,
+    cwd: Path | None = None,
+    seconds: float = LONGEST_COMMAND,
+) -> Done:
     done = subprocess.run(
         command,
         check=False,
@@ -149,7 +161,7 @@ def call(command: list[str], *, env: dict[str, str] | None = None, cwd: Path | N
         env=env,
         cwd=cwd,
         stdin=subprocess.DEVNULL,
-        timeout=600,
+        timeout=seconds,
     )
     return Done(done.returncode, done.stdout, done.stderr)
 

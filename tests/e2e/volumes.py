@@ -5,6 +5,7 @@ import re
 import struct
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
+from dataclasses import replace
 from pathlib import Path
 
 import yaml
@@ -27,7 +28,7 @@ chmod +x /usr/local/sbin/cryptsetup"""
 def guest(name: str, *options: str, ceph: str = "20") -> Iterator[Site]:
     with thrown_away(name, "--own-kernel", "--hosts", "1", *options, ceph=ceph) as site:
         site.ssh("ceph-1", QUICK_KEYS)
-        yield site
+        yield replace(site, longest_command=1500)  # a guest starts each process slowly
 
 
 def manifest(
