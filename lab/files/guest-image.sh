@@ -41,7 +41,7 @@ Wants=network-pre.target
 Type=oneshot
 RemainAfterExit=yes
 StandardError=journal+console
-ExecStart=mount -t hostfs -o hostfs=/ none /host
+ExecStart=mount -t hostfs none /host
 ExecStart=/usr/local/lib/lab/guest-boot.sh
 UNIT
 mkdir -p /etc/systemd/system/sysinit.target.wants
