@@ -45,7 +45,6 @@ def manifest(
                 "mon_data_avail_warn": "1",
                 "osd_pool_default_size": str(copies),
                 "mon_allow_pool_size_one": "true",
-                "osd_crush_chooseleaf_type": "0",
             },
             "osd": {"osd_memory_target": "939524096"},
         },
@@ -93,10 +92,10 @@ def sizes(site: Site, osd: int) -> list[int]:
         [ ! -e $name ] || dd if=$name iflag=direct bs=4096 count=1 status=none | base64 -w0; echo
         done"""
     labels = map(base64.b64decode, site.ssh("ceph-1", script).split())
-    return [round(_size(label) / GIB + 0.1) for label in labels]
+    return [round(size_in_label(label) / GIB + 0.1) for label in labels]
 
 
-def _size(label: bytes) -> int:
+def size_in_label(label: bytes) -> int:
     grown = re.search(rb"bfm_size.{4}(\d+)", label, re.DOTALL)  # Ceph 16 updates only this one
     return int(grown[1] if grown else struct.unpack_from("<Q", label, 82)[0])
 

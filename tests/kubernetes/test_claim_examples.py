@@ -56,8 +56,11 @@ def test_it_gets_healthy_and_serves_its_dashboard(site: Site, nodes: Cluster, na
         site.healthy()
 
         assert [one["status"]["phase"] for one in site.get("pvc")["items"]] == ["Bound"] * 6
-        osds = site.get("deployments", "--selector", "app=rook-ceph-osd")["items"]
-        assert [one["status"].get("readyReplicas") for one in osds] == [1] * 3
+        osds = eventually(
+            lambda: site.get("deployments", "--selector", "app=rook-ceph-osd")["items"],
+            good=lambda found: [one["status"].get("readyReplicas") for one in found] == [1] * 3,
+            pause=2,
+        )
         used = sorted(one["metadata"]["labels"]["ceph.rook.io/pvc"] for one in osds)
         assert used == site.names("pvc", "ceph.rook.io/DeviceSet=set1")
         eventually(lambda: dashboard_page(site), good=lambda page: "<html" in page, pause=2)

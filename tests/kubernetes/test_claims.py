@@ -13,6 +13,7 @@ from lab import proc
 from lab.kubernetes import demo, volumes
 from lab.kubernetes.cluster import Cluster
 from tests import guides, rook_examples
+from tests.e2e.volumes import size_in_label
 from tests.kubernetes.deletion import pods
 from tests.kubernetes.on_volumes import cluster_on_volumes, destroy_cluster, without_cluster
 from tests.kubernetes.site import MANIFESTS, Site, until
@@ -127,6 +128,8 @@ def test_a_claim_grows_and_no_claim_goes_with_a_lower_count(site: Site, nodes: C
 
     until(lambda: gibibytes() > 25, 300, "the weight counts 20 GiB of data and 10 of database")
     site.healthy()
+    with volumes.image(nodes.lab, claim["spec"]["volumeName"]).open("rb") as volume:
+        assert size_in_label(volume.read(4096)) > 19 << 30
     assert site.names("pvc") == before
     assert pods(site, "ceph.rook.io/DeviceSet=set1") == others
 
