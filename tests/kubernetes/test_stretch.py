@@ -106,6 +106,7 @@ def test_a_confirmed_deletion_reaches_the_tainted_node(five: Site, zones: dict[s
     assert five.cluster is not None
     stores = partial(footprint.folders, five.cluster, "mon-*")
     assert {place.partition(":")[0] for place in stores()} == set(zones)
+    five.toolbox("rados", "purge", "images", "--yes-i-really-really-mean-it")
     five.patch({"cleanupPolicy": {"allowUninstallWithVolumes": True}})
     five.kubectl("annotate", "cephblockpools", "--all", "rook.io/force-deletion=true")
     five.kubectl("delete", "cephblockpools", "--all", "--timeout=600s", timeout=700)
