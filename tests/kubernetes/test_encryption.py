@@ -274,17 +274,11 @@ def test_a_confirmed_deletion_closes_the_volumes_and_deletes_the_secrets(own: Si
 def open_mappings(site: Site) -> list[str]:
     there = {"spec": {"nodeName": guest_node.NAME, "tolerations": [guest_node.TOLERATION]}}
     image = f"--image={GUIDE['spec']['cephVersion']['image']}"
-    once = ("--rm", "--attach", "--quiet", "--restart=Never", "--pod-running-timeout=10m")
-    script = "cat /sys/block/dm-*/dm/name 2>/dev/null || true"
-    words = (
-        "run",
-        "look",
-        image,
-        *once,
-        f"--overrides={json.dumps(there)}",
-        "--",
-        "sh",
-        "-c",
-        script,
-    )
-    return sorted(set(site.kubectl(*words, timeout=900).split()))
+    script = "cat /sys/devices/virtual/block/dm-*/dm/name 2>/dev/null || true"
+    options = (image, "--restart=Never", f"--overrides={json.dumps(there)}")
+    site.kubectl("run", "look", *options, "--", "sh", "-c", script)
+    ended = ("--for=jsonpath={.status.phase}=Succeeded", "--timeout=600s")
+    site.kubectl("wait", "pod/look", *ended, timeout=700)
+    names = site.kubectl("logs", "look").split()
+    site.kubectl("delete", "pod", "look")
+    return sorted(names)
