@@ -48,11 +48,15 @@ SET_UP = f"""set -e
     lvcreate --size 5G --name data own
     lvcreate --size 1G --name log own
     udevadm settle"""
+COPIES_ON_ONE_HOST = """set -e
+    ceph osd crush rule create-replicated by-osd default osd
+    for pool in $(ceph osd pool ls); do ceph osd pool set $pool crush_rule by-osd; done"""
 
 
 @pytest.fixture(scope="module", params=["20", "18", "16"], ids=lambda major: f"release{major}")
 def guest(request: pytest.FixtureRequest) -> Iterator[Site]:
-    with volumes.guest("shapes", "--disks", "4", "--disk-size", "12G", ceph=request.param) as found:
+    disks = ("--disks", "4", "--disk-size", "12G")
+    with volumes.guest(f"shapes-{request.param}", *disks, ceph=request.param) as found:
         found.ssh("ceph-1", SET_UP)
         manifest = partial(volumes.manifest, found, copies=2, allowOsdCrushWeightUpdate=True)
         first = dict(list(DEVICES.items())[1:])  # all at once take too long on a busy machine
@@ -108,6 +112,7 @@ def test_after_a_power_cut_they_come_back_and_fill_disks_that_have_grown(
 ) -> None:
     shell = partial(guest.ssh, "ceph-1")
     witness.create_pool(shell)
+    shell(COPIES_ON_ONE_HOST)
     shell("head -c 1M /dev/urandom > /root/kept; rados -p witness put kept /root/kept")
     # The disks get these sizes at the next boot.
     shell("cd /var/lib/lab-multipath; truncate -s 16G pair; truncate -s 8G raw; sync")
@@ -123,8 +128,9 @@ def test_a_run_restarts_the_osd_whose_volumes_have_grown_and_raises_weights(
     before = osds(guest)
     # At 10 GiB, Ceph 19 and later need one more copy of the label.
     guest.ssh("ceph-1", "lvextend --size 10.25G own/data && lvextend --size 1.6G own/log")
+    assert "its device has grown" in guest.orchestrator("plan").out
     with witness.writing(partial(guest.ssh, "ceph-1")):
-        assert "its device has grown" in checked(guest.orchestrator("run", "--output", "plain"))
+        checked(guest.orchestrator("run"))
     assert volumes.sizes(guest, ids.own) == [10, 2, 2]
     after = osds(guest)
     assert [osd for osd in after if after[osd]["up_from"] != before[osd]["up_from"]] == [ids.own]
