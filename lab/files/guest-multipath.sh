@@ -12,7 +12,8 @@ serial() {
 
 attach() {
   modprobe -a target_core_file tcm_loop sd_mod dm_multipath dm_service_time
-  mountpoint -q /sys/kernel/config || mount -t configfs configfs /sys/kernel/config
+  # At boot, the unit of another disk may mount it at the same moment.
+  mount -t configfs configfs /sys/kernel/config 2> /dev/null || mountpoint -q /sys/kernel/config
   disk=$target/core/fileio_0/$1
   mkdir -p "$disk"
   echo "fd_dev_name=$files/$1,fd_dev_size=$(stat -c %s "$files/$1")" > "$disk/control"
