@@ -74,7 +74,8 @@ def find_on_host(host: Host, fsid: Fsid, claimed: Collection[str] = ()) -> Clust
         if disk.osd
         and disk.osd.fsid == fsid
         and not disk.multipath_member
-        and disk.osd.uuid not in {*volumes, *claimed}
+        and disk.osd.uuid not in volumes
+        and disk.osd.uuid not in claimed
     }
     disks = (*raw.items(), *((osd.path, osd.id) for osd in volumes.values()))
     daemons = tuple(one for one in host.daemons if _is_ours(host, one, fsid))
