@@ -98,7 +98,10 @@ class CephClient:
         self.close()
 
     def reconnect(self) -> None:
-        """Open a new connection. A command that hangs has ended the old one."""
+        """Close the connection and open a new one.
+
+        This is needed after a command hangs, because the client then closes its connection.
+        """
         self.close()
         self.__enter__()
 
@@ -137,7 +140,10 @@ class CephClient:
         return [answer for wave in waves for answer in self._send_batch(wave)]
 
     def call(self, work: Callable[[Any], Any]) -> Any:  # noqa: ANN401 - what `work` returns
-        """Run `work` with its own `rados.Rados` in a child process, to use objects or files."""
+        """Run `work` in a child process and return its result.
+
+        `work` gets its own `rados.Rados` connection, so it can access RADOS objects or files.
+        """
         try:
             return child.call(lambda: _call(work, self._settings), self._timeout + _GRACE_SECONDS)
         except TimeoutError:

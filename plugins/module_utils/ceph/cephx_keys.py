@@ -98,11 +98,11 @@ def read_all_keys(client: CephClient) -> dict[str, str]:
 def types_to_accept(
     monmap: Mapping[str, Any], wanted_types: Collection[str], existing_keys: Mapping[str, str]
 ) -> list[str]:
-    """Return the key types that the mons should accept: the wanted types and the types in use.
+    """Return the key types that the mons should accept: `wanted_types` and the types in use.
 
-    If the mons stopped accepting a type that is still used, they would immediately lock out its
-    users, such as the admin or an OSD. The argument `existing_keys` maps existing users to their
-    keys.
+    If the mons stopped accepting a type that is still used, they would immediately lock out
+    its users, such as the admin or an OSD. The argument `existing_keys` maps existing users
+    to their keys.
     """
     now = accepted_types(monmap)
     used = {type_of(key) for key in existing_keys.values()}

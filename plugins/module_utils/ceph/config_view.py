@@ -35,10 +35,10 @@ def _describe_setting(
     secret_names: Collection[tuple[str, str]],
     secret_digests: Collection[str],
 ) -> dict[str, str]:
-    """Describe one setting.
+    """Describe one Ceph config setting.
 
-    A secret value is replaced by its digest, which can still be compared with the digest of a
-    wanted value.
+    A secret value is replaced by its digest. The caller can compare this digest with the
+    digest of the desired value.
     """
     section, mask, name = (
         str(setting["section"]),
@@ -57,7 +57,7 @@ def _describe_setting(
 
 
 def normalize_record(written: object) -> dict[str, Any]:
-    """Return our record of the settings we applied, in normalized form. It may be empty."""
+    """Normalize the stored list of the settings that we applied. The result may be empty."""
     return owned.Owned(written).document()
 
 

@@ -85,9 +85,9 @@ class Owned:
                 del kept[section]
 
     def take_back(self, section: str, name: str, old_record: Owned) -> None:
-        """Restore the entry for one setting from an older version of this record.
+        """Restore the entry for one setting from `old_record`, an older copy of this object.
 
-        If the older version has no such entry, remove the entry.
+        If `old_record` has no entry for the setting, remove the entry.
         """
         self.forget(section, name)
         pairs = (
@@ -122,6 +122,9 @@ def read(client: CephClient) -> Owned:
 
 
 def write(client: CephClient, before: Owned, after: Owned) -> None:
-    """Store `after` in the config-key store if it differs from `before`."""
+    """Store the new list of managed settings (`after`), if it differs from `before`.
+
+    The list is stored in Ceph's config-key store.
+    """
     if before.document() != after.document():
         config_keys.put(client, KEY, after.document())

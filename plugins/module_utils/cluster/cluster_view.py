@@ -94,9 +94,11 @@ def collect(
 ) -> dict[str, Any]:
     """Gather facts about the cluster, starting from the status of one of its mons.
 
-    Errors are listed in the result. `keyrings` are pairs of a user's name and its keyring file. If
-    the cluster refuses a user, the next pair is tried. `secret_digests` are digests of secret
-    values. These values are hidden in every config option.
+    Errors are listed in the result.
+
+    - `keyrings`: pairs of a Ceph user's name and its keyring file. If the cluster refuses a
+      user, the next pair is tried.
+    - `secret_digests`: digests of secret values. These values are hidden in every config option.
     """
     errors: list[str] = []
     answers: dict[str, Any] = {}
@@ -209,9 +211,9 @@ def require_dict(answer: Any) -> dict[str, Any]:  # noqa: ANN401 - JSON
 def capacity(answer: Mapping[str, Any]) -> dict[str, Any]:
     """Return the cluster's total and used space, and the number of RADOS objects in each pool.
 
-    Empty pools and Ceph's own pools are left out. If the pool list cannot be parsed, the result has
-    no key `pools`. An empty value would wrongly say that the cluster has no data and may be
-    deleted.
+    Empty pools and Ceph's own pools are left out. If the pool list cannot be parsed, the
+    result has no key `pools`. An empty `pools` would wrongly mean that the cluster has no
+    data and may be deleted.
     """
     pools = _pool_object_counts(answer.get("pools"))
     return {**require_dict(answer["stats"]), **({} if pools is None else {"pools": pools})}

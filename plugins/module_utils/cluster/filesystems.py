@@ -78,7 +78,7 @@ def _settings_to_change(wanted: Filesystem, existing: Filesystem) -> Iterator[tu
 def not_ready_reason(wanted: Filesystem, existing: Filesystem | None) -> str:
     """Return why the filesystem is not ready yet.
 
-    Return "" if it has the wanted number of active MDS daemons.
+    Return "" if it has the requested number of active MDS daemons.
     """
     if existing is None:
         return "it is not there"

@@ -83,7 +83,7 @@ def record_hosts(client: CephClient, group: str, user: str, hosts: Sequence[str]
 
 
 def close_groups(client: CephClient, groups: Mapping[str, Sequence[str]], generation: int) -> None:
-    """Mark a group's key rotation as complete if all its users have finished theirs.
+    """Mark the key rotation of a group as complete if all users in the group have new keys.
 
     `groups` maps each group name, such as `osd`, to its Ceph users. `generation` is the
     number of the rotation. One config-key entry for the group replaces the entries of its

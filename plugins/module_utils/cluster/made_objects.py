@@ -22,11 +22,17 @@ if TYPE_CHECKING:
 
 PREFIX = "ceph-orchestrator/made/"
 NEW_POOL = f"{PREFIX}NewPool/"
-"""While a pool is being created, this prefix and its name form the key of its owner tag."""
+"""The config-key prefix for pools that are being created.
+
+The full key is this prefix and the pool's name. Its value is the pool's owner tag.
+"""
 TAKEN = "taken-"
-"""The prefix of a record if somebody else created the resource."""
+"""A resource's config-key value starts with this prefix if somebody else created it."""
 NEW = "new"
-"""A record has this word in place of the settings' hash until the creation is complete."""
+"""Marks a resource whose creation has not finished.
+
+The resource's config-key value has this word in place of the hash of its settings.
+"""
 
 
 class ForeignError(HostError):
@@ -34,10 +40,10 @@ class ForeignError(HostError):
 
 
 class Record:
-    """Our config-key record of one resource inside a pool or a filesystem.
+    """A config-key entry that shows that we manage one resource in a pool or a filesystem.
 
-    The record ends with the id of that pool or filesystem (the argument `parent`). If the pool or
-    filesystem is recreated, its id changes, and the record becomes invalid.
+    The value ends with the id of that pool or filesystem (the argument `parent`). If the
+    pool or filesystem is recreated, its id changes, and the entry becomes invalid.
     """
 
     def __init__(
@@ -49,11 +55,11 @@ class Record:
     def claim(self, *, exists: bool, differences: Sequence[str] = ()) -> None:
         """Check that we may manage the resource. Call this before changing anything.
 
-        A resource that does not exist yet is recorded immediately. It then counts as ours even if
-        its creation is interrupted.
+        If the resource does not exist yet, write its config-key entry immediately. Later runs
+        then know that we created the resource, even if its creation was interrupted.
 
-        An existing resource without a record was created by somebody else. Raise ForeignError if
-        such a resource differs from the manifest. Otherwise we adopt it. `self.taken` is true for
+        If the resource exists and has no entry, somebody else created it. Raise ForeignError if
+        such a resource differs from the manifest. Otherwise adopt it. `self.taken` is true for
         every adopted resource.
         """
         if not exists:
@@ -71,7 +77,7 @@ class Record:
         self.taken = not known or text.startswith(TAKEN)
 
     def write(self, settings_hash: str = "") -> None:
-        """Store the record, except in check mode."""
+        """Write the resource's entry to the config-key store. Do nothing in check mode."""
         text = f"{settings_hash}-{self._parent}" if settings_hash else self._parent
         if not self._check:
             write_record(*self._place, f"{TAKEN}{text}" if self.taken else text)
@@ -90,7 +96,7 @@ def dump_records(client: CephClient) -> Any:  # noqa: ANN401 - JSON
 
 
 def parse_records(config_key_dump: Any) -> dict[str, str]:  # noqa: ANN401 - JSON
-    """Map "<kind>/<name>" to each resource's record, from the output of `ceph config-key dump`."""
+    """Parse the output of `ceph config-key dump`. Map each "<kind>/<name>" to its value."""
     return {
         str(key)[len(PREFIX) :]: str(text).strip('"')
         for key, text in config_key_dump.items()

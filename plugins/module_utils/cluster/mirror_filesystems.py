@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 
 MIRROR = "fs snapshot mirror"
 PEER_KEYS = "cephfs/mirror/peer"
-"""Below this config key, Ceph stores the key and the mons of each peer."""
+"""The config-key prefix under which Ceph stores each peer's cephx key and mon addresses."""
 
 
 def peers_in(fs_dump: Entry, name: str) -> dict[str, Entry] | None:
@@ -50,7 +50,7 @@ def is_directory_mirrored(ask_mgr: Callable[..., Any], name: str, path: str) -> 
 
 
 class Mirroring:
-    """The mirroring of one filesystem."""
+    """Turns the mirroring of one filesystem on and off."""
 
     def __init__(
         self, session: mirror_steps.Session, name: str, record: mirror_records.Record
@@ -80,7 +80,10 @@ class Mirroring:
         self._peers.keep(wanted["peers"])
 
     def turn_off(self) -> None:
-        """All files and snapshots stay, here and at the peers."""
+        """Turn off the mirroring of this filesystem.
+
+        No files or snapshots are deleted, in this cluster or in the peer clusters.
+        """
         if self._is_enabled():
             self._peers.remove_all()  # or else they accept no other source
             self._keep_directories(())
@@ -97,7 +100,8 @@ class Mirroring:
         client.command("fs authorize", filesystem=self._name, entity=user, caps=["/", "rwps"])
 
     def _keep_directories(self, wanted: Sequence[str]) -> None:
-        # Those that leave come first, because Ceph refuses a directory inside a mirrored one.
+        # Remove directories before adding others. Ceph refuses to add a directory that is inside a
+        # mirrored directory.
         for path in sorted(self._record.listed("directories"), key=lambda one: one in wanted):
             if is_directory_mirrored(self._session.ask_mgr, self._name, path) != (path in wanted):
                 verb = "add" if path in wanted else "remove"
@@ -128,7 +132,10 @@ class _Peers(mirror_steps.Peers):
         self.session.tell_mgr(f"{MIRROR} peer_remove", fs_name=self.name, peer_uuid=uuid)
 
     def add(self, wanted: Entry, token: Mapping[str, str]) -> str:
-        """For a peer that Ceph has already, only its key and its mons are renewed."""
+        """Add the peer that the token describes, and return the peer's uuid.
+
+        If Ceph already has this peer, only update its cephx key and its mon addresses.
+        """
         known = self._by_site().get(token["site"])
         uuid = known or str(uuid5(NAMESPACE_URL, f"{self.name} {token['site']}"))
         text = f"import the token of the Secret {wanted['secret']} into {self.name}"

@@ -36,7 +36,10 @@ _MINUTES = {"d": 24 * 60, "h": 60, "m": 1}
 
 
 def query(place: str, what: str, seconds: float = _SECONDS) -> dict[str, Any]:
-    """Return the `info` or the `status` of a place. Neither has keys."""
+    """Run `rbd mirror pool info` or `rbd mirror pool status`, and return the parsed output.
+
+    `place` is a pool or a RADOS namespace. The output contains no cephx keys.
+    """
     words = ["rbd", "mirror", "pool", what, "--format", "json", "--", place]
     return dict(json.loads(program.run(words, seconds)))
 
@@ -54,13 +57,20 @@ def _has_other_remote(place: str, wanted: Entry, info: Entry) -> bool:
 
 
 def own_schedules(place: str, listing: Entry) -> list[Entry]:
-    """Select the place's own schedules. The mgr's list also has the schedules of images."""
+    """Return the snapshot schedules that are set directly on a pool or RADOS namespace.
+
+    `listing` comes from the mgr. It also contains the schedules of single images.
+    """
     own = (one for one in listing.values() if one["name"] == f"{place}/")
     return [item for one in own for item in one["schedule"]]
 
 
 def missing_schedules(wanted: Sequence[Entry], listed: Sequence[Entry]) -> list[Entry]:
-    """Start times are not compared, because each release of Ceph prints them in its own way."""
+    """Return the schedules in `wanted` that Ceph does not have yet.
+
+    The values of start times are not compared, because each Ceph release prints them in a
+    different format.
+    """
     there = {(_minutes(one["interval"]), bool(one.get("start_time"))) for one in listed}
     return [one for one in wanted if (_minutes(one["interval"]), bool(one["start"])) not in there]
 
@@ -70,7 +80,7 @@ def _minutes(interval: str) -> int:
 
 
 class Mirroring:
-    """The mirroring of one place."""
+    """Turns the mirroring of one pool or RADOS namespace on and off."""
 
     def __init__(
         self, session: mirror_steps.Session, place: str, record: mirror_records.Record
@@ -173,7 +183,11 @@ class _Peers(mirror_steps.Peers):
         return {**token, "site": token["fsid"]}
 
     def check_sites(self, sites: set[str]) -> None:
-        """Guard the copies here: rbd-mirror deletes a copy if the peer does not have its image."""
+        """Raise HostError if a peer is new and this pool has non-primary images.
+
+        rbd-mirror would delete each non-primary image that the new peer does not have. The check
+        is skipped if the pool already receives images from a peer that somebody else added.
+        """
         ours = self.record.listed("peers")
         known = {self.record.values.get("last_site"), *(one["site"] for one in ours)}
         # A peer's daemon lists itself as tx-only. We receive nothing from such a peer yet.
@@ -231,7 +245,10 @@ def _copies(pool: str) -> Iterator[str]:
 
 
 def _import(argv: Sequence[str], wanted: Entry) -> None:
-    """Give the token to `rbd` on its input, where no process list shows it."""
+    """Run the `rbd` command that imports a peer's token. Raise HostError if it fails.
+
+    The token is passed on stdin, so that it does not appear in the process list.
+    """
     failed = f"the token of the Secret {wanted['secret']} was not imported"
     try:
         done = subprocess.run(

@@ -1,7 +1,8 @@
-"""Records which mirroring we have set up, so that we undo nothing else.
+"""Stores the mirroring settings that we applied, so that we never undo other settings.
 
-Each pool, RADOS namespace and filesystem has one record in the mons. It lists the schedules,
-directories and peers that the manifest named. It has no keys.
+Each pool, RADOS namespace and filesystem has one entry in the mons' config-key store.
+The entry lists the schedules, directories and peers from the manifest. It contains no
+cephx keys.
 """
 
 from __future__ import annotations
@@ -37,17 +38,26 @@ def parent(name: str) -> str:
 
 
 def among(stored: Mapping[str, Mapping[str, Any]]) -> dict[str, Mapping[str, Any]]:
-    """Select the records from all intents."""
+    """Return only the config-key entries that are about mirroring.
+
+    The prefix `mirroring/` is removed from their names.
+    """
     return {key[len(TOPIC) :]: one for key, one in stored.items() if key.startswith(TOPIC)}
 
 
 def is_current(name: str, record: Mapping[str, Any], known_ids: Mapping[str, int]) -> bool:
-    """A record does not count for a later pool or filesystem with the same name."""
+    """Return whether stored mirroring settings belong to the current pool or filesystem.
+
+    Return False if they were stored for an earlier pool or filesystem with the same name.
+    """
     return parent(name) in known_ids and record.get("id") == known_ids[parent(name)]
 
 
 class Record:
-    """One record. It is empty if we have not set up this mirroring."""
+    """The stored mirroring settings of one pool, RADOS namespace or filesystem.
+
+    They are empty if we have not set up its mirroring.
+    """
 
     def __init__(
         self, client: CephClient, name: str, values: Mapping[str, Any], *, check: bool
@@ -64,7 +74,10 @@ class Record:
             intents.put(self._client, self._key, self.values)
 
     def begin(self, wanted: Mapping[str, Any], parent_id: int, *, enabled: bool) -> None:
-        """Record what the run will add, so that a later run can undo an interrupted run."""
+        """Store the schedules, retention rules and directories that this run will add.
+
+        If this run is interrupted, a later run can then undo its changes.
+        """
         both = {
             part: [*old, *(one for one in wanted.get(part, ()) if one not in old)]
             for part in LISTS

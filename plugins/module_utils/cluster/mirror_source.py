@@ -1,7 +1,10 @@
-"""Marks a peer's filesystem as the copy of one of ours, so that no other source writes to it.
+"""Marks a peer's filesystem as the mirror target of a local filesystem.
 
-The mgr does this when it imports a token. But it takes the token only as an argument of a command,
-and Ceph writes those to its audit log.
+After that, no other source filesystem can write to the target.
+
+The mgr sets the same mark when it imports a token. We do not use the mgr, because it
+accepts the token only as a command argument. Ceph writes command arguments to its
+audit log.
 """
 
 from __future__ import annotations
@@ -26,7 +29,10 @@ _AS_ROOT = {"client_mount_uid": "0", "client_mount_gid": "0", "client_check_pool
 
 
 def mark(filesystem: str, token: Mapping[str, str]) -> None:
-    """Raise HostError if the peer cannot become a copy of `filesystem`."""
+    """Mark the peer's filesystem as the mirror target of `filesystem`.
+
+    Raise HostError if that is not possible.
+    """
     try:
         problem = child.call(partial(_mark_or_explain, filesystem, token), _SECONDS)
     except (TimeoutError, child.ChildGoneError):
@@ -74,7 +80,10 @@ class _Mounted:
             return ""
 
     def become_source_of(self, peer: _Mounted) -> str:
-        """Return why that is not possible, or ""."""
+        """Mark the filesystem `peer` as the mirror target of this filesystem.
+
+        Return "" on success. Otherwise return the reason for the failure.
+        """
         if peer.identity == self.identity:
             return "the token is this filesystem's own. Use the peer's"
         if self.source == peer.identity:

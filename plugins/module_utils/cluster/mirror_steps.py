@@ -1,4 +1,4 @@
-"""The steps that the mirroring of pools and of filesystems have in common."""
+"""Contains the code that pool mirroring and filesystem mirroring share."""
 
 from __future__ import annotations
 
@@ -27,11 +27,11 @@ if TYPE_CHECKING:
 _PATIENCE_SECONDS, _PAUSE_SECONDS = 90.0, 0.5
 _NOT_READY = (errno.EAGAIN, errno.EOPNOTSUPP, errno.ETIMEDOUT)
 _NOT_READY_TEXTS = ("No handler found", "is not mirrored", "does not exist", "no such file system")
-"""The mgr says this until it has seen the newest maps."""
+"""Error texts that the mgr returns until it has received the newest cluster maps."""
 
 
 class Session:
-    """Sends the commands of one run, and lists those that change something in `done`."""
+    """Sends the Ceph commands of one run. `done` lists the commands that change something."""
 
     def __init__(self, client: CephClient, *, check: bool) -> None:
         self.client, self.check = client, check
@@ -48,7 +48,10 @@ class Session:
         self.do(Command(prefix, given).shown, lambda: self.ask_mgr(prefix, **given))
 
     def ask_mgr(self, prefix: str, **arguments: Any) -> Any:  # noqa: ANN401 - JSON
-        """Send a command, and wait for a mgr that has just restarted for a new module."""
+        """Send a command to the mgr and return the answer. Retry while the mgr is not ready.
+
+        The mgr restarts when a mgr module is enabled, so it may not be ready yet.
+        """
         while True:
             try:
                 answer = self.client.command(prefix, target="mgr", **arguments)
@@ -70,10 +73,14 @@ def _is_not_ready(error: CephError) -> bool:
 
 
 class Peers(ABC):
-    """Imports the peers that the manifest names, and removes those that it named before.
+    """Adds the mirror peers in the manifest, and removes peers that were deleted from it.
 
-    A peer in the record has the name of its `secret`, the `digest` of the imported token, the
-    `site` to which the token leads, and its `uuid` in Ceph.
+    We store these fields for each peer:
+
+    - `secret`: the name of the Secret with the peer's token
+    - `digest`: the digest of the imported token
+    - `site`: the remote site that the token describes
+    - `uuid`: the peer's uuid in Ceph
     """
 
     def __init__(self, session: Session, name: str, record: mirror_records.Record) -> None:
@@ -81,25 +88,32 @@ class Peers(ABC):
 
     @abstractmethod
     def parse(self, wanted: Entry) -> dict[str, str]:
-        """Return the content of the token, and the `site` to which it leads."""
+        """Parse a peer's token and return its fields. The field `site` names the peer."""
 
     @abstractmethod
     def uuids(self) -> list[str]:
-        """List the peers that Ceph has."""
+        """List the uuids of the mirror peers that are configured in Ceph."""
 
     @abstractmethod
     def add(self, wanted: Entry, token: Mapping[str, str]) -> str:
-        """Import a token, or renew the key and the mons of its peer. Return the uuid."""
+        """Import a peer's token, and return the peer's uuid.
+
+        If the peer already exists, update its cephx key and its mon addresses.
+        """
 
     @abstractmethod
     def remove(self, uuid: str) -> None:
         """Remove a peer from Ceph."""
 
     def check_sites(self, sites: set[str]) -> None:  # noqa: B027 - not each kind needs it
-        """Raise HostError if peers at these sites would do harm."""
+        """Raise HostError if it is not safe to add these sites as mirror peers."""
 
     def keep(self, wanted: Sequence[Entry]) -> None:
-        """A peer without a token stays as it is. No peer is removed then: it may be that one."""
+        """Add and remove mirror peers, so that they match the list `wanted`.
+
+        If the token of a peer is missing, leave that peer unchanged and remove no peer at all.
+        Without the token, we cannot tell which of the existing peers must stay.
+        """
         tokens = {one["secret"]: self.parse(one) for one in wanted if one["token"]}
         sites = {token["site"] for token in tokens.values()}
         self.check_sites(sites)

@@ -1,6 +1,7 @@
-"""Builds and reads the tokens with which another cluster becomes a peer.
+"""Builds and parses the bootstrap tokens that make another cluster a mirror peer.
 
-Ceph's own commands can build them too. But they take the mons from a ceph.conf, which may be old.
+Ceph's own commands can build tokens too. But these commands take the mon addresses from
+ceph.conf, which may be out of date.
 """
 
 from __future__ import annotations
@@ -37,9 +38,10 @@ _CONNECT_SECONDS = 3.0
 
 
 def build(mon_dump: Mapping[str, Any], key: str, filesystem: str = "", namespace: str = "") -> str:
-    """Build the token of a filesystem, or else the one that all pools share.
+    """Build the mirroring bootstrap token for `filesystem`.
 
-    Rook expects the `namespace` of the CephCluster in the token of a pool.
+    If `filesystem` is "", build the token for pools. All pools share this token. It
+    contains the `namespace` of the CephCluster, because Rook expects that field.
     """
     fsid = str(mon_dump["fsid"])
     mons = ",".join(sorted(_addresses(mon) for mon in mon_dump["mons"]))
@@ -58,13 +60,16 @@ def _addresses(mon: Mapping[str, Any]) -> str:
 
 
 def read_own(client: CephClient, filesystem: str = "", namespace: str = "") -> str:
-    """Return this cluster's token, or "" if its user does not exist."""
+    """Return this cluster's bootstrap token, or "" if the token's Ceph user does not exist."""
     user = _find_user(client, FILESYSTEM_USER if filesystem else POOL_USER)
     return build(client.command("mon dump"), user["key"], filesystem, namespace) if user else ""
 
 
 def parse(secret: str, token: str, fields: Sequence[str]) -> dict[str, str]:
-    """Return the content of a peer's token. The error does not show the token."""
+    """Decode a peer's bootstrap token and return its fields.
+
+    Raise HostError if the token is invalid. The error message does not contain the token.
+    """
     with suppress(ValueError, TypeError, KeyError):
         found = json.loads(base64.b64decode(token))
         if all(found[name] and isinstance(found[name], str) for name in fields):
@@ -74,7 +79,10 @@ def parse(secret: str, token: str, fields: Sequence[str]) -> dict[str, str]:
 
 
 def require_reachable(mon_host: str, remedy: str) -> None:
-    """Fail early if no mon of a peer answers. Ceph itself would wait for five minutes."""
+    """Raise HostError if no mon of the peer cluster accepts a connection.
+
+    Without this check, Ceph would wait for five minutes.
+    """
     places = [(six or four, int(port)) for six, four, port in _ADDRESS.findall(mon_host)]
     for place in places:
         with suppress(OSError, OverflowError), socket.create_connection(place, _CONNECT_SECONDS):
@@ -94,9 +102,10 @@ def create_pool_user(client: CephClient, key_type: str) -> None:
 
 
 def lacks_filesystem_caps(client: CephClient, filesystem: str) -> bool:
-    """Whether the peers' user may not write to the filesystem yet.
+    """Return whether the Ceph user for mirror peers lacks write access to the filesystem.
 
-    Raise HostError if the user has another purpose, because the token would give its key away.
+    Raise HostError if this user already exists for another purpose. The token contains the
+    user's key, so the peers would get that key.
     """
     user = _find_user(client, FILESYSTEM_USER)
     caps = [one.strip() for one in user["caps"].get("mds", "").split(",")] if user else []

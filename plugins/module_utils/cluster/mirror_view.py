@@ -1,4 +1,7 @@
-"""Gathers the facts about the mirroring that we have set up. Without records it asks nothing."""
+"""Gathers facts about the mirroring that we have set up.
+
+If we have set up no mirroring, Ceph is not queried.
+"""
 
 from __future__ import annotations
 
@@ -37,7 +40,10 @@ _ODD = (KeyError, TypeError, ValueError, AttributeError)
 
 
 def query(client: CephClient, answers: Entry, seconds: float) -> dict[str, Any]:
-    """Map the name of each record to its state. `answers` has the results of earlier queries."""
+    """Return the mirroring state of each pool, namespace and filesystem that we mirror.
+
+    The result is indexed by name. `answers` has the results of earlier Ceph queries.
+    """
     try:
         stored = mirror_records.among(intents.parse(answers["intents"]))
         ids = mirror_records.ids(answers["osd dump"], answers["fs dump"]) if stored else {}

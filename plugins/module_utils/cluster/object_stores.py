@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 
 _SECONDS = 120.0
 _KEY = re.compile(r"""("(?:access|secret)_key"\s*:\s*")[^"]*""")
-"""Keys of users, as `radosgw-admin` prints them."""
+"""Matches the access keys and secret keys in the output of `radosgw-admin`."""
 
 
 @dataclass(frozen=True)
@@ -101,7 +101,11 @@ def run_for_user(user: Mapping[str, Any], arguments: Sequence[str]) -> str:
 
 
 def meta_pool(user: Mapping[str, Any]) -> str:
-    """A pool without which a store has no users and buckets. A zone may have any pools."""
+    """Return the name of a pool that must exist before the store can have users or buckets.
+
+    Normally this is the store's metadata pool. If the store belongs to a zone, it is
+    `.rgw.root`, because the pools of a zone can have any names.
+    """
     return ".rgw.root" if user.get("zone") else f"{user['store']}.rgw.meta"
 
 
@@ -114,8 +118,8 @@ def run_admin(
 ) -> str:
     """Run `radosgw-admin` for the given object store and return its output.
 
-    The output may contain keys, so users must not see it. Realm and zone group have the store's
-    name unless they are given. An empty name stands for Ceph's default.
+    The output may contain keys, so users must not see it. `realm` and `zonegroup` default to
+    the store's name. Pass "" to use Ceph's default realm or zone group.
     """
     names = {"realm": realm, "zonegroup": zonegroup, "zone": store}
     of_store = [f"--rgw-{part}={name or store}" for part, name in names.items() if name != ""]

@@ -25,7 +25,10 @@ _SECONDS = 60.0
 NAMED = 5
 _DATA = "rbd_data."
 _KNOWN = ("rbd_", "csi.")
-"""Name prefixes of the RADOS objects of `rbd` and CSI drivers. Even an empty pool has a few."""
+"""Name prefixes of the RADOS objects that `rbd` and the CSI drivers create.
+
+Even a pool without images has a few of these objects.
+"""
 
 
 def commands(

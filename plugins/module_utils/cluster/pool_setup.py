@@ -32,9 +32,12 @@ A new pool has one placement group. If a higher `pg_num_min` is set only afterwa
 until the pool has more placement groups.
 """
 INIT = "rbd pool init"
-"""This command is run by the program `rbd`."""
+"""The command that initializes an RBD pool. The program `rbd` runs it, not the mons."""
 TEXT_RULE = "crush rule"
-"""A pseudo-command: add a rule with `crush_text`. The mons get all commands but this and `INIT`."""
+"""A pseudo-command that adds a CRUSH rule with the module `crush_text`.
+
+This command and `INIT` are the only commands that are not sent to the mons.
+"""
 
 
 def commands(
@@ -189,8 +192,9 @@ def _application_commands(wanted: Pool, existing: Pool) -> Iterator[Command]:
 def _owner_tag_commands(wanted: Pool, existing: Pool, *, new: bool) -> Iterator[Command]:
     """Yield the command that stores the owner tag in the pool's application metadata.
 
-    The tag names the resource that owns the pool. An existing pool without a tag was created by
-    somebody else. It gets the wanted tag only if this tag marks it as adopted (`=taken`).
+    The tag names the resource that owns the pool. If an existing pool has no tag, somebody
+    else created it. Such a pool is tagged only if we adopt it. The new tag then contains
+    `=taken`.
     """
     tag, present = wanted["owner"], existing.get("owner")
     taken = "taken" in tag.split("=")[2:]

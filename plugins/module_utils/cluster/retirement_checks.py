@@ -97,10 +97,11 @@ class Checks:
         ]
 
     def _objection_during_recovery(self, request: Request) -> str:
-        """Return why a running OSD must stay while PGs recover or are inactive, or else "".
+        """Return why a running OSD must not stop now, or "" if it may stop.
 
-        The OSD may have the last copy of an object. Ceph would report that object as unfound only
-        after the OSD stops.
+        The OSD must not stop while placement groups are recovering or inactive, because it may
+        have the last copy of an object. Ceph would report that object as unfound only after the
+        OSD stops.
         """
         for state in self._incomplete_states if self.osds[request["id"]]["up"] else ():
             if "recover" in state or _is_inactive(state):

@@ -1,4 +1,7 @@
-"""Keeps the schedules by which the mgr makes snapshots of directories, and their retention."""
+"""Manages the snapshot schedules and retention rules of CephFS directories.
+
+The mgr takes the snapshots according to these schedules.
+"""
 
 from __future__ import annotations
 
@@ -23,7 +26,10 @@ _PREFIX = "fs snap-schedule"
 
 
 def query(ask_mgr: Callable[..., Any], filesystem: str, path: str) -> list[Entry]:
-    """List the schedules of one directory. Each of them has the directory's retention."""
+    """List the snapshot schedules of one directory.
+
+    Each schedule also contains the retention rules of the directory.
+    """
     try:
         return list(ask_mgr(f"{_PREFIX} status", path=path, fs=filesystem) or ())
     except CephError as error:
@@ -33,7 +39,11 @@ def query(ask_mgr: Callable[..., Any], filesystem: str, path: str) -> list[Entry
 
 
 def matching(schedule: Entry, listed: Sequence[Entry]) -> list[Entry]:
-    """Without a start time, Ceph starts a schedule at midnight of the day on which it is added."""
+    """Return the schedules in `listed` with the same interval and start time as `schedule`.
+
+    If `schedule` has no start time, look for midnight. Ceph starts such a schedule at
+    midnight of the day on which it was added.
+    """
     start = schedule["start"] or "T00:00:00"
     return [
         one
@@ -43,12 +53,19 @@ def matching(schedule: Entry, listed: Sequence[Entry]) -> list[Entry]:
 
 
 def count_of(retention: Entry, listed: Sequence[Entry]) -> int:
-    """How many snapshots of this period Ceph keeps. 0 if it has no such rule."""
+    """Return how many snapshots Ceph keeps for the period of a retention rule.
+
+    Return 0 if Ceph has no rule for this period.
+    """
     return int(listed[0]["retention"].get(retention["period"], 0)) if listed else 0
 
 
 def drift(record: Entry, listed: Mapping[str, Sequence[Entry]]) -> Iterator[str]:
-    """Say what Ceph lacks. `listed` has the schedules of each path."""
+    """Yield a message for each missing or stopped schedule and each missing retention rule.
+
+    `record` has the settings that we applied. `listed` maps each path to its current
+    schedules in Ceph.
+    """
     for one in record.get("schedules") or ():
         found = matching(one, listed[one["path"]])
         if not any(each["active"] for each in found):
@@ -60,13 +77,19 @@ def drift(record: Entry, listed: Mapping[str, Sequence[Entry]]) -> Iterator[str]
 
 
 class Schedules:
-    """Changes the schedules of one filesystem. Those that no manifest has named stay."""
+    """Changes the snapshot schedules of one filesystem.
+
+    A schedule that was never in a manifest is left unchanged.
+    """
 
     def __init__(self, session: mirror_steps.Session, filesystem: str) -> None:
         self._session, self._filesystem = session, filesystem
 
     def refuse_other_retention(self, wanted: Sequence[Entry], ours: Sequence[Entry]) -> None:
-        """A shorter retention would delete snapshots that somebody wants to keep."""
+        """Raise HostError if somebody else has set a different retention on a directory.
+
+        If we shortened that retention, Ceph would delete snapshots that somebody wants to keep.
+        """
         for one in wanted:
             found = 0 if _has_rule(ours, one) else count_of(one, self._listed(one))
             if found not in (0, one["count"]):
@@ -77,7 +100,11 @@ class Schedules:
                 )
 
     def keep(self, wanted: Entry, record: Entry) -> None:
-        """Add before removing: Ceph drops a directory's retention with its last schedule."""
+        """Make the snapshot schedules and retention rules match `wanted`.
+
+        New schedules are added before old schedules are removed. When the last schedule of a
+        directory is removed, Ceph also deletes the directory's retention rules.
+        """
         for one in wanted["schedules"]:
             self._add(one)
         for one in wanted["retention"]:

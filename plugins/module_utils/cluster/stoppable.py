@@ -1,7 +1,7 @@
 """Asks Ceph whether OSDs may be stopped (`ok-to-stop`).
 
-Only a clear yes counts. If Ceph does not answer, or if the answer cannot be read, the OSD keeps
-running.
+An OSD may stop only if Ceph clearly says yes. If Ceph does not answer, or if the answer
+cannot be read, the OSD keeps running.
 """
 
 from __future__ import annotations
@@ -31,9 +31,10 @@ _OBJECTIONS = {
     "bad_already_inactive": "already inactive",
     "bad_become_inactive": "would become inactive",
 }
-"""Maps the lists of placement groups in a negative `ok-to-stop` answer to texts for messages.
+"""Message texts that explain why `ok-to-stop` said no.
 
-Each key is a prefix of a list's name. The value says what is wrong with its placement groups.
+Ceph's answer has several lists of placement groups. Each key here is a prefix of the
+name of such a list. The value says what is wrong with the placement groups in that list.
 """
 
 

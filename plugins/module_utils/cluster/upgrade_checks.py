@@ -20,10 +20,12 @@ _ASKING_SECONDS = 1.0
 
 
 def why_not_back(client: CephClient, daemons: Sequence[str], version: str) -> str:
-    """Return a message about the first daemon that has not rejoined with `version`, or "".
+    """Check that the daemons have rejoined the cluster with the Ceph version `version`.
 
-    Ceph's maps may still list the old process. Only the version distinguishes the old process
-    from the new one.
+    Return "" if all have rejoined. Otherwise return a message about the first missing daemon.
+
+    The version is checked because Ceph's maps may still list a daemon's old process. Only
+    the version distinguishes the old process from the new process.
     """
     for daemon in daemons:
         if not (_has_version(client, daemon, version) and restart_checks.instances(client, daemon)):
@@ -57,9 +59,10 @@ def why_next_osds_wait(client: CephClient, restarted: Sequence[str], osds: Seque
 
 
 def ask_for_reports(client: CephClient, restarted: Sequence[str]) -> None:
-    """Make the placement groups of restarted OSDs report now, and not within 5 seconds.
+    """Make the placement groups of restarted OSDs report their state immediately.
 
-    An OSD that refuses only makes the wait longer.
+    Normally a report takes up to 5 seconds. If an OSD refuses the command, the error is
+    ignored, and the caller only waits longer.
     """
     osds = [one for one in restarted if one.startswith("osd.")]
     primaries = {group["acting_primary"] for osd in osds for group in _groups(client, osd)}
@@ -68,7 +71,10 @@ def ask_for_reports(client: CephClient, restarted: Sequence[str]) -> None:
 
 
 def _has_fresh_reports(client: CephClient, osd: str) -> bool:
-    """Return whether the OSD is up and all its placement groups reported since its start."""
+    """Return whether the OSD is up and has fresh reports from all its placement groups.
+
+    A report is fresh if it was sent after the OSD started.
+    """
     boots = [int(epoch) for epoch in restart_checks.instances(client, osd)]
     groups = _groups(client, osd)
     return bool(boots) and all(int(one["reported_epoch"]) >= boots[0] for one in groups)

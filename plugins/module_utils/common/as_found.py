@@ -16,12 +16,12 @@ FOLDER = Path("/var/lib/ceph-orchestrator/as-found")
 
 @dataclass(frozen=True)
 class Record:
-    """What a host had at its adoption.
+    """The state of a host at the time when its cluster was adopted.
 
-    - `daemons`: their names, each with its uuid if it is an OSD
+    - `daemons`: maps each daemon's name to its uuid (only OSDs have a uuid)
     - `keyrings`: the paths of the keyrings in /etc/ceph and in the daemons' folders
-    - `links`: the symlinks that enabled Ceph's units
-    - `moved`: options that have moved from ceph.conf to the mons since then, by section and name
+    - `links`: the symlinks that enabled Ceph's systemd units
+    - `moved`: the options that were later moved from ceph.conf to the mons, by section and name
     """
 
     daemons: dict[str, str] = field(default_factory=dict)
@@ -57,9 +57,10 @@ def read() -> Record | None:
 
 
 def had_keyring(path: str) -> bool:
-    """Return whether the host was adopted and already had this keyring file before that.
+    """Return whether this keyring file already existed when the host was adopted.
 
-    Also return True if the adoption record cannot be read.
+    Return False if the host was not adopted. Return True if the file with the host's
+    original state cannot be read.
     """
     try:
         record = read()

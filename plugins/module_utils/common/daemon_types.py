@@ -21,18 +21,20 @@ ANY = "*"
 
 @dataclass(frozen=True)
 class DaemonType:
-    """The names that belong to one type of daemon, and the ports on which such daemons listen.
+    """The names and ports of one type of Ceph daemon.
 
-    - `name`: Ceph's name for the type, such as `mds`; in all other names `*` stands for a daemon's
-      id
+    In all names except `name`, a `*` stands for the daemon's id.
+
+    - `name`: Ceph's name for the type, such as `mds`
     - `folders`: the daemons' data folders below /var/lib/ceph
     - `entities`: the daemons' sections in ceph.conf and, except for mons, also their cephx users
-    - `deployments`: their Deployments in Kubernetes
-    - `own_secret`: each daemon's keyring is in a separate Secret
-    - `aliased`: the unit file has an alias that fits only one daemon, so `systemctl enable` refuses
-      these units
-    - `own_target`: Ceph's packages have a systemd target for this type
-    - `needs_record`: only daemons that we have set up are reported; others are left to their admin
+    - `deployments`: the daemons' Deployments in Kubernetes
+    - `own_secret`: whether each daemon's keyring is in a separate Secret
+    - `aliased`: whether the unit file has an alias that fits only one daemon. `systemctl enable`
+      refuses such units.
+    - `own_target`: whether Ceph's packages have a systemd target for this type
+    - `needs_record`: whether to report only the daemons that we have set up. We leave the other
+      daemons to their administrator.
     """
 
     name: str

@@ -44,10 +44,10 @@ def path_of(service: str) -> Path:
 def build_record_file(
     service: str, keyrings: Sequence[managed_file.ManagedFile]
 ) -> managed_file.ManagedFile | None:
-    """Build the record file that tracks our changes to a service's keyrings.
+    """Build the JSON file that tracks our changes to a service's keyrings.
 
-    Call this before writing the keyrings, because the record saves their old content. Return None
-    if there is nothing to record, or if the old record cannot be read.
+    Call this before writing the keyrings, because the file saves their old content. Return
+    None if there is nothing to track, or if the existing JSON file cannot be read.
     """
     entries = _read(service)
     if entries is None:
@@ -96,7 +96,10 @@ def _digest(text: str) -> str:
 
 
 def _read(service: str) -> dict[str, Entry] | None:
-    """Map the path of each keyring to its entry. Return None if the record cannot be read."""
+    """Read the file that tracks a service's keyrings. Map each keyring's path to its entry.
+
+    Return None if the file cannot be read.
+    """
     try:
         found = json.loads(path_of(service).read_bytes())
         return {str(path): Entry(one["wrote"], one["before"]) for path, one in found.items()}

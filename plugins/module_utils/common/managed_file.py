@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 
 
 class HostError(Exception):
-    """The host is not ready, or it refuses a change. The text says what to do."""
+    """The host is not ready, or it refuses a change. The message tells the user what to do."""
 
 
 @dataclass(frozen=True)

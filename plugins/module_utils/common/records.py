@@ -1,4 +1,7 @@
-"""Reads our records of how daemons were set up on this host, and finds what has changed since."""
+"""Reads the JSON files that record how we set up each daemon on this host.
+
+It also finds what has changed since that setup.
+"""
 
 from __future__ import annotations
 
@@ -18,11 +21,11 @@ _TIMEOUT_TOO_SHORT = "gives the start of an OSD 90 s, and opening volumes can ta
 
 @dataclass(frozen=True)
 class Record:
-    """What we recorded when we set up a daemon or a service.
+    """The data that we saved on the host when we set up a daemon or a service.
 
     - `text`: the hash of its description, or "" if we never set it up
     - `files`: the digest of each file that we wrote, by path
-    - `damage`: why the record cannot be read
+    - `damage`: why the saved data cannot be read
     - `was_on`: whether its unit was enabled or active before our setup (None: unknown)
     """
 
@@ -41,7 +44,7 @@ def path_of(kind: str, daemon_id: str) -> Path:
 
 
 def recorded_daemons() -> set[tuple[str, str]]:
-    """List the type and id of every daemon that has a record."""
+    """List the type and id of every daemon that we have set up on this host."""
     found = {path.name[: -len(".json")].partition(".")[::2] for path in FOLDER.glob("*.*.json")}
     return {(kind, daemon_id) for kind, daemon_id in found if kind in daemon_types.TYPES}
 

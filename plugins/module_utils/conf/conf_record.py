@@ -32,7 +32,11 @@ WRITTEN: Mapping[str, tuple[str, ...]] = {
 _WRITTEN_BY_US = re.compile(r"\[global\]\nfsid = \S+\n(mon_host = \[?v[12]:.*\n|\s*(\[|\Z))")
 
 Entries = dict[str, dict[str, dict[str, Any]]]
-"""Section → option → the `value` that we wrote, and `before`: the replaced line or None."""
+"""The lines that we wrote in ceph.conf, by section and option name.
+
+In each entry, `value` is the value that we wrote. `before` is the line that we replaced,
+or None.
+"""
 
 
 def updated_record(old_conf: str, new_conf: str) -> str:

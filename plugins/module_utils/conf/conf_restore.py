@@ -39,7 +39,7 @@ def restored(copy: str, present: str, *added: Sections) -> str:
     text = ceph_conf.remove_options(base, gone)
     if _options(ceph_conf.parse(text)) == _options(wanted):
         return text
-    # A line that somebody has edited is taken as it is, with its quotes.
+    # If somebody has edited a line, copy the line unchanged, including its quotes.
     edited: dict[str, dict[str, str]] = {}
     for section, name, _ in _options(ceph_conf.parse(present)) & _options(wanted) - _options(had):
         edited.setdefault(section, {})[name] = lines[section, name].rstrip("\n") + "\n"

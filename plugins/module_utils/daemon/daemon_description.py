@@ -100,7 +100,11 @@ class Daemon:
 
     @property
     def unit_files(self) -> tuple[str, ...]:
-        """Return the paths of our files for systemd. No package has a unit for NFS servers."""
+        """Return the paths of the systemd files that we write for this daemon.
+
+        Every daemon gets a drop-in. An NFS server also gets a unit file, because no package
+        provides a unit for it.
+        """
         own = (host_server.unit_path(self.id),) if self.type == "nfs" else ()
         return (*own, self.drop_in().path)
 
@@ -161,9 +165,9 @@ def limits(resources: Mapping[str, str]) -> list[str]:
 
 
 def parse(entry: Mapping[str, Any], files: Sequence[ManagedFile] = ()) -> Daemon:
-    """Parse a daemon's description from the module's arguments.
+    """Parse a daemon's description from the Ansible module's arguments.
 
-    The given files are shared by all daemons.
+    `files` lists the files that all daemons share.
     """
     is_nfs, about = entry["type"] == "nfs", entry.get("about") or {}
     own = host_server.files(entry["id"], entry["data_dir"], about) if is_nfs else ()

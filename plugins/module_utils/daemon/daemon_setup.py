@@ -119,8 +119,8 @@ def with_postponed_restart(
 ) -> list[daemon_description.Daemon]:
     """Return the daemons that need a restart but must not be restarted now.
 
-    The caller leaves these daemons and their record files unchanged. Later runs then see that the
-    restart is still pending.
+    The caller does not change these daemons or the files that record their setup. Later
+    runs then see that the restart is still pending.
     """
     doubtful = [
         one
@@ -132,11 +132,11 @@ def with_postponed_restart(
 
 
 def fill_from_record(daemon: daemon_description.Daemon) -> daemon_description.Daemon:
-    """Fill in a daemon's unset settings from its record file on the host.
+    """Fill in a daemon's unset settings from the file that records its last setup.
 
-    This is needed only if a person runs the role by hand. The orchestrator always sets
-    `daemon.record`, a hash of the daemon's description. If this hash is set, the daemon is
-    returned unchanged.
+    This is needed only if a person runs the Ansible role by hand. The orchestrator always
+    sets `daemon.record`, a hash of the daemon's description. If this hash is set, the daemon
+    is returned unchanged.
 
     If the person changes no setting, the hash is copied from the file too. Otherwise the hash
     stays empty, so that the orchestrator notices the change.
@@ -157,7 +157,7 @@ def fill_from_record(daemon: daemon_description.Daemon) -> daemon_description.Da
 def difference(
     state: State, daemons: Sequence[daemon_description.Daemon], *, enabled: bool = True
 ) -> Changes:
-    """Compare the host's state with the wanted daemons, and return the needed changes.
+    """Compare the host's state with the desired daemons, and return the needed changes.
 
     If `enabled` is false, the daemons run only until the next reboot.
     """

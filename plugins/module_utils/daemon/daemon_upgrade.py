@@ -19,11 +19,14 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
 
 _STOP_SECONDS = 90.0
-"""systemd gives the old process this long to end."""
+"""How long systemd waits for a daemon's old process to exit."""
 
 
 def outdated_units(daemons: Sequence[str]) -> list[str]:
-    """Return the units of the daemons, such as `mon.a`, that do not run the installed version."""
+    """Return the systemd units of the daemons that do not run the installed Ceph version.
+
+    `daemons` has names such as `mon.a`.
+    """
     installed = _numbers(ceph_install.version([])) if daemons else ""
     return [
         daemon_types.by_name(kind).unit(daemon_id)

@@ -1,7 +1,8 @@
-"""Finds the Ceph daemons of a host in data directories, in our records and among systemd's units.
+"""Finds the Ceph daemons of a host.
 
-Each of these three sources may be incomplete or out of date. A daemon is listed if at least one
-source names it.
+There are three sources: the data directories, the files that record our setup, and
+systemd's units. Each source may be incomplete or out of date. A daemon is listed if at
+least one source names it.
 """
 
 from __future__ import annotations
@@ -196,7 +197,8 @@ def _has_content(folder: Path) -> bool:
 def _is_mkfs_unfinished(folder: Path) -> bool:
     """Return whether `folder` holds a mon whose mkfs was interrupted.
 
-    In that case the staging folder `.mkfs` exists, but `store.db` does not: it is moved in last.
+    In that case the staging folder `.mkfs` exists, but `store.db` is missing. `store.db` is
+    the last item that is moved out of the staging folder.
     """
     return (folder / ".mkfs").is_dir() and not (folder / "store.db").exists()
 

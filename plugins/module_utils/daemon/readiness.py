@@ -98,10 +98,11 @@ class Hastener:
 
 
 def hasten_election_once(mon_id: str) -> None:
-    """Call a new election if the first one of a restarted mon is stuck.
+    """Start a new mon election if the first election after a mon's restart is stuck.
 
-    A peer can miss the first vote of a restarted mon. Ceph then has no quorum for 5 seconds.
-    One new election is enough. More would delay an election that must wait for a dead mon.
+    Another mon can miss the first vote of the restarted mon. Ceph then has no quorum for 5
+    seconds. Only one new election is started. If an election must wait for a dead mon, more
+    new elections would delay it.
     """
     wait_until_ready(lambda: check_local_quorum([mon_id], ""), _ELECTION_SECONDS)
     view = _read_mon_view(mon_id)
@@ -143,7 +144,7 @@ def _name(standby: Any) -> str:  # noqa: ANN401 - an object, or in some builds i
 
 
 def check_osds(dump: Mapping[str, Any], wanted: Sequence[Mapping[str, Any]]) -> Look:
-    """Check whether the wanted OSDs are ready.
+    """Check whether the OSDs in `wanted` are ready.
 
     OSDs that are not in the OSD map are reported in `unknown_osds`. They do not fail the check.
     """

@@ -154,7 +154,7 @@ def _services_started_by_us() -> Iterator[str]:
 
 
 def _added_keyrings(record: as_found.Record, new: Collection[str]) -> Iterator[Path]:
-    """Yield the paths of the keyrings to delete: those that the host lacked at its adoption.
+    """Yield the paths of the keyrings that were added after the adoption and must be deleted.
 
     The admin keyring is included only if the host had a mon at the adoption and has no new
     mon. The host of a new mon may have the only copy of that keyring.

@@ -1,7 +1,7 @@
 """Removes daemons from a host: reads the host's state, computes changes, and applies them.
 
-A daemon's record is removed last. If the work is interrupted, the next run finds the record and
-continues.
+The file that records a daemon's setup is removed last. If the work is interrupted, the
+next run finds this file and continues.
 """
 
 from __future__ import annotations

@@ -1,4 +1,7 @@
-"""Asks running daemons which of their options come neither from the mons nor from the defaults."""
+"""Asks running daemons which of their config options are set locally.
+
+The value of such an option comes neither from the mons nor from Ceph's defaults.
+"""
 
 from __future__ import annotations
 
@@ -22,15 +25,19 @@ if TYPE_CHECKING:
 
 SOCKETS = Path("/var/run/ceph")
 SOURCES = ("cmdline", "env", "file", "override")
-"""Ceph's names for the sources that win over the mons. `override` is `ceph tell … config set`."""
+"""Ceph's names for the config sources that take priority over the mons' config database.
+
+`override` means a value that was set with `ceph tell … config set`.
+"""
 
 _SECONDS = 2.0
 
 
 def collect(daemons: Iterable[str]) -> dict[str, dict[str, dict[str, str]]]:
-    """Map each daemon to its options that come neither from the mons nor from the defaults.
+    """Map each daemon to the config options that are set locally for it.
 
-    A daemon that does not answer in time is left out.
+    The value of such an option comes neither from the mons nor from Ceph's defaults. A
+    daemon that does not answer in time is left out.
     """
     until, found = time.monotonic() + _SECONDS, {}
     for name in daemons:

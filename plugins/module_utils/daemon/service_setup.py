@@ -30,7 +30,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
 KIND = "service"
-"""The file name prefix of service records, as in `service.crash.json`."""
+"""The name prefix of the files that record a service's setup, as in `service.crash.json`."""
 
 UNITS = "/etc/systemd/system"
 _HEAD = "# Written by ceph_orchestrator.ceph: what is changed here by hand is undone.\n"
@@ -72,7 +72,7 @@ class Service:
 
     @property
     def record_paths(self) -> tuple[str, ...]:
-        """The paths of two record files: one for the service, and one for its keyring."""
+        """The paths of the two files that record our setup of the service and of its keyring."""
         return self.record_path, str(keyring_record.path_of(self.name))
 
     def units(self) -> tuple[ManagedFile, ...]:
@@ -104,10 +104,10 @@ class Service:
         return (*self.files, *self.units())
 
     def unwanted(self) -> tuple[str, ...]:
-        """Return the paths of our files that must be removed from the host.
+        """Return the paths of the files that we wrote and must now remove from the host.
 
-        For a removed service, that is all its files. Otherwise it is only the systemd drop-in, if
-        the service no longer has resource limits.
+        If the service is removed, return all its files. If the service stays but no longer has
+        resource limits, return only its systemd drop-in.
         """
         ours = [self.drop_in] if self.unit else [file.path for file in self.units()]
         if self.present:
@@ -151,9 +151,9 @@ class State:
 class Changes:
     """The changes to apply on the host, in the order of the fields.
 
-    The field `notes` holds a record file for each packaged unit that we set up for the first time.
-    The file saves whether the unit was already enabled or active, so we write it before we enable
-    the unit.
+    `notes` has one file for each packaged systemd unit that we set up for the first time.
+    The file saves whether the unit was already enabled or active. So we must write the file
+    before we enable the unit.
     """
 
     stop: list[str] = field(default_factory=list)
@@ -244,7 +244,7 @@ def _add_removal_changes(changes: Changes, state: State, service: Service) -> No
 
 
 def check(state: State, services: Sequence[Service]) -> None:
-    """Raise HostError if the systemd unit of a wanted service is not installed.
+    """Raise HostError if the systemd unit of a requested service is not installed.
 
     This is called before anything is changed.
     """

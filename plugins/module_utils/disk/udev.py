@@ -18,8 +18,8 @@ if TYPE_CHECKING:
 DATABASE = Path("/run/udev/data")
 DEV = Path("/dev")
 BY_ID = "/dev/disk/by-id/"
-# Best first: names from the drive itself, then names from its bus. Links made from the content
-# (lvm-pv-uuid) come last, because they change with the content.
+# The best links come first: names from the drive itself, then names from its bus. Links that depend
+# on the content (lvm-pv-uuid) come last, because they change with the content.
 _PREFERENCE = ("wwn-", "nvme-eui.", "ata-", "scsi-", "nvme-", "virtio-", "dm-uuid-", "")
 _FROM_CONTENT = "lvm-pv-uuid-"
 

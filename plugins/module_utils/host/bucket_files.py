@@ -1,4 +1,7 @@
-"""Writes and reports the files from which applications read the variables of a bucket claim."""
+"""Writes and reports the environment files of bucket claims.
+
+An application reads the variables of its bucket claim from such a file.
+"""
 
 from __future__ import annotations
 
@@ -18,13 +21,16 @@ MODE = 0o600
 
 
 def content(variables: Mapping[str, str]) -> str:
-    """Lines that both a shell and systemd's EnvironmentFile can read."""
+    """Format the variables as `NAME=value` lines.
+
+    Both a shell and systemd's `EnvironmentFile` can read this format.
+    """
     lines = (f"{name}={value and shlex.quote(value)}\n" for name, value in variables.items())
     return "".join(sorted(lines))
 
 
 def path_of(claim: str) -> Path:
-    """The file of a claim, which is given as NAMESPACE/NAME."""
+    """Return the path of a bucket claim's file. Pass the claim as NAMESPACE/NAME."""
     namespace, _, name = claim.partition("/")
     if not namespace or not name or "/" in name or namespace.startswith("."):
         raise managed_file.HostError(f"{claim!r} must be NAMESPACE/NAME")
@@ -36,7 +42,10 @@ def paths() -> list[Path]:
 
 
 def collect() -> dict[str, str]:
-    """The digest of each claim's file. It is empty if the file has another mode."""
+    """Map each bucket claim to the digest of its file.
+
+    The digest is "" if the file's mode is not 0600.
+    """
     return {f"{path.parent.name}/{path.stem}": _digest(path) for path in paths()}
 
 

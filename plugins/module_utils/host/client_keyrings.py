@@ -23,7 +23,7 @@ RECORD = Path("/var/lib/ceph-orchestrator/keyrings.json")
 def recorded_paths() -> list[str]:
     """List the paths of the keyrings that we wrote.
 
-    If the record is damaged, the list is empty, and the keyrings are written again.
+    If the file with these paths is damaged, return []. The keyrings are then written again.
     """
     try:
         found = json.loads(RECORD.read_bytes())

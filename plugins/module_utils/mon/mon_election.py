@@ -20,9 +20,10 @@ monmaptool --print "$2" | sed -nE 's/^[1-9][0-9]*: \[v2:\[?([^],]*)\]?:([0-9]+)\
     until (: < "/dev/tcp/$host/$port") 2> /dev/null; do sleep 0.1; done
   done' || :
 """
-"""A script that waits until all other mons listen, if mon `$1` has rank 0 in the monmap `$2`.
+"""A shell script that makes the mon with rank 0 wait until all other mons listen.
 
-The wait ends after `$3` seconds and never fails, because a mon must also start when it is alone.
+`$1` is the mon's name, `$2` is the monmap file, and `$3` is the timeout in seconds. The
+script never fails, because a mon must also start when it is alone.
 """
 
 

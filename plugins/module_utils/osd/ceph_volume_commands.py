@@ -67,9 +67,10 @@ def raw(order: Order) -> list[str]:
 
 
 def volume(order: Order, number: int, uuid: str, volumes: Mapping[str, str]) -> list[str]:
-    """Return the `ceph-volume lvm prepare` arguments for one of the new OSDs of a device.
+    """Return the `ceph-volume lvm prepare` arguments for one new OSD on a device.
 
-    `number` counts these OSDs from 0. `volumes` has the OSD's volumes as `vg/lv`, by their kind.
+    `number` is the index of this OSD among the device's new OSDs, starting at 0. `volumes`
+    maps `block`, `db` and `wal` to the OSD's logical volumes, in the form `vg/lv`.
     """
     command = ["lvm", "prepare", "--bluestore", "--osd-fsid", uuid]
     for kind, name in volumes.items():

@@ -22,7 +22,7 @@ _SECONDS = 5.0
 def collect(
     parameters: Mapping[str, Any], prepared_devices: Collection[str]
 ) -> list[dict[str, Any]]:
-    """List the cluster's OSDs on this host, with the wanted settings of their devices.
+    """List the cluster's OSDs on this host, with the requested settings of their devices.
 
     `prepared_devices` lists the devices that this run prepared. Their OSDs are marked as `new`.
     """

@@ -198,7 +198,7 @@ def _prepare(
 
 
 def _command(plan: prepare_orders.Plan, number: int, record: prepare_records.Record) -> list[str]:
-    """Return ceph-volume's arguments for one OSD. First create the volumes that it needs."""
+    """Create the logical volumes that one OSD needs, and return ceph-volume's arguments."""
     if plan.mode == "raw":
         return ceph_volume_commands.raw(plan.order)
     osd = str(uuid.uuid4())
@@ -258,7 +258,7 @@ def _bootstrap_keyring(key: str) -> Iterator[None]:
 
 
 def _restore_keyring() -> None:
-    """Remove our temporary bootstrap-osd keyring, and put back the one that it has replaced."""
+    """Remove our temporary bootstrap-osd keyring, and restore the original keyring."""
     text = managed_file.read(_KEYRING)
     if not text.startswith(_OURS):
         return

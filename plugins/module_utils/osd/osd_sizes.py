@@ -1,7 +1,8 @@
-"""Tells whether a device of an OSD has grown since the OSD started.
+"""Detects whether an OSD's device has grown since the OSD started.
 
-The program `ceph-osd-grow` writes the sizes down at each start, also if it fails. So one restart
-always ends the difference, and an OSD never restarts again and again.
+At each start of the OSD, the program `ceph-osd-grow` saves the device sizes. It saves
+them even if it fails to grow the OSD. So after one restart the saved sizes are always
+current, and the OSD is not restarted in a loop.
 """
 
 from __future__ import annotations
@@ -15,7 +16,11 @@ _SECTOR = 512
 
 
 def compare(osd_id: str) -> tuple[bool, str]:
-    """Return whether a device has grown, and why the OSD could not grow at its last start."""
+    """Compare the sizes of an OSD's devices with their sizes at the OSD's last start.
+
+    Return a pair. The first value is true if a device has grown. The second value is the
+    error message if the OSD failed to grow at its last start, or else "".
+    """
     try:
         noted = json.loads((FOLDER / f"osd.{osd_id}.sizes").read_text("utf-8"))
         more = [_size(device) - size for device, size in noted["sizes"].items()]

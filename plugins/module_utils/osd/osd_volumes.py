@@ -1,9 +1,12 @@
 """Creates the logical volumes of a new OSD: for its data, its database and its WAL.
 
-ceph-volume can do this too, but each release does it differently. Ceph 16 and 18 find no room on a
-device that has databases already. Ceph 20 forgets a database on a partition, and gives a WAL only
-to the last OSD of a disk. Volumes that exist work in all releases. They get the names that
-ceph-volume would give them, so Ceph's own tools treat them as usual.
+ceph-volume can create the volumes too, but each release does it differently:
+
+- Ceph 16 and 18 find no free space on a device that already has database volumes.
+- Ceph 20 ignores a database on a partition, and gives a WAL only to the last OSD of a disk.
+
+All releases work with existing volumes. We use the same volume names as ceph-volume, so
+Ceph's own tools treat the volumes as usual.
 """
 
 from __future__ import annotations
@@ -34,8 +37,9 @@ class Share:
     """The part of a device that each new OSD gets.
 
     - `kind`: `block`, `db` or `wal`
-    - `size`: the size of the part in bytes; if it is 0, the device is divided into `slots` parts
-    - `volume`: the device's name as `vg/lv`, if it is a logical volume; the OSD gets all of it
+    - `size`: the size of the part in bytes. If it is 0, the device is divided into `slots` parts.
+    - `volume`: the name (`vg/lv`) if the device is a logical volume. The OSD then gets the
+      whole volume.
     """
 
     kind: str
@@ -79,7 +83,10 @@ def check_room(share: Share, device_size: int, count: int) -> None:
 
 
 def provide(share: Share, osd_uuid: str, output: Path) -> str:
-    """Return the volume for one OSD as `vg/lv`. Create it, unless the device is a volume itself."""
+    """Create a logical volume for one OSD, and return its name as `vg/lv`.
+
+    If the device is already a logical volume, create nothing and return the device's name.
+    """
     if share.volume:
         return share.volume
     group = find_group(share.device) or _create_group(share.device, output)
@@ -99,9 +106,9 @@ def _create_group(device: str, output: Path) -> Group:
 
 
 def _run(command: list[str], output: Path) -> None:
-    """Write the command into `output` as ceph-volume does, and then run it.
+    """Log an LVM command to the file `output` in ceph-volume's format, and then run it.
 
-    After an interruption, `output` tells which volumes must be removed.
+    After an interruption, the cleanup reads this file to find the volumes to remove.
     """
     with output.open("a", encoding="utf-8") as stream:
         output.chmod(0o600)

@@ -1,7 +1,8 @@
 """Chooses the command with which ceph-volume prepares a device, or refuses the device.
 
-With LVM a disk may already hold some of its OSDs, and a metadata or WAL device may serve other
-OSDs. All these OSDs must belong to this cluster, and nothing else may be on the devices.
+With LVM, a disk may already hold some of its planned OSDs. A metadata or WAL device may
+already serve other OSDs. All these OSDs must belong to this cluster, and the devices
+must hold nothing else.
 """
 
 from __future__ import annotations
@@ -37,7 +38,7 @@ class Plan:
     - `mode`: "raw", or "volume" for logical volumes
     - `count`: the number of OSDs to create
     - `seen`: the state of the devices when the plan was made
-    - `shares`: for logical volumes, what each OSD gets of each device
+    - `shares`: the part of each device that one OSD gets (only for logical volumes)
     """
 
     mode: str
@@ -126,7 +127,7 @@ class Orders:
     def _data_share(
         self, entry: Mapping[str, Any], seen: blank.Look, osds: Sequence[lvm_list.LvmOsd]
     ) -> tuple[int, osd_volumes.Share]:
-        """Check the data device. Return how many OSDs are missing, and what each of them gets."""
+        """Check the data device. Return the number of OSDs to create, and the space for each."""
         there = osds_on_device(osds, seen.device, self.fsid)
         if there:
             _refuse_foreign_content(seen, len(there))
@@ -143,7 +144,10 @@ class Orders:
         osds: Sequence[lvm_list.LvmOsd],
         count: int,
     ) -> osd_volumes.Share:
-        """Check a metadata or WAL device, and return what each of `count` new OSDs gets of it."""
+        """Check a metadata or WAL device, and return the space that each new OSD gets on it.
+
+        `count` is the number of new OSDs.
+        """
         named = f"its {_NAMES[kind]} {entry[_KEYS[kind]]}"
         there = osds_on_device(osds, seen.device, self.fsid, kind)
         users = [one for one in self._entries if _device_path(one, kind) == seen.device]
@@ -161,7 +165,10 @@ class Orders:
     def _check_shared_device(
         self, kind: str, seen: blank.Look, volumes: int, users: Sequence[Mapping[str, Any]]
     ) -> None:
-        """Refuse a metadata or WAL device that has, or is wanted for, anything else."""
+        """Raise HostError if a device cannot be used as a metadata or WAL device.
+
+        The device must hold no other data, and must not be requested for another purpose.
+        """
         part = {"part": "a partition", "lvm": "a logical volume"}.get(seen.type)
         if volumes and not part:
             _refuse_foreign_content(seen, volumes)
@@ -178,7 +185,10 @@ class Orders:
     def _count_slots(
         self, users: Sequence[Mapping[str, Any]], there: Sequence[lvm_list.LvmOsd]
     ) -> int:
-        """Count the OSDs that share a device in the end: the wanted ones, and all others on it."""
+        """Return how many OSDs will share a metadata or WAL device.
+
+        This counts the requested OSDs and all other OSDs that already use the device.
+        """
         served = sum(
             len(osds_on_device(there, blank.resolve(one["path"]), self.fsid)) for one in users
         )

@@ -1,8 +1,12 @@
 """Completes or cleans up an OSD preparation that failed or was interrupted.
 
-`prepare_verdict` decides what to do, and this module does it. The cleanup is itself safe to
-interrupt because of its order: purge the OSD id from Ceph, wipe the backup copies of the BlueStore
-label, wipe the main label, delete the record.
+`prepare_verdict` decides what to do, and this module does it. The cleanup itself is safe
+to interrupt, because its steps run in this order:
+
+1. Purge the OSD id from Ceph.
+2. Wipe the backup copies of the BlueStore label.
+3. Wipe the main label.
+4. Delete the file that records the preparation.
 """
 
 from __future__ import annotations
@@ -131,10 +135,10 @@ def _read_label_state(device: str) -> tuple[str, bool]:
 
 
 def wipe(device: str, uuids: Collection[str]) -> None:
-    """Wipe the BlueStore labels on a device that belong to the given OSDs.
+    """Wipe the BlueStore labels of the given OSDs from a device.
 
-    The label at offset 0 is wiped last, because it proves that the device is ours. The rest of the
-    first 4 MiB is zeroed with it, so that the device counts as blank again.
+    The label at offset 0 is wiped last, because it proves that we may wipe the device. The
+    rest of the first 4 MiB is zeroed with it, so that the device counts as blank again.
     """
     descriptor = device_lock.open_exclusively(device)
     try:

@@ -58,10 +58,11 @@ def destroy_unfinished(
 
 @contextlib.contextmanager
 def blanking_freed_disks(groups: Collection[str]) -> Iterator[None]:
-    """Make the disks of these volume groups blank, if the caller removes the groups.
+    """On exit, wipe the start of the disks whose volume groups the caller has removed.
 
-    LVM leaves the description of a removed group on its disks. We would take that for unknown data,
-    and never use the disks again.
+    Only the volume groups in `groups` are considered. LVM leaves the metadata of a removed
+    group on its disks. Without the wipe, we would treat this metadata as unknown data and
+    never use the disks again.
     """
     before = read_group_disks() if groups else {}
     yield

@@ -38,7 +38,8 @@ _ENVIRONMENT = {
 }
 _KEEP_CONFIGURATION = ("--force-confdef", "--force-confold")
 _LIBRARY = re.compile(r"(.*/)?(libs|oldlibs)")
-# policy-rc.d would miss scripts that call systemctl directly, and would stay after a power cut.
+# A wrapper for systemctl. We do not use policy-rc.d, because it does not affect scripts that call
+# systemctl directly. It would also stay on the host after a power cut.
 _SYSTEMCTL = """\
 #!/bin/sh
 case " $* " in
@@ -86,7 +87,7 @@ class Apt:
         return [(row[0].strip(), row[1].strip()) for row in rows if row[-1].endswith("Packages")]
 
     def download(self, wanted: Mapping[str, str]) -> None:
-        """Download the wanted packages and their dependencies, without installing them.
+        """Download the given packages and their dependencies, without installing them.
 
         Raise HostError if the installation would remove a manually installed package that is not
         a library.
@@ -100,7 +101,7 @@ class Apt:
             self._install(wanted, f"--option=DPkg::Path={_path_without_restarts(folder)}")
 
     def repair(self, wanted: Mapping[str, str]) -> None:
-        """Complete what an interrupted installation has left half done."""
+        """Finish a package installation that was interrupted."""
         self._pin(wanted)
         with tempfile.TemporaryDirectory(dir=records.FOLDER) as folder:
             path = _path_without_restarts(folder)

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.packages import repository
 
 _NO_RESTARTS = {"SYSTEMD_OFFLINE": "1"}
-"""With this, systemctl still enables units, but it starts and stops none."""
+"""With these variables, systemctl still enables units, but does not start or stop them."""
 
 
 class Dnf:

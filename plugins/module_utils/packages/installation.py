@@ -30,20 +30,26 @@ if TYPE_CHECKING:
 
 CACHE = Path("/var/cache/ceph-orchestrator")
 RECORD = records.FOLDER / "packages.json"
-"""Exists once we have installed packages here. It names the version while that is unfinished."""
+"""The file that shows that we have installed packages on this host.
+
+While an installation is unfinished, the file names the Ceph version being installed.
+"""
 
 _VERSION = re.compile(r"(?:\d+:)?(\d+\.\d+\.\d+)")
 _QUERY_SECONDS = 600.0
 _CRASH = "ceph-crash.service"
 _UNUSED_UNITS = ("nfs-ganesha.service", "rpcbind.socket", "rpcbind.service")
-"""Debian enables these with NFS-Ganesha. They would take our servers' port, and open others."""
+"""Systemd units that we do not use, but that Debian enables when it installs NFS-Ganesha.
+
+They would occupy the port of our NFS servers, and they would open other ports.
+"""
 
 
 def facts() -> dict[str, Any]:
     """Return the facts about the installation of Ceph's packages on this host.
 
     - `manager`: the name of the package manager
-    - `ours`: whether the host has a record of an installation by us
+    - `ours`: whether we have installed packages on this host
     - `unfinished`: set if an installation did not finish
     - `offers`: the available versions. Always None here, because reading the repositories is
       slow.
@@ -133,8 +139,8 @@ def ensure(
 ) -> dict[str, Any]:
     """Install the packages `names`, and change all installed Ceph packages to `version`.
 
-    `others` are not a part of Ceph. They are installed if they are missing, but never upgraded.
-    Return the result for the Ansible module.
+    `others` lists packages that are not part of Ceph. They are installed if they are
+    missing, but never upgraded. Return the result for the Ansible module.
     """
     before, interrupted = manager.installed(), bool(_unfinished())
     lacking = sorted(set(others) - set(manager.installed_of(others)))
@@ -193,7 +199,10 @@ def _others_to_install(manager: apt.Apt | dnf.Dnf, names: Sequence[str]) -> dict
 
 
 def _unknown_units() -> list[str]:
-    """List the unused units that the host does not have yet. Nobody can depend on these."""
+    """List the systemd units in `_UNUSED_UNITS` that are not installed on this host yet.
+
+    Nothing can depend on these units, so we may disable them after the installation.
+    """
     units = systemctl.show(_UNUSED_UNITS) if systemctl.is_systemd_running() else {}
     return [name for name, unit in units.items() if not unit.loaded]
 
