@@ -1,4 +1,7 @@
-"""Runs the module `ceph_host_info`, and gives up a host that does not answer in time."""
+"""Runs the module `ceph_host_info` with a time limit.
+
+A host that does not answer in time is reported as unreachable.
+"""
 
 from __future__ import annotations
 

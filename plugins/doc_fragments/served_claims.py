@@ -1,4 +1,4 @@
-"""Options of the modules that hand the variables of bucket claims to applications."""
+"""Documents the shared options of the modules that give S3 bucket details to applications."""
 
 from __future__ import annotations
 

@@ -59,9 +59,8 @@ def addressed(
 def mon_host(members: Iterable[Mapping[str, Any]]) -> str:
     """Return the value of Ceph's option `mon_host`: the addresses of all mons.
 
-    During an address change, a mon still listens on its old addresses. The field `heard` has
-    these old addresses, so it takes priority over `addrs`. A mon without addresses is left
-    out.
+    During an address change, a mon still listens on its old addresses, which are in the
+    field `heard`. So `heard` is used before `addrs`. A mon without addresses is left out.
     """
     listed = (member.get("heard") or member["addrs"] for member in members)
     return ",".join(addrs for addrs in listed if addrs)
@@ -155,7 +154,8 @@ def with_keys(
 ) -> list[dict[str, Any]]:
     """Fill in the cephx key of each keyring.
 
-    The keys are looked up by entity name. A missing key becomes "". This happens in check mode.
+    The keys are looked up by entity name. In check mode a key may be missing, and "" is
+    used instead.
     """
     return [{**keyring, "key": keys.get(keyring["entity"], "")} for keyring in keyrings]
 

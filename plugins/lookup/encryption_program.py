@@ -30,7 +30,7 @@ from ansible.plugins.lookup import LookupBase  # noqa: E402
 
 _FOLDER = Path(__file__).parents[2] / "roles" / "volume_claims" / "files"
 _MODULES = ("on_claims", "luks", "https", "kmip", "key_stores", "encryption")
-"""Each module imports only those before it. The last one has the function `main`."""
+"""The program's Python modules, in import order. The last module has the function `main`."""
 
 _LOADER = """import sys, types
 for name, source in {sources!r}:

@@ -1,4 +1,4 @@
-"""Manages users of a Ceph cluster: it corrects their caps and changes a key only if asked."""
+"""Manages the users of a Ceph cluster and their caps. A key is changed only on request."""
 
 from __future__ import annotations
 
@@ -190,9 +190,9 @@ def observe(client: CephClient, entities: Sequence[str]) -> dict[str, User]:
 
 
 def _newest_key(entity: str, found: Mapping[str, Any]) -> str:
-    """Return the user's key. For a daemon with a keyring, return its pending key if it has one.
+    """Return the user's key. For a daemon with a keyring, prefer the pending key.
 
-    Otherwise, rewriting the daemon's keyring would undo a key rotation that is in progress.
+    With the old key, rewriting the daemon's keyring would undo a running key rotation.
     """
     pending = found.get("pending_key") if entity.startswith(_ROTATED_DAEMONS) else ""
     return str(pending or found["key"])
@@ -281,7 +281,7 @@ def _command(change: Change) -> tuple[str, dict[str, Any]]:
         return "auth del", {"entity": change.entity}
     caps = [word for pair in sorted(change.caps.items()) for word in pair]
     if change.verb == "caps":
-        # `auth caps` replaces all caps, so all are given. The key stays.
+        # `auth caps` replaces all caps, so send the complete list. The key does not change.
         return "auth caps", {"entity": change.entity, "caps": caps}
     own = {"key_type": change.key_type} if change.key_type else {}
     return "auth get-or-create", {"entity": change.entity, "caps": caps, **own}
@@ -348,7 +348,8 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         if not module.check_mode:
             _allow_ciphers(client, ciphers)
             noted = record_original_caps(record, current, users)
-            # New users are recorded first, so that an interrupted creation counts as ours.
+            # Record new users before creating them. After an interruption, we then still know that
+            # we created them.
             new = {one.entity for one in changes if one.verb == "add"}
             noted.clients.update(new & {user["entity"] for user in users if user["noted"]})
             owned.write(client, record, noted)
@@ -398,10 +399,10 @@ def _set_generations(
 def _record_adopted_users(
     client: CephClient, users: Sequence[Mapping[str, Any]], current: Mapping[str, User]
 ) -> None:
-    """Record in the cluster that we adopted the users who have the option `taken_over`.
+    """Store a note in the cluster for each adopted Ceph user (option `taken_over`).
 
-    Each record contains a digest of the user's key. So it does not apply to a later user with the
-    same name.
+    The note contains a digest of the user's key. So the note does not apply to a later user
+    with the same name.
     """
     for entity in (user["entity"] for user in users if user["taken_over"]):
         text = f"{made_objects.TAKEN}{owned.digest(current[entity].key)}"

@@ -162,7 +162,7 @@ _BINDING = {
 
 
 class Claims:
-    """Works on one claim after the other, and collects the results."""
+    """Processes the bucket claims one by one, and collects the results."""
 
     def __init__(self, ceph: CephClient, namespace: str, *, check: bool) -> None:
         self._ceph, self._namespace, self._check = ceph, namespace, check
@@ -176,7 +176,8 @@ class Claims:
         try:
             work(self._store(entry), Records(self._ceph, entry["claim"], entry["binding"]), entry)
         except (CephError, HostError, KubernetesError, ValueError) as error:
-            # The orchestrator splits the failure at semicolons, to get one message for each claim.
+            # Replace semicolons, because the orchestrator splits the error text at semicolons to
+            # get one message per claim.
             self.failures.append(f"bucket claim {entry['claim']}: {error}".replace("; ", ", "))
 
     def serve(self, store: Store, records: Records, entry: Entry) -> None:

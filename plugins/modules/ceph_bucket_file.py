@@ -1,4 +1,4 @@
-"""Writes and removes the files with the variables of bucket claims."""
+"""Writes and removes the files that tell applications how to reach their S3 buckets."""
 
 from __future__ import annotations
 

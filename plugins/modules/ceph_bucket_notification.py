@@ -221,7 +221,10 @@ _NOTIFICATION = {
 
 
 class Work:
-    """Applies the entries. Each method for one entry returns whether it has changed something."""
+    """Writes and removes topics and bucket notifications.
+
+    Each `write_*` and `remove_*` method returns whether it changed something.
+    """
 
     def __init__(self, ceph: CephClient, parameters: Entry, *, check: bool) -> None:
         self._ceph, self._check = ceph, check
@@ -275,7 +278,8 @@ class Work:
         found = store.notification(*place, entry["name"])
         differing = [] if found is None else notifications.differences(wanted, found)
         record = self._claim(NOTIFICATION, entry, exists=found is not None, differing=differing)
-        # Before Ceph 19, a bucket has a copy of the topic. So a new record needs a write too.
+        # Before Ceph 19, a bucket stores its own copy of the topic. So also write the notification
+        # if its hash (`record`) has changed.
         changed = found is None or bool(differing) or not self._is_recorded(entry)
         if changed and not self._check:
             if "topic" in differing:
@@ -285,7 +289,11 @@ class Work:
         return changed
 
     def remove_notification(self, entry: Entry) -> bool:
-        """A notification with the same id and another topic is not ours, so it stays."""
+        """Remove a notification from its bucket. Return whether there was one to remove.
+
+        If the notification with this id has a different topic, we did not create it, and
+        it is not removed.
+        """
         bucket, name = entry["bucket"], entry["name"]
         owner = self._store(entry).bucket_owner(bucket) if self._pool(entry) else ""
         found = self._store(entry).notification(owner, bucket, name) if owner else None
@@ -297,7 +305,10 @@ class Work:
         return ours
 
     def _exists_already(self, entry: Entry) -> bool:
-        """Whether store, topic and bucket exist. In check mode they may still be missing."""
+        """Return whether the object store, the topic and the bucket all exist.
+
+        In check mode, they may not have been created yet.
+        """
         store = self._store(entry) if self._pool(entry) else None
         return bool(store and store.topic(entry["topic"]) and store.bucket_owner(entry["bucket"]))
 
@@ -328,7 +339,7 @@ class Work:
         return str(values[source["key"]])
 
     def _pool(self, entry: Entry) -> int:
-        """The id of the pool with the store's users, or 0."""
+        """Return the id of the object store's metadata pool, or 0 if the pool does not exist."""
         return int(self._pools.get(object_stores.meta_pool(entry), 0))
 
     def _store(self, entry: Entry) -> store_events.StoreEvents:

@@ -1,4 +1,4 @@
-"""Manages the given settings in the mons' configuration database. All other settings stay."""
+"""Manages the given options in the mons' configuration database. Other options do not change."""
 
 from __future__ import annotations
 
@@ -227,10 +227,10 @@ def _apply_setting(client: CephClient, setting: Setting, desired: Wanted) -> Non
 
 
 def _set(client: CephClient, setting: Setting, value: str) -> None:
-    """Set an option.
+    """Set one Ceph option with `config set`.
 
-    Ceph knows the options of a mgr module only after a mgr has started. Before that, the option is
-    set by force.
+    Ceph knows the options of a mgr module only after a mgr has started. Until then, such
+    an option is set with the flag `force`.
     """
     arguments: dict[str, Any] = {"who": setting.section, "name": setting.name, "value": value}
     try:
@@ -283,9 +283,9 @@ def roll_back_refused(
     current: Mapping[Setting, str],
     failures: Failures,
 ) -> None:
-    """Roll back the entries in the ownership record for the changes that Ceph refused.
+    """Undo the changes that Ceph refused in our record of the options that we manage.
 
-    If the outcome of a change is unknown, its entry stays.
+    If it is unknown whether Ceph applied a change, the entry in the record stays.
     """
     for setting, failure in failures.items():
         if failure.refused and setting in current:

@@ -1,4 +1,4 @@
-"""Sets up Ceph's dashboard: its administrator, and a certificate if it has none."""
+"""Creates the admin user of the Ceph dashboard, and a certificate if the dashboard has none."""
 
 from __future__ import annotations
 
@@ -88,7 +88,8 @@ if TYPE_CHECKING:
 _STORE = "mgr/dashboard/"
 _LENGTH = 20
 _ALPHABET = string.ascii_letters + string.digits
-# Errors of a mgr that does not know the command yet, has not loaded the module or does not answer.
+# These errors mean that the mgr does not know the command yet, has not loaded the module, or does
+# not answer.
 _NOT_READY = (
     errno.EINVAL,
     errno.EOPNOTSUPP,

@@ -250,7 +250,10 @@ def _contents(client: CephClient, existing: Mapping[str, Any], deadline: float |
 
 
 def _has_stopped_ranks(client: CephClient, name: str) -> bool:
-    """Whether the filesystem has stopped MDS ranks, as after `ceph fs set NAME down true`."""
+    """Return whether the filesystem has stopped MDS ranks.
+
+    For example, `ceph fs set NAME down true` stops the ranks.
+    """
     maps = [one["mdsmap"] for one in client.command("fs dump")["filesystems"]]
     return any(one["fs_name"] == name and one.get("stopped") for one in maps)
 

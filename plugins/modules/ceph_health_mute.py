@@ -1,4 +1,4 @@
-"""Mutes health warnings of a cluster, and records in the cluster which mutes are ours."""
+"""Mutes health warnings, and stores in the cluster which warnings the orchestrator muted."""
 
 from __future__ import annotations
 
@@ -121,8 +121,8 @@ def _apply_mutes(
 ) -> None:
     """Mute and unmute the given health codes.
 
-    If Ceph refuses a command, some new mutes may not have taken effect. Remove those from the
-    record of the mutes that we own. Then raise the error.
+    If Ceph refuses a command, some codes may not have been muted. Remove these codes from
+    our stored list of mutes, and then raise the error.
     """
     try:
         apply(client, to_mute, to_unmute)

@@ -122,9 +122,10 @@ class State:
 
 @dataclass(frozen=True)
 class Changes:
-    """What to remove from the host.
+    """The changes that remove the cluster's files from the host.
 
-    `conf` is ceph.conf without our lines. If no other text is left, the file is removed.
+    `conf` is the text of ceph.conf without the lines that we added. If this text is empty,
+    ceph.conf is deleted.
     """
 
     folders: tuple[str, ...] = ()

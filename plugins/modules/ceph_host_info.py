@@ -621,7 +621,7 @@ def _find_unfinished_osds(disks: Sequence[devices.Device]) -> list[dict[str, Any
 def _lvm_osds(disks: Sequence[devices.Device]) -> tuple[list[lvm_list.LvmOsd], list[str]]:
     """Return the OSDs on logical volumes, and any errors from listing them.
 
-    ceph-volume is slow, so it is asked only if it may know more than the labels on the disks.
+    ceph-volume is slow, so it runs only if it may find OSDs that the disk labels do not show.
     """
     errors: list[str] = []
     found = lvm_list.list_osds(_LVM_SECONDS, errors) if lvm_list.may_hold_osds(disks) else []
@@ -697,7 +697,8 @@ def main() -> None:
     )
     query = given["package_query"]
     offers = installation.offers(query, given["package_repository"]) if query else None
-    # Nobody waits for the result any longer by then. Each look would leave another process here.
+    # End this process after the timeout, because the caller has stopped waiting by then. Otherwise
+    # each fact gathering would leave one more hanging process on the host.
     signal.alarm(max(0, given["timeout"]))
     try:
         seen = observe(

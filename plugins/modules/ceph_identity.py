@@ -76,7 +76,7 @@ def conflict_message(current: dict[str, str], fsid: str, keys: dict[str, tuple[s
 def wanted_files(
     current: dict[str, str], fsid: str, keys: dict[str, tuple[str, str]]
 ) -> list[managed_file.ManagedFile]:
-    """Return ceph.conf, the admin keyring and the mon keyring, with their wanted content.
+    """Return ceph.conf, the admin keyring and the mon keyring, with their desired content.
 
     ceph.conf comes first, because only its fsid shows which cluster the keyrings belong to.
     """

@@ -1,4 +1,4 @@
-"""Writes and removes intents: records of work that takes longer than one run."""
+"""Writes and removes intents. An intent is a stored note about work that takes several runs."""
 
 from __future__ import annotations
 

@@ -180,9 +180,9 @@ def finish(given: Mapping[str, Any]) -> dict[str, Any]:
 def _must_keep_mon_key(given: Mapping[str, Any]) -> bool:
     """Return whether the old `mon.` key must stay active because hosts are unreachable.
 
-    A mon cannot rejoin if it is away when the new key becomes active. So the new key stays
-    pending until all hosts are reachable. Until then, the keyring files keep the old key,
-    because new mons are created from these files.
+    A mon that is offline when the new key becomes active cannot rejoin the cluster. So the
+    new key stays pending until all hosts are reachable. Until then, the keyring files keep
+    the old key, because new mons are created from these files.
     """
     return given["users"] == [_MONS] and bool(given["only_hosts"])
 

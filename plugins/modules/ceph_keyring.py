@@ -111,9 +111,9 @@ _EVERYBODY = 0o007
 
 
 def wanted_keyrings(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
-    """Return the keyring files with their wanted content.
+    """Return the keyring files with their desired content.
 
-    A file that already has the right key keeps its whole content.
+    A file that already has the right key is not changed.
     """
     return [_keyring_file(entry) for entry in entries if entry["state"] == "present"]
 
@@ -127,9 +127,10 @@ def _keyring_file(entry: dict[str, Any]) -> managed_file.ManagedFile:
 
 
 def application_keyrings(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
-    """Return the keyring files of applications, with their wanted content.
+    """Return the keyring files of applications, with their desired content.
 
-    Several users may be in one file. The file may belong to an application's account.
+    One file may contain several Ceph users. The file's owner may be the application's
+    system account.
     """
     files: dict[str, managed_file.ManagedFile] = {}
     for entry in entries:
@@ -180,8 +181,8 @@ def keyrings_to_restore(entries: list[dict[str, Any]]) -> list[managed_file.Mana
 def paths_to_remove(entries: list[dict[str, Any]]) -> list[str]:
     """List the paths of the keyring files to remove.
 
-    Our record of their original content stays until the service is removed, because this task may
-    run again.
+    The file that saves their original content is not listed, because this task may run
+    again. That file is removed later, together with the service.
     """
     staying = {file.path for file in keyrings_to_restore(entries)}
     paths = [entry["path"] for entry in entries if entry["state"] == "absent"]

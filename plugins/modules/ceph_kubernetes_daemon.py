@@ -151,7 +151,7 @@ _ADDRESS = re.compile(r"v[12]:(\[[^\]]+\]|[^:,\[\]]+):")
 
 @dataclass
 class Run:
-    """What one run of this module has found and changed."""
+    """The findings and the changes of one run of this module."""
 
     actions: list[str] = field(default_factory=list)
     before: dict[str, str] = field(default_factory=dict)
@@ -226,7 +226,10 @@ class Keeper:
             self._raise_if_mon_refused()
 
     def _with_store(self, daemon: Mapping[str, Any]) -> Mapping[str, Any]:
-        """Return the daemon's description. For a mon on a claim, add the claim, and create it."""
+        """Return the daemon's description, with the field `claim` added for a mon on a PVC.
+
+        Create the PVC if the mon needs a new one.
+        """
         if daemon["type"] != "mon":
             return daemon
         told, claim = kubernetes_mon_claims.with_store(self._api, self._cluster, daemon, self._node)
@@ -243,10 +246,11 @@ class Keeper:
         return kubernetes_rgw.with_certificate_type(daemon, secret) if name else daemon
 
     def _may_update_now(self, daemon: Mapping[str, Any]) -> bool:
-        """Whether the daemon may be updated now. For MDS and RGW, first wait for earlier rollouts.
+        """Return whether the daemon may be updated now.
 
-        MDS and RGW daemons provide failover for each other, so only one may stop at a time. Return
-        False if an earlier rollout does not finish in time.
+        MDS and RGW daemons provide failover for each other, so only one may stop at a time.
+        For these types, first wait for earlier rollouts. Return False if a rollout does not
+        finish in time.
         """
         if not self.run.rolling or daemon["type"] not in kubernetes_cluster.OF_OBJECTS:
             return True
@@ -343,7 +347,7 @@ class Keeper:
             (self.run.rolling if live else self.run.made).append(name)
 
     def _is_in_maintenance(self, daemon: Mapping[str, Any]) -> bool:
-        """Whether the daemon is in maintenance: it has a Deployment labelled `do-not-reconcile`."""
+        """Return whether the daemon has a Deployment with the label `do-not-reconcile`."""
         return (daemon["type"], str(daemon["id"])) in kubernetes_maintenance.fetch_daemons(
             self._api
         )
@@ -355,11 +359,12 @@ class Keeper:
             self._api.replace(kubernetes_adoption.build_adopted_deployment(live, wanted, kind))
 
     def _can_stop_waiting(self) -> bool:
-        """Whether the module can stop waiting for the pods.
+        """Return whether the module can stop waiting for the pods.
 
-        Updated Deployments must be fully rolled out, because only then may another daemon stop. A
-        new mon only has to finish its init containers, because Ceph shows its health much sooner
-        than the pod's probes. The wait also ends if an init container refuses to start its daemon.
+        - An updated Deployment must be fully rolled out before another daemon may stop.
+        - A new mon only has to finish its init containers. Ceph shows the mon's health
+          much sooner than the pod's probes do.
+        - The wait also ends if an init container refuses to start its daemon.
         """
         found = [live for name in self.run.rolling if (live := self._api.get("Deployment", name))]
         waiting = [live for live in found if not kubernetes_desired.is_rolled_out(live)]

@@ -90,10 +90,10 @@ def mon_store_folders(root: Path) -> list[Path]:
 
 
 def belongs_to_cluster(store: Path, mon_key: str) -> bool:
-    """Whether a mon's store belongs to this cluster.
+    """Return whether a mon's store belongs to this cluster.
 
-    It does if its keyring contains the given `mon.` key, or if the store is empty. If the given key
-    is "", a store with a keyring does not count as ours.
+    This is true if the store's keyring contains `mon_key`, or if the store is empty. If
+    `mon_key` is "", return False for every store that has a keyring.
     """
     text = managed_file.read(str(store / "data" / "keyring"))
     if not text:

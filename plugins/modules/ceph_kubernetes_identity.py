@@ -124,7 +124,7 @@ def conflict_message(mon_secret: Mapping[str, Any] | None, parameters: Mapping[s
 
 
 class Writer:
-    """Writes Kubernetes objects and keeps a list of them. In check mode, it only lists them."""
+    """Writes Kubernetes objects and lists the changes. In check mode, nothing is written."""
 
     def __init__(self, api: Api, *, check: bool) -> None:
         self._api, self._check = api, check
@@ -172,7 +172,7 @@ class Writer:
 
 
 def _lacks_owner_or_label(live: Mapping[str, Any], body: Mapping[str, Any]) -> bool:
-    """Whether the existing object lacks an ownerReference or a label that it should have.
+    """Return whether the existing object lacks an ownerReference or a label that it should have.
 
     The labels of Secrets don't count, because Rook restarts a daemon when its Secret changes.
     """

@@ -95,9 +95,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 )
 
 _KEPT = ("mon.", "client.admin", "client.crash", "client.ceph-exporter")
-"""The Secrets of these users stay until the whole cluster is removed.
+"""The Ceph users whose Secrets are deleted only together with the whole cluster.
 
-They belong to the cluster itself, or pods on other nodes need them.
+These Secrets belong to the cluster itself, or pods on other nodes need them.
 """
 
 

@@ -96,7 +96,7 @@ def _are_pods_replaced(
     names: Sequence[tuple[str, str]],
     old_pod_names: set[str],
 ) -> bool:
-    """Whether the old pods are gone and every Deployment has a new pod that runs."""
+    """Return whether the old pods are gone and every Deployment has a new pod that runs."""
     for name in names:
         if old_pod_names & {one["metadata"]["name"] for one in _pods(api, cluster, *name)}:
             return False

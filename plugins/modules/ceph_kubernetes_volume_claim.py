@@ -1,4 +1,4 @@
-"""Creates, enlarges and deletes the claims of OSDs and mons, and the Jobs that make OSDs."""
+"""Creates, enlarges and deletes the PVCs of OSDs and mons. Also manages the OSD prepare Jobs."""
 
 from __future__ import annotations
 
@@ -93,7 +93,7 @@ _KIND = kubernetes_volume_claims.KIND
 
 
 class Keeper:
-    """Carries out orders, and lists what it has changed."""
+    """Applies the requested changes to PVCs and their Jobs, and lists the changes in `actions`."""
 
     def __init__(self, parameters: Mapping[str, Any], *, check: bool) -> None:
         self._cluster = kubernetes_cluster.parse(parameters["cluster"])
@@ -122,7 +122,11 @@ class Keeper:
             self._create(kubernetes_claim_job.job(self._cluster, job, data, self._fsid, program))
 
     def note(self, order: Mapping[str, Any]) -> None:
-        """Rook's Secret with the key loses its owner too. Without it the claim would be useless."""
+        """Annotate a PVC with its cluster and OSD, and remove the CephCluster as its owner.
+
+        Remove this owner from Rook's Secret with the encryption key too. Without that
+        Secret, the data on the PVC could not be read.
+        """
         osd = order.get("osd")
         if secret := self._key_secret(order["name"]):
             self._replace(secret, kubernetes_volume_claims.without_cluster_as_owner(secret))

@@ -111,7 +111,7 @@ _IMAGE_OPTION = "mgr/cephadm/container_image_nvmeof"
 
 
 class Workloads:
-    """Writes and removes workloads. Each method yields what it has changed."""
+    """Writes and removes COSI drivers and NVMe-oF gateways. Each method yields its changes."""
 
     def __init__(self, cluster: kubernetes_cluster.Cluster, *, check: bool) -> None:
         self._cluster, self._check = cluster, check
@@ -131,7 +131,11 @@ class Workloads:
             yield from self._ensure(one, live)
 
     def remove(self, workload: Mapping[str, Any]) -> Iterator[str]:
-        """The Deployment goes last. As long as it exists, a later run finds the rest."""
+        """Delete the workload's ConfigMap, Service and Deployment.
+
+        The Deployment is deleted last. After an interruption, the next run uses the
+        Deployment to find the remaining objects.
+        """
         name = workload["name"]
         config = kubernetes_nvmeof.config_map_name(name)
         for kind, called in (("ConfigMap", config), ("Service", name), ("Deployment", name)):

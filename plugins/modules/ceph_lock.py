@@ -108,8 +108,8 @@ class Locks:
     def take(self) -> Claim | None:
         """Acquire the lock on this host and, if connected to Ceph, in the config-key store.
 
-        Return None on success. If another run blocks one of the two locks, return the lock entry
-        of that run. We then hold neither lock.
+        Return None on success. If another run blocks either lock, return the lock entry of
+        that run. In that case, this run holds no lock.
         """
         with self._here.alone():
             found = self._here.claim()
@@ -202,7 +202,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
 
 
 def _has_acquired_lock(holder: Claim | None) -> bool:
-    """Whether the other run has acquired the lock. False if it has only requested the lock."""
+    """Return whether the other run has acquired the lock, and not only requested it."""
     return holder is not None and holder.held
 
 

@@ -128,9 +128,9 @@ def _name(entry: Any) -> str:  # noqa: ANN401 - a name, or an object that has on
 
 
 def difference(current: Modules, wanted: Sequence[Mapping[str, Any]]) -> dict[str, bool]:
-    """Say for each module that must change whether to turn it on (True) or off (False).
+    """Map each mgr module that must change to True (enable) or False (disable).
 
-    Modules that are always on are left out.
+    Always-on modules are left out.
     """
     on = {str(module["name"]): bool(module["enabled"]) for module in wanted}
     return {
@@ -143,7 +143,7 @@ def difference(current: Modules, wanted: Sequence[Mapping[str, Any]]) -> dict[st
 def modules_to_restart(current: Modules, wanted: Sequence[Mapping[str, Any]]) -> list[str]:
     """List the mgr modules that need a restart.
 
-    A module needs one if the task requests it, or if the module serves the wrong URL.
+    A module needs a restart if the task asks for it, or if the module serves the wrong URL.
     """
     on = [module for module in wanted if module["enabled"] and module["name"] in current.enabled]
     return [str(module["name"]) for module in on if _must_restart(current, module)]
@@ -165,7 +165,7 @@ def _url_matches(url: str, wanted_parts: Mapping[str, Any]) -> bool:
 
 
 def wait_for_urls(client: CephClient, wanted: Sequence[Mapping[str, Any]]) -> Modules:
-    """Wait a few seconds for the mgr modules to serve the wanted URLs. Return their state.
+    """Wait a few seconds for the mgr modules to serve the desired URLs. Return their state.
 
     Some modules move to a new URL without a restart.
     """
@@ -196,13 +196,13 @@ def restart(client: CephClient, names: Sequence[str], before: Modules, *, patien
 
 
 def _are_modules_serving(client: CephClient, names: Sequence[str], before: Modules) -> bool:
-    """Whether a mgr is active and the restarted modules publish their URLs again."""
+    """Return whether a mgr is active and the restarted modules publish their URLs again."""
     now = observe(client)
     return now.available and all(name in now.services for name in names if name in before.services)
 
 
 def _is_disable_pending(client: CephClient, names: Sequence[str], before: Modules) -> bool:
-    """Whether the mgr still runs the modules that were turned off.
+    """Return whether the mgr still runs the modules that were turned off.
 
     When the mgr notices the change, it restarts with a new id.
     """
@@ -228,7 +228,7 @@ def _force_enable(client: CephClient, name: str) -> None:
     except CephError as error:
         if error.errno != errno.EINVAL:
             raise
-        # Before Quincy the option is a text, not a boolean.
+        # Before Quincy, the option `force` is a string, not a boolean.
         client.command("mgr module enable", module=name, force="--force")
 
 

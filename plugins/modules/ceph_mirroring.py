@@ -170,7 +170,7 @@ if TYPE_CHECKING:
 
 
 class Work:
-    """Applies the entries, one at a time."""
+    """Applies the task's mirroring settings to one pool, namespace or filesystem at a time."""
 
     def __init__(self, session: mirror_steps.Session, parameters: Entry) -> None:
         self._session, self._client, self._parameters = session, session.client, parameters
@@ -180,7 +180,7 @@ class Work:
         self._records = mirror_records.among(intents.read_all(self._client))
 
     def keep_peer_key(self) -> None:
-        """Create the user of the pools' token, or give it a new key."""
+        """Create the Ceph user for the pools' peer token, or rotate its key, if needed."""
         client, user = self._client, mirror_tokens.POOL_USER
         generation, key_type = (
             self._parameters[f"peer_key_{one}"] for one in ("generation", "type")
@@ -236,7 +236,11 @@ class Work:
         return {**entry, "peers": peers, "remote_namespace": own if remote is None else remote}
 
     def _forget(self, name: str, record: mirror_records.Record) -> None:
-        """Ceph keeps the keys of a pool's peers after the pool is deleted."""
+        """Delete the mirroring settings that we stored for this name.
+
+        For a deleted pool, also delete its peers from the config-key store, because Ceph
+        leaves these keys behind.
+        """
         pool_id = self._records[name].get("id")
         pools = {number for other, number in self._ids.items() if _is_pool({"name": other})}
         if _is_pool({"name": name}) and pool_id not in pools:
@@ -254,7 +258,11 @@ def _is_pool(entry: Entry) -> bool:
 
 
 def _turn(entry: Entry) -> tuple[bool, int]:
-    """A pool is mirrored before its namespaces, and its mirroring ends after theirs."""
+    """Return the sort key that decides the order in which the entries are applied.
+
+    Mirroring is enabled for a pool first, and then for its namespaces. It is disabled in
+    the opposite order.
+    """
     present, depth = entry["state"] == "present", entry["name"].count("/")
     return present, depth if present else -depth
 

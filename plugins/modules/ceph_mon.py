@@ -215,9 +215,10 @@ def apply(
 
 
 def _next_tiebreaker(monmap: Mapping[str, Any], leaving: str, in_quorum: set[str]) -> str:
-    """Return another mon of the same site if `leaving` is a stretch cluster's tiebreaker, or "".
+    """Return the mon that should replace `leaving` as the tiebreaker of a stretch cluster.
 
-    Ceph refuses to remove the tiebreaker.
+    Ceph refuses to remove the tiebreaker, so another mon of the same site must take over.
+    Return "" if `leaving` is not the tiebreaker, or if there is no such mon.
     """
     if not monmap.get("stretch_mode") or monmap.get("tiebreaker_mon") != leaving:
         return ""
@@ -240,7 +241,8 @@ def _change_monmap(
     try:
         client.command(command, **arguments)
     except CephError as error:
-        # The mon may join the election before it answers. The new quorum shows whether it worked.
+        # The mon may join the election before it answers, so the command can time out. The new
+        # quorum shows whether the command worked.
         if error.errno != errno.ETIMEDOUT:
             raise
     missing = _wait_for_quorum(client, before, required_mons, timeout)

@@ -1,4 +1,4 @@
-"""Prepares the pool `.nfs` and its objects for NFS servers, and removes servers from them."""
+"""Prepares the pool `.nfs` and its RADOS objects for NFS servers, and unregisters old servers."""
 
 from __future__ import annotations
 

@@ -136,7 +136,7 @@ _EXPORT: dict[str, dict[str, Any]] = {
 
 
 class Exports:
-    """Changes exports through the mgr. `done` lists the commands."""
+    """Changes NFS exports with mgr commands. The attribute `done` lists these commands."""
 
     def __init__(self, client: CephClient, *, check: bool) -> None:
         self._client, self._check = client, check
@@ -145,7 +145,7 @@ class Exports:
         self.done: list[str] = []
 
     def reconcile(self, export: Mapping[str, Any]) -> Iterator[str]:
-        """Yield a message if the export cannot be changed."""
+        """Create, update or remove one NFS export. Yield an error message if that fails."""
         try:
             (self._ensure if export["state"] == "present" else self._remove)(export)
         except (CephError, made_objects.ForeignError) as error:
@@ -166,10 +166,10 @@ class Exports:
         record.write(export["record"])
 
     def _create(self, export: Mapping[str, Any], listed: Mapping[str, Mapping[str, Any]]) -> None:
-        """Create an export, or replace one that has another directory.
+        """Create an export, or replace an existing export whose directory has changed.
 
-        It gets an id that no listed export has, because a running server refuses another directory
-        for an id that it knows.
+        The export always gets an unused id, because a running NFS server refuses to change
+        the directory of an existing export id.
         """
         if export["path"] != "/" and not self._check:
             place = {"filesystem": export["filesystem"], "path": export["path"]}

@@ -1,4 +1,4 @@
-"""Creates, updates and removes realms, zone groups and zones, for stores at several sites."""
+"""Creates, updates and removes the realms, zone groups and zones of multisite object stores."""
 
 from __future__ import annotations
 
@@ -231,7 +231,10 @@ _OPTIONS = {
 
 
 class _Task:
-    """Works through the module's entries. A failure is noted, and the other entries go on."""
+    """Applies the task's realms, zone groups and zones.
+
+    If one entry fails, its error is saved and the other entries are still applied.
+    """
 
     def __init__(self, given: Entry, records: Records, pools: Collection[str]) -> None:
         self._given, self._records, self._pools = given, records, pools
@@ -312,7 +315,11 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
 
 
 def _without_root(module: AnsibleModule) -> dict[str, Any]:
-    """Nothing exists without `.rgw.root`. `radosgw-admin` would make it with its own settings."""
+    """Return the module's result for a cluster that does not have the pool `.rgw.root`.
+
+    Without this pool, no realm, zone group or zone exists. `radosgw-admin` is not run,
+    because it would create the pool with its own settings.
+    """
     nouns = ("realm", "zonegroup", "zone")
     new = [f"{one['name']}: {noun} create" for noun in nouns for one in module.params[f"{noun}s"]]
     if new and not module.check_mode:

@@ -255,7 +255,7 @@ def difference(
 def _lvm_osds(inspections: Mapping[str, blank.Look]) -> list[lvm_list.LvmOsd]:
     """List the OSDs on logical volumes.
 
-    This is slow, so ceph-volume is asked only if a wanted device has logical volumes.
+    ceph-volume is slow, so it runs only if one of the task's devices has logical volumes.
     """
     marks = {"LVM2_member", "crypto_LUKS"}
     if any(marks & set(look.signatures) or look.type == "lvm" for look in inspections.values()):

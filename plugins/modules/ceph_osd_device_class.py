@@ -1,4 +1,4 @@
-"""Sets the CRUSH device class of OSDs whose current class is not the wanted one."""
+"""Sets the CRUSH device class of OSDs, if the current class differs from the desired class."""
 
 from __future__ import annotations
 

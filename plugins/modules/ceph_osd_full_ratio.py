@@ -63,7 +63,7 @@ if TYPE_CHECKING:
     )
 
 _DEFAULTS = {"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95}
-"""Ceph's defaults, for a cluster that does not exist yet."""
+"""Ceph's default ratios. They are used if the cluster does not exist yet."""
 
 
 def observe(client: CephClient) -> dict[str, float]:
@@ -73,7 +73,7 @@ def observe(client: CephClient) -> dict[str, float]:
 def difference(current: Mapping[str, float], wanted: Mapping[str, float]) -> list[str]:
     """List the ratios to set, in the order in which Ceph accepts them.
 
-    Ratios that rise come first, beginning with the highest. Ratios that fall come after them.
+    The ratios to raise come first, starting with the highest. The ratios to lower follow.
     """
     differing = [
         kind for kind in full_ratios.KINDS if kind in wanted and wanted[kind] != current[kind]

@@ -55,7 +55,7 @@ def observe(client: CephClient) -> str:
 
 
 def difference(current: str, wanted: str) -> bool:
-    """Whether the required release must be raised.
+    """Return whether the required release must be raised.
 
     The names of Ceph's releases are in alphabetical order, so they can be compared as text.
     """

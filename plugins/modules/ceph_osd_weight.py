@@ -94,7 +94,7 @@ _SAME = 1e-4  # Ceph stores weights and affinities in steps of 1/65536
 
 @dataclass(frozen=True)
 class Current:
-    """The current weights of OSDs in the CRUSH map, and the affinity of each OSD."""
+    """The current CRUSH weights and primary affinities of the OSDs."""
 
     weights: Mapping[int, float]
     affinities: Mapping[int, float]

@@ -270,9 +270,9 @@ def _add_crush_rules(
 ) -> Iterator[str]:
     """Add the CRUSH rules that require rewriting the whole CRUSH map, one at a time.
 
-    The parameter `pending_commands` maps each pool to its pending Ceph commands. The commands for
-    these rules are removed from it. If adding a rule fails, yield the error and drop all commands
-    of that pool, so that the pool is not created.
+    `pending_commands` maps each pool to its pending Ceph commands. This function removes
+    the commands for these rules from that mapping. If adding a rule fails, yield the error
+    and drop all commands of that pool, so that the pool is not created.
     """
     for pool, found in pending_commands.items():
         rules = [one for one in found if one.prefix == pool_setup.TEXT_RULE]

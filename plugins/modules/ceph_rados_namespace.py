@@ -114,9 +114,9 @@ class Namespaces:
         self.done: list[str] = []
 
     def keep(self, pool: str, name: str) -> None:
-        """Create the RADOS namespace if it is missing, and record it in the config-key store.
+        """Create the RADOS namespace if it is missing, and note this in the config-key store.
 
-        The record contains the pool id, so recreating the pool invalidates the record.
+        The note contains the pool id, so it does not apply to a later pool with the same name.
         """
         if pool not in self._pools:
             if not self._check:

@@ -207,7 +207,7 @@ _NOTHING: dict[str, Any] = {"fsid": "", "mons": [], "osds": [], "unknown_osds": 
 
 
 def _is_missing_quorum(parameters: Mapping[str, Any], error: CephError) -> bool:
-    """Whether the error should be reported as missing mons instead of failing the task.
+    """Return whether the error should be reported as missing mons instead of failing the task.
 
     This is true if the mons gave no answer and the option `fail` is off.
     """

@@ -1,6 +1,6 @@
-"""Runs the steps in Ceph for OSD removal, OSD replacement, host drain and maintenance.
+"""Runs the Ceph commands for OSD removal, OSD replacement, host drain and maintenance.
 
-The requests for this work are in the mons' config-key store.
+The requests for this work are stored in the mons' config-key store.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Turns on Ceph's stretch mode, with the locations of the mons and the CRUSH rule that it needs."""
+"""Enables Ceph's stretch mode. Also sets the required mon locations and CRUSH rule."""
 
 from __future__ import annotations
 
@@ -75,7 +75,10 @@ if TYPE_CHECKING:
 
 _CONNECTIVITY = 3
 _ELECTION_SECONDS = 60.0
-"""Each change of the monmap starts an election, and the next command waits for its end."""
+"""The time to allow for a mon election.
+
+Each change of the monmap starts an election, and the next command waits until it ends.
+"""
 
 
 def turn_on(client: CephClient, monmap: Mapping[str, Any], given: Mapping[str, Any]) -> None:
@@ -104,10 +107,11 @@ def turn_on(client: CephClient, monmap: Mapping[str, Any], given: Mapping[str, A
 
 
 def _ensure_a_pool(client: CephClient, rule: str) -> None:
-    """Make the mgr's pool if there is no pool yet.
+    """Create the pool `.mgr` if the cluster has no pool yet.
 
-    In stretch mode, a pool that is made without a rule gets the rule of the other pools. Without
-    any pool Ceph refuses that, and the mgr could not make its own.
+    In stretch mode, a new pool without a CRUSH rule gets the rule of the existing pools.
+    If no pool exists, Ceph refuses to create such a pool. The mgr could then not create
+    `.mgr` itself.
     """
     if not client.command("osd pool ls"):
         client.command(

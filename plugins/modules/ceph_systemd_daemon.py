@@ -1,6 +1,7 @@
 """Runs Ceph daemons as systemd units.
 
-Roles describe a daemon without details of systemd, and this module adds these details.
+The Ansible roles describe each daemon independently of systemd. This module adds the systemd
+details.
 """
 
 from __future__ import annotations

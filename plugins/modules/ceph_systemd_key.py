@@ -80,7 +80,8 @@ def files_to_write(user: str, key: str) -> list[ManagedFile]:
         )
     if user == "client.crash":
         files = _keyrings_with_new_key([ETC / f"ceph.{user}.keyring"], user, key)
-        # The record must show that a file is still ours, so that it goes with the service.
+        # Update our record of the keyring files that we created. Otherwise they would not be
+        # removed together with the service.
         ours = [
             one for one in files if keyring_record.content_after_removal("crash", one.path) is None
         ]
@@ -96,7 +97,7 @@ def _daemon_files(user: str, key: str) -> list[ManagedFile]:
         raise HostError(f"{folder}/keyring has no key of {user}, so it cannot get a new one")
     if kind.name != "osd":
         return files
-    # At each start of an OSD, this copy overrules the key in the label of its disk.
+    # Each time the OSD starts, this copy overrides the key in the OSD's disk label.
     copy = folder / f"keyring.{managed_file.read(str(folder / 'fsid')).strip()}"
     return [ManagedFile(str(copy), files[0].content, 0o600, "ceph"), *files]
 

@@ -1,7 +1,7 @@
-"""Takes secrets out of a task's result, and writes them to a named pipe for the caller.
+"""Removes secrets from a task's result, and writes them to a named pipe for the caller.
 
-The result that Ansible gets has no secrets. So no callback, log or file can show them, whatever
-Ansible's settings are. The text in a pipe is not stored in a file either.
+Ansible gets a result without secrets. So no callback, log or file can show the secrets, with any
+Ansible settings. A named pipe does not store its data on disk either.
 """
 
 from __future__ import annotations

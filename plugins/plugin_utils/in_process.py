@@ -38,7 +38,7 @@ def action(name: str) -> type[Normal]:
 
 
 def _is_in_process_enabled() -> bool:
-    """Whether modules should run inside Ansible's worker process.
+    """Return whether modules should run inside Ansible's worker process.
 
     This needs CEPH_ORCHESTRATOR_IN_PROCESS and Ansible 2.19 or later. Earlier versions pass module
     parameters differently.

@@ -1,8 +1,10 @@
 """Limits how long Ansible waits for the facts of one host.
 
-ssh has limits only for a host that is silent. It waits for ever if sshd answers, but the login or
-the module hangs. Ansible's own `timeout` of a task leaves ssh running, and it reports a failed
-task. Such a host is unreachable for us: nothing is known about it.
+The timeouts of ssh work only if the host does not answer at all. If sshd answers but the login or
+the module hangs, ssh waits forever.
+
+Ansible's task keyword `timeout` does not help, because it leaves ssh running and reports a failed
+task. This plugin reports the host as unreachable instead, because nothing is known about the host.
 """
 
 from __future__ import annotations
@@ -18,11 +20,14 @@ from ansible.plugins.action.normal import ActionModule as Normal
 
 SECONDS = 120
 QUERY_SECONDS = 1800
-"""A host gets this much more time if it has to ask package repositories."""
+"""The extra time that a host gets if it must query package repositories."""
 
 
 class _TooLate(BaseException):
-    """It is no `Exception`, because Ansible would then try ssh again."""
+    """Raised when the time limit for a host expires.
+
+    This is not a subclass of `Exception`, because Ansible would catch that and retry ssh.
+    """
 
 
 class Look(Normal):  # type: ignore[misc]  # Ansible has no types
@@ -55,7 +60,11 @@ class Look(Normal):  # type: ignore[misc]  # Ansible has no types
 
 
 def _give_up(_number: int, _frame: object) -> NoReturn:
-    """End the ssh of this task. The ssh that keeps the connection open is not our child."""
+    """Kill this task's ssh process, and raise `_TooLate`.
+
+    Only child processes are killed. The ssh master process, which keeps the connection
+    open, is not a child and keeps running.
+    """
     for path in Path("/proc").glob("[0-9]*/stat"):
         with suppress(OSError, IndexError):
             if int(path.read_bytes().rpartition(b")")[2].split()[1]) == os.getpid():

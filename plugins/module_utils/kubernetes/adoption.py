@@ -1,11 +1,12 @@
 """Adopts Deployments that Rook created, without restarting their pods.
 
-Rook's pods run the same daemons as ours. At adoption, each Deployment is compared with the manifest
-once. After that, manifest changes and manual edits are detected as in our own Deployments.
-Rook's pod template stays until the desired pod changes, so that Rook can take the Deployment back
+Rook's pods run the same daemons as our pods. At adoption, each Deployment is compared once with
+the manifest. After that, we detect manifest changes and manual edits in the usual way.
+
+Rook's pod template stays until the desired pod changes. So Rook can take the Deployment back
 without a restart.
 
-Pure: nothing is read or written here.
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations
@@ -41,7 +42,7 @@ _CONTAINER = ("image", "resources")
 
 
 def is_unmanaged(live: Mapping[str, Any]) -> bool:
-    """Whether the Deployment is not yet managed by us: it lacks our `record` annotation."""
+    """Return whether the Deployment lacks the annotation that marks it as managed by us."""
     notes = live["metadata"].get("annotations") or {}
     return kubernetes_cluster.RECORD not in notes
 

@@ -55,7 +55,7 @@ _GROUPS = {
     kubernetes_cluster.CRON_JOB: "batch",
     "EndpointSlice": "discovery.k8s.io",
 }
-"""The API group of each kind that old Kubernetes versions serve only as v1beta1."""
+"""The API groups of the resource kinds that are still v1beta1 in old Kubernetes versions."""
 
 merged = kubernetes_merging.merged
 
@@ -100,9 +100,9 @@ class Api:
             raise _api_error(f"list {kind}", error) from error
 
     def custom(self, version: str, plural: str, selector: str) -> Objects | None:
-        """List custom resources.
+        """List the custom resources of one kind.
 
-        Return None if the server lacks this kind or does not let us read it.
+        Return None if the API server does not know this kind or denies access.
         """
         path = f"/apis/{version}/namespaces/{self._namespace}/{plural}"
         query = [("labelSelector", selector)]
@@ -224,7 +224,7 @@ class Api:
 
     def _resource(self, kind: str) -> Any:  # noqa: ANN401 - kubernetes.dynamic's
         version = self.newest(kind) if kind in _GROUPS else _VERSIONS.get(kind, "v1")
-        # Without the prefix the client would ask every group of the API.
+        # Without the prefix, the client would query every API group.
         place = {} if "/" in version else {"prefix": "api"}
         return self._client.resources.get(api_version=version, kind=kind, **place)
 

@@ -29,7 +29,7 @@ def object_bucket_name(claim: str) -> str:
 
 
 def release(api: Api, claim: str) -> bool:
-    """Note in the ObjectBucket that Ceph has let go of the claim."""
+    """Set the phase of the claim's ObjectBucket to `Released`. Return whether it changed."""
     found = api.get(OBJECT_BUCKET, object_bucket_name(claim))
     return found is not None and _set_phase(api, found, "Released")
 
@@ -43,7 +43,11 @@ def _set_phase(api: Api, found: Object, phase: str) -> bool:
 
 
 class Delivery:
-    """Works on one entry of the option `claims`. `written` gets the kinds that have changed."""
+    """Writes the Secret, the ConfigMap and the ObjectBucket for one ObjectBucketClaim.
+
+    `entry` is one item of the module option `claims`. The attribute `written` lists the
+    kinds of the objects that were changed.
+    """
 
     def __init__(self, api: Api, entry: Mapping[str, Any]) -> None:
         self._namespace, _, self._name = entry["claim"].partition("/")
@@ -82,7 +86,10 @@ class Delivery:
         )
 
     def _owned(self, kind: str) -> Object | None:
-        """Return the claim's Secret or ConfigMap. One that a user has deleted is let go first."""
+        """Return the claim's Secret or ConfigMap, or None if it does not exist.
+
+        If a user has deleted the object, remove our finalizer and return None.
+        """
         live = self._api.get(kind, self._name)
         if live is None:
             return None
@@ -96,7 +103,11 @@ class Delivery:
         return None
 
     def _write_object_bucket(self, variables: Mapping[str, str]) -> None:
-        """An existing ObjectBucket keeps its reclaim policy, because an admin may change that."""
+        """Create or update the claim's ObjectBucket.
+
+        An existing ObjectBucket keeps its reclaim policy, because an admin may have changed
+        the policy.
+        """
         name = object_bucket_name(self._entry["claim"])
         live = self._api.get(OBJECT_BUCKET, name)
         base = live or self._new_object_bucket(name, variables)

@@ -1,7 +1,8 @@
 """Builds the PodDisruptionBudgets for OSDs, MDS daemons and RGW gateways.
 
-Also builds Rook's drain state ConfigMap, which says which failure domain is being drained. Pure:
-nothing is read or written here.
+Also builds Rook's drain state ConfigMap, which says which failure domain is being drained.
+
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations

@@ -1,9 +1,9 @@
-"""Builds the Job that makes an OSD on the claims of a device set, with Rook's name and labels.
+"""Builds the Job that creates an OSD on the PVCs of a device set.
 
-Kubernetes chooses the node. The pod sees only these volumes. It is privileged only if it encrypts
-them.
+The Job has the same name and labels as in Rook. Kubernetes chooses the node. The pod sees only
+the volumes of these PVCs. The pod is privileged only if it must encrypt the volumes.
 
-Pure: nothing is read or written here.
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations
@@ -46,7 +46,7 @@ if TYPE_CHECKING:
 
 APP = "rook-ceph-osd-prepare"
 RETRY_SECONDS = 300
-"""Kubernetes deletes a Job so long after its end. If it has failed, a new one is then made."""
+"""Kubernetes deletes a finished Job after this time. A failed Job is then created again."""
 
 _NAME_LIMIT = 53
 _KEY = "prepareosd"
@@ -59,7 +59,10 @@ def name(claim: str) -> str:
 def job(
     cluster: Cluster, order: Mapping[str, Any], claim: Mapping[str, Any], fsid: str, program: str
 ) -> Object:
-    """Return the Job for a data claim. The claim owns the Job, and its uid is the OSD's uuid."""
+    """Return the Job that creates an OSD on the given data PVC.
+
+    The PVC owns the Job. The uid of the PVC becomes the uuid of the OSD.
+    """
     data, uid = claim["metadata"]["name"], claim["metadata"]["uid"]
     labels = {
         **kubernetes_cluster.labels_or_annotations(cluster, "labels", _KEY),
@@ -118,7 +121,11 @@ def _pod(cluster: Cluster, order: Mapping[str, Any], program: str, osd: list[str
 def _with_encryption(
     cluster: Cluster, pod: Object, order: Mapping[str, Any], program: str, osd: list[str]
 ) -> Object:
-    """A privileged container may get no volumeDevices, so an init container copies their nodes."""
+    """Return the Job's pod spec, changed so that it creates an encrypted OSD.
+
+    Encryption needs a privileged container, which may not get `volumeDevices`. So an init
+    container copies the device nodes into a shared folder.
+    """
     (plain,), folder = pod["containers"], {"name": "bridge", "mountPath": "/mnt"}
     mapper = kubernetes_osd_on_claims.device_mapper(cluster, order, folder)
     own = kubernetes_osd_encryption.container(cluster, "prepare", order, folder, program)

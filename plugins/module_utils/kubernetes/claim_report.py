@@ -1,4 +1,4 @@
-"""Reports the claims of OSDs and mons: their sizes, their OSDs, and the Jobs that prepare them."""
+"""Reports the PVCs of OSDs and mons, with their sizes, their OSDs and their prepare Jobs."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ _LONGEST = 500
 
 
 def are_used(cluster: Cluster, deployments: Sequence[Object]) -> bool:
-    """Whether the cluster may have claims. Other clusters need no request for them."""
+    """Return whether the cluster may have PVCs. If not, the caller can skip listing PVCs."""
     confirmed = cluster.deleting and cluster.section("cleanupPolicy").get("confirmation")
     return bool(
         confirmed
@@ -89,7 +89,7 @@ def report(api: Api, snapshot: kubernetes_daemons.Known) -> list[dict[str, Any]]
 
 
 def _owner(claim: Object) -> dict[str, Any]:
-    """Return the device set or the mon to which a claim belongs. Return {} for other claims."""
+    """Return the device set or the mon that a PVC belongs to, or {} for any other PVC."""
     labels = claim["metadata"].get("labels") or {}
     index = str(labels.get(kubernetes_volume_claims.INDEX))
     if labels.get(kubernetes_volume_claims.SET) and index.isdecimal():
@@ -206,7 +206,10 @@ def _obstacles(status: Object, state: Object) -> Iterator[str]:
 
 
 def free_classes(api: Api, hostname_label: str) -> dict[str, list[str]]:
-    """Map each node to the storage classes of its free local volumes that a mon can use."""
+    """Map each node to the storage classes of its free local PersistentVolumes.
+
+    Only volumes that a mon can use are counted.
+    """
     found: dict[str, list[str]] = {}
     for one in api.list("PersistentVolume"):
         spec = one["spec"]

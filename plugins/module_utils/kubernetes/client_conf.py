@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 
 _VARIABLE = "CEPH_CONF"
 _TOOLS = "CEPH_ORCHESTRATOR_TOOLS_DIR"
-"""The folder in which Rook's tools look for the configuration, if they are used."""
+"""The folder in which Rook's tools look for the Ceph configuration."""
 
 
 def write(fsid: str, mon_host: str, user: str, key: str, namespace: str = "") -> str:

@@ -29,7 +29,10 @@ An example is `PodDisruptionBudget/NAME`, which all MDS of a CephFilesystem shar
 """
 
 ADOPTED_AS = f"{GROUP}/adopted-as"
-"""This annotation of a Deployment from Rook has a hash of the pod that we would have built."""
+"""An annotation on a Deployment that was adopted from Rook.
+
+Its value is a hash of the pod that we would have built at the time of the adoption.
+"""
 
 LEFT_ALONE = "ceph.rook.io/do-not-reconcile"
 
@@ -43,7 +46,7 @@ OBJECTS = {
     "CephNFS": "ceph_nfs",
     "CephObjectStore": "rook_object_store",
 }
-"""The custom resource kinds that own daemons, each with the label for the resource's name."""
+"""Maps each custom resource kind that owns daemons to the label that holds the owner's name."""
 
 OF_OBJECTS = ("mds", "rgw", "rbd-mirror", "fs-mirror", "nfs")
 """The daemon types that belong to a resource such as a CephFilesystem, not to the CephCluster."""
@@ -115,7 +118,7 @@ class Cluster:
 
     @property
     def resource(self) -> str:
-        """Return the plural that the API server uses for the owner's kind."""
+        """Return the plural API name of the owner's kind, such as `cephclusters`."""
         return self.kind.lower() + ("es" if self.kind.endswith("S") else "s")
 
     @property
@@ -226,7 +229,7 @@ def record(live: Mapping[str, Any] | None) -> str:
 
 
 def has_do_not_reconcile(live: Mapping[str, Any] | None) -> bool:
-    """Whether the Kubernetes object has Rook's `do-not-reconcile` label or annotation."""
+    """Return whether the Kubernetes object has Rook's `do-not-reconcile` label or annotation."""
     metadata = (live or {}).get("metadata") or {}
     marks = {**(metadata.get("labels") or {}), **(metadata.get("annotations") or {})}
     return LEFT_ALONE in marks

@@ -1,6 +1,6 @@
 """Builds the Deployment of Ceph's COSI driver, as in Rook.
 
-Pure: nothing is read or written here.
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
-"""Builds what Ceph's CSI drivers need, as in Rook: the users' Secrets and the mons' addresses.
+"""Builds the Secrets and the mon address list that the Ceph CSI drivers need, as in Rook.
 
-Pure: nothing is read or written here.
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations
@@ -53,7 +53,7 @@ def user_secret_data(entity: str, key: str) -> dict[str, str]:
 
 
 def secret_has_user(secret_data: Mapping[str, str], entity: str, key: str) -> bool:
-    """Whether the existing Secret data already contains this Ceph user and key.
+    """Return whether the existing Secret data already contains this Ceph user and key.
 
     Also true if Rook has rotated the user, for example from `csi-rbd-node` to `csi-rbd-node.1`.
     """

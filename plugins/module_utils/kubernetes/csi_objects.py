@@ -145,7 +145,7 @@ def _deep_merge(existing: Any, wanted: Any) -> Any:  # noqa: ANN401 - JSON
 def _connection(
     cluster: Cluster, mons: Sequence[str], mirrors: Sequence[Mapping[str, Any]]
 ) -> Object:
-    """Return the CephConnection. As in Rook, only the first CephRBDMirror counts."""
+    """Return the desired CephConnection. As in Rook, only the first CephRBDMirror is used."""
     affinity = kubernetes_csi.read_affinity(cluster)
     mirror = (mirrors[0].get("spec") or {}) if mirrors else {}
     spec = {

@@ -1,6 +1,6 @@
 """Reports the Ceph daemons of each node, based on their Deployments and pods.
 
-Pure: nothing is read or written here.
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations
@@ -55,7 +55,10 @@ if TYPE_CHECKING:
 kind_of, id_of = kubernetes_maintenance.kind_of, kubernetes_maintenance.id_of
 MISSING = "inactive"
 STALE = "stale"
-"""A suffix for a daemon's reported `record` hash. It means that the daemon only needs a new pod."""
+"""A suffix for the configuration hash (`record`) in a daemon's report.
+
+The suffix means that the daemon only needs a new pod.
+"""
 
 _DIGEST = re.compile(r"sha256:[0-9a-f]{64}")
 
@@ -103,16 +106,16 @@ class Known:
 
     @property
     def formed(self) -> bool:
-        """Whether the cluster ever had a quorum.
+        """Return whether the cluster ever had a quorum.
 
-        One proof is a Deployment of any daemon other than a mon. Such Deployments are created
-        only after the first quorum.
+        For example, a Deployment of any daemon other than a mon proves this. Such
+        Deployments are created only after the first quorum.
         """
         later = any(kind_of(one) not in ("", "mon") for one in self.deployments)
         return self.mons.formed or later or bool(self.members)
 
     def has_alone(self, kind: str, name: str) -> bool:
-        """Whether any Deployment of this daemon is marked `do-not-reconcile`."""
+        """Return whether any Deployment of this daemon is marked `do-not-reconcile`."""
         return (kind, name) in kubernetes_maintenance.find_in_deployments(self.deployments)
 
     @property
@@ -124,8 +127,8 @@ class Known:
 def list_on_node(snapshot: Known, node: str, *, first: bool) -> list[Object]:
     """Return the facts about each daemon on a node.
 
-    Pass `first=True` for exactly one node. Its list also gets the daemons that have no node,
-    so that every daemon is reported once.
+    With `first=True`, also include the daemons that have no node. Pass this for exactly
+    one node, so that every daemon is reported once.
     """
     found = [
         _daemon_report(snapshot, kind, one)
@@ -178,7 +181,8 @@ def _node(snapshot: Known, deployment: Mapping[str, Any], kind: str) -> str:
         mon = snapshot.mons.mons.get(id_of(deployment))
         return mon.node if mon else ""
     if kind in kubernetes_cluster.OF_OBJECTS:
-        # If its node is gone, report the daemon with the first node, so it does not seem missing.
+        # If the pod's node is gone, report the daemon under the first node. Otherwise the daemon
+        # would seem to be missing.
         found = _pod_node_name(running[0]) if running else ""
         return found if found in snapshot.nodes else ""
     notes = deployment["metadata"].get("annotations") or {}
@@ -186,7 +190,7 @@ def _node(snapshot: Known, deployment: Mapping[str, Any], kind: str) -> str:
 
 
 def claim_of(deployment: Mapping[str, Any]) -> str:
-    """Return the name of the claim with the data of a mon or an OSD, or "" if it has none."""
+    """Return the name of the data PVC of a mon or an OSD, or "" if the daemon has no PVC."""
     if kind_of(deployment) == "mon":
         return next(iter(kubernetes_volume_claims.mounted_by(_pod_spec(deployment))), "")
     labels = deployment["metadata"].get("labels") or {}
@@ -194,7 +198,7 @@ def claim_of(deployment: Mapping[str, Any]) -> str:
 
 
 def _is_terminating(pod: Mapping[str, Any]) -> bool:
-    """Whether the pod is terminating.
+    """Return whether the pod is terminating.
 
     On an unreachable node, a pod stays in this state even after its replacement has started.
     """
@@ -231,13 +235,13 @@ def _mons_without_deployment(snapshot: Known, node: str) -> Iterator[Object]:
 
 
 def _was_ever_in_quorum(snapshot: Known, mon: str) -> bool:
-    """Whether a mon was ever in quorum, or may have been.
+    """Return whether a mon was ever in quorum, or may have been.
 
-    There are two proofs: the mon is in Ceph's monmap, or its id is at most maxMonId. If an
-    existing cluster gives us neither a monmap nor a maxMonId, return True for every mon.
+    This is true if the mon is in Ceph's monmap, or if its id is at most maxMonId. If an
+    existing cluster has neither a readable monmap nor a maxMonId, it is true for every mon.
 
-    An entry in the endpoints ConfigMap is no proof, because mons are listed there before they
-    are created.
+    An entry in the endpoints ConfigMap proves nothing, because mons are listed there
+    before they are created.
     """
     if _is_member(snapshot, mon) or letters.place(mon) <= snapshot.mons.highest:
         return True
@@ -341,9 +345,9 @@ def _mon_report(report: Object, snapshot: Known) -> Object:
 
 
 def _may_have_joined(snapshot: Known, mon: str) -> bool:
-    """Whether the mon may ever have been in quorum.
+    """Return whether the mon may have been in quorum at some time.
 
-    If Ceph does not answer, this is true for every mon of a cluster that had a quorum.
+    If the cluster once had a quorum but Ceph does not answer now, return True for every mon.
     """
     return snapshot.formed and (not snapshot.members or _was_ever_in_quorum(snapshot, mon))
 
@@ -456,7 +460,7 @@ def environment_of(deployment: Mapping[str, Any]) -> dict[str, str]:
 
 
 def _has_conf_map_changed(snapshot: Known, deployment: Mapping[str, Any]) -> bool:
-    """Whether a node-specific ceph.conf ConfigMap was added or removed since the OSD started."""
+    """Return whether the node's ceph.conf ConfigMap was added or removed since the OSD started."""
     pod = _pod_spec(deployment)
     node, mounted = kubernetes_cluster.pinned_node(pod), kubernetes_pod.mounted_conf_map_name(pod)
     return bool(mounted and node) and mounted != kubernetes_pod.conf_map_name(

@@ -1,6 +1,6 @@
 """Builds a daemon's Kubernetes objects from the description that an Ansible role provides.
 
-Pure: nothing is read or written here.
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations
@@ -153,7 +153,7 @@ def shared_objects(
 
 
 def budgets(cluster: kubernetes_cluster.Cluster, kinds: set[str], version: str) -> list[Object]:
-    """Return the disruption budgets of mons and mgrs, if the manifest wants them."""
+    """Return the PodDisruptionBudgets of mons and mgrs, if the manifest enables them."""
     if not cluster.section("disruptionManagement").get("managePodBudgets"):
         return []
     found: list[Object] = []
@@ -171,7 +171,7 @@ def unwanted_services(cluster: kubernetes_cluster.Cluster, kinds: set[str]) -> l
 
 
 def is_rolled_out(deployment: Mapping[str, Any]) -> bool:
-    """Whether a Deployment's newest pod runs and no older one is left."""
+    """Return whether the Deployment's newest pod runs and all older pods are gone."""
     status, generation = deployment.get("status") or {}, deployment["metadata"].get("generation", 0)
     return (
         int(status.get("observedGeneration") or 0) >= int(generation or 0)
@@ -182,7 +182,7 @@ def is_rolled_out(deployment: Mapping[str, Any]) -> bool:
 
 
 def has_finished_init(pods: Sequence[Mapping[str, Any]]) -> bool:
-    """Whether any of the pods has ended its init phase, with success or a permanent error."""
+    """Return whether any pod has ended its init phase, with success or with a permanent error."""
     conditions = (one for pod in pods for one in (pod.get("status") or {}).get("conditions") or [])
     through = any(one["type"] == "Initialized" and one["status"] == "True" for one in conditions)
     return through or bool(permanent_init_errors(pods))

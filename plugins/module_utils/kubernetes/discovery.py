@@ -1,8 +1,9 @@
 """Lists a node's disks in a ConfigMap, like Rook's discovery daemon, and keeps the list current.
 
-No device is opened here, because the kernel and udev show when a device is new. This module can run
-as a program, which checks the disks every few seconds. To save memory, this program does not load
-the client for the API server. A separate short process loads the client and writes the ConfigMap.
+The data comes from the kernel and udev, so no device is opened.
+
+This file can run as a program that checks the disks every few seconds. To save memory, the
+program does not load the Kubernetes client. A short-lived subprocess writes the ConfigMap.
 """
 
 from __future__ import annotations
@@ -32,7 +33,7 @@ NODE, NAMESPACE = "NODE_NAME", "POD_NAMESPACE"
 
 LOOK_SECONDS = 5.0
 SETTLE_SECONDS = 2.0
-"""A new disk causes several events. Wait this long, so that the last one is included."""
+"""The time to wait before a disk scan, because a new disk causes several events in a row."""
 
 WHOLE_SECONDS = 3600.0
 """All disks are read at least this often, in case an event was missed.
@@ -68,7 +69,7 @@ def _names() -> list[str]:
 
 
 def devices() -> list[Object]:
-    """List the block devices in the form of Rook's discovery daemon."""
+    """List the block devices in the format that Rook's discovery daemon uses."""
     return sorted(_walk_devices(sysfs.tree(), ""), key=lambda one: str(one["name"]))
 
 

@@ -1,6 +1,8 @@
-"""Compares live objects with the wanted ones. Defaults that the API server adds do not count.
+"""Compares existing Kubernetes objects with the desired objects.
 
-Pure: nothing is read or written here.
+Default values that the API server adds are ignored.
+
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations

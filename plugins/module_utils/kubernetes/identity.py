@@ -1,6 +1,8 @@
-"""Builds and reads Rook's Secrets with a cluster's fsid and keys, and the mon endpoints ConfigMap.
+"""Builds and reads the Secrets with a cluster's fsid and keys, and the mon endpoints ConfigMap.
 
-Pure: nothing is read or written here.
+These objects have the same format as in Rook.
+
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations
@@ -89,7 +91,7 @@ class MonMap:
 
     @property
     def formed(self) -> bool:
-        """Whether the cluster ever had a quorum."""
+        """Return whether the cluster ever had a quorum."""
         return self.highest > letters.NO_PLACE
 
     def without(self, names: Sequence[str]) -> MonMap:
@@ -224,9 +226,9 @@ def mon_host_secret(cluster: Cluster, mon_map: MonMap) -> Object:
 
 
 def has_same_mons(existing: Mapping[str, str], wanted: Mapping[str, str]) -> bool:
-    """Whether two Secrets have the same mons and addresses.
+    """Return whether two Secrets list the same mons and addresses.
 
-    Their order does not count, because Rook writes the lists in any order.
+    The order is ignored, because Rook writes these lists in any order.
     """
     return all(
         sorted(str(existing.get(key, "")).replace("],[", "]\n[").split("\n"))
@@ -340,11 +342,10 @@ def read_identity(mon_secret: Mapping[str, Any] | None) -> Identity:
 
 
 def with_credentials(current: Identity, credentials_secret: Mapping[str, Any] | None) -> Identity:
-    """Return the cluster's fsid and keys, with a missing user key filled in from a Secret.
+    """Return the cluster's fsid and keys, and fill in the Ceph user if its key is missing.
 
-    In that case, the user name comes from the Secret too. The Secret is
-    `rook-ceph-operator-creds`. Older versions of Rook's import script create it for an
-    external cluster.
+    The user's name and key then come from the Secret `rook-ceph-operator-creds`. Older
+    versions of Rook's import script create this Secret for an external cluster.
     """
     given = secret_values(credentials_secret)
     user, key = given.get("userID", ""), given.get("userKey", "")

@@ -1,6 +1,6 @@
 """Builds the CronJob that rotates the key of an encrypted OSD, with Rook's name and labels.
 
-Pure: nothing is read or written here.
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations
@@ -36,13 +36,16 @@ APP = "rook-ceph-osd-key-rotation"
 _KEY = "keyrotation"
 _ATTEMPTS = 3
 _LONGEST_SECONDS = 3600
-"""A Job ends after this time, for example if its OSD is down. Otherwise it would block the next."""
+"""The time limit of a key rotation Job.
+
+Without a limit, a Job whose OSD is down would block the next Job.
+"""
 
 
 def cron_job(
     cluster: Cluster, order: Mapping[str, Any], claim: Mapping[str, Any], version: str, program: str
 ) -> Object:
-    """Return the CronJob for the OSD on a data claim. The claim owns it."""
+    """Return the key rotation CronJob for the OSD on a data PVC. The PVC owns the CronJob."""
     labels = {
         **kubernetes_cluster.labels_or_annotations(cluster, "labels", _KEY),
         "app": APP,
@@ -71,7 +74,10 @@ def cron_job(
 
 
 def _pod(cluster: Cluster, order: Mapping[str, Any], program: str) -> Object:
-    """The pod runs beside the OSD's pod, and finds the device nodes in the OSD's folder."""
+    """Return the pod spec of the key rotation Job.
+
+    The pod runs on the same node as the OSD. It uses the device nodes in the OSD's folder.
+    """
     data = order["volumes"]["data"]
     folder = {"name": "bridge", "mountPath": "/var/lib/ceph/osd"}
     on_node = f"{cluster.namespace_dir}/{data}/ceph-{order['id']}"
@@ -94,7 +100,10 @@ def _pod(cluster: Cluster, order: Mapping[str, Any], program: str) -> Object:
 
 
 def report(live: Mapping[str, Any], jobs: Sequence[Mapping[str, Any]]) -> Object:
-    """Report a CronJob. `failed_job` names the last of its Jobs that has ended, if that failed."""
+    """Report the state of a key rotation CronJob.
+
+    If the most recent finished Job has failed, the field `failed_job` has that Job's name.
+    """
     claim = live["metadata"]["labels"][kubernetes_volume_claims.OF_OSD]
     ends = [
         (job["metadata"]["creationTimestamp"], one["type"], job["metadata"]["name"])

@@ -1,6 +1,6 @@
 """Builds the Deployment of an MDS, as in Rook. Kubernetes chooses its node.
 
-Pure: nothing is read or written here.
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations

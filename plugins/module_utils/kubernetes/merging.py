@@ -1,6 +1,6 @@
-"""Merges a wanted Kubernetes object into the live one, and preserves third-party additions.
+"""Merges a desired Kubernetes object into the existing object, and keeps what others added.
 
-Pure: nothing is read or written here.
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """Builds the Deployment of a mgr, as in Rook, and the Services that route to the active mgr.
 
-Pure: nothing is read or written here.
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations
@@ -95,7 +95,7 @@ _DATA = "ceph-daemon-data"
 
 
 def _prometheus_annotations(cluster: Cluster) -> dict[str, str]:
-    """Return the annotations for Prometheus, unless the manifest has its own annotations."""
+    """Return the Prometheus scrape annotations, or {} if the manifest sets mgr annotations."""
     if kubernetes_cluster.labels_or_annotations(cluster, "annotations", "mgr"):
         return {}
     return {"prometheus.io/scrape": "true", "prometheus.io/port": str(METRICS)}

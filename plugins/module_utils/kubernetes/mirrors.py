@@ -1,6 +1,6 @@
 """Builds the Deployments of rbd-mirror and cephfs-mirror, as in Rook.
 
-Pure: nothing is read or written here.
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations
@@ -28,9 +28,10 @@ TYPES = ("rbd-mirror", "fs-mirror")
 
 
 def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object:
-    """Return the Deployment. Its replicas share one key.
+    """Return the Deployment of an rbd-mirror or cephfs-mirror daemon.
 
-    Pass the result of `Cluster.seen_by(daemon)` as `cluster`.
+    All replicas share one cephx key. Pass the result of `Cluster.seen_by(daemon)` as
+    `cluster`.
     """
     kind, daemon_id = str(daemon["type"]), str(daemon["id"])
     keyring = daemon_types.by_name(kind).secret(daemon_id)

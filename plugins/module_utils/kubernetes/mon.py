@@ -32,7 +32,10 @@ MSGR2, MSGR1 = 3300, 6789
 _DATA = "ceph-daemon-data"
 _FIVE = 5
 REFUSED = 77
-"""The exit code of an init container for a permanent error. Its message says how to fix it."""
+"""The exit code of an init container after a permanent error.
+
+The container's message says how to fix the error.
+"""
 
 # A new store is created in a staging folder and then moved, because Ceph would use an incomplete
 # store. An existing store must belong to this cluster: its mon key or the fsid in its monmap must
@@ -106,7 +109,10 @@ def _port(name: str, number: int) -> Object:
 def deployment(
     cluster: Cluster, daemon: Mapping[str, Any], fsid: str, address: str, node: str
 ) -> Object:
-    """Return the Deployment of a mon. Its store is in a folder of the node, or on its `claim`."""
+    """Return the Deployment of a mon.
+
+    The mon's store is in a folder on the node, or on the PVC that `daemon["claim"]` names.
+    """
     mon, claim = str(daemon["id"]), daemon.get("claim") or {}
     data = f"/var/lib/ceph/mon/ceph-{mon}"
     inside = {"subPath": "data"} if claim else {}  # the root of a volume may have lost+found
@@ -208,7 +214,7 @@ def _address_arguments(cluster: Cluster, daemon: Mapping[str, Any], address: str
 
 
 def _is_msgr2_only(cluster: Cluster, daemon: Mapping[str, Any]) -> bool:
-    """Whether the mon uses only msgr2.
+    """Return whether the mon uses only msgr2.
 
     False if the monmap still has a v1 address for the mon, even if the manifest requires msgr2.
     """

@@ -1,4 +1,4 @@
-"""Decides whether a mon keeps its store on a claim, and creates the claim of a new mon."""
+"""Decides whether a mon keeps its store on a PVC, and builds the PVC for a new mon."""
 
 from __future__ import annotations
 
@@ -29,10 +29,11 @@ if TYPE_CHECKING:
 def with_store(
     api: Api, cluster: Cluster, daemon: Mapping[str, Any], node: str
 ) -> tuple[Object, Object | None]:
-    """Return the mon's description, and the claim that must be created for it, if any.
+    """Return the mon's description, and the PVC to create for the mon (or None).
 
-    A mon on a claim gets the field `claim`. A mon never changes its store: only one that was never
-    in quorum gets a new claim. Rook's mons on claims are bound to no node, and that stays so.
+    If the mon uses a PVC, its description gets the field `claim`. A mon never moves to
+    another store, so only a mon that was never in quorum gets a new PVC. Rook does not pin
+    its mons on PVCs to a node, and these mons stay unpinned.
     """
     mon = str(daemon["id"])
     name = kubernetes_cluster.deployment_name("mon", mon)

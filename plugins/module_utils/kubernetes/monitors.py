@@ -1,6 +1,6 @@
 """Builds the ServiceMonitors that let Prometheus scrape a cluster's metrics, as in Rook.
 
-Pure: nothing is read or written here.
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ NAME = "monitors"
 KIND, VERSION, PLURAL = "ServiceMonitor", "monitoring.coreos.com/v1", "servicemonitors"
 MGR, EXPORTER = kubernetes_cluster.app("mgr"), kubernetes_services.APPS["exporter"]
 PORTS = {MGR: "http-metrics", EXPORTER: kubernetes_services.PORT_NAME}
-"""For each Service, the name of the port that has its metrics."""
+"""Maps each Service to the name of its metrics port."""
 
 _INTERVAL = "10s"
 _MANAGED_BY = "rook.io/managedBy"
@@ -52,7 +52,8 @@ def _monitor(cluster: Cluster, name: str, port: str, record: str) -> Object:
         "port": port,
         "path": "/metrics",
         "interval": str(cluster.section("monitoring").get("interval") or _INTERVAL),
-        # Ceph's alerts and dashboards need its own labels, and the label of the cluster.
+        # Ceph's alerts and dashboards need the original labels of the metrics, and a label that
+        # names the cluster.
         "honorLabels": True,
         "relabelings": [
             {"targetLabel": label, "replacement": value} for label, value in told.items()

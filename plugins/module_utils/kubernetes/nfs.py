@@ -1,6 +1,6 @@
 """Builds the Deployment, Service and ConfigMap of an NFS server, with Rook's names.
 
-Pure: nothing is read or written here.
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations
@@ -44,18 +44,21 @@ _CEPH_CONF = r"""set -eu
 printf '[global]\nfsid = %s\nmon_host = %s\n\n[%s]\nkeyring = %s\n' \
   "$1" "$ROOK_CEPH_MON_HOST" "$2" "$3" >/etc/ceph/ceph.conf
 """
-"""Ganesha takes no arguments for Ceph, so it gets its own ceph.conf."""
+"""A separate ceph.conf for Ganesha, which does not accept Ceph options as arguments."""
 
 
 def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object:
-    """Return the Deployment. Pass the result of `Cluster.seen_by(daemon)` as `cluster`."""
+    """Return the Deployment of an NFS server.
+
+    Pass the result of `Cluster.seen_by(daemon)` as `cluster`.
+    """
     server_id, server = str(daemon["id"]), daemon["object"]["server"]
     network = kubernetes_pod.network(cluster, server.get("host_network"))
     pod = {
         **kubernetes_scheduling.with_fast_eviction(kubernetes_scheduling.placement(cluster, "nfs")),
         **network,
         **kubernetes_scheduling.priority(cluster, "nfs"),
-        # All servers have the same name, so that they can share one principal of Kerberos.
+        # All servers have the same host name, so that they can share one Kerberos principal.
         "hostname": f"{cluster.namespace}-{cluster.name}"[:_LONGEST_HOSTNAME].rstrip("-"),
         "serviceAccountName": "rook-ceph-default",
         "initContainers": [_ceph_conf_container(cluster, server_id, fsid)],
@@ -101,7 +104,7 @@ def _ceph_conf_container(cluster: Cluster, server_id: str, fsid: str) -> Object:
 
 
 def _container(cluster: Cluster, server: Mapping[str, Any], name: str, *mounts: Object) -> Object:
-    """Return a container with Ganesha's image. By default that is the image of Ceph."""
+    """Return a container that uses the NFS server's image. The default is the Ceph image."""
     usual = kubernetes_pod.container(cluster, name, mounts)
     policy = "IfNotPresent" if server.get("image") else usual["imagePullPolicy"]
     return {
@@ -119,7 +122,7 @@ def _ganesha(cluster: Cluster, server: Mapping[str, Any]) -> Object:
         **_container(cluster, server, name, _CEPH, _KEYRING, _CONFIG, _DBUS, _RUN),
         "command": ["ganesha.nfsd"],
         "args": ["-F", "-L", "STDERR", "-p", pid, "-N", str(server["log_level"])],
-        # On the host's network, the scheduler then avoids nodes where the port is taken.
+        # With host networking, this makes the scheduler avoid nodes where the port is in use.
         "ports": [{"name": "nfs", "containerPort": port}],
         "startupProbe": {"tcpSocket": {"port": port}, "periodSeconds": 2, "failureThreshold": 300},
         **_liveness_probe(cluster, port),
@@ -140,9 +143,10 @@ def _liveness_probe(cluster: Cluster, port: int) -> Object:
 
 
 def _dbus(cluster: Cluster, server: Mapping[str, Any]) -> Object:
-    """Return the container for Ganesha's admin commands.
+    """Return the D-Bus container, which passes admin commands to Ganesha.
 
-    It starts as root and changes to its own user, whose id differs between images.
+    The container starts as root and then switches to the D-Bus user, because the uid of
+    this user differs between images.
     """
     return {
         **_container(cluster, server, "dbus-daemon", _DBUS),

@@ -1,6 +1,6 @@
-"""Adds Kerberos and SSSD to the pod of an NFS server. The paths of their files are Rook's.
+"""Adds Kerberos and SSSD to the pod of an NFS server, with the same file paths as in Rook.
 
-Pure: nothing is read or written here.
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations
@@ -28,12 +28,12 @@ _STAGING = "/staging"
 _WRITE_FILES = f"""set -eu
 while [ $# -gt 0 ]; do printf '%b' "$2" >"{_STAGING}/$1"; shift 2; done
 """
-"""Its arguments are pairs of a file's name and content."""
+"""A shell script that writes files. Its arguments are pairs of file name and file content."""
 
 
 @dataclass
 class _Additions:
-    """What is added to the pod. `mounts` are for Ganesha's container."""
+    """The volumes, mounts and containers to add to the pod. `mounts` is for Ganesha's container."""
 
     volumes: list[Object] = field(default_factory=list)
     init: list[Object] = field(default_factory=list)
@@ -41,14 +41,17 @@ class _Additions:
     mounts: list[Object] = field(default_factory=list)
 
     def mount(self, name: str, source: Mapping[str, Any], path: str, file: str = "") -> Object:
-        """Add a volume. Return the mount of the whole volume, or of one file in it."""
+        """Add a volume to the pod. Return a mount for the whole volume or for one of its files."""
         if all(one["name"] != name for one in self.volumes):
             self.volumes.append({"name": name, **source})
         return {"name": name, "mountPath": path, **({"subPath": file} if file else {})}
 
 
 def added(cluster: Cluster, pod: Object, security: Mapping[str, Any]) -> Object:
-    """Return the pod with what `spec.security` asks for. Its first container must be Ganesha."""
+    """Return the pod spec with Kerberos and SSSD added, as `spec.security` requests.
+
+    Ganesha must be the first container of the pod.
+    """
     more = _Additions()
     if security.get("kerberos") is not None:
         _add_kerberos(more, cluster, security["kerberos"])
@@ -80,10 +83,11 @@ def _add_kerberos(more: _Additions, cluster: Cluster, kerberos: Mapping[str, Any
 
 
 def _add_files(more: _Additions, cluster: Cluster, name: str, files: Mapping[str, str]) -> None:
-    """Let an init container write files, and mount them into /etc."""
+    """Add an init container that writes the given files, and mount the files in /etc."""
     volume, writer = f"generated-{name}", f"generate-{name}"
     staging = more.mount(volume, {"emptyDir": {}}, _STAGING)
-    # A changed text restarts the pod only if it has a single line (see renewal.py).
+    # Escape the line breaks. A changed argument restarts the pod only if the argument is a single
+    # line (see renewal.py).
     words = (word.replace("\n", r"\n") for pair in files.items() for word in pair)
     more.init.append(
         {
@@ -96,7 +100,10 @@ def _add_files(more: _Additions, cluster: Cluster, name: str, files: Mapping[str
 
 
 def _add_sssd(more: _Additions, cluster: Cluster, sidecar: Mapping[str, Any]) -> None:
-    """Add the sidecar. It shares the files of Kerberos, its sockets and its cache with Ganesha."""
+    """Add the SSSD sidecar container to the pod.
+
+    The sidecar and Ganesha share the Kerberos files, the SSSD sockets and the SSSD cache.
+    """
     more.mounts += [
         more.mount("sssd-sockets", {"emptyDir": {}}, _PIPES),
         more.mount("sssd-mmap-cache", {"emptyDir": {}}, "/var/lib/sss/mc"),

@@ -1,6 +1,6 @@
 """Builds the ConfigMap, Service and Deployment of one NVMe-oF gateway, as in Rook.
 
-Pure: nothing is read or written here.
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations
@@ -32,7 +32,10 @@ if TYPE_CHECKING:
 
 KIND, COMPONENT = "CephNVMeOFGateway", "cephnvmeofgateways.ceph.rook.io"
 KEY_MARK = "cephx-key-identifier"
-"""This annotation of a pod changes with the admin's key, because the pod copies the key once."""
+"""A pod annotation that changes with the admin key, so that the pod restarts.
+
+The restart is needed because the pod copies the key only when it starts.
+"""
 
 _TYPE = "nvmeof"
 _CONF = {"name": "ceph-conf-emptydir", "mountPath": "/etc/ceph"}
@@ -50,9 +53,10 @@ printf '%s\\n' "${text//@@POD_IP@@/"$ROOK_POD_IP"}" >nvmeof.conf
 ceph --connect-timeout 15 nvme-gw create "$GATEWAY_NAME" "$POOL_NAME" "$ANA_GROUP" ||
   echo "Ceph did not register this gateway" >&2
 """
-"""This script writes the gateway's files, and registers it with the mons.
+"""A script that writes the gateway's files and registers the gateway with the mons.
 
-As in Rook, the gateway also starts if Ceph refuses. Older releases do not know `nvme-gw`.
+As in Rook, the gateway starts even if the registration fails. Older Ceph releases do not have
+the command `nvme-gw`.
 """
 
 
@@ -65,7 +69,10 @@ def key_mark(admin_keyring: Mapping[str, Any] | None) -> str:
 
 
 def objects(cluster: Cluster, workload: Mapping[str, Any], fsid: str, mark: str) -> list[Object]:
-    """Return the gateway's objects. The Deployment is last, because it has the record."""
+    """Return the Kubernetes objects of an NVMe-oF gateway, in the order of writing.
+
+    The Deployment comes last, because its `record` annotation marks the work as done.
+    """
     owner, settings = cluster.seen_by({**workload, "type": _TYPE}), workload["settings"]
     labels = kubernetes_cluster.labels(owner, _TYPE, f"{owner.name}-{settings['id']}")
     config = {
@@ -116,7 +123,8 @@ def _deployment(
         "spec": {
             "replicas": 1,
             "revisionHistoryLimit": owner.revisions,
-            # Two pods would use the same name in Ceph, and on a node's network the same ports.
+            # Two pods at the same time would use the same name in Ceph. With host networking, they
+            # would also use the same ports.
             "strategy": {"type": "Recreate"},
             "selector": {"matchLabels": labels},
             "template": {"metadata": {"labels": every, "annotations": inside}, "spec": pod},
@@ -192,7 +200,10 @@ def _environment(owner: Cluster, own: Mapping[str, str]) -> list[Object]:
 
 
 def _liveness_probe(settings: Mapping[str, Any]) -> Object:
-    """A probe only if the manifest asks for it: the port is closed until a listener exists."""
+    """Return the gateway's liveness probe, or {} if the manifest does not ask for a probe.
+
+    There is no default probe, because the I/O port is closed until a listener is created.
+    """
     given = settings["liveness_probe"]
     if given is None:
         return {}

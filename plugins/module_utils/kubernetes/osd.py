@@ -1,6 +1,6 @@
 """Builds an OSD's Deployment, as in Rook, and the ConfigMap that tells Rook about a node's OSDs.
 
-Pure: nothing is read or written here.
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations
@@ -42,13 +42,19 @@ exit $ended
 """
 
 ENVIRONMENT = {"configMapRef": {"name": "rook-ceph-osd-env-override", "optional": True}}
-"""Rook's ConfigMap with variables for all OSDs. A container reads it when it starts."""
+"""Rook's ConfigMap with environment variables for all OSDs. Containers read it at startup."""
 
 ACTIVATION = "activate"
-"""The init container that finds the OSD's disk. It finally reports a digest of the OSD's key."""
+"""The name of the init container that finds the OSD's disk.
+
+Its termination message is a digest of the OSD's key.
+"""
 
 GROWTH = "expand-bluefs"
-"""The init container that gives an OSD new room of its devices. It finally reports a problem."""
+"""The name of the init container that expands an OSD after its devices have grown.
+
+If the expansion fails, the container's termination message has the error.
+"""
 
 GROWTH_TOOL = "ceph-bluestore-tool"
 
@@ -196,7 +202,11 @@ def admin_mount() -> Object:
 def _growth_container(
     cluster: Cluster, volume_mounts: Sequence[Object], data_dir: str, programs: Mapping[str, str]
 ) -> Object:
-    """Our program calls Ceph's tool only if the tool cannot destroy data in the new room."""
+    """Return the init container that expands the OSD after its devices have grown.
+
+    The container runs our script. The script calls ceph-bluestore-tool only if the tool
+    cannot destroy data in the added space.
+    """
     text = next((one for path, one in programs.items() if path.endswith("/ceph-osd-grow")), "")
     return {
         **_privileged_container(cluster, GROWTH, volume_mounts),

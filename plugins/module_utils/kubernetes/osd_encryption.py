@@ -1,9 +1,9 @@
-"""Builds the containers that encrypt, open and rekey the volumes of an OSD on claims.
+"""Builds the containers that encrypt and open the PVCs of an OSD, and that rotate the key.
 
-Only these containers get a token for the API. They fetch the key themselves, so the operator and
-Ansible never see it.
+Only these containers get a token for the Kubernetes API. They fetch the encryption key
+themselves, so the operator and Ansible never see the key.
 
-Pure: nothing is read or written here.
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations
@@ -28,13 +28,13 @@ if TYPE_CHECKING:
     Object = dict[str, Any]
 
 PROGRAM = "encryption"
-"""The name of the program among the files that the role `daemon` passes."""
+"""The name of the encryption script in the files that the role `daemon` provides."""
 
 KEY_STORE = f"{kubernetes_cluster.GROUP}/key-store"
-"""This annotation of a Job or a Deployment says where the key of its OSD is."""
+"""This annotation of a Job or Deployment says where the OSD's encryption key is stored."""
 
 SUFFIX = "-tmp"
-"""The node of an encrypted volume has this suffix. That of its plain content has none."""
+"""The suffix of an encrypted volume's device node. The decrypted device has no suffix."""
 
 FOR_PROGRAM = {
     "requests": {"cpu": "50m", "memory": "64Mi"},
@@ -61,7 +61,10 @@ def secret_name(claim: str) -> str:
 
 
 def empty_secret(cluster: Cluster, claim: str) -> Object:
-    """Return the Secret that a Job fills. It has no owner, because the claim has none."""
+    """Return an empty Secret, in which the prepare Job will store the encryption key.
+
+    Like the OSD's PVC, the Secret has no owner.
+    """
     metadata = {"name": secret_name(claim), "namespace": cluster.namespace}
     return {
         "apiVersion": "v1",
@@ -79,9 +82,10 @@ def annotation(osd: Mapping[str, Any]) -> dict[str, str]:
 def container(
     cluster: Cluster, action: str, osd: Mapping[str, Any], folder: Object, program: str
 ) -> Object:
-    """Return a container that runs one action of the program.
+    """Return a container that runs one action of the encryption script.
 
-    `osd` has `volumes` and `key_store`. `folder` mounts the folder with the device nodes.
+    `osd` has the fields `volumes` and `key_store`. `folder` is the volume mount of the
+    folder with the device nodes.
     """
     account = {"name": _ACCOUNT, "mountPath": "/var/run/secrets/kubernetes.io/serviceaccount"}
     return {
@@ -89,7 +93,7 @@ def container(
         "command": ["python3", "-c", program, action],
         "args": [
             f"--folder={folder['mountPath']}",
-            # Kubernetes would replace $(NAME) with the value of a variable.
+            # Escape `$`, because Kubernetes would replace $(NAME) with the value of a variable.
             f"--key-store={annotation(osd)[KEY_STORE]}".replace("$", "$$"),
             *(f"--{role}={claim}" for role, claim in sorted(osd["volumes"].items())),
         ],
@@ -99,10 +103,10 @@ def container(
 
 
 def holder(cluster: Cluster, claims: Mapping[str, str], folder: Object) -> Object:
-    """Return the container that keeps the volumes open while the OSD's container restarts.
+    """Return the container that keeps the encrypted volumes open while the OSD restarts.
 
-    The kernel closes them when the pod ends, in whatever way. No key stays on the node then, and
-    the volumes can be detached.
+    The kernel closes the volumes when the pod ends, for any reason. After that, no key
+    remains on the node, and the volumes can be detached.
     """
     names = (f"{claim}-{_MAPPINGS[role]}" for role, claim in sorted(claims.items()))
     return {
@@ -110,7 +114,8 @@ def holder(cluster: Cluster, claims: Mapping[str, str], folder: Object) -> Objec
         "command": ["sh", "-c", _HOLD, "encryption-hold"],
         "args": [folder["mountPath"], *names],
         "securityContext": _PRIVILEGED,
-        # A quota refuses containers without these. Equal values keep the pod's class of service.
+        # A ResourceQuota rejects containers without requests and limits. Equal values keep the
+        # pod's QoS class.
         "resources": {"requests": _LITTLE, "limits": _LITTLE},
     }
 

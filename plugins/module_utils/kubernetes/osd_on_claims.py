@@ -1,6 +1,8 @@
-"""Builds the Deployment of an OSD on claims from that of an OSD on a node's disk, as in Rook.
+"""Builds the Deployment of an OSD on PVCs, as in Rook.
 
-Pure: nothing is read or written here.
+The code starts with the Deployment of an OSD on a local disk, and adapts it.
+
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations
@@ -34,7 +36,10 @@ if TYPE_CHECKING:
     Object = dict[str, Any]
 
 SETTINGS = f"{kubernetes_cluster.GROUP}/device-set"
-"""This annotation has the settings of the device set. They stay if it leaves the manifest."""
+"""This annotation stores the settings of the OSD's device set.
+
+So the settings are still known after the device set is removed from the manifest.
+"""
 
 _FILES = {"data": "block", "metadata": "block.db", "wal": "block.wal"}
 _COPY = """set -eu
@@ -47,7 +52,7 @@ _PLACEMENT = ("affinity", "tolerations", "topologySpreadConstraints")
 def deployment(
     cluster: Cluster, daemon: Mapping[str, Any], fsid: str, programs: Mapping[str, str]
 ) -> Object:
-    """Return the Deployment of an OSD whose description has the field `claim`."""
+    """Return the Deployment of an OSD on PVCs. `daemon["claim"]` describes the PVCs."""
     claim = daemon["claim"]
     data = claim["volumes"]["data"]
     told = {
@@ -123,7 +128,8 @@ def _with_encryption(
 def device_mapper(cluster: Cluster, osd: Mapping[str, Any], bridge: Object) -> Object:
     """Return the init container that copies the device nodes into the OSD's folder.
 
-    It must not be privileged: some container runtimes give such a container no volumeDevices.
+    The container must not be privileged, because some container runtimes ignore
+    `volumeDevices` for privileged containers.
     """
     built = kubernetes_pod.container(cluster, "blkdevmapper", [])
     claims, folder = osd["volumes"], bridge["mountPath"]

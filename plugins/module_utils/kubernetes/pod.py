@@ -1,6 +1,6 @@
 """Builds the parts that the pods of all Ceph daemons share, as in Rook.
 
-Pure: nothing is read or written here.
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations
@@ -58,7 +58,7 @@ _ASK = (
 """
 
 _PERIODS = {"1h": "hourly", "24h": "daily", "1d": "daily", "": "daily"}
-"""Periods that Rook accepts, and logrotate's names for them."""
+"""Maps the log rotation periods that Rook accepts to their names in logrotate."""
 
 _KEPT_LOGS = 7
 _ROTATION = """set -eu
@@ -72,9 +72,9 @@ while :; do
   sleep 900 & wait $!
 done
 """
-"""This script rotates a daemon's log. Then it tells the daemon over its socket to open a new file.
+"""A script that rotates a daemon's log, and then tells the daemon to open a new log file.
 
-A signal would not reach a process in another container.
+The script uses the admin socket, because a signal cannot reach a process in another container.
 """
 
 
@@ -186,9 +186,9 @@ def _has_log_collector(cluster: Cluster) -> bool:
 def log_collector(
     cluster: Cluster, kind: str, daemon_id: str, volume_mounts: Sequence[Object]
 ) -> list[Object]:
-    """Return the container that rotates a daemon's log.
+    """Return a list with the container that rotates a daemon's log.
 
-    The list is empty if the manifest does not want this container.
+    Return [] if the manifest does not enable logCollector.
     """
     if not _has_log_collector(cluster):
         return []
@@ -319,12 +319,11 @@ def network(cluster: Cluster, host_network: Any = None) -> Object:  # noqa: ANN4
 def settings_hash(cluster: Cluster, kind: str, held: str = "") -> str:
     """Return a hash of all manifest settings that affect the pods of this daemon type.
 
-    A Deployment with a different hash is outdated. `held` is the hash that the existing
-    Deployment has.
+    A Deployment with a different hash is outdated.
 
-    Earlier operator releases did not normalize quantities such as `1024Mi` before hashing. If
-    `held` is such a hash of the same settings, return `held`. The Deployment then still
-    counts as current.
+    `held` is the hash of the existing Deployment. Earlier operator releases computed the
+    hash without normalizing quantities such as `1024Mi`. If `held` is the old-style hash
+    of the same settings, return `held`, so that the Deployment stays up to date.
     """
     shape = _pod_settings(cluster, kind)
     return held if held == _hash(shape) else _hash(kubernetes_quantities.normalize_resources(shape))

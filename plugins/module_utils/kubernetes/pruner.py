@@ -1,6 +1,6 @@
 """Builds the CronJob that removes old crash reports, as in Rook.
 
-Pure: nothing is read or written here.
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations
@@ -45,7 +45,7 @@ _USER = kubernetes_services.USERS[kubernetes_services.CRASH]
 _SECTION = kubernetes_services.SECTIONS[kubernetes_services.CRASH]
 _MIDNIGHT = "0 0 * * *"
 _LATE_SECONDS = 60
-"""A job that cannot start within this time is skipped. The next job removes the same reports."""
+"""A Job that cannot start within this time is skipped. The next Job does its work."""
 
 
 def cron_job(cluster: Cluster, version: str, record: str = "") -> Object:

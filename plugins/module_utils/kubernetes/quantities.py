@@ -1,6 +1,6 @@
 """Compares Kubernetes quantities: `4Gi`, `4096Mi` and `4294967296` are the same.
 
-Pure: nothing is read or written here.
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ _AMOUNTS = ("limits", "requests")
 
 
 def quantity(value: Any) -> Decimal | None:  # noqa: ANN401 - JSON
-    """Return the number for a quantity such as 0.5 or 500m. None for any other text."""
+    """Convert a Kubernetes quantity, such as 0.5 or 500m, to a number. Return None if invalid."""
     found = _FORM.fullmatch(str(value))
     unit = _FACTORS.get(found[3] or "") if found else None
     if found is None or unit is None:

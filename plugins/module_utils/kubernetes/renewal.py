@@ -4,7 +4,7 @@ A newer operator release may build a different pod template from the same manife
 causes no restart. The daemon gets the new template when its pod must be replaced for another
 reason.
 
-Pure: nothing is read or written here.
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations
@@ -43,12 +43,12 @@ if TYPE_CHECKING:
 
 _TEMPLATE = ".spec.template"
 _TOLD = ("encrypted", "device-class", "device-type", "rook.io/operator-namespace")
-"""These labels of a pod are only for people and for Rook. No selector uses them."""
+"""Pod labels that only give information to people and to Rook. No selector uses them."""
 
 _BOUND = "--public-bind-addr="
-"""With this argument, a mon gets the address of its own pod.
+"""The prefix of the argument that makes a mon bind to its pod's address.
 
-Arguments that begin with it are not compared, because some releases add a port and others don't.
+This argument is ignored when pods are compared, because only some releases add a port to it.
 """
 
 
@@ -67,7 +67,7 @@ def with_compatible_hash(
 
 
 def needs_new_pod(live: Mapping[str, Any], wanted: Object) -> bool:
-    """Whether the daemon needs a new pod.
+    """Return whether the daemon needs a new pod.
 
     This is true if the manifest or the daemon's description changed, or if somebody edited the pod.
     """
@@ -89,7 +89,7 @@ def with_previous_template(live: Mapping[str, Any], wanted: Object) -> Object:
 
 
 def pod_hash(wanted: Mapping[str, Any]) -> str:
-    """Return a hash of the parts of a Deployment whose change requires a new pod."""
+    """Return a hash of the Deployment's fields that require a new pod when they change."""
     parts = _restart_relevant_parts(wanted["spec"]["template"])
     hashed = [_settings_hash(wanted), kubernetes_quantities.normalize_resources(parts)]
     return hashlib.sha256(json.dumps(hashed, sort_keys=True).encode()).hexdigest()[:16]
@@ -125,7 +125,7 @@ def _restart_relevant_parts(template: Mapping[str, Any]) -> Object:
 def _container(container: Mapping[str, Any]) -> Object:
     listed = container.get("env") or []
     arguments = container.get("args") or []
-    # An earlier release called Ceph's tool directly, with the same arguments.
+    # An earlier operator release called ceph-bluestore-tool directly, with the same arguments.
     grows = container["name"] == kubernetes_osd.GROWTH
     return {
         **_mask_scripts(container),
@@ -150,9 +150,9 @@ def _without_admin_keyring(
 
 
 def _is_rook_only_variable(variable: Mapping[str, Any]) -> bool:
-    """Whether this environment variable is only for Rook: a ROOK_* name with a literal value.
+    """Return whether this is a ROOK_* environment variable with a literal value.
 
-    The daemon itself gets the same information from its arguments.
+    Only Rook reads such a variable. The daemon gets the same information from its arguments.
     """
     return str(variable["name"]).startswith("ROOK_") and not variable.get("valueFrom")
 

@@ -1,6 +1,8 @@
-"""Rook's annotations on the Deployment of an OSD that is replaced.
+"""Defines and reads Rook's annotations that track the replacement of an OSD.
 
-Pure: nothing is read or written here.
+The annotations are on the OSD's Deployment.
+
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations
@@ -20,7 +22,7 @@ STAGES: Mapping[str, tuple[tuple[str, ...], Mapping[str, int]]] = {
     "stopped": ((IN_PROGRESS,), {"replicas": 0}),
     "ready-for-swap": ((IN_PROGRESS, READY_FOR_SWAP), {"replicas": 0}),
 }
-"""The annotations and the fields of the spec that each stage sets."""
+"""The Deployment's annotations and spec fields for each stage of an OSD replacement."""
 
 
 def report(deployment: Mapping[str, Any]) -> dict[str, str]:

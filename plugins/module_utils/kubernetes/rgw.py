@@ -3,7 +3,7 @@
 All gateways of a store are replicas of one Deployment. Kubernetes chooses their nodes, and a
 Service routes to those that are ready.
 
-Pure: nothing is read or written here.
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations
@@ -104,7 +104,7 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
         cluster,
         "rgw",
         str(daemon["id"]),
-        # On the host's network, two gateways on one node would want the same port.
+        # With host networking, two gateways on one node would need the same port.
         pod=kubernetes_scheduling.with_anti_affinity(cluster, pod, "rgw", required=bool(network)),
         record=str(daemon.get("record") or ""),
     )
@@ -162,7 +162,7 @@ def _host_ports(cluster: Cluster, gateway: Mapping[str, Any], ports: Mapping[str
 
 
 def _ports(cluster: Cluster, gateway: Mapping[str, Any]) -> dict[str, int]:
-    """Return the ports on which a gateway listens in its pod, by their names `http` and `https`."""
+    """Map `http` and `https` to the ports on which the gateway listens in its pod."""
     plain, secure = int(gateway.get("port") or 0), int(gateway.get("secure_port") or 0)
     on_host = kubernetes_pod.network(cluster, gateway.get("host_network"))
     found = {"http": (plain if on_host else INSIDE) if plain else 0}

@@ -1,6 +1,6 @@
 """Decides where pods may run and which priority they have, according to the manifest.
 
-Pure: nothing is read or written here.
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations
@@ -57,9 +57,10 @@ def placement(cluster: Cluster, daemon_type: str) -> Object:
 
 
 def mon_placement(cluster: Cluster, arguments: str) -> Object:
-    """Return the placement of a mon. `arguments` may end with its location, such as `zone=a`.
+    """Return the placement of a mon.
 
-    The tiebreaker of a stretch cluster has its own placement, if the manifest has one for it.
+    `arguments` may end with the mon's CRUSH location, such as `zone=a`. The tiebreaker mon
+    of a stretch cluster uses the placement `arbiter`, if the manifest defines it.
     """
     zones = cluster.section("mon", "stretchCluster").get("zones") or ()
     arbiters = (str(one["name"]).replace(".", "-") for one in zones if one.get(_ARBITER))

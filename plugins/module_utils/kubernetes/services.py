@@ -1,6 +1,6 @@
 """Builds the crash collector and the metrics exporter of a node, as in Rook.
 
-Pure: nothing is read or written here.
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations
@@ -44,7 +44,7 @@ NAMES = (CRASH, EXPORTER)
 APPS = {CRASH: "rook-ceph-crashcollector", EXPORTER: "rook-ceph-exporter"}
 USERS = {CRASH: "client.crash", EXPORTER: "client.ceph-exporter"}
 SECTIONS = {CRASH: "crashcollector", EXPORTER: "exporter"}
-"""The name of each service in sections of the manifest, such as `resources` and `labels`."""
+"""Maps each service to its key in manifest sections such as `resources` and `labels`."""
 
 PORT, PORT_NAME = 9926, "ceph-exporter-http-metrics"
 _PRIORITY, _PERIOD = 5, 5

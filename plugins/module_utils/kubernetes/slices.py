@@ -1,6 +1,6 @@
 """Builds the EndpointSlices of a headless Service, through which clients find all mons.
 
-Pure: nothing is read or written here.
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations
@@ -78,7 +78,7 @@ def _slice(cluster: Cluster, ip_version: int, addresses: list[str], api_version:
 def drift_messages(
     cluster: Cluster, mon_map: MonMap, live: Mapping[str, Mapping[str, Any]]
 ) -> list[str]:
-    """List the EndpointSlices that are missing or differ from the wanted ones.
+    """Return a message for each EndpointSlice that is missing or outdated.
 
     A different apiVersion is ignored.
     """

@@ -3,7 +3,7 @@
 The user's custom resource, such as a CephClient, owns the Secret. So Kubernetes deletes both
 together.
 
-Pure: nothing is read or written here.
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations
@@ -67,8 +67,8 @@ def differs(live: Mapping[str, Any], wanted: Mapping[str, Any]) -> bool:
 def owner_uid(live: Mapping[str, Any]) -> str:
     """Return the uid of the CephClient or other Ceph resource that owns the Secret.
 
-    Return "" if no Ceph resource owns it, or if the owner is a CephCluster. The
-    exception is the CephCluster's token for peers.
+    Return "" if no Ceph resource owns the Secret. A CephCluster counts as an owner only
+    for the Secret with its mirroring peer token.
     """
     listed = live["metadata"].get("ownerReferences") or ()
     ours = (one for one in listed if one.get("apiVersion") == _VERSION and one.get("controller"))

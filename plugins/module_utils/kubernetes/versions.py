@@ -1,9 +1,9 @@
 """Builds the version labels that Rook's guides and users' scripts use to track an upgrade.
 
-Only Deployments have these labels. On pods, they would restart all daemons at each operator
-upgrade.
+Only Deployments get these labels. If pods had them, each operator upgrade would restart all
+daemons.
 
-Pure: nothing is read or written here.
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
 
 OPERATOR = "0.1.0"
-"""The version of this collection and thus of the operator."""
+"""The version of this Ansible collection, which is also the operator's version."""
 
 DETECTED = "rook-ceph-detect-version"
 """The ConfigMap with the output of `ceph --version` from an image."""
@@ -24,7 +24,7 @@ _CEPH = re.compile(r"ceph version (\d+\.\d+\.\d+)(?:-(\d+))?")
 
 
 def knows_only_aes(image: str, detected: Mapping[str, Any] | None) -> bool:
-    """Whether the Ceph version in the image supports only cephx keys of the type `aes`.
+    """Return whether the Ceph version in the image supports only cephx keys of the type `aes`.
 
     The Ceph tools in the operator's pod generate a newer type by default. Return False if the
     image's version is unknown.

@@ -174,15 +174,15 @@ class Objects:
 
     @cached_property
     def secrets(self) -> list[Object]:
-        """The Secrets of type `kubernetes.io/rook`. Those with the keys of disks are not read."""
+        """The Secrets of type `kubernetes.io/rook`, except those with disk encryption keys."""
         return self.api.list("Secret", "!pvc_name", fields=f"type={kubernetes_cluster.SECRET_TYPE}")
 
     @cached_property
     def keyrings(self) -> frozenset[str]:
-        """The names of Secrets that have a user's key.
+        """The names of the Secrets that contain the key of a Ceph user.
 
-        A Secret that was restored by hand may lack Rook's type. The Secrets that daemons need are
-        therefore also read by their names.
+        A manually restored Secret may lack the type `kubernetes.io/rook`. So the Secrets
+        that daemons need are also looked up by name.
         """
         found = {one["metadata"]["name"]: one for one in self.secrets}
         asked = {
@@ -403,11 +403,11 @@ def service_facts(snapshot: kubernetes_daemons.Known, node: str, *, first: bool)
 
 
 def _with_orphans(report: Object, snapshot: kubernetes_daemons.Known, node: str) -> Object:
-    """Return a service's facts, with a drift message for each orphaned Deployment.
+    """Return a service's facts, with a drift message for each Deployment on a deleted node.
 
-    The service is the crash collector or the metrics exporter. A Deployment is orphaned if
-    its node was deleted. The messages are added for only one node: the first ready node that
-    runs the service. The next update of the service on that node deletes the orphans.
+    The service is the crash collector or the metrics exporter. Only the first ready node
+    that runs the service gets the messages. The next update of the service on that node
+    deletes these Deployments.
     """
     if not snapshot.deleted_nodes:
         return report

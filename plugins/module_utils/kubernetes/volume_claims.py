@@ -1,8 +1,8 @@
-"""Builds the PersistentVolumeClaims of OSDs and mons, with Rook's names and labels.
+"""Builds the PersistentVolumeClaims (PVCs) of OSDs and mons, with Rook's names and labels.
 
-Unlike in Rook, a claim has no owner. So Kubernetes does not delete its data with the CephCluster.
+Unlike in Rook, the PVCs have no owner. So deleting the CephCluster does not delete their data.
 
-Pure: nothing is read or written here.
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations
@@ -28,13 +28,13 @@ SET = "ceph.rook.io/DeviceSet"
 INDEX = "ceph.rook.io/setIndex"
 ID = "ceph.rook.io/DeviceSetPVCId"
 OF_OSD = "ceph.rook.io/pvc"
-"""This label of a Deployment or a Job names the data claim of its OSD."""
+"""This label of a Deployment or Job has the name of the OSD's data PVC."""
 
 FSID = f"{kubernetes_cluster.GROUP}/fsid"
-"""A claim gets this annotation when it is certain that it holds data of this cluster."""
+"""A PVC gets this annotation when we know for sure that the PVC holds data of this cluster."""
 
 OSD = f"{kubernetes_cluster.GROUP}/osd"
-"""This annotation of a data claim describes its OSD, so a lost Deployment can be made again."""
+"""This annotation of a data PVC describes the OSD, so that a lost Deployment can be recreated."""
 
 DATA, METADATA, WAL = "data", "metadata", "wal"
 _MON_SIZE = "10Gi"
@@ -45,14 +45,14 @@ def claim_id(device_set: str, template: str, index: object) -> str:
 
 
 def role_of(claim: Mapping[str, Any]) -> str:
-    """Return what the claim of a device set is for: data, metadata or wal."""
+    """Return the role of a device set's PVC: "data", "metadata" or "wal"."""
     labels = claim["metadata"].get("labels") or {}
     ids = {claim_id(labels.get(SET, ""), one, labels.get(INDEX)): one for one in (METADATA, WAL)}
     return ids.get(labels.get(ID, ""), DATA)
 
 
 def for_osd(cluster: Cluster, device_set: str, index: int, template: Mapping[str, Any]) -> Object:
-    """Return a new claim of a device set. Kubernetes adds random letters to its name."""
+    """Return a new PVC for a device set. Kubernetes adds a random suffix to the PVC's name."""
     given = template.get("metadata") or {}
     name = claim_id(device_set, given.get("name") or DATA, index)
     labels = {**(given.get("labels") or {}), SET: device_set, INDEX: str(index), ID: name}
@@ -90,7 +90,10 @@ def with_size(live: Mapping[str, Any], size: str) -> Object:
 
 
 def with_note(live: Mapping[str, Any], fsid: str, osd: Mapping[str, Any] | None) -> Object:
-    """Return the claim with annotations that say what it holds, and without Rook's owner."""
+    """Return the PVC with annotations for the cluster's fsid and, if given, for the OSD.
+
+    Also remove the ownerReference to the CephCluster, which Rook sets.
+    """
     metadata = live["metadata"]
     notes = {FSID: fsid, **({OSD: json.dumps(osd, sort_keys=True)} if osd else {})}
     changed = {"annotations": {**(metadata.get("annotations") or {}), **notes}}
@@ -110,7 +113,7 @@ def as_owner(claim: Mapping[str, Any]) -> Object:
 
 
 def mounted_by(pod: Mapping[str, Any]) -> list[str]:
-    """Return the names of the claims in the spec of a pod."""
+    """Return the names of the PVCs that a pod spec uses."""
     sources = (one.get("persistentVolumeClaim") for one in pod.get("volumes") or ())
     return [str(one["claimName"]) for one in sources if one]
 
@@ -120,12 +123,15 @@ def volume(claim: str, name: str = "") -> Object:
 
 
 def devices(claims: Mapping[str, str]) -> list[Object]:
-    """Return the volumeDevices of a container. Each device is at `/NAME-OF-THE-CLAIM`."""
+    """Return a container's `volumeDevices` for the given PVCs. Each path is `/PVC-NAME`."""
     return [{"name": name, "devicePath": f"/{name}"} for _role, name in sorted(claims.items())]
 
 
 def mon_zones(cluster: Cluster) -> tuple[str, Object]:
-    """Return the label that names a node's zone, and the template of each zone that has one."""
+    """Return the node label for mon zones, and the PVC templates by zone.
+
+    Zones without their own template are left out.
+    """
     section = cluster.section("mon", "stretchCluster") or cluster.section("mon")
     zones = (
         one for one in section.get("zones") or () if one.get("volumeClaimTemplate") is not None

@@ -1,6 +1,7 @@
 """Reports the Deployments of COSI drivers and NVMe-oF gateways.
 
-These programs are not daemons of Ceph: they have their own images, and no user or version in Ceph.
+These programs are not Ceph daemons. They use their own images, and Ceph has no user and no
+version for them.
 """
 
 from __future__ import annotations
@@ -32,9 +33,10 @@ if TYPE_CHECKING:
 
 
 def owner_of(live: Object) -> tuple[str, str] | None:
-    """Return kind and name of the resource for which we or Rook made this object.
+    """Return the kind and name of the custom resource that this object belongs to, or None.
 
-    The labels tell, because Rook gives the Deployment of a COSI driver no owner.
+    The object may come from us or from Rook. The answer is read from the labels, because
+    Rook sets no ownerReference on the Deployment of a COSI driver.
     """
     labels = live["metadata"].get("labels") or {}
     component = labels.get("app.kubernetes.io/component")
@@ -46,7 +48,10 @@ def owner_of(live: Object) -> tuple[str, str] | None:
 
 
 def report(api: Api, deployments: Sequence[Object], pods: Sequence[Object]) -> list[dict[str, Any]]:
-    """Report each workload among the Deployments. Without one, no request is sent."""
+    """Report each Deployment that runs a COSI driver or an NVMe-oF gateway.
+
+    If there is no such Deployment, no API request is sent.
+    """
     return [
         {
             "name": one["metadata"]["name"],
@@ -84,7 +89,7 @@ def _supporting_objects(name: str, pod: Object) -> Iterator[tuple[str, str]]:
 
 
 def _problem(deployment: Object, pods: Sequence[Object]) -> str:
-    """Say why the newest pod of a Deployment is not ready. Return "" if it is ready."""
+    """Return why the newest pod of a Deployment is not ready, or "" if the pod is ready."""
     status = deployment.get("status") or {}
     current = status.get("observedGeneration") == deployment["metadata"].get("generation")
     counts = {status.get(name) for name in ("replicas", "updatedReplicas", "readyReplicas")}

@@ -23,7 +23,7 @@ TIMEOUT_SECONDS = "10"
 
 
 def active(cluster: rados.Rados) -> str:
-    """Give the id of the active mgr, "" if there is none."""
+    """Return the id of the active mgr, or "" if no mgr is active."""
     code, answer, message = cluster.mon_command('{"prefix": "mgr stat", "format": "json"}', b"")
     if code:
         raise OSError(message)
@@ -31,7 +31,7 @@ def active(cluster: rados.Rados) -> str:
 
 
 def label(role: str) -> None:
-    """Write the role as a label of this pod."""
+    """Set the mgr's role (active or standby) as a label on this pod."""
     host, port = os.environ["KUBERNETES_SERVICE_HOST"], os.environ["KUBERNETES_SERVICE_PORT"]
     host = f"[{host}]" if ":" in host else host
     pod = f"namespaces/{os.environ['POD_NAMESPACE']}/pods/{os.environ['POD_NAME']}"
@@ -67,7 +67,8 @@ def main() -> None:
     for option in ("--id", "--fsid", "--keyring"):
         parser.add_argument(option, required=True)
     options = parser.parse_args()
-    # Without a handler the signal does not end a container's first process, and the pod would wait.
+    # A container's first process ignores SIGTERM unless it has a handler. That would delay the
+    # pod's shutdown.
     signal.signal(signal.SIGTERM, lambda *_: sys.exit())
     cluster, known = None, ""
     while True:

@@ -37,7 +37,10 @@ MONS = "ROOK_CEPH_MON_HOST"
 
 
 def label(path: str) -> tuple[str, str] | None:
-    """Give the uuid and the fsid in a device's label, None if it has no label."""
+    """Return the OSD uuid and the cluster fsid from a device's BlueStore label.
+
+    Return None if the device has no label.
+    """
     try:
         with Path(path).open("rb", buffering=0) as device:
             head = device.read(HEAD)
@@ -53,7 +56,7 @@ def label(path: str) -> tuple[str, str] | None:
 def devices() -> Iterator[str]:
     """List the block devices that are not part of another device.
 
-    A disk below a multipath device or a logical volume is left out, for example.
+    For example, a disk that belongs to a multipath device or a logical volume is left out.
     """
     for entry in sorted(SYS.iterdir()):
         holders = entry / "holders"
@@ -62,7 +65,7 @@ def devices() -> Iterator[str]:
 
 
 def find(uuid: str, fsid: str, hint: str) -> str:
-    """Give the device that holds this OSD. End with an error unless there is exactly one."""
+    """Return the device that holds this OSD. Exit with an error unless exactly one is found."""
     if hint and label(hint) == (uuid, fsid):
         return hint
     found = [path for path in devices() if label(path) == (uuid, fsid)]
@@ -76,16 +79,19 @@ def find(uuid: str, fsid: str, hint: str) -> str:
 
 
 def on_disk(uuid: str, fsid: str, hint: str) -> bool:
-    """Say whether the path `hint` is a disk with this OSD. Then other devices need no check."""
+    """Return whether the path `hint` is a plain disk that holds this OSD.
+
+    If so, the caller does not need to search other devices.
+    """
     name = Path(os.path.realpath(hint)).name
     return label(hint) == (uuid, fsid) and not (SYS / name / "dm").exists()
 
 
 def on_volumes(uuid: str, fsid: str) -> bool:
-    """Say whether this OSD is on logical volumes, as with encryption or a separate DB.
+    """Return whether this OSD is on logical volumes, as with encryption or a separate DB.
 
-    The volumes' tags name the OSD. ceph-volume reads them slowly, so it is asked only if the host
-    has logical volumes.
+    The LVM tags identify the OSD. ceph-volume is slow to read the tags, so it runs only if
+    the host has logical volumes.
     """
     if not any(mark.read_text().startswith("LVM-") for mark in SYS.glob("*/dm/uuid")):
         return False
@@ -111,14 +117,16 @@ def answer(said: str) -> dict[str, Any]:
 
 
 def activate(osd_id: str, uuid: str, folder: Path) -> None:
-    """Let ceph-volume open and link all volumes of the OSD.
+    """Run ceph-volume to open all volumes of the OSD and link them into the OSD's folder.
 
-    For an encrypted OSD, some releases mount a tmpfs on the folder, even if told not to. The daemon
-    may not see this mount, because each command of a unit may have its own mounts. The daemon would
-    then find the folder empty. The files are therefore copied into the real folder.
+    For an encrypted OSD, some Ceph releases mount a tmpfs on the folder despite
+    `--no-tmpfs`. Each command of a systemd unit may have its own mounts, so the daemon
+    could see an empty folder. To avoid this, copy the files from the tmpfs into the real
+    folder.
     """
     folder.mkdir(mode=0o750, parents=True, exist_ok=True)
-    # ceph-volume writes it only if it is missing. It may belong to an older OSD with this number.
+    # ceph-volume writes this keyring only if it is missing. An existing file may belong to an older
+    # OSD with the same id.
     (folder / "lockbox.keyring").unlink(missing_ok=True)
     below = os.open(folder, os.O_RDONLY | os.O_DIRECTORY)
     options = ["--bluestore", "--no-systemd", "--no-tmpfs"]
@@ -130,9 +138,10 @@ def activate(osd_id: str, uuid: str, folder: Path) -> None:
 
 
 def keep(folder: Path, target: int) -> None:
-    """Copy the files of an OSD's folder into the open folder `target`, and keep the files' owners.
+    """Copy the files of an OSD's folder into another folder, and preserve their owners.
 
-    The copies are private, because the folder has keys in it.
+    `target` is the file descriptor of the other folder. Only the owner can read the
+    copies, because some files contain keys.
     """
     os.umask(0o077)
     for path in folder.iterdir():
@@ -172,10 +181,11 @@ def prime(device: str, folder: Path) -> None:
 
 
 def rekey(folder: Path, osd_id: str, uuid: str) -> None:
-    """Put the OSD's present key into the folder. The label always keeps the OSD's first key.
+    """Write the OSD's current cephx key into the OSD's folder.
 
-    On a host the role wrote the new key into this folder. A pod may ask Ceph for the key, as in
-    Rook.
+    The disk label always has the OSD's first key, even after a rotation. On a host, the
+    Ansible role has saved the new key in this folder. A pod can ask Ceph for the key, as
+    in Rook.
     """
     written = folder / f"keyring.{uuid}"
     if ADMIN.is_file() and (told := ask(osd_id)):
@@ -195,10 +205,10 @@ def ask(osd_id: str) -> bytes:
 
 
 def tell(folder: Path) -> None:
-    """Write the digest of the key with which the OSD starts into the pod's status.
+    """Write a digest of the OSD's cephx key into the container's termination message.
 
-    Nobody else can look into the folder. If the digest cannot be written, the OSD starts all the
-    same.
+    This is needed because the OSD's folder cannot be read from outside the pod. If the
+    write fails, the OSD still starts.
     """
     if MONS not in os.environ or not LAST_WORD.exists():
         return
@@ -208,9 +218,10 @@ def tell(folder: Path) -> None:
 
 
 def grow(osd_id: str) -> None:
-    """Let the OSD take new room of its devices. If that fails, the OSD starts all the same.
+    """Run the script that expands the OSD if its devices have grown.
 
-    A pod does not have this program: it has an init container for that.
+    If the script fails, the OSD still starts. A pod does not have the script, and uses an
+    init container instead.
     """
     if GROW.exists():
         with contextlib.suppress(OSError):
@@ -218,7 +229,7 @@ def grow(osd_id: str) -> None:
 
 
 def ceph() -> tuple[int, int]:
-    """Give the numeric ids of the user ceph and of its group."""
+    """Return the uid of the user `ceph` and the gid of the group `ceph`."""
     return pwd.getpwnam("ceph").pw_uid, grp.getgrnam("ceph").gr_gid
 
 

@@ -36,7 +36,8 @@ SECONDS = 120
 LONGEST_ERROR = 300
 TOOL_SECONDS = 3000  # it may read the list of all objects; three calls fit into the unit's limit
 TOOL = "ceph-bluestore-tool"
-# After a crash the tool adds the new room twice. Only this allocator takes no harm from that.
+# After an OSD crash, ceph-bluestore-tool adds the new space twice. Only the bitmap allocator
+# tolerates this.
 ALLOCATOR = "--bluestore_allocator=bitmap"
 MAP_IN_DATABASE = "--bluestore_allocation_from_file=false"
 MAP_FROM_OBJECTS = "--bluestore_debug_inject_allocation_from_file_failure=1"
@@ -46,17 +47,17 @@ BROKEN_RELEASES = ((19, 2, 0), (19, 2, 1), (19, 2, 2))
 
 
 class GrowthError(Exception):
-    """A program has failed, or growth would not be safe."""
+    """Raised if a command fails, or if it is not safe to expand the OSD."""
 
 
 FAILURES = (GrowthError, OSError, ValueError, subprocess.TimeoutExpired)
 
 
 class Layers(NamedTuple):
-    """One device of an OSD, and what is below it. Each layer is a folder of sysfs.
+    """One device of an OSD, with the devices below it. Each layer is a folder in sysfs.
 
-    - `volume`: the device below Ceph's dm-crypt; without encryption it is `top`
-    - `disk`: the disk below a data volume that belongs to Ceph
+    - `volume`: the device below Ceph's dm-crypt device; the same as `top` without encryption
+    - `disk`: the disk below the data volume, if Ceph created this logical volume
     """
 
     link: Path
@@ -76,7 +77,7 @@ def find_layers(link: Path) -> Layers:
 
 
 def mapper(device: Path, field: str) -> str:
-    """Give the name or the uuid of a device of the device-mapper, and "" for other devices."""
+    """Return the name or uuid of a device-mapper device, or "" for any other device."""
     path = device / "dm" / field
     return path.read_text().strip() if path.exists() else ""
 
@@ -91,21 +92,22 @@ def size(device: Path) -> int:
 
 def read_label(link: Path) -> bytes:
     with link.open("rb", buffering=0) as device:
-        # The kernel may have an older copy, because Ceph writes around its cache.
+        # Drop the cached copy, which may be outdated because Ceph bypasses the page cache.
         os.posix_fadvise(device.fileno(), 0, 0, os.POSIX_FADV_DONTNEED)
         return device.read(BLOCK)
 
 
 def number_in(label: bytes, key: bytes) -> int:
-    """Give the number that a label has under this key, and 0 if it has none."""
+    """Return the number stored under `key` in a BlueStore label, or 0 if the key is missing."""
     found = re.search(key + rb".\0\0\0(\d+)", label, re.DOTALL)
     return int(found[1]) if found else 0
 
 
 def size_in_label(link: Path) -> int:
-    """Give the size that BlueStore knows.
+    """Return the device size that is stored in the BlueStore label.
 
-    If a data device grows, older releases change only the size of its map of free room.
+    Prefer the size of the free-space map (`bfm_size`). Older Ceph releases update only
+    this value when a data device grows.
     """
     label = read_label(link)
     return number_in(label, b"bfm_size") or int(struct.unpack_from("<Q", label, SIZE_IN_LABEL)[0])
@@ -139,16 +141,20 @@ def volumes(group: str) -> list[dict[str, str]]:
 
 
 def share(volume: dict[str, str]) -> float:
-    """Give the part of the disk that a volume's tag promises it, and 0 without such a tag."""
+    """Return the fraction of the disk that is reserved for a logical volume.
+
+    The fraction is read from an LVM tag. Return 0 if the volume has no such tag.
+    """
     tags = (tag for tag in volume["lv_tags"].split(",") if tag.startswith(SHARE))
     return float(next(tags, "0").removeprefix(SHARE))
 
 
 def grow_volume(name: str, disk: str) -> None:
-    """Let a volume keep its part of a disk that has grown.
+    """Extend a logical volume after its disk has grown, so that it keeps its share of the disk.
 
-    Other OSDs may share the disk, and a part may be free for an OSD that is being replaced. So each
-    volume gets a tag with its part before the group grows.
+    Other OSDs may use the same disk, and some space may be left free for an OSD that is
+    being replaced. So each volume's share is saved in an LVM tag before the volume group
+    grows.
     """
     (found,) = report("pv", "vg_name,pv_count,pv_size,dev_size", disk)
     group = found["vg_name"]
@@ -166,7 +172,10 @@ def grow_volume(name: str, disk: str) -> None:
 
 
 def grow_encryption(name: str, folder: Path) -> None:
-    """Resize an open dm-crypt device. Its key comes from the mons, and goes through a pipe."""
+    """Resize an open dm-crypt device.
+
+    The key is fetched from the mons and passed to cryptsetup through a pipe.
+    """
     uuid = (folder / "fsid").read_text().strip()
     user = (f"--name=client.osd-lockbox.{uuid}", f"--keyring={folder / 'lockbox.keyring'}")
     key = run("ceph", *user, "config-key", "get", f"dm-crypt/osd/{uuid}/luks")
@@ -185,9 +194,10 @@ def tool(action: str, folder: Path, *options: str, output: IO[bytes] | None = No
 
 
 def has_map_in_database(folder: Path) -> bool:
-    """Say whether BlueStore keeps its map of free room in RocksDB, as it does on hard disks.
+    """Return whether BlueStore stores its free-space map in RocksDB, as it does on HDDs.
 
-    On other disks it saves the map in a file when it stops, and refuses to open with this option.
+    On other disks, BlueStore saves the map in a file at shutdown. It then refuses to open
+    with the option `MAP_IN_DATABASE`, and this function tests for that.
     """
     try:
         tool("free-score", folder, "--allocator", "block", MAP_IN_DATABASE)
@@ -197,7 +207,10 @@ def has_map_in_database(folder: Path) -> bool:
 
 
 def free_extents(folder: Path) -> Iterator[range]:
-    """List the parts of the whole data device that no object uses. Nothing is written."""
+    """Yield the byte ranges of the data device that no object uses.
+
+    The whole device is covered. Nothing is written to the device.
+    """
     with tempfile.TemporaryFile() as listed:  # the list can be large
         tool("free-dump", folder, "--allocator", "block", MAP_FROM_OBJECTS, output=listed)
         listed.seek(0)
@@ -207,11 +220,11 @@ def free_extents(folder: Path) -> Iterator[range]:
 
 
 def check_new_room(folder: Path, old: int, new: int) -> None:
-    """Raise GrowthError unless the tool can add the new room without harm.
+    """Raise GrowthError unless ceph-bluestore-tool can safely add the new space.
 
-    After a crash BlueStore builds its map again, for the whole device. So an OSD that has started
-    on the larger device may have data there. The tool would call that room free, and would write
-    a copy of the label into it.
+    After a crash, BlueStore rebuilds its free-space map for the whole device. So an OSD
+    that has already run on the larger device may have data in the new space. The tool
+    would mark that space as free, and write a copy of the label into it.
     """
     before = inside = 0
     for extent in free_extents(folder):
@@ -219,16 +232,18 @@ def check_new_room(folder: Path, old: int, new: int) -> None:
         inside += len(range(max(extent.start, old), min(extent.stop, new)))
     if inside != new - old:
         raise GrowthError("it has data in the new room already, and Ceph's tool would destroy that")
-    # Before Ceph 19 the tool first writes to the database, and then calls all the new room free.
+    # Before Ceph 19, the tool first writes to the database and then marks all new space as free. So
+    # the write must fit into the old space.
     if before < ROOM_FOR_TOOL and release() < (19,):
         raise GrowthError(f"Ceph's tool needs {ROOM_FOR_TOOL >> 20} MiB free in the old room")
 
 
 def grow_bluestore(folder: Path, data_size: int) -> None:
-    """Let BlueStore take all its devices whole."""
+    """Expand BlueStore to the full size of its devices."""
     if release() in BROKEN_RELEASES:
         raise GrowthError("Ceph 19.2.0 to 19.2.2 can break an OSD that grows; upgrade Ceph")
-    # Without the option the tool may move the map into a file, against the cluster's settings.
+    # Without this option, the tool may move the free-space map into a file, even if the cluster's
+    # settings forbid that.
     options = [MAP_IN_DATABASE] if has_map_in_database(folder) else []
     unit = number_in(read_label(folder / "block"), b"bfm_bytes_per_block") or BLOCK
     old, new = size_in_label(folder / "block"), data_size - data_size % unit
@@ -242,7 +257,10 @@ def unused(disk: Path) -> int:
 
 
 def grow(devices: list[Layers], folder: Path) -> None:
-    """Grow all layers of an OSD. The first of `devices` has its data."""
+    """Expand all layers of an OSD: LVM, dm-crypt and BlueStore.
+
+    The first item of `devices` must be the data device.
+    """
     for one in devices:
         if one.disk and unused(one.disk) >= LEAST:
             with (NOTES / "growth.lock").open("w") as lock:  # OSDs of one disk may start together
@@ -265,7 +283,10 @@ def device_size(link: Path) -> int:
 
 
 def grow_in_pod(folder: Path) -> None:
-    """Grow BlueStore. A problem is written into the pod's status, where the operator finds it."""
+    """Expand BlueStore if its devices have grown.
+
+    Write any error into the container's termination message, where the operator reads it.
+    """
     try:
         if any(device_size(link) - size_in_label(link) >= LEAST for link in links(folder)):
             grow_bluestore(folder, device_size(folder / "block"))
@@ -274,7 +295,10 @@ def grow_in_pod(folder: Path) -> None:
 
 
 def grow_on_host(osd_id: str) -> None:
-    """Grow the OSD, and write down the sizes. The orchestrator compares them with later ones."""
+    """Expand the OSD, and save its device sizes in a file.
+
+    The orchestrator compares the saved sizes with the current sizes to detect later growth.
+    """
     folder, note = OSDS / f"ceph-{osd_id}", NOTES / f"osd.{osd_id}.sizes"
     NOTES.mkdir(mode=0o700, exist_ok=True)
     note.unlink(missing_ok=True)
@@ -291,7 +315,11 @@ def grow_on_host(osd_id: str) -> None:
 
 
 def main() -> None:
-    """Take the id of an OSD on a host, or in a pod the arguments that Rook gives to Ceph's tool."""
+    """Expand the OSD that the command-line arguments name.
+
+    On a host, the only argument is the OSD id. In a pod, the arguments are the same that
+    Rook passes to ceph-bluestore-tool.
+    """
     *tools_words, last = sys.argv[1:]
     if tools_words:
         grow_in_pod(Path(last))

@@ -33,7 +33,7 @@ SUFFIXES = {"data": "block-dmcrypt", "metadata": "db-dmcrypt", "wal": "wal-dmcry
 
 @dataclass(frozen=True)
 class Volume:
-    """One claim of the OSD. Another container has put its device node into `folder`."""
+    """One PVC of the OSD. Another container has copied the PVC's device node into `folder`."""
 
     role: str
     claim: str
@@ -52,7 +52,10 @@ class Volume:
         return f"{self.claim}-{SUFFIXES[self.role]}"
 
     def uuid(self, osd_uuid: str) -> str:
-        """The uuid in its LUKS header. It proves that an earlier attempt has written the header."""
+        """Return the uuid for this volume's LUKS header.
+
+        If a header has this uuid, an earlier attempt to create the same OSD wrote it.
+        """
         return str(uuids.uuid5(uuids.UUID(osd_uuid), self.role))
 
 
@@ -74,7 +77,7 @@ def required_key(store: Store) -> str:
 
 
 def encrypt(volumes: Sequence[Volume], store: Store, fsid: str, uuid: str) -> str:
-    """Format the volumes that the stored key does not open yet, and give the key."""
+    """Format each volume with LUKS, unless the stored key already opens it. Return the key."""
     key = store.read()
     ours = [one for one in volumes if luks.is_ours(one.encrypted, one.uuid(uuid), fsid)]
     done = [one for one in ours if key and luks.slot_of(one.encrypted, key) is not None]
@@ -104,11 +107,12 @@ def open_all(volumes: Sequence[Volume], store: Store) -> None:
 
 
 def rotate(volumes: Sequence[Volume], store: Store) -> None:
-    """Add a new key to all volumes, store it, and only then remove the old one."""
+    """Add a new key to all volumes, save it in the key store, and then remove the old key."""
     with Path(volumes[0].folder, "key-rotation.lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)  # two rotations could remove each other's new key
         if any(luks.has_two_keys(one.encrypted) for one in volumes):
-            # An earlier rotation was cut off. The store may still carry out its write.
+            # An earlier rotation was interrupted. Wait, because its write to the key store may
+            # still complete.
             time.sleep(LATE_WRITE_SECONDS)
         old, new = required_key(store), new_key()
         for one in volumes:

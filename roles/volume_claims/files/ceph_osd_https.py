@@ -22,11 +22,14 @@ SECONDS = 20
 
 
 class StoreError(Exception):
-    """A key store cannot be reached, or it refuses. The text has no secret."""
+    """Raised if a key store is unreachable or refuses a request. The message has no secrets."""
 
 
 def tls(authority: str = "", certificate: str = "", private_key: str = "") -> ssl.SSLContext:
-    """Give TLS settings from PEM texts. Without an authority, those of the image are trusted."""
+    """Build a TLS context from certificates and a key in PEM format.
+
+    If no CA certificate is given, trust the CA certificates of the container image.
+    """
     try:
         context = ssl.create_default_context(cadata=authority or None)
         if certificate:
@@ -34,7 +37,8 @@ def tls(authority: str = "", certificate: str = "", private_key: str = "") -> ss
                 context.load_cert_chain(file)
     except (ssl.SSLError, TypeError) as error:
         raise StoreError(f"a certificate or its key cannot be read as PEM: {error}") from None
-    # Python 3.13 would refuse the authorities of many clusters, which lack a key identifier.
+    # Python 3.13 would reject the CA certificates of many clusters, because they lack a key
+    # identifier.
     context.verify_flags &= ~ssl.VERIFY_X509_STRICT
     return context
 
@@ -50,7 +54,7 @@ def connect(url: str, context: ssl.SSLContext, server_name: str = "") -> socket.
 
 @dataclass(frozen=True)
 class Server:
-    """A server that speaks JSON over HTTP."""
+    """A client for an HTTP server with a JSON API."""
 
     url: str
     context: ssl.SSLContext
@@ -58,13 +62,13 @@ class Server:
     headers: Mapping[str, str] = field(default_factory=dict, repr=False)
 
     def ask(self, method: str, path: str, body: object = None) -> dict[str, Any]:
-        """Give the answer. It is empty if a GET finds nothing."""
+        """Send a request and return the JSON response. Return {} if a GET gets status 404."""
         try:
             status, text = self._exchange(method, path, body)
             if status == http.client.NOT_FOUND and method == "GET":
                 return {}
             if status >= http.client.MULTIPLE_CHOICES:
-                # The text of the answer is left out, because it may quote the request.
+                # Leave out the response body, because it may quote the request.
                 reason = f"{status} {http.client.responses.get(status, '')}"
                 raise StoreError(f"{self.url} answers {method} {path} with {reason}")
             return dict(json.loads(text or "{}"))

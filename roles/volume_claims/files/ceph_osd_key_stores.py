@@ -25,7 +25,7 @@ FIELD = "dmcrypt-key"
 
 
 class Store(Protocol):
-    """The place of one key."""
+    """The interface for reading and writing one encryption key."""
 
     def read(self) -> str: ...
 
@@ -33,7 +33,7 @@ class Store(Protocol):
 
 
 class Secrets:
-    """The Secrets of the pod's namespace."""
+    """Gives access to the Kubernetes Secrets in the pod's namespace."""
 
     def __init__(self) -> None:
         host, port = (os.environ[f"KUBERNETES_SERVICE_{one}"] for one in ("HOST", "PORT"))
@@ -62,7 +62,10 @@ def value_of(secret: Mapping[str, Any], field: str) -> str:
 
 
 class InSecret:
-    """The key is in a Secret. The operator creates it empty, so it never sees the key."""
+    """Stores the encryption key in a Kubernetes Secret.
+
+    The operator only creates the empty Secret, so the operator never sees the key.
+    """
 
     def __init__(self, secrets: Secrets, name: str) -> None:
         self._secrets, self._name = secrets, name
@@ -78,7 +81,7 @@ class InSecret:
 
 
 class InKmip:
-    """The key is on a KMIP server, and its id is in a Secret."""
+    """Stores the encryption key on a KMIP server, and the key's id in a Kubernetes Secret."""
 
     def __init__(self, secrets: Secrets, name: str, settings: Mapping[str, Any]) -> None:
         fields, details = ("CA_CERT", "CLIENT_CERT", "CLIENT_KEY"), settings["details"]
@@ -102,7 +105,11 @@ class InKmip:
         return base64.b64encode(self._server.get(key_id)).decode()
 
     def _destroy(self, key_id: str) -> None:
-        """A server may forbid this. The rotation must go on, so that the old key opens nothing."""
+        """Delete an old key from the KMIP server. If that fails, only print a warning.
+
+        A server may forbid the deletion. The rotation must still finish, so that the old key
+        no longer opens any volume.
+        """
         try:
             self._server.destroy(key_id)
         except StoreError as error:
@@ -110,7 +117,7 @@ class InKmip:
 
 
 class InVault:
-    """The key is in a key-value engine of Vault, of version 1 or 2."""
+    """Stores the encryption key in Vault's key-value secrets engine (version 1 or 2)."""
 
     def __init__(self, secrets: Secrets, name: str, settings: Mapping[str, Any]) -> None:
         self._server, self._name = log_in_to_vault(secrets, settings), name
@@ -157,7 +164,7 @@ def tls_for_vault(secrets: Secrets, details: Mapping[str, str]) -> ssl.SSLContex
 
 
 def store_for(claim: str, settings: Mapping[str, Any]) -> Store:
-    """Give the place of the key for the OSD on this data claim."""
+    """Return the key store for the OSD on the given data PVC."""
     secrets, name = Secrets(), NAME.format(claim=claim)
     if settings["provider"] == "vault":
         return InVault(secrets, name, settings)

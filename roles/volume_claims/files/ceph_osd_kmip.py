@@ -64,7 +64,10 @@ def number(tag: str, value: int, kind: int = INTEGER) -> bytes:
 
 
 def values(message: bytes) -> Iterator[tuple[int, bytes]]:
-    """List the tag and the value of all items that are no structure, at any depth."""
+    """Yield the tag and value of each item in a KMIP message.
+
+    For a structure, yield the items inside it instead, at any depth.
+    """
     position = 0
     while position + HEAD.size <= len(message):
         _, tag, kind, length = HEAD.unpack_from(message, position)
@@ -95,7 +98,7 @@ def request(operation: str, *payload: bytes) -> bytes:
 
 @dataclass(frozen=True)
 class Kmip:
-    """A KMIP server. It gives each key an id."""
+    """A client for a KMIP server. The server assigns an id to each key."""
 
     endpoint: str
     context: ssl.SSLContext

@@ -15,7 +15,10 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
 
 SLOTS = (30, 31)
-"""Our key is in one of these slots. A key that a person adds gets a low slot, and so it stays."""
+"""The two LUKS key slots that we use for our key.
+
+A key that an admin adds gets a low slot number, so we never remove that key.
+"""
 
 MAGIC = b"LUKS\xba\xbe\x00\x02"
 UUID, SUBSYSTEM = slice(168, 208), slice(208, 256)
@@ -29,12 +32,15 @@ QUICK_HASH = ("--pbkdf=pbkdf2", "--pbkdf-force-iterations=1000")
 
 
 class LuksError(Exception):
-    """cryptsetup has failed."""
+    """Raised if a cryptsetup operation fails."""
 
 
 @contextlib.contextmanager
 def in_memory(secret: str) -> Iterator[str]:
-    """Give the path of a file with the secret. It is on no disk, and our children can read it."""
+    """Yield the path of an in-memory file that contains the secret.
+
+    The file is never written to disk. Child processes can read it.
+    """
     with os.fdopen(os.memfd_create("secret"), "w") as file:
         file.write(secret)
         file.flush()
@@ -56,7 +62,7 @@ def cryptsetup(*words: str, allowed: tuple[int, ...] = ()) -> subprocess.Complet
 
 
 def is_ours(path: str, uuid: str, fsid: str) -> bool:
-    """Say whether the volume has a LUKS2 header with this uuid, from this cluster."""
+    """Return whether the volume has a LUKS2 header with the given uuid and cluster fsid."""
     with Path(path).open("rb") as volume:
         os.posix_fadvise(volume.fileno(), 0, 0, os.POSIX_FADV_DONTNEED)
         head = volume.read(SUBSYSTEM.stop)
@@ -65,7 +71,7 @@ def is_ours(path: str, uuid: str, fsid: str) -> bool:
 
 
 def format_volume(path: str, key: str, *, uuid: str, fsid: str, claim: str) -> None:
-    """Write a new header. Its label and subsystem are those that Rook writes."""
+    """Write a new LUKS2 header to the volume, with the same label and subsystem as in Rook."""
     label = f"pvc_name={claim}"[:LONGEST_LABEL]
     marks = (f"--uuid={uuid}", f"--subsystem=ceph_fsid={fsid}", f"--label={label}")
     with in_memory(key) as file:
@@ -83,7 +89,7 @@ def has_two_keys(path: str) -> bool:
 
 
 def slot_of(path: str, key: str) -> int | None:
-    """Give the one of our slots that this key opens."""
+    """Return the LUKS key slot that this key opens, or None. Only `SLOTS` are tried."""
     with in_memory(key) as file:
         for slot in sorted(used_slots(path).intersection(SLOTS)):
             trial = ("--test-passphrase", f"--key-slot={slot}", f"--key-file={file}")
@@ -93,7 +99,10 @@ def slot_of(path: str, key: str) -> int | None:
 
 
 def add_key(path: str, key: str, new_key: str) -> None:
-    """Put a new key into our free slot. Call `keep_only` first, so that one is free."""
+    """Add a new key to whichever of our two LUKS key slots is free.
+
+    Call `keep_only` first, to make sure that one slot is free.
+    """
     slot = min(set(SLOTS) - used_slots(path))
     with in_memory(key) as file, in_memory(new_key) as new_file:
         known = (f"--key-slot={slot}", f"--key-file={file}")
@@ -101,7 +110,10 @@ def add_key(path: str, key: str, new_key: str) -> None:
 
 
 def keep_only(path: str, key: str) -> None:
-    """Empty our other slot. Nothing is removed unless this key opens the volume."""
+    """Remove the other key from our two LUKS key slots, so that only the given key remains.
+
+    If the given key does not open the volume, remove nothing and raise LuksError.
+    """
     slot = slot_of(path, key)
     if slot is None:
         raise LuksError(f"the key in the key store does not open {path}")
@@ -111,7 +123,7 @@ def keep_only(path: str, key: str) -> None:
 
 
 def device_number(name: str) -> int | None:
-    """Give the number of the open mapping with this name."""
+    """Return the device number of the named dm-crypt mapping, or None if it is not open."""
     for file in MAPPINGS.glob("dm-*/dm/name"):
         with contextlib.suppress(OSError):  # another pod has just closed its mapping
             if file.read_text().strip() == name:
@@ -120,7 +132,7 @@ def device_number(name: str) -> int | None:
 
 
 def close(name: str) -> None:
-    """Close a mapping if it is open. Wait if a pod that is ending still uses it."""
+    """Close a dm-crypt mapping if it is open. Wait while a terminating pod still uses it."""
     deadline = time.monotonic() + BUSY_SECONDS
     while device_number(name) is not None:
         in_time = time.monotonic() < deadline
@@ -129,9 +141,10 @@ def close(name: str) -> None:
 
 
 def open_as(path: str, key: str, name: str, node: Path) -> None:
-    """Open a volume, and make a device node for its plain content.
+    """Open an encrypted volume, and create a device node for the decrypted data.
 
-    An old mapping is never used again. It may be too small, or point to a detached volume.
+    An existing dm-crypt mapping is never reused, because it may be too small or point to a
+    detached volume.
     """
     close(name)
     with in_memory(key) as file:

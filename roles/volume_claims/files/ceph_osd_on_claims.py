@@ -24,7 +24,7 @@ MAGIC = b"bluestore block device\n"
 BLOCK = 4096
 HEAD, END = 4 << 20, 1 << 20
 LABELS = (0, *(gib << 30 for gib in (1, 10, 100, 1000)))
-"""BlueStore's label is at the start. Newer releases keep copies at the other positions."""
+"""The byte offsets of BlueStore's label. Newer Ceph releases keep copies beyond offset 0."""
 
 FSID = re.compile(rb"ceph_fsid\x24\x00\x00\x00([0-9a-f-]{36})")
 WHOAMI = re.compile(rb"whoami.\x00\x00\x00([0-9]+)", re.DOTALL)
@@ -37,7 +37,7 @@ REFUSED = 77
 
 
 class RefusedError(Exception):
-    """A volume must not be written."""
+    """Raised if it is not safe to write to a volume."""
 
 
 def read(path: str, position: int, count: int) -> bytes:
@@ -49,7 +49,7 @@ def read(path: str, position: int, count: int) -> bytes:
 
 
 def labels(path: str) -> dict[int, str]:
-    """Give the OSD's uuid in each label of a volume, by the label's position."""
+    """Map the offset of each BlueStore label on a volume to the OSD uuid in that label."""
     blocks = {position: read(path, position, BLOCK) for position in LABELS}
     return {
         position: block[len(MAGIC) :][:36].decode("ascii", "replace")
@@ -59,7 +59,7 @@ def labels(path: str) -> dict[int, str]:
 
 
 def finished_osd(volumes: dict[str, str], fsid: str) -> dict[str, Any] | None:
-    """Give the id and the uuid of the OSD if the volumes hold a whole OSD of this cluster."""
+    """Return the OSD's id and uuid if the volumes hold a complete OSD of this cluster."""
     head = read(volumes["data"], 0, BLOCK)
     cluster, number = FSID.search(head), WHOAMI.search(head)
     if not (head.startswith(MAGIC) and READY in head and cluster and number):
@@ -74,7 +74,10 @@ def finished_osd(volumes: dict[str, str], fsid: str) -> dict[str, Any] | None:
 
 
 def content(path: str, uuid: str) -> str:
-    """Say what a volume holds. Give "" if it is blank, or has only an attempt with this uuid."""
+    """Describe the existing data on a volume.
+
+    Return "" if the volume is blank, or holds only an unfinished OSD with this uuid.
+    """
     found = labels(path)
     if others := sorted(set(found.values()) - {uuid}):
         return f"a part of the OSD {others[0]}"
@@ -86,7 +89,10 @@ def content(path: str, uuid: str) -> str:
 
 
 def clear_attempt(path: str) -> None:
-    """Clear what an interrupted attempt has left. The label goes last, because it is the proof."""
+    """Erase the data that an interrupted OSD creation left on a volume.
+
+    The BlueStore label is erased last, because only the label proves that we wrote the data.
+    """
     found = labels(path)
     if not found:
         return
@@ -128,7 +134,10 @@ def require_blank(volumes: dict[str, str], uuid: str) -> None:
 
 
 def make(volumes: dict[str, str], fsid: str, uuid: str, device_class: str) -> None:
-    """Create the OSD. Both commands for the mons give the same answer if they are repeated."""
+    """Register the OSD with the mons, and create its BlueStore on the volumes.
+
+    Both mon commands are safe to repeat, because they return the same answer each time.
+    """
     settings = json.dumps({"crush_device_class": device_class} if device_class else {})
     number = ceph("osd", "new", uuid, "-i", "-", given=settings).strip()
     key = ceph("auth", "get-or-create-key", f"osd.{number}", *CAPS).strip()
@@ -137,7 +146,7 @@ def make(volumes: dict[str, str], fsid: str, uuid: str, device_class: str) -> No
             clear_attempt(path)
             Path(folder, FILES[role]).symlink_to(path)
         osd = (f"--id={number}", f"--osd-uuid={uuid}", f"--fsid={fsid}", f"--osd-data={folder}")
-        # It asks the mons for options, because some have an effect only now.
+        # Let ceph-osd fetch its options from the mons, because some options apply only at mkfs.
         more = (mon_host(), "--log-to-file=false", "--osd-objectstore=bluestore")
         run("ceph-osd", "--mkfs", *osd, *more, "--keyfile", "-", given=key)
 
@@ -145,7 +154,11 @@ def make(volumes: dict[str, str], fsid: str, uuid: str, device_class: str) -> No
 def prepare(
     volumes: dict[str, str], fsid: str, uuid: str, device_class: str, *, encrypted: bool = False
 ) -> dict[str, Any]:
-    """Give the OSD. Encrypted volumes were checked before they got their header."""
+    """Create the OSD unless it already exists, and return its id and uuid.
+
+    Unencrypted volumes must be blank. Encrypted volumes are not checked here, because they
+    were checked before they got their LUKS header.
+    """
     if osd := finished_osd(volumes, fsid):
         if osd["uuid"] not in {one["uuid"] for one in osd_map()}:
             raise RefusedError(f"it holds osd.{osd['id']}, which was removed from the cluster")
@@ -156,7 +169,7 @@ def prepare(
 
 
 def report(work: Callable[[], dict[str, Any]]) -> None:
-    """Do the work, and write its result into the pod's status."""
+    """Run `work`, and write its result into the container's termination message."""
     try:
         osd = work()
     except RefusedError as error:
