@@ -67,13 +67,13 @@ def plan(
     deleting: bool = False,
     despite: Collection[Fsid] = (),
 ) -> Plan:
-    """Plans all steps that bring the cluster to the state in the manifest, in order.
+    """Plan all steps that bring the cluster to the state in the manifest, in order.
 
-    `Plan.blocked` says what prevents further steps. If `deleting` is true, the steps remove the
-    cluster from the hosts. Its data is removed only if the manifest confirms that. Other clusters
-    on the hosts do not block a new cluster if their fsids are in the list `despite`.
+    `Plan.blocked` says what prevents further steps. If `deleting` is true, the steps remove
+    the cluster from the hosts. The cluster's data is removed only if the manifest confirms
+    that. `despite` lists the fsids of other clusters that must not block a new cluster.
 
-    An upgrade is planned only for facts from `turns.mark_daemons_for_upgrade`.
+    An upgrade is planned only if the facts come from `turns.mark_daemons_for_upgrade`.
     """
     stop = tuple(_refusal_reasons(spec, facts, deleting=deleting))
     if stop:
@@ -99,7 +99,7 @@ def plan(
 
 
 def survey(spec: CephClusterSpec, facts: Facts) -> tuple[Survey, tuple[Reason, ...]]:
-    """Decides for each disk whether it becomes an OSD, and reports the skipped hosts.
+    """Decide for each disk whether it becomes an OSD, and reports the skipped hosts.
 
     This works even if the plan is blocked.
     """
@@ -116,7 +116,10 @@ def survey(spec: CephClusterSpec, facts: Facts) -> tuple[Survey, tuple[Reason, .
 
 
 def first_mons(spec: CephClusterSpec, facts: Facts) -> tuple[HostName, ...]:
-    """The hosts for the mons of a new cluster. Empty if the cluster cannot be created now."""
+    """Return the hosts for the mons of a new cluster.
+
+    The result is empty if the cluster cannot be created now.
+    """
     if any(_refusal_reasons(spec, facts, deleting=False)):
         return ()
     usable, _ = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(facts))
@@ -130,7 +133,7 @@ def _plan_create_or_update(
     excluded: Collection[HostName | None],
     tolerated_fsids: Collection[Fsid],
 ) -> Plan:
-    """The plan for a cluster that is created or changed, but not deleted.
+    """Return the plan for a cluster that is created or changed, but not deleted.
 
     `excluded` names hosts that another cluster or another tool uses. Nothing is done on these
     hosts, and they need not answer.
@@ -222,11 +225,11 @@ def _plan_steps_in_order(
 
 
 def _plan_without_quorum(mon_plan: Plan, facts: Facts) -> Plan:
-    """The plan while the mons have no quorum. It has only the steps for mons.
+    """Return the plan for a cluster whose mons have no quorum.
 
-    Later steps need data from Ceph, which does not answer without a quorum.
-    `admin_host` is set to None, so that no steps for pools are planned. Without data
-    from Ceph, those steps would try to create pools that already exist.
+    The plan has only the steps for mons. Later steps need data from Ceph, which does not
+    answer without a quorum. `admin_host` is set to None, so that no steps for pools are
+    planned. Those steps would otherwise try to create pools that already exist.
     """
     mon_plan = replace(mon_plan, admin_host=None)
     if mon_plan.steps:
@@ -235,7 +238,7 @@ def _plan_without_quorum(mon_plan: Plan, facts: Facts) -> Plan:
 
 
 def _add_remaining_steps(mon_plan: Plan, context: Context, facts: Facts) -> Plan:
-    """Adds all remaining steps to a plan that has only the steps for mons.
+    """Add all remaining steps to a plan that has only the steps for mons.
 
     `context` describes the state after the steps for mons. `facts` describe the present state.
     """
@@ -298,7 +301,10 @@ def _notices(context: Context, after_mgr_steps: Context, facts: Facts) -> Iterat
 
 
 def unreachable_host_reasons(facts: Facts) -> Iterator[Reason]:
-    """Reports each host that did not answer. Nothing can be done on such a host."""
+    """Report each host that did not answer.
+
+    Nothing can be done on such a host.
+    """
     for host in facts.hosts.values():
         if not host.reachable:
             text = f"nothing is done on this host: {host.error or 'no answer'}"
@@ -306,7 +312,10 @@ def unreachable_host_reasons(facts: Facts) -> Iterator[Reason]:
 
 
 def unanswered_query_reasons(facts: Facts) -> Iterator[Reason]:
-    """Reports queries that Ceph did not answer. Steps that need the answers are not planned."""
+    """Report queries that Ceph did not answer.
+
+    Steps that need the answers are not planned.
+    """
     if facts.cluster and facts.cluster.unanswered:
         sections = ", ".join(facts.cluster.unanswered)
         why = "; ".join(facts.cluster.errors) or "no reason was given"

@@ -34,7 +34,7 @@ class Context:
 
     @cached_property
     def survey(self) -> Survey:
-        """The verdicts on the disks of all hosts. They are computed only once."""
+        """The decisions about which disks become OSDs, for all hosts. The result is cached."""
         return Survey(spec=self.spec, facts=self.facts, fsid=self.fsid)
 
     @cached_property

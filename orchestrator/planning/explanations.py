@@ -16,7 +16,7 @@ Finding = tuple[Standing, str]
 
 
 def explain(spec: CephClusterSpec, facts: Facts, plan: Plan) -> tuple[HostVerdict, ...]:
-    """Explains for each host why it does or does not get mons, mgrs and OSDs.
+    """Explain for each host why it does or does not get mons, mgrs and OSDs.
 
     For each type of daemon, the hosts are in inventory order.
     """
@@ -48,7 +48,7 @@ def _explain_daemon_type(rules: Rules, plan: Plan) -> Iterator[HostVerdict]:
 
 
 def _chosen_hosts(kind: DaemonType, plan: Plan) -> dict[HostName, list[str]]:
-    """Hosts that get new daemons of this kind, with the names of these daemons."""
+    """Return the hosts that get new daemons of this kind, with the names of these daemons."""
     found: dict[HostName, list[str]] = {}
     for change in plan.changes:
         if change.action is Action.CREATE and change.host and change.subject.startswith(f"{kind}."):
@@ -80,7 +80,10 @@ def _missing_program(kind: DaemonType, host: Host) -> str:
 
 
 def _score_texts(rules: Rules) -> dict[HostName, str]:
-    """Each host's scheduling score, as text. Empty if all hosts have the same score."""
+    """Return each host's scheduling score, as text.
+
+    The result is empty if all hosts have the same score.
+    """
     hosts = tuple(rules.facts.hosts.values())
     scores = rules.scores(hosts)
     best = max(scores, default=0)

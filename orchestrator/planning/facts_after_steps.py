@@ -13,7 +13,7 @@ Foreseen = MonStep | MgrStep | AbsentStep
 
 
 def predict_context(context: Context, steps: Iterable[Foreseen]) -> Context:
-    """Predicts the planning context after the given steps have run.
+    """Predict the planning context after the given steps have run.
 
     The result has the ceph.conf files that the steps write. It omits the daemons that the steps
     remove, because the remaining daemons of a host decide which later step writes ceph.conf.

@@ -14,11 +14,11 @@ from orchestrator.planning.context import Context
 from orchestrator.planning.options import module_options
 
 _WITH_RANGE = (DaemonType.MGR, DaemonType.OSD, DaemonType.MDS)
-"""The daemons that choose their ports from Ceph's range."""
+"""The daemon types that choose their ports from Ceph's port range."""
 
 
 def blocked_ports(host: Host, ports: Iterable[str]) -> tuple[str, ...]:
-    """Filters the given ports, and returns those that the host's firewall blocks.
+    """Filter the given ports, and returns those that the host's firewall blocks.
 
     A port range counts as blocked if any port in it is blocked.
     """
@@ -36,7 +36,7 @@ def _range(port: str) -> tuple[int, int]:
 
 
 def blocked_mgr_ports(context: Context, mgr: str, host_name: HostName) -> tuple[str, ...]:
-    """The mgr's dashboard and metrics ports that are blocked by the host's firewall."""
+    """Return the mgr's dashboard and metrics ports that are blocked by the host's firewall."""
     host = context.facts.hosts[host_name]
     return blocked_ports(host, _web_ports(context, mgr)) if host.closed_ports else ()
 
@@ -52,10 +52,11 @@ def _web_ports(context: Context, mgr: str) -> Iterator[str]:
 
 
 def open_ports_change(host: Host, daemon: str, ports: Sequence[str]) -> Change | None:
-    """The plan entry that opens firewall ports for an existing daemon.
+    """Return the plan entry that opens firewall ports for an existing daemon.
 
-    None if there are no ports to open, the host is unreachable, or we do not manage its firewall.
-    The daemon's Ansible role runs with an unchanged configuration, so the daemon does not restart.
+    Return None if there are no ports to open, the host is unreachable, or we do not manage
+    its firewall. The daemon's Ansible role runs with an unchanged configuration, so the
+    daemon does not restart.
     """
     if not (ports and host.firewall_managed and host.reachable):
         return None
@@ -64,7 +65,7 @@ def open_ports_change(host: Host, daemon: str, ports: Sequence[str]) -> Change |
 
 
 def notices(context: Context, steps: Sequence[Step]) -> Iterator[Reason]:
-    """Reports required ports that will still be closed after the planned steps."""
+    """Report required ports that will still be closed after the planned steps."""
     for host in context.facts.hosts.values():
         if host.closed_ports:
             opened = (
@@ -77,7 +78,7 @@ def notices(context: Context, steps: Sequence[Step]) -> Iterator[Reason]:
 
 
 def closed_ports_notice(host: Host, ports: Sequence[str], purpose: str) -> Reason:
-    """Tells the user how to open these ports.
+    """Tell the user how to open these ports.
 
     `purpose` completes the message "firewalld keeps PORTS closed, where ...". An example is
     "Ceph's daemons listen".
@@ -93,7 +94,7 @@ def closed_ports_notice(host: Host, ports: Sequence[str], purpose: str) -> Reaso
 
 
 def _needed_ports(context: Context, host: Host) -> Iterator[str]:
-    """The ports of the daemons that the host has or will get, except for gateways."""
+    """Yield the ports of the daemons that the host has or will get, except for gateways."""
     yield from _mon_ports(context, host)
     for daemon in host.daemons:
         if daemon.type in _WITH_RANGE:
@@ -112,7 +113,7 @@ def _mon_ports(context: Context, host: Host) -> Iterator[str]:
 
 
 def _ports_opened_by_steps(context: Context, host: Host, steps: Sequence[Step]) -> Iterator[str]:
-    """The ports that the planned steps will open on a host with a managed firewall."""
+    """Yield the ports that the planned steps will open on a host with a managed firewall."""
     for step in steps:
         if isinstance(step, MonStep) and any(one.host == host.name for one in step.targets):
             yield from _mon_ports(context, host)

@@ -17,10 +17,10 @@ ORDER: tuple[type[Part], ...] = (MonStep, MgrStep, OsdStep)
 
 
 def merge_creation_steps(steps: Sequence[Step], facts: Facts) -> tuple[Step, ...]:
-    """Merges the steps that create a new cluster into one step. Later steps stay as they are.
+    """Merge the steps that create a new cluster into one step.
 
-    In Kubernetes they stay separate. There the disks are examined while the mons are created, so
-    OSDs can only be planned after that.
+    Later steps stay as they are. In Kubernetes they stay separate. There the disks are
+    examined while the mons are created, so OSDs can only be planned after that.
     """
     parts = () if facts.in_kubernetes else _joinable_steps(steps)
     if len(parts) < 2:  # noqa: PLR2004 - a single step cannot be joined
@@ -29,9 +29,10 @@ def merge_creation_steps(steps: Sequence[Step], facts: Facts) -> tuple[Step, ...
 
 
 def _joinable_steps(steps: Sequence[Step]) -> tuple[Part, ...]:
-    """The mon, mgr and OSD steps that create a new cluster and can share one Ansible run.
+    """Return the mon, mgr and OSD steps that create a new cluster and can share one Ansible run.
 
-    Empty if the cluster exists. The list ends at the first step that needs its own run.
+    The result is empty if the cluster exists. The list ends at the first step that needs
+    its own run.
     """
     mons = steps[0] if steps else None
     if not isinstance(mons, MonStep) or not mons.new_cluster:
@@ -45,7 +46,7 @@ def _joinable_steps(steps: Sequence[Step]) -> tuple[Part, ...]:
 
 
 def _can_share_run(step: MgrStep | OsdStep, previous: Part) -> bool:
-    """Whether this step can share an Ansible run with the previous step.
+    """Return whether this step can share an Ansible run with the previous step.
 
     Both steps must have the same cluster, mons and admin host. A dashboard setup needs its own run,
     because it waits for an active mgr. An OSD restart needs its own run, because it waits for `ceph

@@ -1,6 +1,7 @@
-"""Waits while somebody else works on the cluster.
+"""Blocks the plan while somebody else holds the cluster lock.
 
-Whoever changes the cluster has a lock on it. All others wait until this lock ends.
+Every process that changes the cluster takes this lock. Other processes wait until the
+lock ends.
 """
 
 from collections.abc import Iterable, Iterator
@@ -12,7 +13,7 @@ from orchestrator.model.plan import Plan, Reason
 
 
 def block_if_locked(plan: Plan, facts: Facts) -> Plan:
-    """Returns the plan, with its steps removed if somebody else holds the cluster lock.
+    """Return the plan, with its steps removed if somebody else holds the cluster lock.
 
     The lock then replaces all other reasons in `blocked`, because unfinished work can look like
     a fault. For example, ceph.conf may name a mon that does not exist yet.
@@ -24,7 +25,7 @@ def block_if_locked(plan: Plan, facts: Facts) -> Plan:
 
 
 def foreign_lock_reasons(facts: Facts) -> tuple[Reason, ...]:
-    """Reports the locks that others hold on the cluster, with one message per owner."""
+    """Report the locks that others hold on the cluster, with one message per owner."""
     longest: dict[str, Lock] = {}
     for lock in _locks(facts):
         if lock.id != facts.owner and lock.seconds_left > 0:
@@ -33,9 +34,9 @@ def foreign_lock_reasons(facts: Facts) -> tuple[Reason, ...]:
 
 
 def is_own_lock_valid(facts: Facts, hosts: Iterable[HostName], seconds: float) -> bool:
-    """Whether our lock on each of these hosts is still valid for the given number of seconds.
+    """Return whether our lock on each of these hosts stays valid for at least `seconds`.
 
-    If so, the lock need not be renewed.
+    If so, the lock does not need to be renewed.
     """
     return all(
         (lock := facts.hosts[name].lock) is not None
@@ -46,7 +47,7 @@ def is_own_lock_valid(facts: Facts, hosts: Iterable[HostName], seconds: float) -
 
 
 def locked_reason(lock: Lock) -> Reason:
-    """Reports that the cluster is locked, by whom, and when the lock expires."""
+    """Report that the cluster is locked, by whom, and when the lock expires."""
     return Reason(
         code="Locked",
         message=f"{lock.owner} is working on this cluster; its lock ends in "

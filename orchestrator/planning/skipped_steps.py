@@ -22,7 +22,7 @@ def change_keys(step: Step) -> tuple[Work, ...]:
 
 
 def drop_failed_steps(plan: Plan, given_up: Mapping[Work, str]) -> Plan:
-    """Removes failed steps from the plan, and reports their changes in `Plan.blocked`.
+    """Remove failed steps from the plan, and reports their changes in `Plan.blocked`.
 
     `given_up` maps each failed change to the cause. A step is dropped if all its changes have
     failed. If one mon step is dropped, all mon steps are dropped. The same holds for key steps.
@@ -40,7 +40,7 @@ def drop_failed_steps(plan: Plan, given_up: Mapping[Work, str]) -> Plan:
 
 
 def changes_mons(step: Step) -> bool:
-    """Whether the step changes mons.
+    """Return whether the step changes mons.
 
     Such steps must run in their order, so that a majority of the mons is always left.
     """

@@ -34,7 +34,7 @@ HAS_POOLS = Reason(
 
 
 def holds_resources(spec: CephClusterSpec, facts: Facts) -> bool:
-    """Whether pools and all other child resources must wait for stretch mode."""
+    """Return whether pools and all other child resources must wait for stretch mode."""
     cluster = facts.cluster
     is_too_late = cluster is not None and bool(cluster.tiebreaker or _has_pools_of_users(cluster))
     return mon_zones.of_stretch_cluster(spec) is not None and not is_too_late
@@ -87,7 +87,10 @@ def _level_in_zone(spec: CephClusterSpec) -> str:
 
 
 def _places_for_copies(cluster: Cluster, level: str, zone: str, below: str) -> set[str]:
-    """The buckets of the type `below` that have a working OSD in the zone."""
+    """Return the CRUSH buckets in the zone that have a working OSD.
+
+    `below` is the type of these buckets, such as `host`.
+    """
     places = (
         {**cluster.crush_hosts.get(osd.host, {}), "host": osd.host, "osd": str(osd.id)}
         for osd in cluster.osds

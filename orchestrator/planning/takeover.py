@@ -22,7 +22,7 @@ PROGRAM = "a program in /usr/local/libexec/ceph-orchestrator that finds the disk
 
 
 def notices(context: Context, facts: Facts) -> Iterator[Reason]:
-    """One message for each host with running daemons that this product has not set up.
+    """Yield one notice for each host with running daemons that the orchestrator did not set up.
 
     `facts` describe the present state, not the state after earlier steps.
     """
@@ -63,7 +63,7 @@ def _files_to_write(
 
 
 def _changed_conf_options(context: Context, host: Host) -> Iterator[str]:
-    """The names of the ceph.conf options that change when the host is adopted."""
+    """Yield the names of the ceph.conf options that change when the host is adopted."""
     listed = ",".join(mon.addrs for mon in context.mons if mon.address)
     place = crush_line.desired_location(context.spec, context.survey.buckets, host)
     if host.conf.fsid != context.fsid:

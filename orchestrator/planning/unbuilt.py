@@ -15,7 +15,7 @@ MULTUS = "pods can only use the network of Kubernetes or of their host; leave it
 
 
 def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
-    """One reason for each field in the manifest that does not work in Kubernetes yet.
+    """Yield one reason for each field in the manifest that does not work in Kubernetes yet.
 
     On bare hosts, these fields only cause a warning.
     """

@@ -15,20 +15,23 @@ DEFAULTS: Mapping[str, str] = {
     "mgr/balancer/active": "true",
     "mgr/balancer/mode": "upmap",
 }
-"""Ceph's defaults. An adopted cluster does not get them, because its modules would restart."""
+"""Ceph's default values of some mgr module options.
+
+They are not set in an adopted cluster, because that would restart the mgr modules.
+"""
 
 _OWN_USERS = ("mgr.", "osd.", "mds.", "client.rgw.", "client.admin", CRASH)
 
 
 def is_untouched(host: Host) -> bool:
-    """Whether somebody else has configured the host, and we have written nothing there yet."""
+    """Return whether another tool has configured the host and we have not changed it yet."""
     written = host.adoption.recorded or any(one.record for one in host.daemons)
     foreign = host.conf.present and host.conf.ours == "nothing"
     return host.reachable and foreign and not written and not host.pods
 
 
 def is_adopted(facts: Facts) -> bool:
-    """Whether the cluster is adopted, or will be in the next run."""
+    """Return whether the cluster is adopted, or will be in the next run."""
     hosts = facts.hosts.values()
     if stored_record(facts.cluster) or any(host.adoption.recorded for host in hosts):
         return True
@@ -37,12 +40,15 @@ def is_adopted(facts: Facts) -> bool:
 
 
 def stored_record(cluster: Cluster | None) -> Mapping[str, Any]:
-    """The result of `build_record` that the adoption stored in Ceph. Empty if none."""
+    """Return the cluster's original state, which was stored in Ceph during the adoption.
+
+    The value comes from `build_record`. The result is empty if nothing is stored.
+    """
     return (cluster.intents or {}).get(INTENT, {}) if cluster else {}
 
 
 def build_record(cluster: Cluster) -> dict[str, Any]:
-    """Describes the present mon addresses and caps, and whether `client.crash` exists.
+    """Describe the present mon addresses and caps, and whether `client.crash` exists.
 
     Caps are listed by type of user, such as `osd.`, so that the result stays small.
     """
@@ -58,15 +64,16 @@ def build_record(cluster: Cluster) -> dict[str, Any]:
 
 
 def had_only_v2(cluster: Cluster | None) -> bool:
-    """Whether the mons had no v1 address when the cluster was adopted."""
+    """Return whether the mons had no v1 address when the cluster was adopted."""
     mons = (stored_record(cluster) or build_record(cluster)).get("mons", ()) if cluster else ()
     return bool(mons) and all(address.startswith("v2:") for address in mons)
 
 
 def keeps_caps(facts: Facts, user: AuthEntity) -> bool:
-    """Whether the caps of `user` must stay, because they are older than the adoption.
+    """Return whether the caps of `user` must stay as they were before the adoption.
 
-    True if any user of the same type had these caps when the cluster was adopted.
+    This is the case if any user of the same type had these caps when the cluster was
+    adopted.
     """
     if found := stored_record(facts.cluster):
         return user.caps in found.get("caps", {}).get(_kind_of(user), ())

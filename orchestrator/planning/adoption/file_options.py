@@ -33,22 +33,22 @@ class FileOption:
 
 
 def is_local(name: str) -> bool:
-    """Whether the option must stay in ceph.conf.
+    """Return whether the option must stay in ceph.conf.
 
-    True if a daemon needs the option before it can ask the mons, or if the option describes one
-    host.
+    Return True if a daemon needs the option before it can ask the mons, or if the option
+    describes one host.
     """
     return bool(_LOCAL.fullmatch(name))
 
 
 def sections_of(daemon: Daemon) -> tuple[str, ...]:
-    """The sections that a daemon reads, highest priority first."""
+    """Return the sections that a daemon reads, highest priority first."""
     entity = daemon.type.about.entity(daemon.id)
     return entity, entity.partition(".")[0], "global"
 
 
 def options_in_files(facts: Facts) -> list[FileOption]:
-    """The options in ceph.conf on hosts with daemons, except those that match `is_local`."""
+    """Return the options in ceph.conf on hosts with daemons, except those that match `is_local`."""
     hosts = [host for host in facts.hosts.values() if host.daemons]
     found: dict[str, dict[str, str]] = {}
     for host in hosts:
@@ -63,7 +63,7 @@ def options_in_files(facts: Facts) -> list[FileOption]:
 
 
 def values_by_section(host: Host, name: str) -> dict[str, str]:
-    """The values of one option in the host's ceph.conf, by section."""
+    """Return the values of one option in the host's ceph.conf, by section."""
     return {section: found[name] for section, found in host.conf.sections.items() if name in found}
 
 
@@ -99,9 +99,10 @@ def _keeps_value(
 
 
 def value_for(daemon: Daemon, *sources: Mapping[str, str]) -> str | None:
-    """The value of one option for `daemon`. None if no source sets the option for it.
+    """Return the value of one option for `daemon`.
 
-    Each source maps section names to the option's value. Earlier sources have priority.
+    Return None if no source sets the option for it. Each source maps section names to the
+    option's value. Earlier sources have priority.
     """
     found = (one[name] for one in sources for name in sections_of(daemon) if name in one)
     return next(found, None)

@@ -20,7 +20,7 @@ RECORD = Change(
 
 
 def prepend_adoption_step(plan: Plan, facts: Facts) -> Plan:
-    """Returns the plan with a first step that saves an adopted cluster's original state.
+    """Return the plan with a first step that saves an adopted cluster's original state.
 
     The step stores the mon addresses and caps, and copies each host's ceph.conf, unless that is
     done already. A host without daemons, such as a client, is included only if the plan changes
@@ -40,7 +40,8 @@ def prepend_adoption_step(plan: Plan, facts: Facts) -> Plan:
     due = cluster and not unknown and not as_found.stored_record(cluster)
     seen = {mon.id for _, mon in facts.daemons(DaemonType.MON)}
     if due and cluster and not seen.issuperset(cluster.quorum_names):
-        # The plan would replace a healthy mon whose host was only forgotten.
+        # A mon in quorum was found on no host, perhaps because its host is missing from the
+        # inventory. Block the plan, because it would replace this healthy mon.
         missing = whole_cluster.missing_daemons(facts, cluster)
         return Plan(blocked=(*plan.blocked, *missing), fsid=plan.fsid)
     if not hosts and not due:

@@ -31,7 +31,7 @@ CRASH_USER = Change(
 
 
 def plan(usual: Plan, seen: Facts) -> Plan:
-    """The plan for the command `orchestrator release`.
+    """Return the plan for the command `orchestrator release`.
 
     `usual` is the plan for `orchestrator run`. It provides the fsid, the mons and the admin host.
     """
@@ -99,9 +99,10 @@ def _has_records(host: Host) -> bool:
 
 
 def _returning(host: Host, cluster: Cluster) -> Sections:
-    """The options that we moved to the config database and now write back to ceph.conf.
+    """Return the options that must move from the config database back to ceph.conf.
 
-    An option is left out if its value in the database has changed since the move.
+    These are the options that the orchestrator moved to the database earlier. An option is
+    left out if its value in the database has changed since then.
     """
     stored = {(one.who, one.name): one.value for one in cluster.config}
     changed = {

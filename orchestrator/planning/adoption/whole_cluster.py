@@ -10,7 +10,7 @@ SHOWN = 8
 
 
 def missing_daemons(facts: Facts, cluster: Cluster) -> Iterator[Reason]:
-    """Reports daemons that Ceph lists, but that were not found on any host.
+    """Report daemons that Ceph lists, but that were not found on any host.
 
     It is unsafe to adopt such a cluster. A mon that was not found would be replaced,
     and `orchestrator release` would not restore that mon's host.

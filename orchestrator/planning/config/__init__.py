@@ -1,1 +1,1 @@
-"""Options of Ceph that the mons store for all daemons."""
+"""Plans the Ceph options that the mons store for all daemons."""

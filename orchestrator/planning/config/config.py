@@ -61,7 +61,7 @@ The first two are Rook's defaults. The last one closes the security hole CVE-202
 
 
 def manifest_settings(context: Context) -> tuple[ConfigSetting, ...]:
-    """All Ceph options that the manifest sets, except those that come from a Secret."""
+    """Return all Ceph options that the manifest sets, except those that come from a Secret."""
     lacked = mon_release.unknown_options(context)
     return settings_from_spec(context.spec, context.mons, context.mgrs, lacked)
 
@@ -72,7 +72,7 @@ def settings_from_spec(
     mgrs: mgr_ports.Places = NOWHERE,
     lacked: Collection[str] = (),
 ) -> tuple[ConfigSetting, ...]:
-    """The options that the manifest asks for, sorted by section and name.
+    """Return the options that the manifest asks for, sorted by section and name.
 
     They come from `cephConfig` and from other fields, such as `spec.network`. If both set the same
     option, `cephConfig` wins. The list `lacked` has options that the mons' Ceph release does not
@@ -94,7 +94,7 @@ def for_new_cluster(
     mgrs: mgr_ports.Places = NOWHERE,
     unsupported_options: Collection[str] = (),
 ) -> tuple[ConfigSetting, ...]:
-    """The options of a new cluster: all options in the manifest, and some defaults of Rook.
+    """Return the options of a new cluster: all options in the manifest, and some defaults of Rook.
 
     If somebody later changes one of these defaults, the new value stays. Secret values are left out
     here; a later step sets them.
@@ -126,7 +126,10 @@ def _key(setting: ConfigSetting | ConfigOption) -> Key:
 
 
 def steps(context: Context) -> Iterator[ConfigStep]:
-    """One step that corrects all settings in the mons. There is no step if nothing differs."""
+    """Yield one step that corrects all settings in the mons.
+
+    There is no step if nothing differs.
+    """
     cluster = context.facts.cluster
     if cluster and "config" in cluster.unanswered:
         return
@@ -180,7 +183,7 @@ def steps(context: Context) -> Iterator[ConfigStep]:
 
 
 def blocking_reasons(context: Context) -> Iterator[Reason]:
-    """Reports options that ceph.conf overrides, missing secrets, and misordered full ratios."""
+    """Report options that ceph.conf overrides, missing secrets, and misordered full ratios."""
     yield from overruled.reasons(overruled.find_overrides(context, _required_settings(context)))
     yield from moved_options.unapplied(context, "file")
     yield from secrets.resolve_options(context).reasons()
@@ -188,7 +191,7 @@ def blocking_reasons(context: Context) -> Iterator[Reason]:
 
 
 def notices(context: Context) -> Iterator[Reason]:
-    """Reports options of the manifest that have no effect, and says why."""
+    """Report options of the manifest that have no effect, and says why."""
     yield from moved_options.unapplied(context, "cmdline", "env", "override")
     yield from moved_options.remembered(context)
     yield from mon_release.notices(context)
@@ -216,9 +219,10 @@ def _differing_settings(
 
 
 def _would_change_clients(context: Context, setting: ConfigSetting, current: Current) -> bool:
-    """Whether `setting` would add `rbd_default_map_options` to an adopted v2-only cluster.
+    """Return whether `setting` would add `rbd_default_map_options` to an adopted cluster.
 
-    `spec.network` implies this option, but the cluster's clients have worked without it. False if
+    This applies only if the mons had no v1 address at the adoption. `spec.network` implies
+    the option, but the cluster's clients have worked without it. Return False if
     `cephConfig` or the config database has the option.
     """
     named = {option_key("global", name) for name in context.spec.ceph_config.get("global", {})}
@@ -230,7 +234,7 @@ def _would_change_clients(context: Context, setting: ConfigSetting, current: Cur
 
 
 def _required_settings(context: Context) -> tuple[ConfigSetting, ...]:
-    """The options that the config database must contain once the mons have a quorum.
+    """Return the options that the config database must contain once the mons have a quorum.
 
     - New cluster: only the secret options. The others are set when it is created.
     - Existing cluster: all options in the manifest, and workarounds for OSD bugs.
@@ -254,7 +258,7 @@ def _current_values(cluster: Cluster | None) -> Current:
 
 
 def _has_wanted_value(current: str | None, setting: ConfigSetting, owned: Owned) -> bool:
-    """Whether the option already has the wanted value.
+    """Return whether the option already has the wanted value.
 
     `current` is the present value in Ceph. Secrets are compared by digest. Ceph may normalize a
     secret when it stores it. So two digests are recorded: one of the value that we sent, and one of
@@ -271,7 +275,7 @@ def _has_wanted_value(current: str | None, setting: ConfigSetting, owned: Owned)
 def _dropped_options(
     context: Context, current: Current, owned: Owned
 ) -> tuple[tuple[ConfigOption, ...], tuple[ConfigOption, ...]]:
-    """The options that we set earlier and that are no longer in the manifest, in two groups.
+    """Return the options that we set earlier and that are no longer in the manifest, in two groups.
 
     Options in the first group still have our value, so they are unset. Options in the second group
     were changed or unset by somebody else, so they stay as they are.
@@ -294,7 +298,7 @@ def _dropped_options(
 def _settings_to_restore(
     dropped_options: Iterable[ConfigOption], owned: Owned
 ) -> Iterator[ConfigSetting]:
-    """Settings that restore the original values of options that were removed from the manifest.
+    """Yield the original values of options that were removed from the manifest.
 
     An option is left out if it had no value before the manifest set it.
     """
@@ -318,7 +322,7 @@ def _options(keys: set[Key]) -> tuple[ConfigOption, ...]:
 
 
 def _modules_to_restart(context: Context, names: set[str]) -> tuple[str, ...]:
-    """The mgr modules that must restart because the given options have changed.
+    """Return the mgr modules that must restart because the given options have changed.
 
     These modules read their options only when they start.
     """
@@ -355,10 +359,10 @@ def _unset(option: ConfigOption, current: Current) -> Change:
 
 
 def _release_change(option: ConfigOption, current: Current) -> Change:
-    """The plan entry which says that the orchestrator no longer manages `option`.
+    """Return the plan entry that says that the orchestrator no longer manages `option`.
 
-    Nothing is changed in Ceph: somebody else has set or unset the option, or an interrupted run has
-    never set it.
+    Nothing is changed in Ceph. Either somebody else has set or unset the option, or a run
+    was interrupted before it set the option.
     """
     value = current.get(_key(option))
     fate = "it is not set"
@@ -379,5 +383,5 @@ def _subject(option: ConfigSetting | ConfigOption) -> str:
 
 
 def display_value(setting: ConfigSetting) -> str:
-    """The value as a plan may show it: secrets are hidden."""
+    """Return the value as a plan may show it: secrets are hidden."""
     return option_values.display_value(setting.name, setting.value)

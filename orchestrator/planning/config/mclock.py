@@ -19,7 +19,7 @@ def settings_removed_by_osds(
     cluster: Cluster | None,
     current: Mapping[tuple[str, str], str],
 ) -> tuple[ConfigSetting, ...]:
-    """The settings that the OSDs' mClock scheduler would remove from the config database.
+    """Return the settings that the OSDs' mClock scheduler would remove from the config database.
 
     `current` has the options that are set now. The result is empty if an option turns mClock off or
     allows custom recovery limits.
@@ -36,9 +36,10 @@ def settings_removed_by_osds(
 
 
 def _is_plain_osd_section(section: str) -> bool:
-    """Whether OSDs remove custom recovery limits from `section` of the config database.
+    """Return whether OSDs remove custom recovery limits from `section` of the config database.
 
-    True for `osd` and `osd.3`. False for a section with a mask, such as `osd/class:ssd`.
+    Return True for `osd` and `osd.3`. Return False for a section with a mask, such as
+    `osd/class:ssd`.
     """
     return section.partition(".")[0] == "osd" and "/" not in section
 

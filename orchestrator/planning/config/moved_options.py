@@ -56,7 +56,7 @@ def steps(context: Context) -> Iterator[AdoptionStep]:
 
 
 def unapplied(context: Context, *sources: str) -> Iterator[Reason]:
-    """Reports running daemons in which another value overrides an option of the manifest.
+    """Report running daemons in which another value overrides an option of the manifest.
 
     Only values from `sources` count. These are keys of `ORIGINS`, such as `file` or `env`.
     """
@@ -76,7 +76,7 @@ def unapplied(context: Context, *sources: str) -> Iterator[Reason]:
 
 
 def remembered(context: Context) -> Iterator[Reason]:
-    """Reports options that running daemons still use from an earlier ceph.conf.
+    """Report options for which running daemons still use a value from an old ceph.conf.
 
     These options were moved to the config database, and later removed from the manifest.
     """
@@ -97,7 +97,7 @@ def remembered(context: Context) -> Iterator[Reason]:
 
 
 def _wanted(context: Context) -> dict[str, dict[str, str]]:
-    """The values in `cephConfig`, by name and section."""
+    """Return the values in `cephConfig`, by name and section."""
     found: dict[str, dict[str, str]] = {}
     for given, options in context.spec.ceph_config.items():
         for written, value in options.items():
@@ -132,7 +132,7 @@ def _work(context: Context, host: Host, moving: Sequence[ConfigSetting]) -> Adop
 
 
 def _stale(context: Context, host: Host) -> Iterator[Stale]:
-    """Yields the options of `cephConfig` for which a daemon on `host` uses another value.
+    """Yield the options of `cephConfig` for which a daemon on `host` uses another value.
 
     Options that ceph.conf still overrides are skipped, because overruled.py reports them.
     """
@@ -156,7 +156,7 @@ def _stale(context: Context, host: Host) -> Iterator[Stale]:
 
 
 def _expected(context: Context, daemon: Daemon, name: str, given: Mapping[str, str]) -> str | None:
-    """The value that `cephConfig` gives the daemon for the option `name`.
+    """Return the value that `cephConfig` gives the daemon for the option `name`.
 
     `given` has the manifest's values by section. The result is None in these cases:
     - No section applies to the daemon.

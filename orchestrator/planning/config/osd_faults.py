@@ -19,9 +19,10 @@ _FIRST, _MENDED = (19, 2, 0), (19, 2, 4)
 
 
 def workaround_settings(context: Context) -> Iterator[ConfigSetting]:
-    """Turns off `bluestore_elastic_shared_blobs` before Ceph 19.2.0 to 19.2.3 creates an OSD.
+    """Yield the setting that turns off `bluestore_elastic_shared_blobs`, if it is needed.
 
-    If somebody has set this option already, it keeps its value.
+    The setting is needed before Ceph 19.2.0 to 19.2.3 creates an OSD. If somebody has
+    already set this option, the option keeps its value.
     """
     hosts = context.facts.hosts
     makers = (

@@ -14,11 +14,12 @@ _RELEASE = re.compile(r"ceph version \S+ \(\S*\) ([a-z]+)\b")
 
 
 def release_to_require(cluster: Cluster | None) -> str:
-    """The new value for `require-osd-release`. Empty if the current value stays.
+    """Return the new value for `require-osd-release`.
 
-    The value changes only if all OSDs and mons run the same newer release. It does not change while
-    an OSD is `in` but `down`: that OSD may have an older release, and must be able to start again.
-    Release names are in alphabetical order, so they are compared as strings.
+    The result is empty if the current value stays. The value changes only if all OSDs and
+    mons run the same newer release. It does not change while an OSD is `in` but `down`:
+    that OSD may have an older release, and must be able to start again. Release names are
+    in alphabetical order, so they are compared as strings.
     """
     if cluster is None or not cluster.required_osd_release or "osds" in cluster.unanswered:
         return ""
@@ -41,7 +42,7 @@ def changes(release: str, cluster: Cluster | None) -> Iterator[Change]:
 
 
 def _releases(cluster: Cluster, kind: str) -> set[str]:
-    """The names of the releases that daemons of this `kind` run.
+    """Return the names of the releases that daemons of this `kind` run.
 
     If a version has no release name, its whole text is used.
     """

@@ -38,7 +38,7 @@ Lines = Mapping[Line, Sequence[HostName]]
 
 
 def find_overrides(context: Context, wanted: Sequence[ConfigSetting]) -> Lines:
-    """Finds ceph.conf options that override the manifest's settings, and the hosts of each."""
+    """Find ceph.conf options that override the manifest's settings, and the hosts of each."""
     found: dict[Line, list[HostName]] = {}
     for host in context.facts.hosts.values():
         for line in dict.fromkeys(_overrides_on_host(host, wanted)):
@@ -71,7 +71,7 @@ def _pair_with_setting(
     candidates: Sequence[ConfigSetting],
     sections_by_priority: Sequence[str],
 ) -> Line:
-    """Pairs an option from ceph.conf with one of the manifest's settings for that option.
+    """Pair an option from ceph.conf with one of the manifest's settings for that option.
 
     A setting with the same value is preferred, so that no difference is reported. Otherwise the
     result has the setting that the daemon would use without ceph.conf.
@@ -88,7 +88,7 @@ def _pair_with_setting(
 
 
 def _sections_per_reader(host: Host, wanted: Iterable[ConfigSetting]) -> Iterator[tuple[str, ...]]:
-    """The ceph.conf sections that each daemon or client reads, highest priority first.
+    """Yield the ceph.conf sections that each daemon or client reads, highest priority first.
 
     A client is included only if one of the given settings is for that client.
     """
@@ -107,7 +107,7 @@ def _section_without_mask(setting: ConfigSetting) -> str:
 
 
 def reasons(found: Lines) -> Iterator[Reason]:
-    """Reports settings that have no effect, because ceph.conf on a host has another value."""
+    """Report settings that have no effect, because ceph.conf on a host has another value."""
     for line, hosts in found.items():
         if not line.agrees:
             name = line.setting.name
@@ -122,7 +122,7 @@ def reasons(found: Lines) -> Iterator[Reason]:
 
 
 def override_note(setting: ConfigSetting, overrides: Lines) -> str:
-    """Text for the plan that lists the hosts that also set this option in their ceph.conf."""
+    """Return a note for the plan that lists the hosts whose ceph.conf also sets this option."""
     parts = []
     for line, hosts in overrides.items():
         if line.setting == setting:

@@ -34,13 +34,16 @@ class Secrets:
 
 
 def digest(context: Context, secret: SecretKey) -> str:
-    """The digest of a Secret's value, as the admin host reports it. Empty if there is no value."""
+    """Return the digest of a Secret's value, as the admin host reports it.
+
+    The result is empty if there is no value.
+    """
     host = context.facts.hosts.get(context.admin_host)
     return host.secrets.get(secret.name, {}).get(secret.key, "") if host else ""
 
 
 def resolve_options(context: Context) -> Secrets:
-    """Looks up the value of each option that the manifest takes from a Secret.
+    """Look up the value of each option that the manifest takes from a Secret.
 
     If an optional value does not exist, its option is left out.
     """

@@ -1,1 +1,1 @@
-"""Where hosts and OSDs are in the CRUSH map."""
+"""Decides where hosts and OSDs are in the CRUSH map."""

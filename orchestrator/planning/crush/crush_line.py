@@ -18,10 +18,10 @@ from orchestrator.planning.options import option_values
 
 
 def desired_location(spec: CephClusterSpec, buckets: Buckets, host: Host) -> str:
-    """The text that the line `crush_location` in the host's ceph.conf must have.
+    """Return the text that the line `crush_location` in the host's ceph.conf must have.
 
-    Empty if the line must stay as it is. In Kubernetes the text is never empty, because each pod
-    needs an explicit CRUSH location.
+    The result is empty if the line must stay as it is. In Kubernetes the text is never
+    empty, because each pod needs an explicit CRUSH location.
     """
     if host.pods:
         return topology.location(spec, buckets, host)
@@ -47,14 +47,15 @@ def desired_location(spec: CephClusterSpec, buckets: Buckets, host: Host) -> str
 
 
 def _default_bucket(host: Host) -> str:
-    """Ceph's default CRUSH bucket for the OSDs of `host`: the short hostname."""
+    """Return Ceph's default CRUSH bucket for the OSDs of `host`: the short hostname."""
     return host.hostname.split(".")[0]
 
 
 def osd_move_note(spec: CephClusterSpec, buckets: Buckets, host: Host, osd: OsdId) -> str:
-    """Text for the plan: where the OSD moves in the CRUSH map when it starts on its new host.
+    """Return a note for the plan that says where the OSD moves in the CRUSH map.
 
-    Empty if the OSD keeps its place.
+    The OSD moves when it starts on its new host. The note is empty if the OSD keeps its
+    CRUSH location.
     """
     before = buckets.osds(host).get(osd, "")
     if not before or before in buckets.places(host) or _is_place_fixed(buckets, host):
@@ -70,7 +71,10 @@ def _is_map_unknown(facts: Facts) -> bool:
 
 
 def _host_in_location(line: str) -> str:
-    """The host in a `crush_location` such as `root=default host=a`. Empty if there is none."""
+    """Return the host in a `crush_location` such as `root=default host=a`.
+
+    The result is empty if there is none.
+    """
     words = (word.partition("=") for word in line.replace(",", " ").split())
     return next((name.strip("\"'") for level, _, name in words if level == "host"), "")
 
@@ -83,7 +87,7 @@ def _is_place_set(buckets: Buckets, host: Host) -> bool:
 
 
 def _is_place_fixed(buckets: Buckets, host: Host) -> bool:
-    """Whether `osd_crush_update_on_start` is off for any OSD of `host`."""
+    """Return whether `osd_crush_update_on_start` is off for any OSD of `host`."""
     return any(
         name == UPDATE and value in option_values.FALSE
         for name, value in _admin_location_options(buckets, host)
@@ -91,7 +95,7 @@ def _is_place_fixed(buckets: Buckets, host: Host) -> bool:
 
 
 def _admin_location_options(buckets: Buckets, host: Host) -> Iterator[tuple[str, str]]:
-    """The CRUSH location options that an admin has set for the host's OSDs, as (name, value)."""
+    """Yield (name, value) for each CRUSH location option that an admin set for the host's OSDs."""
     own = {f"osd.{daemon.id}" for daemon in host.daemons_of(DaemonType.OSD)}
     for section, options in host.conf.sections.items():
         if section in {"global", "osd", *own}:
@@ -108,7 +112,7 @@ def _location_options(options: Mapping[str, str], but: str = "") -> Iterator[tup
 
 
 def notices(buckets: Buckets) -> Iterator[Reason]:
-    """Reports OSDs that will move in the CRUSH map when they start again.
+    """Report OSDs that will move in the CRUSH map when they start again.
 
     This happens if a host's OSDs are in several buckets, because the line in ceph.conf can name
     only one.

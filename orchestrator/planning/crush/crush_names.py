@@ -1,4 +1,4 @@
-"""Which bucket of the CRUSH map belongs to which host.
+"""Finds the bucket in the CRUSH map that belongs to each host.
 
 The bucket that contains a host's OSDs belongs to that host, even if the inventory uses another
 name. Ceph names a new bucket after the short name of the machine. The orchestrator usually uses the
@@ -24,7 +24,10 @@ NO_HOST = ""
 
 
 def crush_name(text: str) -> str:
-    """The name in a form that CRUSH allows. As in Rook, each dot becomes a dash."""
+    """Return the name in a form that CRUSH allows.
+
+    As in Rook, each dot becomes a dash.
+    """
     return text.replace(".", "-")
 
 
@@ -35,7 +38,7 @@ class Buckets:
     facts: Facts
 
     def of(self, host: Host) -> str:
-        """The name of the host's bucket.
+        """Return the name of the host's bucket.
 
         If the host has no bucket yet, this is the name of the bucket that its first OSD will
         create.
@@ -63,15 +66,15 @@ class Buckets:
         return (True, False) in names and (False, True) not in names
 
     def above(self, host: Host) -> Mapping[str, str] | None:
-        """The buckets that contain the host's bucket, by their level, such as `rack`.
+        """Return the buckets that contain the host's bucket, by their level, such as `rack`.
 
-        None if the host is not in the CRUSH map.
+        Return None if the host is not in the CRUSH map.
         """
         cluster, name = self.facts.cluster, self.known.get(host.name)
         return cluster.crush_hosts.get(name) if cluster and name else None
 
     def places(self, host: Host) -> frozenset[str]:
-        """The buckets that contain this host's OSDs.
+        """Return the buckets that contain this host's OSDs.
 
         If a disk came from another host and its OSD does not run yet, the bucket of that OSD is
         left out.
@@ -86,7 +89,7 @@ class Buckets:
         return frozenset(settled | self._running[host.name].keys())
 
     def osds(self, host: Host) -> Mapping[OsdId, str]:
-        """The OSDs whose disks are in this host, each with its bucket."""
+        """Return the OSDs whose disks are in this host, each with its bucket."""
         labels: list[OsdLabel | LvmOsd] = [disk.osd for disk in host.devices if disk.osd]
         found = {one.id: one.uuid for one in (*labels, *host.osds_lvm)}
         return {
@@ -96,7 +99,7 @@ class Buckets:
         }
 
     def is_called(self, host: Host, bucket: str) -> bool:
-        """Whether the bucket is named after this host and does not belong to another host."""
+        """Return whether the bucket is named after this host and belongs to no other host."""
         names = {name.lower() for name in _possible_bucket_names(host)}
         return bucket.lower() in names and self._owners.get(bucket, host.name) == host.name
 
@@ -136,7 +139,7 @@ class Buckets:
         return [(name, bucket) for *_, name, bucket in sorted(claims, key=lambda one: one[:2])]
 
     def _match_by_disks(self, free: Mapping[HostName, Host]) -> list[tuple[HostName, str]]:
-        """Pairs each unmatched host with the CRUSH buckets that contain the OSDs on its disks.
+        """Pair each unmatched host with the CRUSH buckets that contain the OSDs on its disks.
 
         A disk may have come from another host. So a bucket that is named after another host is left
         out.
@@ -235,7 +238,7 @@ def _remedy(host: Host, place: str) -> str:
 
 
 def _possible_bucket_names(host: Host) -> tuple[str, ...]:
-    """All possible names of the CRUSH bucket of `host`.
+    """Return all possible names of the CRUSH bucket of `host`.
 
     The first is the inventory name, which the orchestrator uses. Ceph or an admin may have used one
     of the later names. In Kubernetes only the node name is returned, because every tool uses it.

@@ -19,7 +19,10 @@ ROOT = "default"
 
 
 def location_from_labels(host: Host) -> dict[str, str]:
-    """The CRUSH location that the host's labels specify, by level. The widest level is first."""
+    """Return the CRUSH location that the host's labels specify, by level.
+
+    The widest level is first.
+    """
     return {
         level: crush_name(host.labels[label])
         for level, label in LEVELS.items()
@@ -32,9 +35,10 @@ def root(spec: CephClusterSpec) -> str:
 
 
 def location(spec: CephClusterSpec, buckets: Buckets, host: Host, bucket: str = "") -> str:
-    """The text of `crush_location` for the host's OSDs. Its parts have the same order as in Rook.
+    """Return the text of `crush_location` for the host's OSDs.
 
-    `bucket` is the host's bucket, if its OSDs are already in one.
+    Its parts have the same order as in Rook. `bucket` is the host's bucket, if its OSDs are
+    already in one.
     """
     wanted, present = location_from_labels(host), buckets.above(host)
     if present is not None:
@@ -44,7 +48,7 @@ def location(spec: CephClusterSpec, buckets: Buckets, host: Host, bucket: str = 
 
 
 def notices(spec: CephClusterSpec, buckets: Buckets) -> Iterator[Reason]:
-    """Reports hosts whose place in the CRUSH map differs from the manifest or from their labels."""
+    """Report hosts whose place in the CRUSH map differs from the manifest or from their labels."""
     for host in buckets.facts.hosts.values():
         present = buckets.above(host)
         if present is None:
@@ -56,9 +60,10 @@ def notices(spec: CephClusterSpec, buckets: Buckets) -> Iterator[Reason]:
 
 
 def _wrong_location_notice(buckets: Buckets, host: Host, wanted: Mapping[str, str]) -> Reason:
-    """Reports a host that is not at its desired CRUSH location. The host is not moved.
+    """Report a host that is not at its desired CRUSH location.
 
-    The message has the command that moves the host, and the amount of data that would move.
+    The host is not moved. The message has the command that moves the host, and the amount
+    of data that would move.
     """
     name, words = buckets.of(host), " ".join(f"{level}={one}" for level, one in wanted.items())
     cluster = buckets.facts.cluster
@@ -74,7 +79,10 @@ def _wrong_location_notice(buckets: Buckets, host: Host, wanted: Mapping[str, st
 
 
 def data_amount_text(facts: Facts, osds: Collection[OsdId]) -> str:
-    """A text that says how much data these OSDs hold. It is estimated from their CRUSH weights."""
+    """Return a text that says how much data these OSDs hold.
+
+    The amount is estimated from the CRUSH weights of the OSDs.
+    """
     weights = facts.cluster.crush_weights if facts.cluster else {}
     used = facts.cluster.df.get("total_used_raw_bytes") if facts.cluster else None
     total = sum(weights.values())
@@ -85,7 +93,7 @@ def data_amount_text(facts: Facts, osds: Collection[OsdId]) -> str:
 
 
 def conflicts(spec: CephClusterSpec, buckets: Buckets) -> dict[HostName, str]:
-    """Finds new hosts with conflicting topology labels, and gives the reason for each.
+    """Find new hosts with conflicting topology labels, and gives the reason for each.
 
     The labels may conflict with the CRUSH map or with the labels of other hosts. For example, one
     rack cannot be in two zones, and a rack cannot have the name of a zone.
@@ -107,7 +115,7 @@ def conflicts(spec: CephClusterSpec, buckets: Buckets) -> dict[HostName, str]:
 
 
 def _hosts_with_locations(buckets: Buckets) -> list[tuple[Host, dict[str, str] | None]]:
-    """All hosts, each with the buckets above it in the CRUSH map.
+    """Return all hosts, each with the buckets above it in the CRUSH map.
 
     Hosts that are not in the map have None instead, and come last.
     """

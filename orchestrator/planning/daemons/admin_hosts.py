@@ -9,7 +9,7 @@ from orchestrator.planning.daemons.daemon_repair import parse_mon_host
 
 
 def admin_host(facts: Facts, mons: Sequence[PlacedMon]) -> HostName:
-    """Chooses the host on which `ceph` commands run, preferably one with a mon in quorum.
+    """Choose the host on which `ceph` commands run, preferably one with a mon in quorum.
 
     The fallback is any reachable mon host. Hosts whose ceph.conf and admin key are intact are
     preferred, because `ceph` commands need both.
@@ -24,7 +24,7 @@ def admin_host(facts: Facts, mons: Sequence[PlacedMon]) -> HostName:
 
 
 def _conf_and_key_faults(host: Host, facts: Facts, mons: set[str]) -> tuple[bool, bool]:
-    """Whether the host's ceph.conf is damaged, and whether the admin's key is missing.
+    """Return two flags: the host's ceph.conf is damaged, and the admin key is missing.
 
     An intact ceph.conf names this cluster and at least one of the addresses in `mons`.
     """
@@ -34,7 +34,10 @@ def _conf_and_key_faults(host: Host, facts: Facts, mons: set[str]) -> tuple[bool
 
 
 def reachable_hosts(facts: Facts, mons: Sequence[PlacedMon]) -> tuple[HostName, ...]:
-    """The hosts of the given mons. Unreachable hosts are left out."""
+    """Return the hosts of the given mons.
+
+    Unreachable hosts are left out.
+    """
     return tuple(mon.host for mon in mons if mon.host and _is_reachable(facts, mon.host))
 
 

@@ -9,7 +9,7 @@ from orchestrator.planning.context import Context
 def steps(
     context: Context, removals: Sequence[tuple[Change, RemovedDaemon]], users: Sequence[str] = ()
 ) -> Iterator[AbsentStep]:
-    """One step that removes the given daemons and the keys of the given Ceph users.
+    """Yield one step that removes the given daemons and the keys of the given Ceph users.
 
     There is no step if there are no daemons to remove.
     """

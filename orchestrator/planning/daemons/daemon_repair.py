@@ -38,11 +38,12 @@ def needed_repair(  # noqa: PLR0913 - all that a daemon is compared with
     mons: Sequence[PlacedMon],
     location: str = "",
 ) -> Repair | None:
-    """The repair that `daemon` needs. None if it needs no repair.
+    """Return the repair that `daemon` needs.
 
-    The result names only the first fault, but the repair fixes all faults. `record` is the hash of
-    the configuration that the daemon should have. `location` is the `crush_location` that ceph.conf
-    should have. If `location` is empty, that line is not checked.
+    Return None if it needs no repair. The result names only the first fault, but the repair
+    fixes all faults. `record` is the hash of the configuration that the daemon should have.
+    `location` is the `crush_location` that ceph.conf should have. If `location` is empty,
+    that line is not checked.
     """
     if daemon.store:
         return None  # its store is unusable, so every repair would fail to start it
@@ -71,9 +72,10 @@ def needed_repair(  # noqa: PLR0913 - all that a daemon is compared with
 
 
 def merge_ceph_conf_changes(changes: Sequence[Change]) -> Iterator[Change]:
-    """Merges all changes to one host's ceph.conf into one entry. Other changes stay as they are.
+    """Merge all changes to one host's ceph.conf into one entry.
 
-    All daemons on a host share this file, so several daemons may need to change it.
+    Other changes stay as they are. All daemons on a host share this file, so several
+    daemons may need to change it.
     """
     reasons: dict[HostName | None, dict[str, None]] = {}
     for change in changes:
@@ -91,7 +93,7 @@ def _has_config_changed(daemon: Daemon, record: str) -> bool:
 
 
 def did_not_come_back(daemon: Daemon, record: str) -> bool:
-    """Whether `daemon` was started with its new configuration, but is not running.
+    """Return whether `daemon` was started with its new configuration, but is not running.
 
     If so, no other daemon is restarted. A start is assumed in two cases:
     - The host has stored `record`, the hash of the new configuration.
@@ -142,10 +144,10 @@ def _ceph_conf_fault(
 
 
 def _crush_location_fault(host: Host, wanted: str) -> tuple[Action, str] | None:
-    """What is wrong with the line `crush_location` in ceph.conf. None if it is right.
+    """Return what is wrong with the line `crush_location` in ceph.conf.
 
-    Only the step for OSDs writes this line. For other daemons, the desired location is empty, and
-    the line is not checked.
+    Return None if it is right. Only the step for OSDs writes this line. For other daemons,
+    the desired location is empty, and the line is not checked.
     """
     found = host.conf.crush_location
     if not wanted or found is None or found == wanted:
@@ -154,7 +156,7 @@ def _crush_location_fault(host: Host, wanted: str) -> tuple[Action, str] | None:
 
 
 def _conf_writer_type(host: Host) -> DaemonType:
-    """The type of daemon whose step writes the host's ceph.conf.
+    """Return the type of daemon whose step writes the host's ceph.conf.
 
     Only one step writes this file, even if the host has daemons of several types.
     """
@@ -179,7 +181,7 @@ def _wanted_mon_addresses(mons: Sequence[PlacedMon]) -> set[Listed]:
 
 
 def parse_mon_host(mon_host: str) -> set[Listed]:
-    """The addresses of mons in the line `mon_host` of ceph.conf.
+    """Return the addresses of mons in the line `mon_host` of ceph.conf.
 
     If an address has no port, it counts for both messengers (v1 and v2), because Ceph tries both.
     """

@@ -12,7 +12,10 @@ _SINCE: Mapping[str, Version] = {COMPRESSION: (17, 2, 0)}
 
 
 def oldest_version(context: Context) -> Version | None:
-    """The oldest release that a mon runs or will run. None if the release of any mon is unknown."""
+    """Return the oldest release that a mon runs or will run.
+
+    Return None if the release of any mon is unknown.
+    """
     cluster, hosts = context.facts.cluster, context.facts.hosts
     listed = cluster.versions.get("mon") if cluster else None
     texts = (

@@ -13,7 +13,7 @@ from orchestrator.planning.context import Context
 
 
 def starting_daemon_reasons(context: Context) -> Iterator[Reason]:
-    """Names mgrs and OSDs that run, but have not reported to the mons yet."""
+    """Name mgrs and OSDs that run, but have not reported to the mons yet."""
     cluster = context.facts.cluster
     if cluster is None:
         return

@@ -1,1 +1,1 @@
-"""How a cluster is deleted."""
+"""Plans the deletion of a cluster."""

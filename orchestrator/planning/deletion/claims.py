@@ -1,7 +1,7 @@
-"""Decides what the deletion of a cluster does with the claims of its mons and OSDs.
+"""Decides whether the PersistentVolumeClaims of mons and OSDs are deleted with the cluster.
 
-They stay unless the manifest confirms that data may be destroyed. Even then, a claim stays if it is
-not known to hold data of this cluster.
+The claims stay unless the manifest confirms that data may be destroyed. Even then, a
+claim is deleted only if it is known to hold data of this cluster.
 """
 
 from collections.abc import Iterator

@@ -48,10 +48,11 @@ class ClusterParts:
 
 
 def fsid_of(facts: Facts) -> Fsid | None:
-    """The fsid of the cluster on these hosts. None if there is no cluster.
+    """Return the fsid of the cluster on these hosts.
 
-    First check with `identity.fsid_conflict` that all fsids are the same. Otherwise the hosts
-    may have parts of several clusters, and the result may be the wrong fsid.
+    Return None if there is no cluster. First check with `identity.fsid_conflict` that all
+    fsids are the same. Otherwise the hosts may have parts of several clusters, and the
+    result may be the wrong fsid.
     """
     if facts.cluster and facts.cluster.fsid:
         return facts.cluster.fsid
@@ -61,9 +62,10 @@ def fsid_of(facts: Facts) -> Fsid | None:
 
 
 def find_on_host(host: Host, fsid: Fsid, claimed: Collection[str] = ()) -> ClusterParts:
-    """Everything on `host` that belongs to the cluster. The host must have answered.
+    """Return everything on `host` that belongs to the cluster.
 
-    The disks of the OSDs with the uuids `claimed` are left out. They belong to their claims.
+    The host must be reachable. `claimed` has the uuids of OSDs on PersistentVolumeClaims.
+    The disks of these OSDs are left out, because the disks belong to the claims.
     """
     volumes = {
         one.uuid: one for one in host.osds_lvm if one.fsid == fsid and one.uuid not in claimed
@@ -96,7 +98,7 @@ def find_on_host(host: Host, fsid: Fsid, claimed: Collection[str] = ()) -> Clust
 
 
 def _is_ours(host: Host, daemon: Daemon, fsid: Fsid) -> bool:
-    """Whether the daemon belongs to the cluster `fsid`.
+    """Return whether the daemon belongs to the cluster `fsid`.
 
     The fsid in the daemon's data decides. If there is none, the label of its disk decides, and then
     the host's ceph.conf.
@@ -114,11 +116,11 @@ def _is_ours(host: Host, daemon: Daemon, fsid: Fsid) -> bool:
 
 
 def _is_host_of(host: Host, fsid: Fsid) -> bool:
-    """Whether the host belongs to the cluster with this fsid.
+    """Return whether the host belongs to the cluster with this fsid.
 
-    This determines the owner of files that contain no fsid, such as keys. The fsid in ceph.conf
-    decides. If an earlier pass has removed ceph.conf, the result is true unless the host has a
-    daemon of another cluster.
+    The answer decides which cluster owns files that contain no fsid, such as keys. The fsid
+    in ceph.conf is compared. If ceph.conf is already removed, return True unless the host
+    has a daemon of another cluster.
     """
     if host.conf.fsid:
         return host.conf.fsid == fsid
@@ -128,7 +130,7 @@ def _is_host_of(host: Host, fsid: Fsid) -> bool:
 def installed_daemons(
     parts: Sequence[ClusterParts], *kinds: DaemonType
 ) -> list[tuple[Host, Daemon]]:
-    """The daemons of these kinds that still run or may start again, ordered by kind."""
+    """Return the daemons of these kinds that still run or may start again, ordered by kind."""
     return [
         (one.host, daemon)
         for kind in kinds
@@ -139,6 +141,6 @@ def installed_daemons(
 
 
 def _is_set_up(daemon: Daemon) -> bool:
-    """Whether the daemon runs, may start again, or still has its configuration."""
+    """Return whether the daemon runs, may start again, or still has its configuration."""
     idle = daemon.active in {"", "inactive"}
     return not idle or daemon.enabled or bool(daemon.record or daemon.drifted)

@@ -35,12 +35,12 @@ CONF = "/etc/ceph/ceph.conf"
 LOST = "HostUnreachable"
 DELETED = "the cluster is deleted"
 EVERYWHERE = frozenset({"mon", "mgr", "osd", "crash", "ceph-exporter"})
-"""Ceph reports these services in every cluster that we set up."""
+"""The services that Ceph reports in every cluster that the orchestrator sets up."""
 CONFIRMED = "confirmed by cleanupPolicy"
 
 
 def plan(spec: CephClusterSpec, facts: Facts) -> Plan:
-    """All steps that remove the cluster from its hosts.
+    """Return all steps that remove the cluster from its hosts.
 
     The data of the cluster stays, unless the manifest confirms that it may be destroyed.
     """
@@ -73,7 +73,7 @@ def plan(spec: CephClusterSpec, facts: Facts) -> Plan:
 
 
 def _foreign_daemon_notices(facts: Facts) -> Iterator[Reason]:
-    """Reports daemons that the deletion does not stop, because somebody else has set them up."""
+    """Report daemons that the deletion does not stop, because somebody else has set them up."""
     names = sorted(_foreign_daemons(facts)) if not facts.in_kubernetes else ()
     if names:
         text = f"{', '.join(names)}: set up by others; they are not stopped, and lose their cluster"
@@ -81,7 +81,7 @@ def _foreign_daemon_notices(facts: Facts) -> Iterator[Reason]:
 
 
 def _foreign_daemons(facts: Facts) -> Iterator[str]:
-    """Daemons that `ceph status` lists but no inventory host has, such as MDS and RGW."""
+    """Yield the daemons that `ceph status` lists but no inventory host has, such as MDS and RGW."""
     held = [daemon for host in facts.hosts.values() for daemon in host.daemons]
     names = {daemon.name for daemon in held}
     told = facts.cluster.status if facts.cluster else {}
@@ -102,7 +102,7 @@ def _sanitize_settings(spec: CephClusterSpec) -> Sanitizing | None:
 
 
 def _unreachable_host_reasons(facts: Facts, destroy: Sanitizing | None) -> Iterator[Reason]:
-    """Reports hosts that must answer before the deletion can end.
+    """Report hosts that must answer before the deletion can end.
 
     The deletion does not wait for a lost node of Kubernetes, because Kubernetes itself removes the
     daemons of the node. But if disks must be cleared, the node has to come back.
@@ -122,7 +122,10 @@ def _unreachable_host_reasons(facts: Facts, destroy: Sanitizing | None) -> Itera
 def _stop_steps(
     parts: Sequence[ClusterParts], fsid: Fsid, kinds: tuple[DaemonType, ...]
 ) -> Iterator[AbsentStep]:
-    """One step that stops and removes all daemons of these `kinds`. No step if there are none."""
+    """Yield one step that stops and removes all daemons of these `kinds`.
+
+    No step if there are none.
+    """
     pairs = cluster_parts.installed_daemons(parts, *kinds)
     if pairs:
         yield AbsentStep(

@@ -21,7 +21,7 @@ REMEDY = "set spec.cleanupPolicy.allowUninstallWithVolumes"
 def blocking_reasons(
     spec: CephClusterSpec, facts: Facts, found: Sequence[ClusterParts]
 ) -> Iterator[Reason]:
-    """The reason why the cluster's data may not be destroyed yet.
+    """Yield the reason why the cluster's data may not be destroyed yet.
 
     There is no such reason if the manifest allows the loss of data in pools.
     """
@@ -53,7 +53,7 @@ def _pools_unknown_reason(facts: Facts) -> Reason:
 
 
 def _may_quorum_return(facts: Facts, parts: Sequence[ClusterParts]) -> bool:
-    """Whether the mons have a quorum or can get one again.
+    """Return whether the mons have a quorum or can get one again.
 
     Mons on hosts that do not answer count too, because they may still run.
     """

@@ -17,7 +17,10 @@ from orchestrator.planning.disks.refusals import Finding, Tree
 from orchestrator.planning.disks.selectors import Selector, device_names, find_device
 
 OURS = "/dev/mapper/ceph--"
-"""The path prefix of all logical volumes that ceph-volume creates. Other volumes are not ours."""
+"""The path prefix of all logical volumes that ceph-volume creates.
+
+Volumes with other paths do not belong to the orchestrator.
+"""
 
 PARTS = frozenset({"part", "lvm"})
 KEYS = ("metadataDevice", "walDevice")
@@ -52,7 +55,7 @@ Draft = tuple[Decision, OsdSettings]
 def check_metadata_devices(
     metadata: Metadata, tree: Tree, fsid: Fsid | None, drafts: Sequence[Draft]
 ) -> Iterator[Decision]:
-    """Checks the metadata device of each selected disk, and yields the updated decisions.
+    """Check the metadata device of each selected disk, and yields the updated decisions.
 
     A disk is skipped if its metadata device cannot be used. The decision then has the reason.
     """
@@ -90,7 +93,7 @@ def _mark_skipped(decision: Decision, finding: Finding) -> Decision:
 
 
 def _conflicts(metadata: Metadata, drafts: Sequence[Draft]) -> dict[str, Finding]:
-    """Finds metadata devices whose data disks have conflicting settings, with the reasons.
+    """Find metadata devices whose data disks have conflicting settings, with the reasons.
 
     Disks that share a metadata device must have the same number of OSDs and the same size of
     database. Rook has the same rule.

@@ -28,7 +28,7 @@ Places = Mapping[str, Sequence[Place]]
 
 
 def locate_osds(facts: Facts, fsid: Fsid | None) -> Places:
-    """The devices on which each OSD of this cluster was found, by the OSD's uuid.
+    """Return the devices on which each OSD of this cluster was found, by the OSD's uuid.
 
     Several paths to one disk count as one place.
     """
@@ -48,9 +48,10 @@ def locate_osds(facts: Facts, fsid: Fsid | None) -> Places:
 
 
 def _distinct_places(host: HostName, disks: Sequence[Device]) -> Iterator[Place]:
-    """The OSD's location on each physical disk. Several paths to one disk count once.
+    """Yield the OSD's location on each physical disk.
 
-    A child device, such as a logical volume, is skipped if its parent is in the list too.
+    Several paths to one disk count once. A child device, such as a logical volume, is
+    skipped if its parent is in the list too.
     """
     names = {disk.name for disk in disks}
     identities: set[str] = set()
@@ -102,7 +103,7 @@ def _place_on_other_host(host: Host, daemon: Daemon, locations: Places) -> Place
 
 
 def moved_osd_notice(moved_osd: Moved) -> Reason:
-    """Says that the disk of an OSD has moved, and what happens to the unit on the old host."""
+    """Say that the disk of an OSD has moved, and what happens to the unit on the old host."""
     unit = f"ceph-osd@{moved_osd.daemon.id}"
     text = (
         f"the disk of {moved_osd.daemon.name} is now {moved_osd.new.path} on {moved_osd.new.host}; "

@@ -40,9 +40,9 @@ class OsdSettings:
         return {key: name for key, name in named.items() if name}
 
     def mode(self, disk: Disk) -> Mode:
-        """Whether the OSD uses the device directly (raw) or a logical volume.
+        """Return the mode of the OSD: raw (directly on the device) or LVM.
 
-        As in Rook, it is raw unless something needs logical volumes, such as encryption.
+        As in Rook, the mode is raw unless a feature such as encryption needs logical volumes.
         """
         needs_lvm = self.encrypted or self.other_devices or self.osds_per_device > 1
         return Mode.LVM if needs_lvm or disk.type == "lvm" else Mode.RAW
@@ -67,7 +67,10 @@ class OsdSettings:
 def parse_osd_settings(
     config: Mapping[str, str], own: Mapping[str, str] | None = None
 ) -> OsdSettings:
-    """The OSD settings for one device. The device's `config` map overrides the host's."""
+    """Return the OSD settings for one device.
+
+    The device's `config` map overrides the host's.
+    """
     mine = {key: value for key, value in (own or {}).items() if value}
     merged = {**config, **mine}
     return OsdSettings(
@@ -107,7 +110,10 @@ class Narrowing:
         return bool(self.size or self.model or self.vendor or self.rotational)
 
     def mismatch(self, disk: Disk) -> str:
-        """The reason why a filter, such as `size`, excludes `disk`. Empty if `disk` passes."""
+        """Return the reason why a filter, such as `size`, excludes `disk`.
+
+        The result is empty if `disk` passes.
+        """
         return next(
             chain(
                 self._size_mismatch(disk),

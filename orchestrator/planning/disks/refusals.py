@@ -15,7 +15,7 @@ from orchestrator.model.names import Fsid, OsdId
 from orchestrator.planning.disks.selectors import Request, device_names
 
 MINIMUM_BYTES = 5 * 1024**3
-"""ceph-volume refuses smaller devices."""
+"""The smallest device size that ceph-volume accepts."""
 
 DATA_TYPES = frozenset({"disk", "ssd", "part", "loop", "lvm", "mpath", "crypt", "linear"})
 
@@ -25,7 +25,7 @@ VOLATILE = ("zram", "ram", "nbd", "rbd", "zd")
 ATARI = "atari"
 
 HALF_MADE = frozenset({"ceph_bluestore", "LVM2_member", "crypto_LUKS", "data of no known kind"})
-"""What an interrupted preparation can leave on a disk."""
+"""The types of content that an interrupted OSD preparation can leave on a disk."""
 
 LEVELS = 5
 """The maximum depth of stacked devices, such as dm-crypt on LVM on multipath on a disk."""
@@ -63,7 +63,10 @@ class Tree:
         return [self.by_name[name] for name in disk.children if name in self.by_name]
 
     def labels(self, disk: Disk, levels: int = LEVELS) -> tuple[OsdLabel, ...]:
-        """The OSDs on the device itself or in its volumes. OSDs on its partitions do not count."""
+        """Return the OSDs on the device itself or in its volumes.
+
+        OSDs on its partitions do not count.
+        """
         if disk.osd is None and not disk.children and not self.host.osds_lvm:
             return ()
         found = {disk.osd.uuid: disk.osd} if disk.osd else {}
@@ -76,7 +79,7 @@ class Tree:
         return tuple(found.values())
 
     def served(self, disk: Disk) -> tuple[LvmOsd, ...]:
-        """OSDs that have their database or WAL on this device.
+        """Return the OSDs that have their database or WAL on this device.
 
         They are found in the list of logical volumes, because the device itself has no label that
         names them.
@@ -90,13 +93,16 @@ class Tree:
         )
 
     def ours(self, disk: Disk, fsid: Fsid | None) -> tuple[OsdId, ...]:
-        """The ids of this cluster's OSDs on the device."""
+        """Return the ids of this cluster's OSDs on the device."""
         found = {one.id for one in self.labels(disk) if one.fsid == fsid and one.id >= 0}
         return tuple(sorted(found))
 
 
 def refusals(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[Finding]:
-    """All reasons why a device cannot be used. The most important reason comes first."""
+    """Yield all reasons why a device cannot be used.
+
+    The most important reason comes first.
+    """
     yield from _osd_data_refusals(disk, tree, fsid)
     yield from _hardware_refusals(disk)
     if disk.error:
@@ -150,7 +156,7 @@ def _hardware_refusals(disk: Disk) -> Iterator[Finding]:
 
 
 def _parent_disk_refusals(disk: Disk, tree: Tree) -> Iterator[Finding]:
-    """Reasons why a partition cannot be used, because its whole disk is already in use.
+    """Yield the reasons why a partition cannot be used, because its whole disk is already in use.
 
     For example, a disk that is part of a RAID may seem to have partitions. In fact, these are
     inside the RAID.
@@ -203,7 +209,7 @@ def _is_partition(tree: Tree, name: str) -> bool:
 
 
 def request_refusals(disk: Disk, host: Host, request: Request) -> Iterator[Finding]:
-    """Reasons why a device cannot be used in the way that the manifest asks for."""
+    """Yield the reasons why a device cannot be used in the way that the manifest asks for."""
     if disk.type == "loop" and not host.allow_loop_devices:
         yield "LoopNotAllowed", "set ceph_allow_loop_devices in the inventory to use loop devices"
     if disk.type == "loop" and not request.name:

@@ -18,7 +18,7 @@ def apply_requests(
     host: Host,
     decisions: tuple[Decision, ...],
 ) -> tuple[Decision, ...]:
-    """Returns a host's disk decisions, adjusted for requests to remove or replace OSDs.
+    """Return a host's disk decisions, adjusted for requests to remove or replace OSDs.
 
     Disks of removed OSDs are skipped, and new disks get the ids of replaced OSDs.
     """
@@ -38,15 +38,16 @@ def apply_requests(
 
 
 def hold_blank_disks(decisions: Sequence[Decision]) -> tuple[Decision, ...]:
-    """Returns the decisions, with every disk that would get a new OSD marked as skipped.
+    """Return the decisions, with every disk that would get a new OSD marked as skipped.
 
-    Used while the removed OSDs are unknown: any blank disk may have belonged to one of them.
+    This is used while the list of removed OSDs is unknown. Any blank disk may then be the
+    disk of a removed OSD.
     """
     return tuple(mark_skipped(one, UNKNOWN) if one.wanted else one for one in decisions)
 
 
 def data_devices(host: Host, uuid: str) -> list[Device]:
-    """The devices that hold the data of the OSD with this uuid.
+    """Return the devices that hold the data of the OSD with this uuid.
 
     The OSD's database device is left out: its label has the same uuid, but no OSD id.
     """
@@ -59,7 +60,7 @@ def data_devices(host: Host, uuid: str) -> list[Device]:
 
 
 def identities(devices: Sequence[Device]) -> dict[str, str]:
-    """Maps each device's stable path to its WWN or serial number, for `OsdRequest.disks`.
+    """Map each device's stable path to its WWN or serial number, for `OsdRequest.disks`.
 
     dm-crypt devices and ceph-volume's block volumes are left out, because they are deleted with
     their OSD.
@@ -73,7 +74,7 @@ def serial(disk: Device) -> str:
 
 
 def _name_old_osd(decision: Decision, tree: Tree, gone: dict[str, OsdRequest]) -> Decision:
-    """Returns `decision`, marked as skipped if all OSDs on its device were removed.
+    """Return `decision`, marked as skipped if all OSDs on its device were removed.
 
     `gone` maps the uuid of each removed OSD to the request that removed it.
     """
@@ -88,7 +89,7 @@ def _name_old_osd(decision: Decision, tree: Tree, gone: dict[str, OsdRequest]) -
 
 
 def _hold_if_removed(decision: Decision, requests: Sequence[OsdRequest]) -> Decision:
-    """Returns `decision`, marked as skipped if an OSD was removed from its device.
+    """Return `decision`, marked as skipped if an OSD was removed from its device.
 
     Otherwise the blank device would get a new OSD, because the manifest selects it.
     """
@@ -104,7 +105,7 @@ def _hold_if_removed(decision: Decision, requests: Sequence[OsdRequest]) -> Deci
 
 
 def _is_disk_of(request: OsdRequest, decision: Decision) -> bool:
-    """Whether the device in `decision` held the OSD that `request` is about.
+    """Return whether the device in `decision` held the OSD that `request` is about.
 
     The host and the path must match, and the serial number too if it is known. The serial number
     alone is not enough, because all partitions of a disk share it.
@@ -114,7 +115,7 @@ def _is_disk_of(request: OsdRequest, decision: Decision) -> bool:
 
 
 def _awaits_disk(request: OsdRequest, cluster: Cluster, host: Host) -> bool:
-    """Whether `request` replaces an OSD on this host, and no new OSD has its id yet.
+    """Return whether `request` replaces an OSD on this host, and no new OSD has its id yet.
 
     Also true if an interrupted preparation has taken the id, because that preparation is rolled
     back and repeated.
@@ -155,7 +156,7 @@ def _assign(request: OsdRequest, decisions: list[Decision], *, ready: bool) -> l
 def _with_old_database_size(
     decision: Decision, decisions: Sequence[Decision], waiting: Sequence[OsdRequest]
 ) -> Decision:
-    """Returns `decision` with the replaced OSD's database size, if the manifest sets none.
+    """Return `decision` with the replaced OSD's database size, if the manifest sets none.
 
     Otherwise the new OSDs would share all free space of the metadata device, and leave none for
     OSDs that still wait for a disk.

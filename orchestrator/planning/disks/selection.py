@@ -25,7 +25,7 @@ def decide(
     cloned: Collection[str] = (),
     exclusion_reason: str = "",
 ) -> tuple[Decision, ...]:
-    """Decides for each device of `host` whether it becomes an OSD.
+    """Decide for each device of `host` whether it becomes an OSD.
 
     `selector` says which devices the manifest asks for. If it is None, the host gets no new OSDs,
     and the text `exclusion_reason` explains why. The list `cloned` has the uuids of OSDs that were
@@ -61,7 +61,7 @@ def mark_skipped(decision: Decision, finding: Finding) -> Decision:
 
 
 def _without_second_paths(verdicts: Sequence[Decision]) -> list[Decision]:
-    """Makes sure that a multipath disk is selected only once, not once for each path."""
+    """Make sure that a multipath disk is selected only once, not once for each path."""
     first: dict[tuple[str, int], str] = {}
     for one in verdicts:
         if one.state is not State.SKIPPED and _is_whole_disk_with_wwn(one.disk):
@@ -98,7 +98,7 @@ def _with_metadata(judge: DeviceJudge, verdicts: Sequence[Decision]) -> list[Dec
 
 
 def _apply_host_limit(narrowing: Narrowing, verdicts: Sequence[Decision]) -> Iterator[Decision]:
-    """Skips selected devices that exceed the manifest's per-host limit.
+    """Skip selected devices that exceed the manifest's per-host limit.
 
     Disks that already have OSDs count towards the limit. The other devices are sorted by path, and
     the first ones are kept.

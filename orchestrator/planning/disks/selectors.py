@@ -54,23 +54,27 @@ class Selector:
     narrowing: Narrowing
 
     def request(self, disk: Disk) -> Request | None:
-        """The manifest's request to use this device for OSDs. None if it is not selected."""
+        """Return the manifest's request to use this device for OSDs.
+
+        Return None if it is not selected.
+        """
         if self.entries:
             return self._request_by_name(disk)
         rule = self._selecting_field(disk)
         return Request(asked_by=rule, settings=self.settings) if rule else None
 
     def unmet(self, disks: Sequence[Disk]) -> tuple[str, ...]:
-        """The names in the manifest's `devices` list that match no disk of the host."""
+        """Return the names in the manifest's `devices` list that match no disk of the host."""
         if not self.entries:
             return ()
         present = {name for disk in disks for name in device_names(disk)}
         return tuple(name for name in self.entries if name not in present)
 
     def _request_by_name(self, disk: Disk) -> Request | None:
-        """The OSD request from the manifest's `devices` list. None if the device is not listed.
+        """Return the OSD request from the manifest's `devices` list.
 
-        As in Rook, the first entry that matches the device is used.
+        Return None if the device is not listed. As in Rook, the first entry that matches the
+        device is used.
         """
         found = [self.entries[name] for name in device_names(disk) if name in self.entries]
         if not found:
@@ -80,10 +84,11 @@ class Selector:
         return Request(asked_by=asked_by, settings=entry.settings, name=entry.name)
 
     def _selecting_field(self, disk: Disk) -> str:
-        """The manifest field that selects `disk`. Empty if `disk` is not selected.
+        """Return the manifest field that selects `disk`.
 
-        Only the first of these fields that is set counts: `deviceFilter`, `devicePathFilter`,
-        `useAllDevices`. If that field does not match, the later fields are not tried.
+        The result is empty if `disk` is not selected. Only the first of these fields that is
+        set counts: `deviceFilter`, `devicePathFilter`, `useAllDevices`. If that field does not
+        match, the later fields are not tried.
         """
         if self.device_filter:
             found = patterns.search(self.device_filter, disk.name)
@@ -94,10 +99,11 @@ class Selector:
         return EVERY if self.use_all_devices else ""
 
     def filtered_link(self, disk: Disk) -> str:
-        """A symlink to `disk` that matches `deviceFilter`. Empty if no symlink matches.
+        """Return a symlink to `disk` that matches `deviceFilter`.
 
-        The result is only a hint for the user, who probably meant this device. `deviceFilter`
-        selects devices only by kernel names such as `sda`.
+        The result is empty if no symlink matches. The result is only a hint for the user, who
+        probably meant this device. `deviceFilter` selects devices only by kernel names such as
+        `sda`.
         """
         if self.entries or not self.device_filter:
             return ""
@@ -115,7 +121,7 @@ class Selector:
 
 
 def paths(disk: Disk) -> tuple[str, ...]:
-    """All paths of `disk`: first the device file, such as `/dev/dm-0`, then every symlink."""
+    """Return the device file of `disk`, such as `/dev/dm-0`, followed by all its symlinks."""
     return tuple(dict.fromkeys((f"/dev/{disk.name}", disk.path, *disk.links)))
 
 
@@ -124,12 +130,12 @@ def device_names(disk: Disk) -> tuple[str, ...]:
 
 
 def find_device(name: str, disks: Sequence[Disk]) -> Disk | None:
-    """The device that has this name, path or link."""
+    """Return the device that has this name, path or link."""
     return next((disk for disk in disks if name in device_names(disk)), None)
 
 
 def selector(spec: CephClusterSpec, node: Node | None) -> Selector:
-    """The effective storage settings for one entry of `storage.nodes`.
+    """Return the effective storage settings for one entry of `storage.nodes`.
 
     Without an entry, the result has the settings that apply to all hosts.
     """

@@ -15,9 +15,9 @@ from orchestrator.planning.disks.refusals import LEVELS, Tree
 from orchestrator.planning.disks.selection import mark_skipped
 
 MADE_UP = ("nvme.", "t10.")
-"""A WWN with one of these prefixes is made of the disk's model and serial number.
+"""The prefixes of WWNs that are built from the disk's model and serial number.
 
-Two emulated disks may have the same WWN.
+Such a WWN may not be unique: two emulated disks can have the same WWN.
 """
 
 Decided = Mapping[HostName, tuple[Decision, ...]]
@@ -25,7 +25,7 @@ Identity = tuple[str, str, str, int]
 
 
 def skip_shared_disks(facts: Facts, decisions_by_host: Decided) -> Decided:
-    """Updates the disk decisions: a disk is skipped if several hosts have selected it."""
+    """Update the disk decisions: a disk is skipped if several hosts have selected it."""
     refused = {
         (one.host, one.disk.name): _skip_shared_disk(one, reached)
         for reached in _group_by_identity(facts, decisions_by_host).values()
@@ -58,9 +58,9 @@ def _is_fresh(decision: Decision) -> bool:
 
 
 def _identity(disk: Disk, tree: Tree) -> Identity | None:
-    """The WWN, serial number, model and size of the physical disk below this device.
+    """Return the WWN, serial number, model and size of the physical disk below this device.
 
-    None if these values do not identify a single disk.
+    Return None if these values do not identify a single disk.
     """
     for _ in range(LEVELS):
         parent = tree.parent(disk) if disk.parent else None

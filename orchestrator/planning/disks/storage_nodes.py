@@ -36,7 +36,7 @@ class Assignment:
 
 
 def assign(spec: CephClusterSpec, hosts: Sequence[Host]) -> Assignment:
-    """Decides which hosts and which of their devices are used for storage."""
+    """Decide which hosts and which of their devices are used for storage."""
     if spec.storage.use_all_nodes:
         common = selector(spec, None)
         return Assignment(selectors={host.name: common for host in hosts})
@@ -54,7 +54,7 @@ def assign(spec: CephClusterSpec, hosts: Sequence[Host]) -> Assignment:
 
 
 def matching_hosts(names: Iterable[str], hosts: Sequence[Host]) -> Iterator[tuple[HostName, ...]]:
-    """Finds the hosts that match each given name, by their full or short name.
+    """Find the hosts that match each given name, by their full or short name.
 
     If a host has exactly this name, only that host is returned.
     """

@@ -147,7 +147,10 @@ class Survey:
 
     @cached_property
     def unconnected(self) -> Mapping[HostName, str]:
-        """Hosts that get no OSD only because they lack an address, each with the message."""
+        """Hosts that get no OSD only because they lack an IP address in a required network.
+
+        Each value is a message that says which address is missing.
+        """
         spec, facts = self.spec, self.facts
         found = {one.name: osd_networks.missing_address(spec, facts, one) for one in self.hosts}
         return {name: why for name, why in found.items() if why and self._would_get_osd(name, why)}
@@ -162,9 +165,9 @@ class Survey:
     def disks_of_few_hosts(self) -> frozenset[str]:
         """The names in `storage.devices` that match a disk on at most half of the hosts.
 
-        Such a name, for example a WWN, is probably not meant for the other hosts. A name
-        that matches no disk is left out, because it is a mistake. But it is included
-        while a host is unreachable: the disk may be in that host.
+        Such a name, for example a WWN, is probably not meant for the other hosts. A name that
+        matches no disk is a mistake, and is normally left out. While a host is unreachable,
+        that name is included, because the disk may be in that host.
         """
         listed = {one.fullpath or one.name for one in self.spec.storage.devices}
         hosts = [host for host in self.hosts if self.selector(host)] if listed else []
@@ -177,11 +180,17 @@ class Survey:
         return frozenset(name for name in listed if fewest <= holders[name] <= len(hosts) / 2)
 
     def selector(self, host: Host) -> Selector | None:
-        """The storage section as it applies to this host. None if the host may not get new OSDs."""
+        """Return the storage section as it applies to this host.
+
+        Return None if the host may not get new OSDs.
+        """
         return None if host.name in self.excluded else self.assignment.selectors.get(host.name)
 
     def exclusion(self, host: Host) -> str:
-        """The reason why this host may not get new OSDs. Empty if it may."""
+        """Return the reason why this host may not get new OSDs.
+
+        The result is empty if it may.
+        """
         if host.name in self.assignment.selectors or host.name in self.excluded:
             return self.excluded.get(host.name, "")
         return "this host is not in storage.nodes"

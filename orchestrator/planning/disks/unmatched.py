@@ -11,7 +11,7 @@ from orchestrator.planning.disks.survey import Survey
 
 
 def unmatched(survey: Survey) -> Iterator[Reason]:
-    """Reports names of hosts and devices that are unknown or ambiguous.
+    """Report names of hosts and devices that are unknown or ambiguous.
 
     Hosts that have no devices are reported too.
     """

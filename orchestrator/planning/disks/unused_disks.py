@@ -13,7 +13,7 @@ SHOWN = 8
 
 
 def impossible_setting_reasons(decisions: Sequence[Decision]) -> Iterator[Reason]:
-    """Reports settings of the manifest that are impossible for a device.
+    """Report settings of the manifest that are impossible for a device.
 
     If several devices of a host have the same problem, it is reported once.
     """
@@ -28,10 +28,10 @@ def impossible_setting_reasons(decisions: Sequence[Decision]) -> Iterator[Reason
 def unused_device_notices(
     host: Host, selector: Selector, decisions: Sequence[Decision], optional: Collection[str]
 ) -> Iterator[Reason]:
-    """Says which devices of the host are not used, although the manifest asks for them.
+    """Report devices of the host that are not used, although the manifest asks for them.
 
-    If no device of the host is used at all, the message says that. The host need not have the
-    devices that `optional` names.
+    If no device of the host is used at all, the message says that. `optional` has the names
+    of devices that the host does not need to have.
     """
     missed = [one for one in decisions if one.missed and not one.mistaken]
     if decisions and all(one.state is State.SKIPPED for one in decisions):
@@ -45,7 +45,7 @@ def unused_device_notices(
 def missing_device_notices(
     host: Host, selector: Selector, optional: Collection[str] = ()
 ) -> Iterator[Reason]:
-    """Says that the host has no devices at all, or lacks devices that the manifest names."""
+    """Say that the host has no devices at all, or lacks devices that the manifest names."""
     if not host.devices:
         yield _no_devices_reason(host, "it has no block devices")
     unmet = [name for name in selector.unmet(host.devices) if name not in optional]
@@ -64,7 +64,7 @@ def _reasons(decisions: Sequence[Decision]) -> str:
 
 
 def _missing_device_reasons(host: Host, unmet: Sequence[str]) -> Iterator[Reason]:
-    """Reports device names in the manifest for which the host has no device.
+    """Report device names in the manifest for which the host has no device.
 
     A common mistake is a pattern in `devices[].name`. Patterns do not work there, so the
     message explains that.
@@ -84,7 +84,7 @@ def _format_names(names: Sequence[str]) -> str:
 def unlisted_osd_notices(
     host: Host, decisions: Sequence[Decision], excluded: str = ""
 ) -> Iterator[Reason]:
-    """Says that OSDs keep running, although the manifest does not ask for their devices.
+    """Say that OSDs keep running, although the manifest does not ask for their devices.
 
     `excluded` is the reason why this host gets no new OSDs. It is empty if the host may get new
     OSDs.

@@ -74,7 +74,7 @@ The device can never become an OSD in the way that the manifest asks for.
 ROOM = 0.9
 """The free space that one more OSD needs, as a fraction of (disk size / `osdsPerDevice`).
 
-It is below 1, because LVM rounds the sizes of volumes.
+The value is below 1, because LVM rounds the sizes of volumes.
 """
 
 
@@ -147,7 +147,7 @@ class DeviceJudge:
     def _existing_osd_verdict(
         self, disk: Disk, osds: tuple[OsdId, ...], request: Request | None
     ) -> Decision:
-        """The verdict on a device that already has OSDs of this cluster.
+        """Return the verdict on a device that already has OSDs of this cluster.
 
         If the manifest asks for more OSDs on the device, the missing ones may be created.
         """
@@ -174,9 +174,9 @@ class DeviceJudge:
         return "ExistingOsd", text
 
     def _parent_request(self, disk: Disk) -> Request | None:
-        """The OSD request that a volume inherits from a parent device.
+        """Return the OSD request that a volume inherits from a parent device.
 
-        None if the manifest selects none of the volume's parent devices.
+        Return None if the manifest selects none of the volume's parent devices.
         """
         for _ in range(LEVELS):
             parent = self.tree.parent(disk)
@@ -189,7 +189,7 @@ class DeviceJudge:
 
 
 def _has_room(disk: Disk, tree: Tree, present: int, wanted: int) -> bool:
-    """Whether a disk that already has some OSDs has room for the missing ones.
+    """Return whether a disk that already has some OSDs has room for the missing ones.
 
     Every volume on the disk must hold an OSD, and there must be enough free space for each missing
     OSD.

@@ -1,1 +1,1 @@
-"""Which hosts of an inventory belong to the cluster, and which host a name means."""
+"""Decides which inventory hosts belong to the cluster, and matches host names with hosts."""

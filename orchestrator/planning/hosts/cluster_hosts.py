@@ -24,7 +24,7 @@ OUTSIDER = "it does not answer, and no group of the cluster's daemons names it"
 
 
 def drop_unrelated_hosts(facts: Facts, *, deleting: bool = False) -> Facts:
-    """Returns `facts` without the hosts that do not belong to the cluster.
+    """Return `facts` without the hosts that do not belong to the cluster.
 
     A machine with two names in the inventory is kept once. If no host belongs to the cluster, all
     hosts are kept.
@@ -34,7 +34,7 @@ def drop_unrelated_hosts(facts: Facts, *, deleting: bool = False) -> Facts:
 
 
 def duplicate_machine_reasons(facts: Facts) -> tuple[Reason, ...]:
-    """Reports machines of the cluster that have two names in the inventory."""
+    """Report machines of the cluster that have two names in the inventory."""
     return tuple(same_machine.reasons(same_machine.find_duplicates(_keep_cluster_hosts(facts))))
 
 
@@ -57,7 +57,7 @@ class _Inventory:
     facts: Facts
 
     def includes(self, host: Host) -> bool:
-        """Whether a host belongs to the cluster."""
+        """Return whether a host belongs to the cluster."""
         if host.pods or self._is_member(host):
             return True
         if host.reachable:
@@ -67,7 +67,7 @@ class _Inventory:
         )
 
     def may_hold_remains(self, host: Host) -> bool:
-        """Whether a deletion must look for parts of the cluster on this host.
+        """Return whether a deletion must look for parts of the cluster on this host.
 
         The only host that is skipped is the admin's workstation, if it never belonged to the
         cluster.
@@ -75,7 +75,7 @@ class _Inventory:
         return self.includes(host) or not is_localhost(host.name) or is_localhost(host.hostname)
 
     def identified(self, host: Host) -> Host:
-        """Returns `host`, marked as unreachable if its inventory name is `localhost`.
+        """Return `host`, marked as unreachable if its inventory name is `localhost`.
 
         That name means a different machine on each workstation. It is accepted in
         Kubernetes, in a single-host cluster, and if the machine has no other hostname.
@@ -132,7 +132,7 @@ class _Inventory:
         )
 
     def _has_cluster_data(self, host: Host) -> bool:
-        """Whether the host has daemons or disks of this cluster.
+        """Return whether the host has daemons or disks of this cluster.
 
         While the cluster's fsid is unknown, only a mon counts, because a workstation may have disks
         of other clusters.
@@ -176,7 +176,7 @@ class _Inventory:
 
 
 def unrelated_hosts(facts: Facts) -> Iterator[tuple[HostName, str]]:
-    """The hosts of the inventory that do not belong to the cluster, each with the reason."""
+    """Yield the hosts of the inventory that do not belong to the cluster, each with the reason."""
     kept = _keep_cluster_hosts(facts).hosts
     for name in facts.hosts:
         if name not in kept:
@@ -184,7 +184,7 @@ def unrelated_hosts(facts: Facts) -> Iterator[tuple[HostName, str]]:
 
 
 def notices(facts: Facts) -> Iterator[Reason]:
-    """Reports that `localhost` is not used for the cluster, although Ceph is installed on it."""
+    """Report that `localhost` is not used for the cluster, although Ceph is installed on it."""
     for name, why in unrelated_hosts(facts):
         host = facts.hosts[name]
         if is_localhost(name) and {"ceph-mon", "ceph-osd"} & set(host.binaries):

@@ -25,7 +25,7 @@ NOT_IN = "NotIn"
 
 
 def resolve_in_spec(spec: CephClusterSpec, facts: Facts) -> CephClusterSpec:
-    """Returns `spec`, with the host names in node affinities replaced by inventory names."""
+    """Return `spec`, with the host names in node affinities replaced by inventory names."""
     hosts = tuple(facts.hosts.values())
     if not spec.placement or any(host.pods or HOSTNAME in host.labels for host in hosts):
         return spec
@@ -37,9 +37,10 @@ def resolve_in_spec(spec: CephClusterSpec, facts: Facts) -> CephClusterSpec:
 
 
 def _hosts_with_daemon(kind: str, hosts: Sequence[Host]) -> Iterator[HostName]:
-    """The hosts that already have a daemon of this type. The type `all` matches every type.
+    """Yield the hosts that already have a daemon of this type.
 
-    A short name in `NotIn` must not exclude these hosts, because that would evict their daemons.
+    The type `all` matches every type. A short name in `NotIn` must not exclude these hosts,
+    because that would evict their daemons.
     """
     for host in hosts:
         for daemon in host.daemons:
@@ -84,7 +85,7 @@ def _resolve_requirement(
     hosts: Sequence[Host],
     hosts_with_daemon: Collection[HostName],
 ) -> Requirement:
-    """Replaces the host names in a node selector requirement with inventory names.
+    """Replace the host names in a node selector requirement with inventory names.
 
     A short name may match several hosts. Then `In` selects none of them. `NotIn` excludes all of
     them, except hosts that already have such a daemon (`hosts_with_daemon`).

@@ -16,7 +16,10 @@ Doubled = Sequence[Sequence[Host]]
 
 
 def find_duplicates(facts: Facts) -> Doubled:
-    """Groups of hosts that are one machine: they have the same host name, addresses and boot id."""
+    """Return the groups of inventory hosts that are the same machine.
+
+    Such hosts have the same hostname, addresses and boot id.
+    """
     found: dict[object, list[Host]] = {}
     for host in facts.hosts.values():
         if host.reachable and host.hostname and host.addresses and not host.pods:
@@ -33,7 +36,7 @@ def reasons(duplicates: Doubled) -> Iterator[Reason]:
 
 
 def merge_duplicates(facts: Facts, duplicates: Doubled) -> Facts:
-    """Returns the facts, with all inventory entries of the same machine merged into one host.
+    """Return the facts, with all inventory entries of the same machine merged into one host.
 
     The merged host has the name of the first entry, and the groups and labels of all entries.
     """

@@ -21,7 +21,10 @@ Foreign = Mapping[HostName, Sequence[Claim]]
 
 
 def exclude(facts: Facts) -> tuple[Facts, tuple[Reason, ...]]:
-    """Marks hosts of other clusters as unreachable. Returns the new facts and a reason per host."""
+    """Mark hosts of other clusters as unreachable.
+
+    Return the new facts and a reason per host.
+    """
     ours = _our_fsid(facts)
     found = _foreign_fsids_by_host(facts, ours) if ours else {}
     if facts.cluster is None and _has_running_daemon(found):
@@ -39,7 +42,7 @@ def exclude(facts: Facts) -> tuple[Facts, tuple[Reason, ...]]:
 
 
 def _hosts_of_other_tools(facts: Facts, our_fsid: Fsid) -> dict[HostName, Reason]:
-    """Hosts on which another tool runs daemons of our cluster, each with a reason.
+    """Return the hosts on which another tool runs daemons of our cluster, each with a reason.
 
     A new mon would be in conflict with these daemons, so such hosts are left out.
     """
@@ -51,7 +54,7 @@ def _hosts_of_other_tools(facts: Facts, our_fsid: Fsid) -> dict[HostName, Reason
 
 
 def _our_fsid(facts: Facts) -> Fsid:
-    """The fsid of our cluster if it is certain, else empty."""
+    """Return the fsid of our cluster if it is certain, else empty."""
     seen = facts.cluster.fsid if facts.cluster else Fsid("")
     stored = facts.identity.fsid if facts.identity else Fsid("")
     return Fsid("") if seen and stored and seen != stored else seen or stored

@@ -45,7 +45,10 @@ Identity = Known | Fresh | Unknown
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Claim:
-    """An fsid and where it was found. `alive` is true if a daemon of that cluster runs."""
+    """An fsid and the place where it was found.
+
+    `alive` is true if a daemon of that cluster is running.
+    """
 
     fsid: Fsid
     where: str
@@ -55,7 +58,7 @@ class Claim:
 def identify(
     facts: Facts, mon_hosts: Sequence[Host], tolerated_fsids: Collection[Fsid] = ()
 ) -> Identity:
-    """Identifies the cluster on the hosts: it is an existing one, a new one, or unknown.
+    """Identify the cluster on the hosts: it is an existing one, a new one, or unknown.
 
     `mon_hosts` are all hosts that may have a mon. Other clusters on the hosts do not block a new
     cluster if their fsids are in the list `tolerated_fsids`.
@@ -75,10 +78,10 @@ def identify(
 
 
 def fsid_conflict(facts: Facts) -> Reason | None:
-    """Reports conflicting fsids that make the cluster's identity unclear. None if all match.
+    """Report conflicting fsids that make the cluster's identity unclear.
 
-    The fsid from the mon quorum is compared with the stored fsid. If neither exists, the fsids on
-    the hosts are compared with each other.
+    Return None if all match. The fsid from the mon quorum is compared with the stored fsid.
+    If neither exists, the fsids on the hosts are compared with each other.
     """
     claims = tuple(_claims(facts))
     sure = [claim for claim in claims if claim.where in {STORED, QUORUM}]
@@ -87,7 +90,7 @@ def fsid_conflict(facts: Facts) -> Reason | None:
 
 
 def _was_in_quorum(facts: Facts) -> bool:
-    """Whether the mons ever had a quorum.
+    """Return whether the mons ever had a quorum.
 
     Before the first quorum, every monmap has epoch 0. If an epoch cannot be read, an earlier quorum
     is assumed.
@@ -115,7 +118,7 @@ def _claims(facts: Facts) -> Iterator[Claim]:
 
 
 def fsids_on_host(host: Host) -> Iterator[Claim]:
-    """The fsids found on `host`: in ceph.conf, in the data of mons, and in running OSDs.
+    """Yield the fsids found on `host`: in ceph.conf, in the data of mons, and in running OSDs.
 
     The disk of a stopped OSD does not count here.
     """
@@ -199,7 +202,7 @@ def _identify_new_cluster(
 
 
 def _osds_of(facts: Facts, fsid: Fsid) -> Iterator[str]:
-    """The OSDs of the cluster `fsid` on these hosts.
+    """Yield the OSDs of the cluster `fsid` on these hosts.
 
     They prove that the cluster's mons had a quorum, because OSDs cannot be created without one.
     """
@@ -222,7 +225,7 @@ def _unreachable_host_reason(host: Host) -> Reason:
 
 
 def _is_declared_mon_host(host: Host) -> bool:
-    """Whether the host is a node of Kubernetes, or is in the inventory's group for mons."""
+    """Return whether the host is a node of Kubernetes, or is in the inventory's group for mons."""
     return host.pods or GROUPS[DaemonType.MON] in host.groups
 
 

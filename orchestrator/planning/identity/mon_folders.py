@@ -31,7 +31,7 @@ class Folder:
 def leftover_data_reasons(
     facts: Facts, mons: Sequence[PlacedMon], tolerated_fsids: Collection[Fsid]
 ) -> Iterator[Reason]:
-    """Reports other clusters whose leftover mon data blocks the creation of the new mons.
+    """Report other clusters whose leftover mon data blocks the creation of the new mons.
 
     The user may choose to ignore some clusters (`tolerated_fsids`). These are reported only if a
     new mon needs the same folder.

@@ -37,7 +37,7 @@ class Sign:
 def blocking_reasons(
     facts: Facts, tolerated_fsids: Collection[Fsid], *, begun: bool, claimed: Collection[Fsid]
 ) -> tuple[Reason, ...]:
-    """Reports other clusters on the hosts that block the creation of a new cluster.
+    """Report other clusters on the hosts that block the creation of a new cluster.
 
     - `tolerated_fsids`: clusters that the user wants to ignore
     - `begun`: whether our cluster is partly created; then only running daemons block
@@ -55,16 +55,16 @@ def blocking_reasons(
 
 
 def find_containerized_cluster(host: Host) -> OtherCluster | None:
-    """The cluster that ceph-ansible runs in containers on this host. None if there is none.
+    """Return the cluster that ceph-ansible runs in containers on this host.
 
-    Its systemd units have the same names as the units of Ceph's packages. So without this check,
-    its daemons would be mistaken for ours.
+    Return None if there is none. Its systemd units have the same names as the units of
+    Ceph's packages. So without this check, its daemons would be mistaken for ours.
     """
     return next((one for one in host.other_clusters if one.keeper == CONTAINERS), None)
 
 
 def find_other_manager(host: Host, fsid: Fsid) -> OtherCluster | None:
-    """Evidence that another tool runs this cluster's daemons on the host, or None."""
+    """Return evidence that another tool runs this cluster's daemons on the host, or None."""
     found = (one for one in host.other_clusters if one.running and one.fsid == fsid)
     return find_containerized_cluster(host) or next(found, None)
 
@@ -78,7 +78,7 @@ def other_manager_reason(host: Host, other: OtherCluster) -> Reason:
 
 
 def port_conflict_reasons(facts: Facts, mons: Sequence[PlacedMon]) -> Iterator[Reason]:
-    """Reports ports that new mons need, but that another program uses."""
+    """Report ports that new mons need, but that another program uses."""
     for mon in mons:
         host = facts.hosts.get(mon.host) if mon.host else None
         for one in host.mon_ports if host else ():
@@ -129,7 +129,7 @@ def _reason(fsid: Fsid, signs: Sequence[Sign], enabled_mons: Sequence[str]) -> R
 
 
 def _format_locations(signs: Sequence[Sign]) -> Iterator[str]:
-    """Describes where traces of another cluster were found, such as `host1: osd.0`.
+    """Describe where traces of another cluster were found, such as `host1: osd.0`.
 
     Hosts with the same traces share one string.
     """
@@ -164,7 +164,7 @@ def _remedy(fsid: Fsid, tool: str, *, running: bool) -> str:
 
 
 def _enabled_unformed_mons(facts: Facts) -> Iterator[str]:
-    """Mons that never had a quorum, but whose systemd units are still enabled."""
+    """Yield the mons that never had a quorum, but whose systemd units are still enabled."""
     for host, mon in facts.daemons(DaemonType.MON):
         if mon.enabled and mon.monmap_epoch == 0:
             yield f"{mon.name} on {host.name}"

@@ -13,7 +13,10 @@ OF_RESOURCES = tuple(str(kind) for kind in DaemonType if not kind.about.kept)
 """The types of daemons that belong to a CephFilesystem or another child resource."""
 
 GROUPS = ("admin", "mon", "mgr", "crash", "exporter", *OF_RESOURCES, "osd")
-"""In the order of the rotation. OSDs come last, because they can take longest."""
+"""The kinds of Ceph users, in the order in which their keys are rotated.
+
+OSDs come last, because their rotation can take the longest.
+"""
 
 LEFT_ALONE = "it is in maintenance, or has the label ceph.rook.io/do-not-reconcile"
 SERVICE_USERS = {"crash": "client.crash", "exporter": "client.ceph-exporter"}
@@ -93,7 +96,8 @@ def _daemon(host: Host, daemon: Daemon, obstacle: str) -> Member:
         hosts=(host.name,),
         has_key=daemon.type is not DaemonType.MON,
         live=live,
-        # Only a new pod of an OSD writes its keyring.
+        # In Kubernetes, an OSD must restart, because its keyring is written only when a new pod
+        # starts.
         restarts=not live or (host.pods and daemon.type is DaemonType.OSD),
         listed=daemon.type is not DaemonType.NFS,
         obstacle=obstacle,
@@ -101,7 +105,7 @@ def _daemon(host: Host, daemon: Daemon, obstacle: str) -> Member:
 
 
 def _without_host(cluster: Cluster, found: list[Member]) -> Iterator[Member]:
-    """Yields a `Member` for each mon, mgr or OSD that is in Ceph but not in `found`.
+    """Yield a `Member` for each mon, mgr or OSD that is in Ceph but not in `found`.
 
     Its `obstacle` blocks the key rotation. The daemon is not set up on any reachable
     host, so its keyring cannot be updated.

@@ -15,7 +15,10 @@ def running_versions(cluster: Cluster) -> set[Version]:
 
 
 def why_too_old(cluster: Cluster) -> str:
-    """Why no key of this cluster can be rotated. Empty if keys can be rotated."""
+    """Return why no key of this cluster can be rotated.
+
+    The result is empty if keys can be rotated.
+    """
     oldest = min(running_versions(cluster), default=SINCE)
     if oldest >= SINCE:
         return ""
@@ -26,7 +29,7 @@ def why_too_old(cluster: Cluster) -> str:
 
 
 def can_rotate_mon_key(cluster: Cluster) -> bool:
-    """Whether the mons' Ceph version allows the rotation of the key `mon.`.
+    """Return whether the mons' Ceph version allows the rotation of the key `mon.`.
 
     The mons must share the key through their store. That feature came together with cephx key types
     (19.2.6 and 20.2.4), so this checks whether the mons report key types.

@@ -20,7 +20,10 @@ from orchestrator.planning.osds import stop_consent
 
 FIELD = "spec.security.cephx.daemon"
 SILENT = frozenset({"HostUnreachable", "HostFailed", "HostnameMismatch"})
-"""Hosts that are skipped for other reasons belong to other clusters, and have none of our keys."""
+"""The reason codes of skipped hosts that may have keyrings of this cluster.
+
+A host that is skipped with any other code belongs to another cluster.
+"""
 
 MON_KEY_STAYS = Reason(
     code="MonKeyStays",
@@ -30,7 +33,10 @@ MON_KEY_STAYS = Reason(
 
 
 def add_to_plan(plan: Plan, context: Context) -> Plan:
-    """Adds the rotation of keys to a plan. `context` describes the present state."""
+    """Add the rotation of keys to a plan.
+
+    `context` describes the present state.
+    """
     cluster = context.facts.cluster
     if cluster is None:
         return plan
@@ -58,7 +64,7 @@ class Rotation:
         yield from self._restarts_of_excluded_mons()
 
     def _restarts_of_excluded_mons(self) -> Iterator[KeyStep]:
-        """Yields restart steps for mons that are out of quorum after the key `mon.` changed.
+        """Yield restart steps for mons that are out of quorum after the key `mon.` changed.
 
         Such a mon has missed the change, and must read the new key from its keyring.
         """
@@ -121,11 +127,11 @@ class Rotation:
         return self.context.spec.security.cephx.daemon.key_type or ""
 
     def _holds_up_its_group(self, member: Member) -> bool:
-        """Whether `member` blocks the key rotation of all other daemons of its type.
+        """Return whether `member` blocks the key rotation of all other daemons of its type.
 
-        While one daemon is unavailable, the restart of another could interrupt the service. An OSD
-        blocks the others only if it has its new key already, because that key may be why it is
-        down.
+        While one daemon is unavailable, the restart of a second daemon could interrupt the
+        service. An unavailable OSD blocks other OSDs only if it already has its new key,
+        because the new key may have caused the failure.
         """
         return bool(member.obstacle) and (member.group != "osd" or member not in self._due)
 
@@ -218,7 +224,7 @@ class Rotation:
         }
 
     def _step(self, batch: Sequence[Member], generation: int) -> KeyStep:
-        """The step that rotates the keys of `batch`, whose members are all of one kind.
+        """Return the step that rotates the keys of `batch`, whose members are all of one kind.
 
         If `batch` is empty, the step only records that all keys have reached `generation`.
         """
@@ -245,7 +251,7 @@ class Rotation:
         )
 
     def _delivery_variables(self, batch: Sequence[Member]) -> dict[str, object]:
-        """The Ansible variables that tell the role `keys` how each member gets its new key.
+        """Return the Ansible variables that tell the role `keys` how each member gets its new key.
 
         A daemon that is down cannot receive a key at runtime. It is restarted instead, and the role
         does not wait for it to come up.
@@ -264,7 +270,7 @@ class Rotation:
 
 
 def _batch_key(member: Member) -> object:
-    """The value for `groupby` that decides which members share a step.
+    """Return the value for `groupby` that decides which members share a step.
 
     Daemons of the same type and host share a step if they need no restart. Every other member gets
     its own step.

@@ -1,1 +1,1 @@
-"""Where the mgrs are, and which modules they run."""
+"""Decides which hosts get mgrs, and which modules the mgrs run."""

@@ -1,8 +1,8 @@
 """Creates the dashboard's certificate and its user `admin`.
 
-Both need a mgr that runs the dashboard, so their step comes last. If the dashboard does not start,
-the OSDs need not wait for it, and the next run tries again. An existing certificate is never
-replaced.
+Both need a mgr that runs the dashboard, so this step comes last in the plan. If the
+dashboard does not start, the OSDs are not delayed, and the next run tries again. An
+existing certificate is never replaced.
 """
 
 from collections.abc import Iterator
@@ -23,7 +23,7 @@ PASSWORD = SecretKey(name="rook-ceph-dashboard-password", key="password")
 
 
 def plan_setup(context: Context) -> tuple[DashboardSetup | None, tuple[Change, ...]]:
-    """The setup that the dashboard still needs, and the plan entries that describe it.
+    """Return the setup that the dashboard still needs, and the plan entries that describe it.
 
     The first value is None if nothing must be set up.
     """
@@ -45,9 +45,10 @@ def plan_setup(context: Context) -> tuple[DashboardSetup | None, tuple[Change, .
 
 
 def _current_state(cluster: Cluster | None) -> Seen | None:
-    """The certificate and the users that the dashboard has now. None if Ceph did not answer.
+    """Return the certificate and the users that the dashboard has now.
 
-    The result has no certificate and no users while the dashboard is off.
+    Return None if Ceph did not answer. The result has no certificate and no users while the
+    dashboard is off.
     """
     if cluster and "mgr_modules" in cluster.unanswered:
         return None
@@ -65,7 +66,7 @@ def _certificate_changes(context: Context, current: Seen) -> Iterator[Change]:
 
 
 def _admin_user_changes(current: Seen, password_digest: str) -> Iterator[Change]:
-    """The change that creates the dashboard user `admin`, or updates its password.
+    """Yield the change that creates the dashboard user `admin`, or updates its password.
 
     The argument `password_digest` is the digest of the password in the Secret. If it is empty, an
     existing password stays.
@@ -89,7 +90,7 @@ def _admin_user_changes(current: Seen, password_digest: str) -> Iterator[Change]
 
 
 def still_starting_reasons(context: Context) -> Iterator[Reason]:
-    """Says that the dashboard is set up, but is still starting."""
+    """Say that the dashboard is set up, but is still starting."""
     cluster = context.facts.cluster
     if (
         cluster is None
@@ -102,7 +103,7 @@ def still_starting_reasons(context: Context) -> Iterator[Reason]:
 
 
 def notices(context: Context) -> Iterator[Reason]:
-    """Says that the dashboard does not work because its mgr module has a fault."""
+    """Say that the dashboard does not work because its mgr module has a fault."""
     cluster = context.facts.cluster
     if cluster is None or not _is_not_yet_served(context, cluster):
         return

@@ -10,10 +10,10 @@ from orchestrator.planning.mgrs import mgrs
 
 
 def mgr_steps(context: Context) -> Iterator[AbsentStep]:
-    """One step that removes all mgrs beyond `spec.mgr.count`.
+    """Yield one step that removes all mgrs beyond `spec.mgr.count`.
 
-    No mgr is removed while Ceph does not list its mgrs, or while a mgr may be on a host that does
-    not answer. That mgr may be one that should stay.
+    No mgr is removed while Ceph does not list its mgrs. No mgr is removed either while an
+    unreachable host may have a mgr, because that mgr may be among the mgrs to keep.
     """
     cluster = context.facts.cluster
     if cluster is None or "mgr" in cluster.unanswered or mgrs.ids_on_unreachable_hosts(context):
@@ -33,7 +33,7 @@ def mgr_steps(context: Context) -> Iterator[AbsentStep]:
 
 
 def _keep_priority(context: Context, mgr: Daemon) -> tuple[bool, bool, bool, int, str]:
-    """The sort key that puts the mgrs to keep first, and the mgrs to remove last.
+    """Return the sort key that puts the mgrs to keep first, and the mgrs to remove last.
 
     The order is: the active mgr, other running mgrs, stopped mgrs, evicted mgrs.
     """
@@ -54,7 +54,7 @@ def _change(context: Context, host: Host, mgr: Daemon, existing: int) -> Change:
 
 
 def _daemon_to_remove(host: Host, mgr: Daemon) -> RemovedDaemon:
-    """Describes the removal of a mgr and its data.
+    """Describe the removal of a mgr and its data.
 
     Nothing of value is lost: the data is only the mgr's key, which is deleted from Ceph too.
     """

@@ -42,7 +42,7 @@ class Work:
 
 
 def steps(context: Context) -> Iterator[MgrStep]:
-    """The steps that create, start and restart mgrs.
+    """Yield the steps that create, start and restart mgrs.
 
     New and stopped mgrs start in one step. Running mgrs restart one after the other. While no mgr
     is active, the first step also turns on the modules. So the first mgr starts with its modules
@@ -62,7 +62,7 @@ def steps(context: Context) -> Iterator[MgrStep]:
 
 
 def delayed_restarts(context: Context) -> Iterator[Reason]:
-    """Says that running mgrs must not restart now, because another mgr failed to restart."""
+    """Say that running mgrs must not restart now, because another mgr failed to restart."""
     lost = _failed_restarts(context)
     waiting = [item.change.subject for item in _repairs(context) if item.alone]
     if lost and waiting:
@@ -83,10 +83,10 @@ def _failed_restarts(context: Context) -> tuple[tuple[Host, Daemon], ...]:
 
 
 def module_and_dashboard_steps(context: Context, restarted: Collection[str]) -> Iterator[MgrStep]:
-    """The step that turns modules on or off in running mgrs, and sets up the dashboard.
+    """Yield the step that turns modules on or off in running mgrs, and sets up the dashboard.
 
-    It comes last, so that no other step waits for it. Modules that an earlier step restarts
-    (`restarted`) are not restarted again.
+    This step comes last, so that it delays no other step. Modules that an earlier step
+    restarts (`restarted`) are not restarted again.
     """
     found = tuple(modules.modules_to_change(context, restarted)) if _has_active_mgr(context) else ()
     setup, changes = dashboard.plan_setup(context)
@@ -136,19 +136,19 @@ def _existing_mgrs(facts: Facts) -> tuple[tuple[Host, Daemon], ...]:
 
 
 def existing(context: Context) -> tuple[tuple[Host, Daemon], ...]:
-    """The existing mgrs on hosts that answered."""
+    """Return the existing mgrs on hosts that answered."""
     return _existing_mgrs(context.facts)
 
 
 def hosts_by_mgr_id(context: Context) -> dict[str, HostName]:
-    """The host of each existing or planned mgr, by the mgr's id."""
+    """Return the host of each existing or planned mgr, by the mgr's id."""
     missing = (work.target for work in _new_mgrs(context))
     present = {mgr.id: host.name for host, mgr in existing(context)}
     return {**present, **{target.id: target.host for target in missing}}
 
 
 def ids_on_unreachable_hosts(context: Context) -> set[str]:
-    """Ids of mgrs that Ceph knows, but that were not found on any host.
+    """Return the ids of mgrs that Ceph knows, but that were not found on any host.
 
     They may be on hosts that did not answer. The result is empty if all hosts answered.
     """
@@ -159,7 +159,7 @@ def ids_on_unreachable_hosts(context: Context) -> set[str]:
 
 
 def _exists(mgr: Daemon) -> bool:
-    """Whether the mgr exists: it has data, is running, or was set up by us.
+    """Return whether the mgr exists: it has data, is running, or was set up by us.
 
     A systemd unit name alone is not enough. A mgr that only lacks its keyring exists too: it is
     repaired, not replaced.
@@ -202,7 +202,7 @@ def _missing_count(context: Context) -> int:
 
 
 def evicted_mgrs(context: Context) -> dict[str, tuple[HostName, str]]:
-    """Mgrs that must leave their host, by id, each with the host and the reason.
+    """Return the mgrs that must leave their host, by id, each with the host and the reason.
 
     They are removed after other mgrs have replaced them.
     """
@@ -230,7 +230,7 @@ def _ids_in_mgr_map(facts: Facts) -> set[str]:
 
 
 def _live_unreachable_mgrs(facts: Facts) -> set[str]:
-    """Ids of mgrs that are still in the mgr map, although their host is unreachable.
+    """Return the ids of mgrs that are still in the mgr map, although their host is unreachable.
 
     These mgrs are not replaced. Ceph drops a mgr from the map after 30 seconds without a beacon,
     and then a new mgr replaces it. If the old host comes back, there is one mgr too many, which is
@@ -244,7 +244,7 @@ def _live_unreachable_mgrs(facts: Facts) -> set[str]:
 
 
 def _ids_known_to_ceph(facts: Facts) -> set[str]:
-    """Ids of all mgrs that Ceph lists or that have a key in Ceph.
+    """Return the ids of all mgrs that Ceph lists or that have a key in Ceph.
 
     The keys are needed to find stopped mgrs, because Ceph lists only mgrs that run.
     """
@@ -257,11 +257,12 @@ def _ids_with_key(facts: Facts) -> set[str]:
 
 
 def _ids_in_use(facts: Facts) -> set[str]:
-    """The mgr ids that are in use. A new mgr must not get one of them.
+    """Return the mgr ids that are in use.
 
-    Mgrs on hosts that are unreachable or not in the inventory count too, because they
-    may come back. These mgrs are found by their cephx keys. The mgr map is only a
-    fallback, because it still lists a removed mgr for some seconds.
+    A new mgr must not get one of them. Mgrs on hosts that are unreachable or not in the
+    inventory count too, because they may come back. These mgrs are found by their cephx
+    keys. The mgr map is only a fallback, because it still lists a removed mgr for some
+    seconds.
 
     If only a systemd unit name is left of a mgr, its id is free once all hosts answer.
     """
@@ -301,7 +302,7 @@ def _repairs(context: Context) -> Iterator[Work]:
 
 
 def notices(context: Context) -> Iterator[Reason]:
-    """Says why there are fewer mgrs than wanted, and which modules have a problem."""
+    """Say why there are fewer mgrs than wanted, and which modules have a problem."""
     yield from _shortfall(context)
     yield from modules.notices(context)
     yield from dashboard.notices(context)

@@ -29,7 +29,10 @@ FAULTS = ("MGR_MODULE_DEPENDENCY", "MGR_MODULE_ERROR")
 
 
 def desired_states(spec: CephClusterSpec) -> dict[str, bool]:
-    """For each module, whether it must be on. Modules that are not listed stay as they are."""
+    """Return a map from each mgr module's name to whether the module must be on.
+
+    Modules that are not in the map stay as they are.
+    """
     named = {module.name: module.enabled for module in spec.mgr.modules}
     return {
         **{name: on for name, on in named.items() if name != BUILT_IN_OF_ROOK},
@@ -39,7 +42,7 @@ def desired_states(spec: CephClusterSpec) -> dict[str, bool]:
 
 
 def modules_to_change(context: Context, restarted: Collection[str] = ()) -> Iterator[ModuleSetting]:
-    """The modules that must be turned on, turned off or restarted.
+    """Yield the modules that must be turned on, turned off or restarted.
 
     Modules that an earlier step restarts (`restarted`) are not restarted again.
     """
@@ -59,7 +62,7 @@ def modules_to_change(context: Context, restarted: Collection[str] = ()) -> Iter
 def _restart_if_url_differs(
     context: Context, cluster: Cluster, name: str
 ) -> Iterator[ModuleSetting]:
-    """Restarts a module whose web server does not use the wanted port or path yet.
+    """Yield a restart of the module if its web server uses the wrong port or path.
 
     A module reads these options only when it starts.
     """
@@ -70,10 +73,10 @@ def _restart_if_url_differs(
 
 
 def expected_endpoint(context: Context, cluster: Cluster, name: str) -> Service | None:
-    """The port and the path that the web server of a module should use.
+    """Return the port and the path that the web server of a module should use.
 
-    None if somebody has set options of this module for the active mgr alone, outside the manifest.
-    Then the module's URL is not checked.
+    Return None if somebody has set options of this module outside the manifest, only for
+    the active mgr. Then the module's URL is not checked.
     """
     active, prefix = cluster.mgr.active, f"mgr/{name}/"
     options = {(one.section, one.name): one.value for one in config.manifest_settings(context)}
@@ -85,7 +88,7 @@ def expected_endpoint(context: Context, cluster: Cluster, name: str) -> Service 
 
 
 def url_matches(url: str, endpoint: Service) -> bool:
-    """Whether the URL has the expected scheme, port and path."""
+    """Return whether the URL has the expected scheme, port and path."""
     parts = urlsplit(url)
     return (
         endpoint.port in (0, parts.port)
@@ -95,7 +98,7 @@ def url_matches(url: str, endpoint: Service) -> bool:
 
 
 def _is_not_installed(facts: Facts, name: str) -> bool:
-    """Whether the mgr module `name` is not installed.
+    """Return whether the mgr module `name` is not installed.
 
     A running mgr lists its modules. Before the first mgr runs, the modules that are installed on
     the hosts count.
@@ -113,7 +116,7 @@ RESTARTING = "; all mgrs restart"
 
 
 def change(context: Context, module: ModuleSetting) -> Change:
-    """The line of the plan for a module that is turned on, turned off or restarted."""
+    """Return the line of the plan for a module that is turned on, turned off or restarted."""
     cluster = context.facts.cluster
     field = FIELDS.get(module.name, "spec.mgr.modules")
     subject = f"mgr module {module.name}"
@@ -136,7 +139,7 @@ def _format_endpoint(endpoint: Service) -> str:
 
 
 def notices(context: Context) -> Iterator[Reason]:
-    """Reports modules that cannot be turned on or off, and Rook's own module if it is on."""
+    """Report modules that cannot be turned on or off, and Rook's own module if it is on."""
     cluster = context.facts.cluster
     if cluster and BUILT_IN_OF_ROOK in cluster.mgr_modules.enabled:
         yield ROOKS_MODULE
@@ -152,14 +155,17 @@ def notices(context: Context) -> Iterator[Reason]:
 
 
 def is_wanted(context: Context, name: str) -> bool:
-    """Whether the manifest asks for the module and the mgrs have it."""
+    """Return whether the manifest asks for the module and the mgrs have it."""
     return desired_states(context.spec).get(name, False) and not _is_not_installed(
         context.facts, name
     )
 
 
 def health_error_text(cluster: Cluster) -> str:
-    """What Ceph says about modules that failed or cannot run. Empty if there are none."""
+    """Return what Ceph says about modules that failed or cannot run.
+
+    The result is empty if there are none.
+    """
     health = cluster.status.get("health")
     checks = health.get("checks") if isinstance(health, Mapping) else None
     found = checks if isinstance(checks, Mapping) else {}

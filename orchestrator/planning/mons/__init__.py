@@ -1,1 +1,1 @@
-"""Where the mons are, and in which order they are created, repaired and removed."""
+"""Decides which hosts get mons, and in which order mons are created, repaired and removed."""

@@ -16,20 +16,27 @@ from orchestrator.planning.mons.mon_places import Mons
 from orchestrator.planning.mons.monmap_order import PAIR, Add, Transition
 
 SHORTEST_PAUSE = 10.0
-"""While all mons are in quorum, even a very short timeout leaves this many seconds between runs."""
+"""The minimum number of seconds between two runs while all mons are in quorum.
+
+This minimum applies even if the failover timeout is very short.
+"""
 
 OUTAGE_PAUSE = 30.0
-"""While a mon is missing, runs follow each other so closely that they see one outage.
+"""The longest normal pause, in seconds, between two runs while a mon is out of quorum.
 
-Otherwise each election would start the timeout again: see `mon_outages.MOMENT`.
+The pause is short, so that consecutive runs treat the outage as one continuous outage.
+Otherwise each election would restart the failover timeout. See `mon_outages.MOMENT`.
 """
 
 LONGEST_LOOK = 15.0
-"""A run that only reads facts takes at most about this long. SSH waits 10 s for a dead host."""
+"""The approximate maximum duration, in seconds, of a run that only collects facts.
+
+SSH waits 10 seconds for a dead host.
+"""
 
 
 def notices(spec: CephClusterSpec, facts: Facts, now: Mons) -> Iterator[Reason]:
-    """Reports what will happen to mons that stay out of quorum until their timeout.
+    """Report what will happen to mons that stay out of quorum until their timeout.
 
     `now` is the plan for mons that follows from the present facts.
     """
@@ -52,11 +59,11 @@ def notices(spec: CephClusterSpec, facts: Facts, now: Mons) -> Iterator[Reason]:
 def pause_before_next_run(
     spec: CephClusterSpec, facts: Facts | None, *, usual: float, run_seconds: float
 ) -> float:
-    """Seconds until the next run: `usual`, adjusted to replace a failed mon in time.
+    """Return the seconds until the next run, so that a failed mon is replaced in time.
 
-    A mon may fail at any moment. So the pause is limited to half of the failover timeout, and the
-    replacement is announced early. With one or two mons there is no such limit: a failure leaves no
-    quorum that could replace a mon.
+    `usual` is the normal pause. A mon may fail at any moment, so the pause is limited to
+    half of the failover timeout. The replacement is then announced early. With one or two
+    mons there is no such limit, because a failure leaves no quorum that could replace a mon.
     """
     if left := _seconds_left(spec, facts) if facts else {}:
         return _pause_in_outage(usual, min(left.values()), min(run_seconds, LONGEST_LOOK))
@@ -65,14 +72,14 @@ def pause_before_next_run(
 
 
 def _pause_in_outage(usual: float, seconds_left: float, look_seconds: float) -> float:
-    """Seconds until the next run while a mon is out of quorum.
+    """Return the seconds until the next run while a mon is out of quorum.
 
-    A run should start when the failover timeout ends. No earlier run should still be
-    busy then.
+    A run should start when the failover timeout ends. No earlier run should still be busy
+    then.
 
-    `look_seconds` is the time needed to gather facts. `seconds_left` is out of date by
-    that time: it comes from Ceph's answer, which arrives before the run waits for the
-    unreachable host. So `look_seconds` is subtracted.
+    `look_seconds` is the time needed to collect facts. It is subtracted from
+    `seconds_left`, because Ceph reports the outage before the run waits for the unreachable
+    host.
     """
     until_timeout = max(0.0, seconds_left - look_seconds)
     pause = min(usual, OUTAGE_PAUSE)
@@ -80,7 +87,7 @@ def _pause_in_outage(usual: float, seconds_left: float, look_seconds: float) -> 
 
 
 def _seconds_left(spec: CephClusterSpec, facts: Facts) -> dict[str, int]:
-    """The seconds until the failover timeout of each mon that is out of quorum, by name.
+    """Return the seconds until the failover timeout of each mon that is out of quorum, by name.
 
     Mons whose timeout has passed already are left out.
     """

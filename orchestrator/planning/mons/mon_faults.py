@@ -10,11 +10,11 @@ from orchestrator.planning.mons import mon_members
 from orchestrator.planning.network import addresses
 
 DEFAULT_TIMEOUT = 600.0
-"""Rook's default. A mon that is out of quorum for longer is replaced."""
+"""Rook's default for how many seconds a mon may be out of quorum before it is replaced."""
 
 
 def _has_host_failed_in_run(facts: Facts, mon: PlacedMon) -> bool:
-    """Whether the mon's host is skipped in this run, because a task failed there."""
+    """Return whether the mon's host is skipped in this run, because a task failed there."""
     return any(
         host.failed_in_run and mon_members.is_data_of(one, mon)
         for host, one in facts.daemons(DaemonType.MON)
@@ -22,7 +22,7 @@ def _has_host_failed_in_run(facts: Facts, mon: PlacedMon) -> bool:
 
 
 def _start_failed(facts: Facts, mon: PlacedMon) -> bool:
-    """Whether systemd or Kubernetes has stopped trying to start the mon."""
+    """Return whether systemd or Kubernetes has stopped trying to start the mon."""
     host = facts.hosts.get(mon.host) if mon.host else None
     own = host.daemons_of(DaemonType.MON) if host else ()
     return any(mon_members.is_data_of(one, mon) and one.active == "failed" for one in own)
@@ -42,7 +42,7 @@ class Judge:
     evicted: Callable[[Host], str]
 
     def faults(self, mons: Sequence[PlacedMon]) -> dict[str, str]:
-        """The mons that must be replaced, by name, each with the reason."""
+        """Return the mons that must be replaced, by name, each with the reason."""
         found = {mon.name: self._fault(mon) for mon in mons}
         for mon in self._mons_sharing_a_host(mons, found):
             found[mon.name] = f"mon.{mon.name} shares its host, and allowMultiplePerNode is false"
@@ -81,10 +81,10 @@ class Judge:
         return f"its host does not have the address {mon.address} any more"
 
     def _timeout_fault(self, mon: PlacedMon) -> str:
-        """The reason to replace a mon that was out of quorum for too long. Empty if it stays.
+        """Return the reason to replace a mon that was out of quorum for too long.
 
-        As in Rook, a timeout of 0 turns this failover off. A mon is not replaced if it only needs
-        to be started.
+        The result is empty if it stays. As in Rook, a timeout of 0 turns this failover off. A
+        mon is not replaced if it only needs to be started.
         """
         limit, outage = timeout(self.spec), self.facts.outages.get(mon.name)
         if not limit or outage is None or outage.seconds <= limit or self._is_any_in_maintenance():
@@ -96,7 +96,7 @@ class Judge:
         return f"out of quorum for {outage.seconds:.0f} s, longer than {limit:.0f} s"
 
     def _is_any_in_maintenance(self) -> bool:
-        """Whether any mon is under maintenance: it has Rook's label that forbids changes.
+        """Return whether any mon is under maintenance: it has Rook's label that forbids changes.
 
         Then no mon is replaced, because the quorum may depend on the mon with the label.
         """
@@ -105,7 +105,7 @@ class Judge:
     def _mons_sharing_a_host(
         self, mons: Sequence[PlacedMon], faults: Mapping[str, str]
     ) -> Iterator[PlacedMon]:
-        """Mons that share a host with another mon, although `allowMultiplePerNode` is false.
+        """Yield the mons that share a host, although `allowMultiplePerNode` is false.
 
         Mons that already have another fault do not count, because they are replaced anyway.
         """
@@ -119,9 +119,10 @@ class Judge:
 
 
 def timeout(spec: CephClusterSpec) -> float:
-    """How many seconds a mon may be out of quorum before it is replaced. 0 means for ever.
+    """Return how many seconds a mon may be out of quorum before it is replaced.
 
-    If the value in the manifest is invalid, Rook's default is used.
+    0 means that the mon is never replaced for this reason. If the value in the manifest is
+    invalid, Rook's default is used.
     """
     check = spec.health_check.daemon_health.mon
     if check.disabled:

@@ -45,7 +45,7 @@ class Places:
         return rules if spec is self.spec else replace(rules, spec=spec)
 
     def rules(self, placed_mons: Sequence[PlacedMon] = (), existing: Collection[str] = ()) -> Rules:
-        """The rules that decide which hosts may get a new mon.
+        """Return the rules that decide which hosts may get a new mon.
 
         The list `placed_mons` has the mons that are already assigned to a host. The list `existing`
         has the names of the mons that stay. All other mons found on the hosts are ignored, because
@@ -62,14 +62,17 @@ class Places:
         )
 
     def evicted(self, host: Host) -> str:
-        """The reason why a mon must leave this host. Empty if it may stay."""
+        """Return the reason why a mon must leave this host.
+
+        The result is empty if it may stay.
+        """
         why = self._rules_for(host, self.rules()).eviction(host)
         return f"its host {host.name} may not keep it: {why}" if why else ""
 
     def excluded(
         self, placed_mons: Sequence[PlacedMon], existing: Collection[str]
     ) -> tuple[Reason, ...]:
-        """Reports why the remaining hosts cannot get a mon."""
+        """Report why the remaining hosts cannot get a mon."""
         free = [
             host for host in self.candidates if host.name not in {mon.host for mon in placed_mons}
         ]
@@ -79,7 +82,7 @@ class Places:
         )
 
     def unlabelled(self) -> tuple[Reason, ...]:
-        """Says that the placement asks for a label that no host has."""
+        """Say that the placement asks for a label that no host has."""
         hosts = tuple(self.facts.hosts.values())
         return tuple(host_rules.missing_label_reasons(self.rules().placement, hosts))
 
@@ -88,9 +91,10 @@ class Places:
         return (self.doubt, *found) if self.doubt else found
 
     def address(self, host: Host) -> str | None:
-        """The IP that a mon on this host gets. None if the host has no suitable IP.
+        """Return the IP that a mon on this host gets.
 
-        The result is an empty string if the mon gets its IP later, from a Kubernetes Service.
+        Return None if the host has no suitable IP. The result is an empty string if the mon
+        gets its IP later, from a Kubernetes Service.
         """
         if host.mon_services:
             return ""
@@ -110,7 +114,7 @@ class Places:
         return {one.name: one.addr for mon in held if mon.data for one in mon.monmap if one.addr}
 
     def may_keep(self, host: Host, address: str) -> bool:
-        """Whether a mon that an earlier run created on this host can keep this address."""
+        """Return whether a mon that an earlier run created on this host can keep this address."""
         return address in addresses.host_ips(host, own=True) and self.networks.accepts(address)
 
     @cached_property
@@ -140,11 +144,12 @@ class Places:
         only: Host | None = None,
         leaving: Collection[str] = (),
     ) -> PlacedMon | None:
-        """The host, address and ports for one more mon. None if no host is left.
+        """Return the host, address and ports for one more mon.
 
-        The list `placed_mons` has the mons that are already assigned to a host. The list `existing`
-        has the names of mons that are already created. The argument `only` restricts the choice to
-        one host. The mons in `leaving` will be removed, so they do not count for their zones.
+        Return None if no host is left. The list `placed_mons` has the mons that are already
+        assigned to a host. The list `existing` has the names of mons that are already created.
+        The argument `only` restricts the choice to one host. The mons in `leaving` will be
+        removed, so they do not count for their zones.
         """
         ready = [host for host in self.candidates if self._unfit_reason(host) is None]
         ready.sort(key=self.networks.is_on_other_network)
@@ -182,12 +187,18 @@ class Places:
         return mon_spreading.with_zone(self.zones, self.facts, mon)
 
     def _has_free_volume(self, host: Host) -> bool:
-        """Whether the node has a local volume for the claim of a mon. Such nodes are preferred."""
+        """Return whether the node has a free local volume for a mon's PersistentVolumeClaim.
+
+        Such nodes are preferred for new mons.
+        """
         template = claim_templates.for_mon(self.spec, host.labels) if host.free_volumes else None
         return template is not None and template.spec.storage_class_name in host.free_volumes
 
     def _by_open_zone(self, hosts: Sequence[Host], mons: Sequence[PlacedMon]) -> list[list[Host]]:
-        """The hosts of each zone that may get a mon. Without zones, all hosts are one group."""
+        """Return the hosts of each zone that may get a mon.
+
+        Without zones, all hosts are one group.
+        """
         if (zones := self.zones) is None:
             return [list(hosts)]
         return [
@@ -196,9 +207,10 @@ class Places:
         ]
 
     def ports(self, used: Collection[Ports]) -> Ports:
-        """Chooses ports for a new mon. Ports of other mons at the same address are avoided.
+        """Choose ports for a new mon.
 
-        The first mon at an address gets Ceph's usual ports.
+        Ports of other mons at the same address are avoided. The first mon at an address gets
+        Ceph's usual ports.
         """
         v2 = {ports.v2 for ports in used} | {ports.v1 - MSGR1_PORT + MSGR2_PORT for ports in used}
         step = next(step for step in range(2 * MOST_MONS + 1) if MSGR2_PORT + step not in v2)

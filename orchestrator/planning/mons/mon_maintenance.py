@@ -8,7 +8,7 @@ from orchestrator.model.plan import Reason
 
 
 def holds_restart(facts: Facts, name: str) -> bool:
-    """Whether the restart of the mon `name` must wait because of a host in maintenance.
+    """Return whether the restart of the mon `name` must wait because of a host in maintenance.
 
     A mon that is out of quorum never waits. Any other mon waits in these cases:
     - Its own host is in maintenance.

@@ -11,7 +11,10 @@ from orchestrator.planning.network import addresses
 
 
 def members(facts: Facts) -> tuple[PlacedMon, ...]:
-    """The mons in the monmap, each with its host. The host is None if it is unknown."""
+    """Return the mons in the monmap, each with its host.
+
+    The host is None if it is unknown.
+    """
     homes = _hosts_by_address(facts)
     found = _members_from_quorum(facts) if facts.cluster else _members_from_disks(facts)
     served = any(host.mon_services for host in facts.hosts.values())
@@ -22,16 +25,16 @@ def members(facts: Facts) -> tuple[PlacedMon, ...]:
 
 
 def _members_from_quorum(facts: Facts) -> Iterator[PlacedMon]:
-    """The mons in the monmap, as the mons in quorum report them."""
+    """Yield the mons in the monmap, as the mons in quorum report them."""
     for member in facts.cluster.mons if facts.cluster else ():
         address, ports = endpoints.parse_ip_and_ports(member.addrs)
         yield PlacedMon(name=member.name, host=None, address=address, ports=ports)
 
 
 def _members_from_disks(facts: Facts) -> Iterator[PlacedMon]:
-    """The mons in the newest monmap that was found on a host's disk.
+    """Yield the mons in the newest monmap that was found on a host's disk.
 
-    It is used if there is no quorum that could report the monmap.
+    This monmap is used if there is no quorum that could report the current monmap.
     """
     held = [mon for _, mon in facts.daemons(DaemonType.MON) if mon.fsid]
     newest = max(held, key=lambda mon: mon.monmap_epoch, default=None)
@@ -42,7 +45,10 @@ def _members_from_disks(facts: Facts) -> Iterator[PlacedMon]:
 
 
 def _hosts_by_address(facts: Facts) -> Mapping[str, HostName]:
-    """For each address, the host that has it. Addresses that several hosts have are left out."""
+    """Return a map from each IP address to the host that has the address.
+
+    Addresses that several hosts have are left out.
+    """
     ambiguous = addresses.shared_ips(facts.hosts.values())
     return {
         text: host.name
@@ -55,11 +61,11 @@ def _hosts_by_address(facts: Facts) -> Mapping[str, HostName]:
 def _find_host(
     facts: Facts, hosts_by_address: Mapping[str, HostName], mon: PlacedMon
 ) -> HostName | None:
-    """The host of the mon. None if the host is unknown or does not answer.
+    """Return the host of the mon.
 
-    The host is found by the mon's address, even if another host has mon data with the same name. If
-    no host has the address, the host is found by the mon's data. Then exactly one host must have
-    that data.
+    Return None if the host is unknown or does not answer. The host is found by the mon's
+    address, even if another host has mon data with the same name. If no host has the
+    address, the host is found by the mon's data. Then exactly one host must have that data.
     """
     host = (
         facts.hosts.get(hosts_by_address[mon.address]) if mon.address in hosts_by_address else None
@@ -73,7 +79,7 @@ def _find_host(
 
 
 def _data_matches_member(daemon: Daemon, mon: PlacedMon) -> bool:
-    """Whether the daemon's data directory belongs to this member of the monmap.
+    """Return whether the daemon's data directory belongs to this member of the monmap.
 
     An older mon may have had the same name. So the monmap in the data must have the mon's address
     too.
@@ -83,18 +89,21 @@ def _data_matches_member(daemon: Daemon, mon: PlacedMon) -> bool:
 
 
 def is_data_of(daemon: Daemon, mon: PlacedMon) -> bool:
-    """Whether `daemon` has data and the same name as `mon`. The address is not compared."""
+    """Return whether `daemon` has data and the same name as `mon`.
+
+    The address is not compared.
+    """
     return daemon.data and daemon.id == mon.name
 
 
 def has_data_on_host(facts: Facts, mon: PlacedMon) -> bool:
-    """Whether the mon's data is on its host."""
+    """Return whether the mon's data is on its host."""
     host = facts.hosts.get(mon.host) if mon.host else None
     return host is not None and any(is_data_of(one, mon) for one in host.daemons_of(DaemonType.MON))
 
 
 def lacks_data(facts: Facts, mon: PlacedMon) -> bool:
-    """Whether the mon's host answers, but does not have the mon's data.
+    """Return whether the mon's host answers, but does not have the mon's data.
 
     Then the mon is created again on this host. The data is missing after an interrupted creation,
     or if somebody has deleted its folder.
@@ -104,7 +113,7 @@ def lacks_data(facts: Facts, mon: PlacedMon) -> bool:
 
 
 def can_be_repaired(facts: Facts, mon: PlacedMon) -> bool:
-    """Whether a mon that does not run can be started or created again on its host.
+    """Return whether a mon that does not run can be started or created again on its host.
 
     The host must answer. If Ceph refuses to open the mon's data, the mon cannot start.
     """

@@ -1,7 +1,8 @@
-"""Mons that do not use the messenger v2 yet, as in clusters that began before Ceph 14.
+"""Handles mons that do not use messenger v2 yet, as in clusters created before Ceph 14.
 
-If ceph.conf has a v2 address, clients try it first. If the mon does not listen there, they wait
-without success. So ceph.conf gets the v2 addresses only after all mons use them.
+If ceph.conf has a v2 address, clients try that address first. If the mon does not listen
+there, the clients wait without success. So ceph.conf gets the v2 addresses only after
+all mons use them.
 """
 
 from collections.abc import Sequence
@@ -14,7 +15,7 @@ from orchestrator.planning.daemons.daemon_repair import CONF
 
 
 def with_present_ports(facts: Facts, mons: Sequence[PlacedMon]) -> tuple[PlacedMon, ...]:
-    """The mons, each with the ports that clients can use now.
+    """Return the mons, each with the ports that clients can use now.
 
     If a mon is about to get a msgr2 port, its current ports are stored in `PlacedMon.heard`.
     """
@@ -32,7 +33,7 @@ def with_present_ports(facts: Facts, mons: Sequence[PlacedMon]) -> tuple[PlacedM
 
 
 def deferred_ceph_conf_changes(mons: Sequence[PlacedMon]) -> list[tuple[Change, PlacedMon]]:
-    """The changes that will add v2 addresses to ceph.conf, once all mons use v2.
+    """Return the changes that will add v2 addresses to ceph.conf, once all mons use v2.
 
     There is one change for each mon host. The result is empty if all mons use v2 already.
     """

@@ -41,7 +41,10 @@ class MonNetworks:
     shared: Collection[str] = ()
 
     def address(self, host: Host) -> str | None:
-        """The IP for a mon on this host. None if the other mons could probably not reach it."""
+        """Return the IP for a mon on this host.
+
+        Return None if the other mons could probably not reach it.
+        """
         if self.is_doubtful:
             return None
         own = self._usable_addresses(host)
@@ -52,7 +55,7 @@ class MonNetworks:
         return str(found.ip) if found else None
 
     def is_on_other_network(self, host: Host) -> bool:
-        """Whether `host` has no usable address in the network that all mons share.
+        """Return whether `host` has no usable address in the network that all mons share.
 
         Such a host is the last choice for a mon. Return False if the mons share no network.
         """
@@ -61,14 +64,14 @@ class MonNetworks:
         return not any(_is_in_networks(one, self.common) for one in self._usable_addresses(host))
 
     def accepts(self, address: str) -> bool:
-        """Whether a mon with this address can find the other mons."""
+        """Return whether a mon with this address can find the other mons."""
         where = [str(network) for network in self.common]
         asked = addresses.is_allowed_ip(address, self.ranges, self.family)
         return asked and addresses.is_allowed_ip(address, where, None)
 
     @property
     def is_doubtful(self) -> bool:
-        """Whether several networks are equally suitable."""
+        """Whether several networks are equally suitable for the mons."""
         return len(self.common) > 1
 
     @cached_property
@@ -94,7 +97,7 @@ class MonNetworks:
         return found if self._is_choice_ambiguous(found) else found[:1]
 
     def _is_choice_ambiguous(self, networks: Sequence[Network]) -> bool:
-        """Whether the user must choose between these networks, because a host is in several.
+        """Return whether the user must choose between these networks, because a host is in several.
 
         There is nothing to choose if there is only one host, or if the manifest sets
         `addressRanges.public`.
@@ -105,7 +108,7 @@ class MonNetworks:
         return len(hosts) != len(set(hosts))
 
     def lacking(self, host: Host) -> str:
-        """A message that says why `host` has no address for a mon, and how to fix that."""
+        """Return a message that says why `host` has no address for a mon, and how to fix that."""
         if own := self._usable_addresses(host):
             text = (
                 "has several addresses "
@@ -151,7 +154,7 @@ class MonNetworks:
         return {host.name: self._find_usable_addresses(host) for host in self.hosts}
 
     def _usable_addresses(self, host: Host) -> tuple[Interface, ...]:
-        """The addresses that a mon on this host could use, best first."""
+        """Return the addresses that a mon on this host could use, best first."""
         return (
             self._addresses_by_host[host.name]
             if host.name in self._addresses_by_host
@@ -169,9 +172,9 @@ class MonNetworks:
     def _fallback_address(
         self, host: Host, host_addresses: tuple[Interface, ...]
     ) -> Interface | None:
-        """The address for a mon on a host that is not in the common network.
+        """Return the address for a mon on a host that is not in the common network.
 
-        None if the host has several addresses and it is unclear which one to use.
+        Return None if the host has several addresses and it is unclear which one to use.
         """
         if not self._is_ipv6_considered:
             host_addresses = (
@@ -195,7 +198,7 @@ class MonNetworks:
         return self.family is not None or "IPv6" in map(addresses.family_of, named)
 
     def _count_hosts_reached(self, network: Network) -> int:
-        """The number of hosts that Ansible reaches through this network."""
+        """Return the number of hosts that Ansible reaches through this network."""
         return sum(1 for host in self.hosts if addresses.is_reached_on(host, network))
 
     def _count_mons_in(self, mons: Collection[str], network: Network) -> int:
@@ -207,7 +210,7 @@ def _is_in_networks(interface: Interface, networks: Collection[Network]) -> bool
 
 
 def _enclosing_network(interface: Interface, length: int) -> Network:
-    """The network of this prefix length that contains the address."""
+    """Return the network of this prefix length that contains the address."""
     return ipaddress.ip_network(f"{interface.ip}/{length}", strict=False)
 
 
@@ -218,7 +221,10 @@ def _order(network: Network) -> tuple[int, int, int]:
 def _highest_rated(
     networks: tuple[Network, ...], count: Callable[[Network], int]
 ) -> tuple[Network, ...]:
-    """The networks that the function `count` rates highest. Empty if all ratings are 0."""
+    """Return the networks that the function `count` rates highest.
+
+    The result is empty if all ratings are 0.
+    """
     counts = [count(one) for one in networks]
     best = max(counts, default=0)
     return tuple(one for one, own in zip(networks, counts, strict=True) if own == best and best)

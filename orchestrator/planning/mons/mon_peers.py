@@ -16,12 +16,15 @@ GRACE = 20.0
 """How many seconds a mon may need after its start to find the other mons."""
 
 SOON = 300.0
-"""Peers are suspected only if a mon left the quorum within this many seconds of a monmap change."""
+"""The maximum number of seconds between a monmap change and the start of a mon's outage.
+
+Only within this time do we suspect that a peer rejects the mon.
+"""
 
 SURE = 90.0
-"""For a mon in a pod: how many seconds it must be out of quorum before other mons are suspected.
+"""How many seconds a mon in a pod must be out of quorum before we suspect its peers.
 
-Its node may just have died. Until Kubernetes notices that, the mon seems to run.
+The mon's node may just have failed. The mon seems to run until Kubernetes notices that.
 """
 
 PROBING = "probing"
@@ -56,9 +59,10 @@ class KeptOut:
 def find_rejected_mon(
     facts: Facts, members: Sequence[PlacedMon], faulty: Collection[str]
 ) -> KeptOut | None:
-    """Finds a running mon that cannot join the quorum, probably because a peer rejects it.
+    """Find a running mon that cannot join the quorum, probably because a peer rejects it.
 
-    Returns the first such mon, or None. Faulty mons are ignored, because they will be replaced.
+    Return the first such mon, or None. Faulty mons are ignored, because they will be
+    replaced.
     """
     quorum = facts.cluster.quorum_names if facts.cluster else ()
     voters = [(mon, one) for mon in members if mon.name in quorum for one in _daemon(facts, mon)]
@@ -83,7 +87,7 @@ def find_rejected_mon(
 
 
 def _is_out_since_map_change(facts: Facts, mon: PlacedMon, age: float) -> bool:
-    """Whether the mon is running, but left the quorum around the time of the last monmap change."""
+    """Return whether the mon is running, but left the quorum around the last monmap change."""
     outage = facts.outages.get(mon.name)
     running = any(one.running and one.mon_state in OUTSIDE for one in _daemon(facts, mon))
     if outage is None or outage.seconds < _min_outage_seconds(facts, mon):
@@ -97,7 +101,10 @@ def _min_outage_seconds(facts: Facts, mon: PlacedMon) -> float:
 
 
 def network_problem_reasons(facts: Facts, members: Sequence[PlacedMon]) -> Iterator[Reason]:
-    """Reports mons that cannot reach the quorum because of the network. A restart does not help."""
+    """Report mons that cannot reach the quorum because of the network.
+
+    A restart does not help.
+    """
     quorum = facts.cluster.quorum_names if facts.cluster else ()
     for mon in members:
         cut = {name for one in _daemon(facts, mon) if one.running for name in one.unreached}
@@ -111,7 +118,7 @@ def network_problem_reasons(facts: Facts, members: Sequence[PlacedMon]) -> Itera
 
 
 def find_deadlocked_mons(facts: Facts, members: Sequence[PlacedMon]) -> tuple[PlacedMon, ...]:
-    """The mons to restart if there is no quorum and all mons are stuck in the state `probing`.
+    """Return the mons to restart if there is no quorum and all mons are stuck in `probing`.
 
     A restart does no harm then, because there is no quorum to lose.
     """

@@ -72,7 +72,7 @@ class Mons:
 
 
 def locate(spec: CephClusterSpec, facts: Facts, identity: Known | Fresh) -> Mons:
-    """Finds the hosts of existing mons, and chooses hosts for new ones."""
+    """Find the hosts of existing mons, and chooses hosts for new ones."""
     found = (
         _mons_of_new_cluster(Places(spec=spec, facts=facts))
         if isinstance(identity, Fresh)
@@ -90,7 +90,7 @@ def of_existing_cluster(spec: CephClusterSpec, facts: Facts) -> Mons:
 
 
 def _mark_mons_without_data(facts: Facts, mons: Mons) -> Mons:
-    """Marks mons that have lost their data, so that they are created again.
+    """Mark mons that have lost their data, so that they are created again.
 
     They move from the list `Mons.placed` to the list `Mons.remade`.
     """
@@ -99,7 +99,7 @@ def _mark_mons_without_data(facts: Facts, mons: Mons) -> Mons:
 
 
 def _mons_of_new_cluster(places: Places) -> Mons:
-    """The mons of a new cluster.
+    """Return the mons of a new cluster.
 
     An interrupted run may have created some mons already. Placement ignores these mons, so that it
     chooses the same hosts again.
@@ -128,7 +128,7 @@ def _mons_of_new_cluster(places: Places) -> Mons:
 
 
 def _reuse_earlier_address(places: Places, mon: PlacedMon) -> PlacedMon:
-    """Gives the mon the address that an interrupted run chose, if that is still usable.
+    """Give the mon the address that an interrupted run chose, if that is still usable.
 
     Other mons from that run look for the mon at this address.
     """
@@ -152,7 +152,7 @@ def _stray_mon_reasons(places: Places, planned_mons: Sequence[PlacedMon]) -> Ite
 
 
 def _mixed_family_reasons(spec: CephClusterSpec, mons: Sequence[PlacedMon]) -> Iterator[Reason]:
-    """Says that some mons would have IPv4 addresses, and others IPv6 addresses.
+    """Say that some mons would have IPv4 addresses, and others IPv6 addresses.
 
     By default a daemon uses only one of these families, so it would reach only some of the mons.
     """
@@ -164,7 +164,7 @@ def _mixed_family_reasons(spec: CephClusterSpec, mons: Sequence[PlacedMon]) -> I
 
 
 def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons:
-    """Plans which mons to add, remove or change, so that the monmap matches the manifest."""
+    """Plan which mons to add, remove or change, so that the monmap matches the manifest."""
     spec, facts = places.spec, places.facts
     unread = tuple(mon.name for mon in members if not mon.address)
     if 2 * len(unread) > len(members):
@@ -223,7 +223,7 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
 
 
 def _unreadable_monmap_reason(names: Sequence[str]) -> Reason:
-    """Says that nothing is changed, because the monmap has no readable address for these mons.
+    """Say that nothing is changed, because the monmap has no readable address for these mons.
 
     Every step writes the addresses of the mons into ceph.conf. Without these addresses, nobody
     would find the mons.
@@ -234,9 +234,10 @@ def _unreadable_monmap_reason(names: Sequence[str]) -> Reason:
 
 
 def _with_wanted_ports(spec: CephClusterSpec, mon: PlacedMon) -> PlacedMon:
-    """The mon with ports for the messengers that the manifest asks for: v1 and v2, or only v2.
+    """Return the mon with a port for each messenger version that the manifest asks for.
 
-    Ports that the mon already has stay the same.
+    The manifest asks either for v1 and v2, or only for v2. Ports that the mon already has
+    stay the same.
     """
     step = (mon.ports.v2 or MSGR2_PORT) - MSGR2_PORT
     old = 0 if network_options.requires_msgr2(spec) else mon.ports.v1 or MSGR1_PORT + step
@@ -246,7 +247,7 @@ def _with_wanted_ports(spec: CephClusterSpec, mon: PlacedMon) -> PlacedMon:
 def _quorum_wait_reasons(
     spec: CephClusterSpec, seats: Seats, mons: Sequence[PlacedMon], kept_out: KeptOut | None
 ) -> Iterator[Reason]:
-    """Says which changes must wait until a mon is in quorum again."""
+    """Say which changes must wait until a mon is in quorum again."""
     if kept_out and not kept_out.certain:
         yield kept_out.waiting
     elif (
@@ -256,7 +257,7 @@ def _quorum_wait_reasons(
 
 
 def _may_change_ports(seats: Seats, mon: PlacedMon) -> bool:
-    """Whether the mon may get new ports now.
+    """Return whether the mon may get new ports now.
 
     The mon must restart for that. So all mons must be in quorum, and the mon's host must be known.
     """
@@ -266,10 +267,11 @@ def _may_change_ports(seats: Seats, mon: PlacedMon) -> bool:
 def _place_next_mon(
     places: Places, seats: Seats, unjoined_mons: Iterator[tuple[str, Host]], names: Iterator[str]
 ) -> PlacedMon | None:
-    """The name, host and address of the next new mon. None if no host is left.
+    """Return the name, host and address of the next new mon.
 
-    Mons that an interrupted run has created come first, and keep their name and host. If an old mon
-    is replaced because of its address, the new mon may use the same host.
+    Return None if no host is left. Mons that an interrupted run has created come first, and
+    keep their name and host. If an old mon is replaced because of its address, the new mon
+    may use the same host.
     """
     kept = [mon for mon in seats.members if not _frees_its_host(places, seats, mon)]
     for name, host in unjoined_mons:
@@ -280,7 +282,7 @@ def _place_next_mon(
 
 
 def _unjoined_mons(facts: Facts, members: Sequence[PlacedMon]) -> Iterator[tuple[str, Host]]:
-    """Mons of this cluster that were created, but never joined the other mons."""
+    """Yield the mons of this cluster that were created, but never joined the other mons."""
     known = {mon.name for mon in members}
     for host, mon in facts.daemons(DaemonType.MON):
         ours = facts.cluster is not None and mon.fsid == facts.cluster.fsid
@@ -298,14 +300,17 @@ def _frees_its_host(places: Places, seats: Seats, mon: PlacedMon) -> bool:
 def _expected_quorum(
     facts: Facts, members: Sequence[PlacedMon], faults: Collection[str]
 ) -> frozenset[str]:
-    """Names of mons that are in quorum, or will be after they are started or created again."""
+    """Return the names of the mons that are expected to be in quorum.
+
+    The result includes mons that will join after they are started or created again.
+    """
     present = set(facts.cluster.quorum_names if facts.cluster else ())
     mended = {mon.name for mon in members if mon_members.can_be_repaired(facts, mon)}
     return frozenset(present | mended - set(faults))
 
 
 def _used_ids(facts: Facts, members: Sequence[PlacedMon]) -> tuple[str, ...]:
-    """All mon ids that are known to be in use, or that were in use before."""
+    """Return all mon ids that are known to be in use, or that were in use before."""
     seen = [mon.id for _, mon in facts.daemons(DaemonType.MON)]
     aside = [name for host in facts.hosts.values() for name in host.removed_mons]
     return (*(mon.name for mon in members), *seen, *aside)
@@ -325,9 +330,10 @@ def _too_few_hosts_reason(spec: CephClusterSpec, possible: int) -> Reason:
 
 
 def electing(facts: Facts) -> bool:
-    """Whether an election of the mons has kept Ceph from answering.
+    """Return whether Ceph did not answer because the mons are holding an election.
 
-    Either a majority of the mons runs and has no leader yet, or the election has only just begun.
+    Either a majority of the mons runs and has no leader yet, or the election has only just
+    begun.
     """
     if facts.cluster:
         return bool(facts.cluster.errors) and _is_quorum_outdated(facts, facts.cluster.quorum_names)
@@ -341,7 +347,7 @@ def electing(facts: Facts) -> bool:
 
 
 def _is_quorum_outdated(facts: Facts, quorum: Collection[str]) -> bool:
-    """Whether the state of a mon contradicts the quorum that the leader has reported.
+    """Return whether the state of a mon contradicts the quorum that the leader has reported.
 
     The leader notices only after about ten seconds that a mon has stopped. Queries that arrive in
     this time wait for the election, and they can time out.

@@ -24,7 +24,7 @@ from orchestrator.planning.mons.monmap_order import Remove
 def step(
     facts: Facts, fsid: Fsid | None, mons: Mons, move: Remove, admin_host: HostName
 ) -> AbsentStep:
-    """Removes one mon from the monmap, and then stops its daemon if its host answers."""
+    """Remove one mon from the monmap, and then stops its daemon if its host answers."""
     mon = move.mon
     host = facts.hosts.get(mon.host) if mon.host else None
     here = host is not None and host.reachable and _has_mon(host, mon)
@@ -45,7 +45,7 @@ def _has_mon(host: Host, mon: PlacedMon) -> bool:
 def leftover_removal_steps(
     facts: Facts, fsid: Fsid | None, mons: Mons, admin_host: HostName
 ) -> Iterator[AbsentStep]:
-    """One step that removes leftover mons: they are on a host, but not in the monmap.
+    """Yield one step that removes leftover mons: they are on a host, but not in the monmap.
 
     A mon is left over after an interrupted removal, or if its host comes back after a failover. The
     step also removes the mon from the monmap, in case the mon has rejoined meanwhile.
@@ -72,9 +72,10 @@ def leftover_removal_steps(
 
 
 def _is_leftover(mons: Mons, host: Host, mon: Daemon, fsid: Fsid | None) -> bool:
-    """Whether `mon` on `host` is a leftover that must be removed.
+    """Return whether `mon` on `host` is a leftover that must be removed.
 
-    False if the cluster has a mon with the same name on an unknown host: both may be the same mon.
+    Return False if the cluster has a mon with the same name on an unknown host: both may be
+    the same mon.
     """
     known = (*mons.wanted, *mons.removed)
     if any(one.name == mon.id and one.host in (host.name, None) for one in known):

@@ -17,7 +17,10 @@ ARBITER = "arbiter"
 
 
 def with_zone(zones: Zones | None, facts: Facts, mon: PlacedMon) -> PlacedMon:
-    """The mon with its zone. The monmap decides, and then the label of the mon's host."""
+    """Return the mon with its zone filled in.
+
+    The zone comes from the monmap. The fallback is the label of the mon's host.
+    """
     if zones is None:
         return mon
     host = facts.hosts.get(mon.host) if mon.host else None
@@ -33,7 +36,10 @@ def _location(zones: Zones, zone: str) -> str:
 
 
 def open_zones(zones: Zones, mons: Sequence[PlacedMon]) -> list[str]:
-    """The zones that may get one more mon. Those with the fewest mons come first."""
+    """Return the zones that may get one more mon.
+
+    The zones with the fewest mons come first.
+    """
     taken = Counter(mon.zone for mon in mons)
     free = (zone for zone, seats in zones.seats.items() if taken[zone] < seats)
     return sorted(free, key=lambda zone: taken[zone])
@@ -42,9 +48,10 @@ def open_zones(zones: Zones, mons: Sequence[PlacedMon]) -> list[str]:
 def misplaced(
     zones: Zones | None, mons: Sequence[PlacedMon], faults: Mapping[str, str]
 ) -> dict[str, str]:
-    """For each mon that must move to another zone, the reason. Older mons stay.
+    """Return the mons that must move to another zone, each with the reason.
 
-    Mons with other faults are skipped, and so are mons whose zone is unknown.
+    Newer mons move, and older mons stay. Mons with other faults are skipped, and so are
+    mons whose zone is unknown.
     """
     found: dict[str, str] = {}
     taken: Counter[str] = Counter()
@@ -60,7 +67,7 @@ def misplaced(
 
 
 def spec_for_host(spec: CephClusterSpec, host: Host) -> CephClusterSpec:
-    """The spec by which a mon is placed on this host.
+    """Return the cluster spec with the placement that applies to a mon on this host.
 
     In the arbiter's zone, `placement.arbiter` replaces `placement.mon` and `placement.all`.
     """
@@ -72,7 +79,7 @@ def spec_for_host(spec: CephClusterSpec, host: Host) -> CephClusterSpec:
 
 
 def missing_host_reasons(zones: Zones | None, mons: Sequence[PlacedMon]) -> tuple[Reason, ...]:
-    """Names the zones that need one more host for a mon."""
+    """Name the zones that need one more host for a mon."""
     if zones is None or not (free := open_zones(zones, mons)):
         return ()
     text = (

@@ -26,17 +26,18 @@ STARTING_SECONDS = 30.0
 
 
 def is_starting(mon: Daemon) -> bool:
-    """Whether the mon's process is new and does not answer yet.
+    """Return whether the mon's process has just started and does not answer yet.
 
-    Its store cannot be examined now, and may be damaged. systemd starts such a mon again and again.
+    The mon's store cannot be examined now, and may be damaged. If the store is damaged,
+    systemd restarts the mon again and again.
     """
     return bool(mon.problem) and 0 <= mon.running_seconds < STARTING_SECONDS
 
 
 def without_damaged_mons(facts: Facts) -> Facts:
-    """The facts as if the damaged data of mons were already moved aside.
+    """Return the facts as they will be after damaged mon data is moved aside.
 
-    So the other rules see that these mons have no data, and create them again.
+    The other planning rules then see that these mons have no data, and create them again.
     """
     if not any(_needs_recreation(facts, mon) for _, mon in facts.daemons(DaemonType.MON)):
         return facts
@@ -51,7 +52,7 @@ def without_damaged_mons(facts: Facts) -> Facts:
 
 
 def _needs_recreation(facts: Facts, mon: Daemon) -> bool:
-    """Whether the mon must be created again, because its data is damaged.
+    """Return whether the mon must be created again, because its data is damaged.
 
     This is done only if the mon is in the monmap and the other mons have a quorum.
     """
@@ -63,9 +64,10 @@ def _needs_recreation(facts: Facts, mon: Daemon) -> bool:
 
 
 def _real_quorum(facts: Facts) -> tuple[str, ...]:
-    """The mons in quorum, without those that cannot open their data or are just starting.
+    """Return the names of the mons in quorum that really work.
 
-    Ceph still lists a mon in the quorum for some seconds after it has stopped.
+    Mons that cannot open their data or are just starting are left out. Ceph still lists a
+    mon in the quorum for some seconds after the mon has stopped.
     """
     mons = [mon for _, mon in facts.daemons(DaemonType.MON)]
     stopped = {mon.id for mon in mons if mon.store or is_starting(mon)}
@@ -77,7 +79,10 @@ def _real_quorum(facts: Facts) -> tuple[str, ...]:
 def steps(
     facts: Facts, fsid: Fsid | None, mons: Mons, admin_host: HostName
 ) -> Iterator[AbsentStep]:
-    """One step that moves damaged data of mons aside. Later steps create these mons again."""
+    """Yield one step that moves damaged data of mons aside.
+
+    Later steps create these mons again.
+    """
     found = [
         (host, mon) for host, mon in facts.daemons(DaemonType.MON) if _needs_recreation(facts, mon)
     ]
@@ -103,7 +108,7 @@ def steps(
 
 
 def store_problem_reasons(facts: Facts) -> Iterator[Reason]:
-    """Reports mons that cannot start or do not answer, each with the cause."""
+    """Report mons that cannot start or do not answer, each with the cause."""
     quorum = _real_quorum(facts)
     for host, mon in facts.daemons(DaemonType.MON):
         if not mon.problem or mon.id in quorum or _needs_recreation(facts, mon):

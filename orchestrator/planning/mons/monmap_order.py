@@ -68,11 +68,11 @@ class Remove:
 
 Transition = Add | Remove
 Place = Callable[[Seats], PlacedMon | None]
-"""Finds a place for the next mon. None if no host is left."""
+"""A function that chooses the host of the next mon. It returns None if no host is left."""
 
 
 def transitions(seats: Seats, count: int, place: Place) -> Iterator[Transition | Reason]:
-    """Yields the monmap changes, in order, that lead to the desired number of healthy mons.
+    """Yield the monmap changes, in order, that lead to the desired number of healthy mons.
 
     If that is impossible, the last item is the reason.
     """
@@ -128,7 +128,7 @@ def _removal(seats: Seats, count: int) -> Transition | Reason:
 
 
 def _mon_to_remove(seats: Seats) -> PlacedMon:
-    """The mon to remove first.
+    """Return the mon to remove first.
 
     Mons with a fault are removed first, then mons that are out of quorum, then mons that share
     their host, and then the newest mon. If a new mon has just joined a zone, a faulty mon of that

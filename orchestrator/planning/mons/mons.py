@@ -89,7 +89,7 @@ def _targets(step: MonStep | AbsentStep) -> tuple[PlacedDaemon, ...]:
 def _steps_needing_quorum(
     facts: Facts, fsid: Fsid | None, mons: Mons
 ) -> Iterator[MonStep | AbsentStep]:
-    """The steps that need a quorum: they add, remove and change mons."""
+    """Yield the steps that need a quorum: they add, remove and change mons."""
     yield from _restart_of_peer(fsid, mons)
     yield from (_recreate_step(facts, fsid, mons, mon) for mon in mons.remade)
     yield from (_monmap_change_step(facts, fsid, mons, move) for move in mons.moves)
@@ -158,7 +158,7 @@ def _new_cluster_steps(
 
 
 def _repairs(facts: Facts, fsid: Fsid | None, mons: Mons) -> Batches:
-    """All repairs that existing mons need.
+    """Return all repairs that existing mons need.
 
     Stopped mons start together. Running mons restart one by one. Changes that concern only
     ceph.conf come last.
@@ -189,11 +189,11 @@ def _repairs(facts: Facts, fsid: Fsid | None, mons: Mons) -> Batches:
 
 
 def _is_upgraded_last(facts: Facts, mon: PlacedMon) -> bool:
-    """Whether this mon must be upgraded last. This applies to the leader, unless in a pod.
+    """Return whether this mon is the leader on a bare host, and so must be upgraded last.
 
-    When the leader starts with a new Ceph release, it changes the list of mgr modules.
-    This makes all mgrs restart. A mgr on a mon's host then runs the new version too.
-    It must not connect to an old mon, so the other mons are upgraded first.
+    When the leader starts with a new Ceph release, it changes the list of mgr modules. This
+    makes all mgrs restart. A mgr on a mon's host then runs the new version too. That mgr
+    must not connect to an old mon, so the other mons are upgraded first.
     """
     return any(
         daemon.upgrade_to and daemon.mon_state == "leader" and not host.pods
@@ -202,7 +202,7 @@ def _is_upgraded_last(facts: Facts, mon: PlacedMon) -> bool:
 
 
 def _has_failed_restart(facts: Facts, mons: Mons, mon: PlacedMon) -> bool:
-    """Whether `mon` failed to come back after a restart.
+    """Return whether `mon` failed to come back after a restart.
 
     This is also checked on hosts where a task has failed in this run.
     """
@@ -212,7 +212,7 @@ def _has_failed_restart(facts: Facts, mons: Mons, mon: PlacedMon) -> bool:
 
 
 def may_restart(facts: Facts, name: str) -> bool:
-    """Whether the mon may restart now.
+    """Return whether the mon may restart now.
 
     Unless the maintenance of a host prevents it, it may restart in any of these cases:
     - The mon is out of quorum.
@@ -231,7 +231,7 @@ def may_restart(facts: Facts, name: str) -> bool:
 
 
 def postponed_restart_reasons(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[Reason]:
-    """Says which mons cannot restart now, because the quorum needs them."""
+    """Say which mons cannot restart now, because the quorum needs them."""
     names = () if mons.forming else _repairs(facts, fsid, mons).waiting
     yield from mon_maintenance.held_restart_reasons(facts, names)
     names = tuple(name for name in names if not mon_maintenance.holds_restart(facts, name))
@@ -280,9 +280,9 @@ def _monmap_change_step(
 
 
 def _restart_of_peer(fsid: Fsid | None, mons: Mons) -> Iterator[MonStep]:
-    """Restarts one peer that is suspected of keeping a mon out of the quorum.
+    """Yield a step that restarts one mon that probably keeps another mon out of the quorum.
 
-    The next pass sees whether that was enough.
+    The next reconcile pass checks whether that restart was enough.
     """
     if mons.kept_out is not None and mons.kept_out.certain:
         why = f"mon.{mons.kept_out.mon.name} is kept out"
@@ -290,9 +290,9 @@ def _restart_of_peer(fsid: Fsid | None, mons: Mons) -> Iterator[MonStep]:
 
 
 def _restarts_of_deadlocked(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[MonStep]:
-    """Restarts mons that do not find each other.
+    """Yield a step that restarts mons that cannot find each other.
 
-    There is no quorum that a restart could break, so they restart together.
+    The mons restart together, because there is no quorum that a restart could break.
     """
     if found := mon_peers.find_deadlocked_mons(facts, mons.wanted):
         yield _restart_step(fsid, mons, found, "the mons do not find each other")
@@ -315,7 +315,10 @@ def _restart_step(
 
 
 def _format_address(mon: PlacedMon) -> str:
-    """The mon's address, with its ports if they are not the defaults, and its claim."""
+    """Return the mon's address as text for the plan.
+
+    The text includes non-default ports and the mon's PersistentVolumeClaim, if there are any.
+    """
     claim = f", on a claim for {mon.claim}" if mon.claim else ""
     if not mon.address:
         return f"with an address of its own{claim}"
@@ -323,7 +326,7 @@ def _format_address(mon: PlacedMon) -> str:
 
 
 def _port_change_steps(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[MonStep]:
-    """One step for each mon whose ports must change to match the manifest."""
+    """Yield one step for each mon whose ports must change to match the manifest."""
     for mon in mons.readdressed:
         change = _change(Action.UPDATE, mon, f"its addresses become {mon.addrs}")
         yield replace(_step(facts, fsid, mons, mon, change), readdressed=(mon.name,))
@@ -351,7 +354,7 @@ def _target(mons: Mons, mon: PlacedMon) -> PlacedDaemon:
 
 
 def mon_record(mon: PlacedMon, limits: DaemonResources = UNLIMITED) -> str:
-    """The hash of a mon's configuration: its name, address, location and resources.
+    """Return the hash of a mon's configuration: its name, address, location and resources.
 
     The ports are not included: they are in the monmap, and a mon follows the monmap by itself. The
     IP of a Kubernetes Service is not included either.

@@ -18,21 +18,22 @@ def mon_address(
     family: str | None = None,
     shared: Collection[str] = (),
 ) -> str | None:
-    """The first IP of the host that a mon can use. None if there is none.
+    """Return the first IP of the host that a mon can use.
 
-    If public ranges are given, the IP must be in one of them. Shared addresses, which several
-    hosts have, are left out. For example, container bridges have the same address on every
-    host.
+    Return None if there is none. If public ranges are given, the IP must be in one of them.
+    Shared addresses, which several hosts have, are left out. For example, container bridges
+    have the same address on every host.
     """
     own = (str(one.ip) for one in permanent_addresses(host) if str(one.ip) not in shared)
     return next((text for text in own if is_allowed_ip(text, public_ranges, family)), None)
 
 
 def permanent_addresses(host: Host) -> tuple[Interface, ...]:
-    """The host's own permanent addresses. The address that Ansible uses comes first.
+    """Return the host's own permanent addresses.
 
-    The address in the inventory may belong to a NAT gateway. So only addresses that the host itself
-    reports are used. For a node of Kubernetes, the address in the inventory is used too.
+    The address that Ansible uses comes first. The address in the inventory may belong to a
+    NAT gateway. So only addresses that the host itself reports are used. For a node of
+    Kubernetes, the address in the inventory is used too.
     """
     texts = (host.address, *host.addresses) if host.pods or not host.addresses else host.addresses
     found = [one for one in map(_interface, texts) if one and is_usable(one.ip)]
@@ -44,7 +45,7 @@ def permanent_addresses(host: Host) -> tuple[Interface, ...]:
 
 
 def is_reached_on(host: Host, network: Network) -> bool:
-    """Whether Ansible reaches the host through this network.
+    """Return whether Ansible reaches the host through this network.
 
     The inventory address is checked if the host itself has that address. If not, it may belong to a
     NAT gateway, and `host.reached_at` (the IP that Ansible connected to) is checked instead.
@@ -60,7 +61,7 @@ def _rank(host: Host, interface: Interface) -> int:
 
 
 def _is_virtual_ip(interface: Interface, others: Iterable[Interface]) -> bool:
-    """Whether the address looks like a virtual IP of a service.
+    """Return whether the address looks like a virtual IP of a service.
 
     That is a /32 or /128 address inside the network of another address of the host, such as
     10.0.0.9/32 beside 10.0.0.2/24.
@@ -72,13 +73,13 @@ def _is_virtual_ip(interface: Interface, others: Iterable[Interface]) -> bool:
 
 
 def shared_ips(hosts: Iterable[Host]) -> frozenset[str]:
-    """IPs that more than one host has."""
+    """Return the IPs that more than one host has."""
     counts = Counter(text for host in hosts for text in set(host_ips(host)))
     return frozenset(text for text, count in counts.items() if count > 1)
 
 
 def host_ips(host: Host, *, own: bool = False) -> Iterator[str]:
-    """The IPs at which other hosts may reach the host.
+    """Yield the IPs at which other hosts may reach the host.
 
     Loopback and link-local addresses are left out. If `own=True`, the address in the inventory is
     included only if the host itself reports it.
@@ -90,7 +91,7 @@ def host_ips(host: Host, *, own: bool = False) -> Iterator[str]:
 
 
 def is_allowed_ip(text: str, ranges: Sequence[str], family: str | None) -> bool:
-    """Whether the IP address has the given family and is in one of the given ranges.
+    """Return whether the IP address has the given family and is in one of the given ranges.
 
     If the family or the list of ranges is empty, that check is skipped.
     """
@@ -102,7 +103,10 @@ def is_allowed_ip(text: str, ranges: Sequence[str], family: str | None) -> bool:
 
 
 def is_usable(address: Address) -> bool:
-    """Whether a mon can use this address. Loopback addresses, for example, are not usable."""
+    """Return whether a mon can use this address.
+
+    Loopback addresses, for example, are not usable.
+    """
     special = (address.is_loopback, address.is_link_local, address.is_unspecified)
     return not any((*special, address.is_multicast))
 
@@ -113,7 +117,10 @@ def is_reachable(text: str) -> bool:
 
 
 def family_of(text: str) -> str:
-    """The family of the address: IPv4 or IPv6. Empty if the text is not an address."""
+    """Return the family of the address: IPv4 or IPv6.
+
+    The result is empty if the text is not an address.
+    """
     address = _parse(text)
     return f"IPv{address.version}" if address else ""
 

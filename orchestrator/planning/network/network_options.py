@@ -15,7 +15,7 @@ MAP_OPTIONS = "rbd_default_map_options"
 
 
 def settings(spec: CephClusterSpec, mons: Iterable[PlacedMon]) -> Mapping[tuple[str, str], str]:
-    """The options of Ceph that follow from `spec.network`, by section and name.
+    """Return the options of Ceph that follow from `spec.network`, by section and name.
 
     If the manifest does not choose between IPv4 and IPv6, the addresses of the mons decide.
     """
@@ -31,10 +31,10 @@ def settings(spec: CephClusterSpec, mons: Iterable[PlacedMon]) -> Mapping[tuple[
 
 
 def _mgr_family(spec: CephClusterSpec, mons: Iterable[PlacedMon]) -> dict[tuple[str, str], str]:
-    """Keeps mgrs on IPv4 if the mons are there.
+    """Return the option that turns off IPv6 for mgrs, if dual-stack mons use only IPv4.
 
-    A mgr learns its own address from a mon, and only in that family. It would publish `[::]` as its
-    first address, and no OSD could report to it.
+    A mgr learns its own address from a mon, and only in the mon's IP family. Without this
+    option, the mgr would publish `[::]` as its first address, and no OSD could report to it.
     """
     families = {addresses.family_of(mon.address) for mon in mons}
     only_ipv4 = spec.network.dual_stack and families == {"IPv4"}
@@ -42,7 +42,10 @@ def _mgr_family(spec: CephClusterSpec, mons: Iterable[PlacedMon]) -> dict[tuple[
 
 
 def requires_msgr2(spec: CephClusterSpec) -> bool:
-    """Whether the mons must use only messenger v2. Encryption and compression need v2."""
+    """Return whether the mons must use only messenger v2.
+
+    Encryption and compression need v2.
+    """
     asked = spec.network.connections
     return asked.require_msgr2 or asked.encryption.enabled or asked.compression.enabled
 
@@ -53,7 +56,7 @@ def range_options(spec: CephClusterSpec) -> dict[str, str]:
 
 
 def bind_options(spec: CephClusterSpec, mons: Iterable[PlacedMon] = ()) -> dict[str, str]:
-    """The options that make daemons use IPv4, IPv6 or both.
+    """Return the options that make daemons use IPv4, IPv6 or both.
 
     If the manifest sets no IP family, daemons use IPv6 when all mons have IPv6 addresses. With any
     other mon addresses, the result is empty, and Ceph defaults to IPv4. If one family is chosen,

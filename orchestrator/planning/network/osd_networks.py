@@ -1,7 +1,7 @@
 """Finds hosts on which an OSD cannot start, because they lack an address in a network.
 
-An OSD needs an address of each family that it uses, in the public and in the cluster network.
-Without one it ends at its start.
+An OSD needs an address of each IP family that it uses, in both the public network and
+the cluster network. If an address is missing, the OSD exits when it starts.
 """
 
 from collections.abc import Iterator
@@ -13,7 +13,10 @@ from orchestrator.planning.network import addresses, network_options
 
 
 def missing_address(spec: CephClusterSpec, facts: Facts, host: Host) -> str:
-    """Says which address an OSD on this host would lack. Empty if none is known to be missing."""
+    """Return a message that says which IP address an OSD on this host would lack.
+
+    The result is empty if no address is known to be missing.
+    """
     if host.pods or not host.addresses:
         return ""
     for name, ranges in (("public", spec.public_ranges), ("cluster", spec.cluster_ranges)):
@@ -27,7 +30,7 @@ def missing_address(spec: CephClusterSpec, facts: Facts, host: Host) -> str:
 
 
 def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
-    """Refuses new network options with which existing OSDs would not start again."""
+    """Block the plan if new network options would prevent existing OSDs from starting."""
     if not _are_options_new(spec, facts):
         return
     for host in facts.hosts.values():
@@ -45,7 +48,10 @@ def _missing_family(spec: CephClusterSpec, host: Host, ranges: tuple[str, ...]) 
 
 
 def _families(spec: CephClusterSpec, ranges: tuple[str, ...]) -> tuple[str, ...]:
-    """The families that OSDs use. Empty if the manifest does not tell."""
+    """Return the IP families that OSDs use.
+
+    The result is empty if the manifest does not determine them.
+    """
     if spec.network.dual_stack:
         return tuple(addresses.FAMILIES)
     if spec.network.ip_family:
@@ -55,7 +61,7 @@ def _families(spec: CephClusterSpec, ranges: tuple[str, ...]) -> tuple[str, ...]
 
 
 def _is_overridden(network: str, spec: CephClusterSpec, facts: Facts, host: Host) -> bool:
-    """Whether another option may give the OSDs their address in this network."""
+    """Return whether another option may give the OSDs their address in this network."""
     stored = facts.cluster.config if facts.cluster else ()
     sections = (*spec.ceph_config.values(), *host.conf.sections.values())
     names = {name.replace(" ", "_").replace("-", "_") for one in sections for name in one}

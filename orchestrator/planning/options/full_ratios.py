@@ -19,15 +19,19 @@ Ratios = Mapping[str, float]
 
 
 def ratios_from_spec(spec: CephClusterSpec) -> dict[str, float]:
-    """The full ratios in the manifest, lowest first. Keys are Ceph's names, such as `nearfull`."""
+    """Return the full ratios in the manifest, lowest first.
+
+    Keys are Ceph's names, such as `nearfull`.
+    """
     named = {kind: getattr(spec.storage, name) for kind, name in FULL_RATIOS.items()}
     return {kind: round(value, DIGITS) for kind, value in named.items() if value is not None}
 
 
 def ratios_to_set(spec: CephClusterSpec, cluster: Cluster | None) -> dict[str, float]:
-    """The ratios that must be set. For a new cluster, these are all ratios in the manifest.
+    """Return the ratios that must be set.
 
-    Nothing is set if the ratios would be in the wrong order, for example `nearfull` above `full`.
+    For a new cluster, these are all ratios in the manifest. Nothing is set if the ratios
+    would be in the wrong order, for example `nearfull` above `full`.
     """
     asked = ratios_from_spec(spec)
     if cluster is None:
@@ -46,7 +50,7 @@ def changes(ratios: Ratios, cluster: Cluster | None) -> Iterator[Change]:
 
 
 def blocking_reasons(spec: CephClusterSpec, cluster: Cluster | None) -> Iterator[Reason]:
-    """Reports full ratios in the manifest that conflict with the ratios that Ceph has now.
+    """Report full ratios in the manifest that conflict with the ratios that Ceph has now.
 
     For example, `nearfull` must not be above `full`.
     """
@@ -60,7 +64,7 @@ def blocking_reasons(spec: CephClusterSpec, cluster: Cluster | None) -> Iterator
 
 
 def _misordered_pairs(desired: Ratios, current: Ratios) -> list[tuple[str, str, Ratios]]:
-    """Pairs of ratios that would be in the wrong order, such as `nearfull` above `full`.
+    """Return the pairs of ratios that would be in the wrong order, such as `nearfull` above `full`.
 
     A pair counts only if the manifest sets at least one of its ratios. Each item has the two names,
     and the values of all ratios.

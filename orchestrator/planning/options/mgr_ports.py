@@ -22,7 +22,7 @@ Places = Mapping[str, HostName]
 def mgrs_on_host_network(
     spec: CephClusterSpec, facts: Facts, hosts_by_mgr: Places
 ) -> dict[str, HostName]:
-    """The host of each mgr that uses the host network, by the mgr's id.
+    """Return the host of each mgr that uses the host network, by the mgr's id.
 
     Mgrs in pods that have their own IP address are left out.
     """
@@ -33,7 +33,7 @@ def mgrs_on_host_network(
 
 
 def port_options(spec: CephClusterSpec, places: Places) -> dict[tuple[str, str], str]:
-    """The options that give separate ports to the second and later mgrs on a host.
+    """Return the options that give separate ports to the second and later mgrs on a host.
 
     The keys are the section and the name of the option.
     """
@@ -55,5 +55,5 @@ def _additional_mgrs(hosts_by_mgr: Places) -> Iterator[tuple[str, int]]:
 
 
 def _offset_port(port: int, index: int) -> int:
-    """Returns `port + index`, or `port - index` if the sum is above 65535."""
+    """Return `port + index`, or `port - index` if the sum is above 65535."""
     return port + index if port + index <= HIGHEST_PORT else port - index

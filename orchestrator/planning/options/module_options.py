@@ -15,27 +15,27 @@ SECTION = "mgr"
 PROMETHEUS, DASHBOARD, BALANCER = "prometheus", "dashboard", "balancer"
 PROMETHEUS_PORT = 9283
 HTTP_PORT, HTTPS_PORT = 7000, 8443
-"""Rook's ports of the dashboard. Ceph's own port for HTTP is 8080."""
+"""Rook's default ports for the dashboard. Ceph's own default for HTTP is 8080."""
 
 LOWEST_PORT = 1024
-"""A mgr runs as the user ceph, which may not use lower ports."""
+"""The lowest port that a mgr may use, because it runs as the unprivileged user `ceph`."""
 
 BALANCER_MODE = "upmap"
 LIVE = ("mgr/dashboard/PROMETHEUS_API_", "mgr/balancer/", "mgr/crash/")
-"""Options that a module reads each time it needs them, so it needs no restart."""
+"""Options that a mgr module reads at every use. Changing them needs no restart."""
 
 
 SERVING = (DASHBOARD, PROMETHEUS)
 
 
 def enabled_web_modules(spec: CephClusterSpec) -> set[str]:
-    """The enabled mgr modules that run a web server: `dashboard`, `prometheus`, both or none."""
+    """Return the enabled mgr modules that run a web server (`dashboard` and `prometheus`)."""
     on = {DASHBOARD: spec.dashboard.enabled, PROMETHEUS: not spec.monitoring.metrics_disabled}
     return {name for name in SERVING if on[name]}
 
 
 def options_from_spec(spec: CephClusterSpec) -> dict[tuple[str, str], str]:
-    """The options of mgr modules that follow from the manifest, by section and name."""
+    """Return the options of mgr modules that follow from the manifest, by section and name."""
     found = (*_prometheus(spec), *_dashboard(spec), *_balancer(spec))
     return {(SECTION, f"mgr/{name}"): value for name, value in found}
 
@@ -66,7 +66,7 @@ def _dashboard(spec: CephClusterSpec) -> Iterator[tuple[str, str]]:
 
 
 def ports(spec: CephClusterSpec) -> dict[str, tuple[str, int]]:
-    """For each module with a web server: the option for its port, and the port."""
+    """Return (name of the port option, port) for each mgr module with a web server."""
     found = {
         DASHBOARD: (_port_option(spec), dashboard_port(spec)),
         PROMETHEUS: ("server_port", spec.monitoring.port),
@@ -79,13 +79,16 @@ def _port_option(spec: CephClusterSpec) -> str:
 
 
 def dashboard_port(spec: CephClusterSpec) -> int:
-    """The port of the dashboard. As in Rook, a port below 1024 means the default port."""
+    """Return the port of the dashboard.
+
+    As in Rook, a port below 1024 means the default port.
+    """
     default = HTTPS_PORT if spec.dashboard.ssl else HTTP_PORT
     return spec.dashboard.port if spec.dashboard.port >= LOWEST_PORT else default
 
 
 def _balancer(spec: CephClusterSpec) -> Iterator[tuple[str, str]]:
-    """The options that turn the balancer on or off.
+    """Yield the options that turn the balancer on or off.
 
     The module `balancer` itself is always on, so these options decide whether it does any work.
     """
@@ -101,10 +104,11 @@ def _format_bool(*, on: bool) -> str:
 
 
 def module_to_restart(option_name: str, mgrs: Collection[str]) -> str:
-    """The mgr module that must restart to read this option. Empty if no restart is needed.
+    """Return the mgr module that must restart to read this option.
 
-    Most options are read only when a module starts. An option for a single mgr counts only if that
-    mgr is in the given list of running mgrs.
+    The result is empty if no restart is needed. Most options are read only when a module
+    starts. An option for a single mgr counts only if that mgr is in the given list of
+    running mgrs.
     """
     if not option_name.startswith("mgr/") or option_name.startswith(LIVE):
         return ""
@@ -115,10 +119,10 @@ def module_to_restart(option_name: str, mgrs: Collection[str]) -> str:
 def web_endpoint(
     module: str, options: Mapping[tuple[str, str], str], mgr: str = ""
 ) -> Service | None:
-    """The port and the path that the web server of `module` should use.
+    """Return the port and the path that the web server of `module` should use.
 
-    `options` has all wanted options, and `mgr` is the mgr that runs the module. None if the options
-    do not name a port.
+    `options` has all wanted options, and `mgr` is the mgr that runs the module. Return None
+    if the options do not name a port.
     """
 
     def option(name: str) -> str:

@@ -30,7 +30,7 @@ NO_MUTES = Mutes()
 def plan_mutes(
     spec: CephClusterSpec, cluster: Cluster | None, expected: Collection[str] = ()
 ) -> Mutes:
-    """The health warnings to mute and to unmute.
+    """Return the health warnings to mute and to unmute.
 
     `expected` has the codes of warnings that the manifest's own settings cause. They are
     muted too, unless the manifest says otherwise. For a new cluster, the result has all

@@ -4,7 +4,7 @@ from orchestrator.model.option_spelling import with_underscores
 
 
 def option_key(section: str, name: str) -> tuple[str, str]:
-    """The section and the name of an option in Ceph's own form.
+    """Return the section and the name of an option in Ceph's own form.
 
     For example, the name `osd max-backfills` becomes `osd_max_backfills`. The name of a mgr
     keeps its dashes, as in `mgr/dashboard/node-1/server_addr`.
@@ -14,7 +14,7 @@ def option_key(section: str, name: str) -> tuple[str, str]:
 
 
 def _normalize_section(section: str) -> str:
-    """The section in Ceph's own form: the device class comes last.
+    """Return the section in Ceph's own form: the device class comes last.
 
     For example, `osd/class:ssd/rack:r1` becomes `osd/rack:r1/class:ssd`.
     """

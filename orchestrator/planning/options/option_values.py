@@ -12,7 +12,7 @@ TRUE, FALSE = frozenset({"true", "yes", "on", "1"}), frozenset({"false", "no", "
 POWERS = " KMGTPE"
 SECONDS = {"s": 1, "m": 60, "h": 3600, "d": 86400, "w": 604800}
 DIGEST = "sha256:"
-"""In the facts, secret values are replaced by digests with this prefix."""
+"""The prefix of the digests that replace secret values in the facts."""
 
 SHOWN = len(DIGEST) + 12
 
@@ -26,12 +26,15 @@ _DURATION = re.compile(r"(\d+)\s*(s|sec|m|min|h|hr|d|day|w|wk|week)s?")
 
 
 def display_value(name: str, value: str) -> str:
-    """The value as a plan may show it. For a secret, only the start of its digest is shown."""
+    """Return the value as a plan may show it.
+
+    For a secret, only the start of its digest is shown.
+    """
     return short_digest(value) if is_secret(name) or value.startswith(DIGEST) else value
 
 
 def is_secret(name: str) -> bool:
-    """Whether the name of an option says that its value is a secret."""
+    """Return whether the name of an option says that its value is a secret."""
     return bool(_SECRET.search(name))
 
 
@@ -40,7 +43,7 @@ def short_digest(value: str) -> str:
 
 
 def are_equivalent(current: str, wanted: str) -> bool:
-    """Whether both values mean the same to Ceph.
+    """Return whether both values mean the same to Ceph.
 
     The current value is in Ceph's normalized form. The wanted value is as a person wrote it. Each
     of them may also be the digest of a secret.
@@ -85,10 +88,10 @@ def _duration(text: str) -> list[Decimal]:
 
 
 def _parse_log_level(text: str) -> list[str]:
-    """A log level as Ceph writes it, such as `1/5`. Empty if the text is not a log level.
+    """Return a log level as Ceph writes it, such as `1/5`.
 
-    The first number is for the log file, and the second one for the log in memory. A single number
-    means both.
+    The result is empty if the text is not a log level. The first number is for the log
+    file, and the second one for the log in memory. A single number means both.
     """
     found = _LEVELS.fullmatch(text)
     return [f"{int(found[1])}/{int(found[2] or found[1])}"] if found else []

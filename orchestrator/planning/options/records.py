@@ -1,8 +1,9 @@
-"""The record of a daemon: a hash of the configuration with which the daemon was set up.
+"""Computes a daemon's `record`: the hash of the configuration with which it was set up.
 
-A later pass detects changes by comparing the record with the hash of the wanted configuration.
-Rook's last-applied annotation works the same way. The hash covers only values that need a restart
-or a new unit file. It does not cover the list of mons, because ceph.conf is compared separately.
+A later reconcile pass detects changes by comparing this hash with the hash of the desired
+configuration. Rook's last-applied annotation works the same way. The hash covers only
+values that need a restart or a new unit file. It does not cover the list of mons, because
+ceph.conf is compared separately.
 """
 
 import hashlib
@@ -16,6 +17,9 @@ Then all daemons are set up again.
 
 
 def config_hash(**description: object) -> str:
-    """Hashes a daemon's configuration to 16 hex digits. The argument order does not matter."""
+    """Hash a daemon's configuration to 16 hex digits.
+
+    The argument order does not matter.
+    """
     text = json.dumps({"format": FORMAT, **description}, sort_keys=True, default=str)
     return hashlib.sha256(text.encode()).hexdigest()[:16]

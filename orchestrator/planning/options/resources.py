@@ -23,13 +23,13 @@ MIB = 1024**2
 
 
 def for_daemon_type(spec: CephClusterSpec, kind: DaemonType | str) -> DaemonResources:
-    """The CPU and memory resources of one kind of daemon, such as `mon` or `mgr`."""
+    """Return the CPU and memory resources of one kind of daemon, such as `mon` or `mgr`."""
     given = spec.resources.get(str(kind))
     return read(given.limits, given.requests) if given else UNLIMITED
 
 
 def for_osd(spec: CephClusterSpec, node: Node | None, device_class: str) -> DaemonResources:
-    """The CPU and memory resources of an OSD.
+    """Return the CPU and memory resources of an OSD.
 
     The node's values have priority, then the values for the device class, then those for all OSDs.
     """
@@ -40,12 +40,15 @@ def for_osd(spec: CephClusterSpec, node: Node | None, device_class: str) -> Daem
 
 
 def osd_classes(spec: CephClusterSpec) -> tuple[str, ...]:
-    """The device classes that have their own entry in `spec.resources`, such as `osd-ssd`."""
+    """Return the device classes that have an entry in `spec.resources`, such as `osd-ssd`."""
     return tuple(name.removeprefix("osd-") for name in spec.resources if name.startswith("osd-"))
 
 
 def read(limits: Amounts, requests: Amounts) -> DaemonResources:
-    """Limits and requests as numbers. As in Kubernetes, a missing request equals the limit."""
+    """Return the limits and requests as numbers.
+
+    As in Kubernetes, a missing request equals the limit.
+    """
     memory = quantities.whole(limits.get("memory", 0))
     return DaemonResources(
         memory_limit=memory,
@@ -55,13 +58,16 @@ def read(limits: Amounts, requests: Amounts) -> DaemonResources:
 
 
 def config_hash_fields(resources: DaemonResources) -> dict[str, dict[str, int]]:
-    """The CPU and memory values to include in a daemon's config hash. Empty if none are set."""
+    """Return the CPU and memory values to include in a daemon's config hash.
+
+    The result is empty if none are set.
+    """
     amounts = {name: amount for name, amount in asdict(resources).items() if amount}
     return {"resources": amounts} if amounts else {}
 
 
 def environment(resources: DaemonResources) -> dict[str, str]:
-    """The environment variables with an OSD's memory limit and request, as in Rook."""
+    """Return the environment variables with an OSD's memory limit and request, as in Rook."""
     found = {
         "POD_MEMORY_LIMIT": resources.memory_limit,
         "POD_MEMORY_REQUEST": resources.memory_request,
@@ -70,7 +76,7 @@ def environment(resources: DaemonResources) -> dict[str, str]:
 
 
 def notices(spec: CephClusterSpec) -> Iterator[Reason]:
-    """Reports memory limits that are too low for a daemon."""
+    """Report memory limits that are too low for a daemon."""
     for name in spec.resources:
         daemon, limit = (
             daemon_types.find_by_resources_key(name),

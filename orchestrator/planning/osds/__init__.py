@@ -1,1 +1,1 @@
-"""When OSDs are created, restarted, changed and removed."""
+"""Decides when OSDs are created, restarted, changed and removed."""

@@ -1,4 +1,7 @@
-"""Groups the claims of device sets: the claims with the same set and index belong to one OSD."""
+"""Groups the PersistentVolumeClaims of device sets by OSD.
+
+Claims with the same device set and the same index belong to one OSD.
+"""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -14,11 +17,11 @@ from orchestrator.planning.crush.crush_names import crush_name
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Group:
-    """The claims of one OSD, by their role.
+    """The PersistentVolumeClaims of one OSD, by their role.
 
-    - `wanted`: their device set; None if it has left the manifest
-    - `osd`: the OSD on them; None until a Job has made it
-    - `foreign`: the fsid of another cluster whose data they hold
+    - `wanted`: the device set of the claims; None if it was removed from the manifest
+    - `osd`: the OSD on the claims; None until a Job has created the OSD
+    - `foreign`: the fsid of another cluster, if the claims hold data of that cluster
     """
 
     device_set: str
@@ -42,7 +45,7 @@ class Group:
 
     @property
     def used(self) -> tuple[VolumeClaim, ...]:
-        """The claims that hold a part of the OSD."""
+        """The PersistentVolumeClaims that the OSD uses."""
         names = self.osd.volumes.values() if self.osd else ()
         return tuple(one for _, one in sorted(self.claims.items()) if one.name in names)
 
@@ -68,9 +71,10 @@ def _group(context: Context, name: str, index: int, claims: Mapping[str, VolumeC
 def _new_osd(
     context: Context, claim: VolumeClaim, device_set: StorageClassDeviceSet | None
 ) -> ClaimedOsd | None:
-    """The OSD that the claim's Job has made. It gets its place from the node of the Job.
+    """Return the OSD that the Job of this PersistentVolumeClaim has created, or None.
 
-    A portable OSD has its own host bucket in the CRUSH map, so no data moves when it moves.
+    The OSD's CRUSH location comes from the node on which the Job ran. A portable OSD has its
+    own host bucket in the CRUSH map, so no data moves when the OSD changes its node.
     """
     job = claim.job
     host = context.facts.hosts.get(HostName(job.node)) if job else None
@@ -96,6 +100,6 @@ def _new_osd(
 
 
 def is_purged(context: Context, osd: ClaimedOsd) -> bool:
-    """Whether Ceph says that it does not have this OSD."""
+    """Return whether Ceph has listed its OSDs, and this OSD is not among them."""
     known = context.known_osds
     return known is not None and (osd.id not in known or known[osd.id].uuid != osd.uuid)

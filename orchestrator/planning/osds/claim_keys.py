@@ -1,4 +1,4 @@
-"""Decides which encrypted OSDs on claims get a CronJob that rotates their key."""
+"""Decides which encrypted OSDs on PersistentVolumeClaims get a CronJob for key rotation."""
 
 from collections.abc import Iterator, Sequence
 from typing import Any

@@ -1,6 +1,7 @@
-"""Decides which OSDs on claims need a Deployment, a repair or a restart.
+"""Decides which OSDs on PersistentVolumeClaims need a Deployment, a repair or a restart.
 
-Their restarts share one round with those of all other OSDs, so Ceph must allow them too.
+Their restarts are planned together with the restarts of all other OSDs. So they must also
+pass `ceph osd ok-to-stop`.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -27,7 +28,10 @@ from orchestrator.planning.placement import device_sets
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Wanted:
-    """An OSD on claims as it should be. `restart_on` has what it reads only at its start."""
+    """The desired state of an OSD on PersistentVolumeClaims.
+
+    `restart_on` has the values that the OSD reads only when it starts.
+    """
 
     group: Group
     osd: ClaimedOsd
@@ -48,7 +52,10 @@ class Wanted:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Need:
-    """What must be done for one OSD. It is `renewed` if it only restarts to read its new key."""
+    """The change that one OSD needs.
+
+    `renewed` is true if the OSD restarts only to read its new key.
+    """
 
     wanted: Wanted
     host: Host
@@ -58,13 +65,16 @@ class Need:
 
 
 def wanted_osds(context: Context, groups: Sequence[Group], network: str) -> dict[str, Wanted]:
-    """The OSDs on claims, by their uuid. `network` has the options that all OSDs read at start."""
+    """Return the desired state of each OSD on PersistentVolumeClaims, by the OSD's uuid.
+
+    `network` has the network options that all OSDs read when they start.
+    """
     return {
         one.osd.uuid: Wanted(
             group=one,
             osd=one.osd,
             settings=claim_settings.for_existing_osd(context.spec, one.wanted, one.osd),
-            # An OSD uses a volume that has grown only after a restart.
+            # If a volume has grown, the OSD must restart to use the new space.
             restart_on=f"{network} bytes={sum(claim.capacity for claim in one.used)}".strip(),
             key_store=key_stores.for_osd(context.spec, one.osd.key_store),
         )
@@ -74,7 +84,10 @@ def wanted_osds(context: Context, groups: Sequence[Group], network: str) -> dict
 
 
 def needs(context: Context, osds: Mapping[str, Wanted]) -> Iterator[Need]:
-    """A new pod could not start with a deleted claim, so such an OSD is left as it is."""
+    """Yield the changes that OSDs on PersistentVolumeClaims need, such as a repair.
+
+    An OSD is skipped if one of its claims was deleted, because a new pod could not start.
+    """
     hosts = context.facts.hosts.values()
     made = {one.id for host in hosts for one in (*host.daemons_of(DaemonType.OSD), *host.stranded)}
     found = {one.osd_uuid: (host, one) for host, one in context.facts.daemons(DaemonType.OSD)}

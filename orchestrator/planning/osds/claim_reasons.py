@@ -1,4 +1,8 @@
-"""Messages about claims: why an OSD is not made, and what differs from the manifest and stays."""
+"""Builds messages about PersistentVolumeClaims.
+
+The messages say why an OSD is not created, and which differences from the manifest are
+not corrected.
+"""
 
 from collections.abc import Iterator, Sequence
 
@@ -11,7 +15,7 @@ from orchestrator.planning.osds import claim_groups, claim_steps
 from orchestrator.planning.osds.claim_groups import Group
 
 PATIENCE_SECONDS = 120.0
-"""A Job that waits for longer probably needs help, for example a free volume."""
+"""How many seconds a Job may wait before we assume that it needs help, such as a free volume."""
 
 
 def blocking_reasons(context: Context, groups: Sequence[Group]) -> Iterator[Reason]:

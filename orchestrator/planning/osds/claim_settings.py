@@ -11,7 +11,7 @@ from orchestrator.model.volume_claims import ClaimedOsd
 from orchestrator.planning.placement import device_sets
 
 SLOW = {"osd-recovery-sleep": 0.1, "osd-snap-trim-sleep": 2, "osd-delete-sleep": 2}
-"""Rook's values for `tuneDeviceClass`. They are for volumes that are slower than they seem."""
+"""Rook's OSD options for `tuneDeviceClass`. They suit volumes that are slower than they seem."""
 
 FAST = {
     "osd-op-num-threads-per-shard": 2,
@@ -28,18 +28,24 @@ FAST = {
     "bluestore-throttle-cost-per-io": 4000,
     "bluestore-deferred-batch-ops": 16,
 }
-"""Rook's values for `tuneFastDeviceClass`. They are for fast volumes that seem to rotate."""
+"""Rook's OSD options for `tuneFastDeviceClass`. They suit fast volumes that look like HDDs."""
 
 
 def for_existing_osd(
     spec: CephClusterSpec, device_set: StorageClassDeviceSet | None, osd: ClaimedOsd
 ) -> Mapping[str, Any]:
-    """An OSD keeps its last settings if its device set has left the manifest."""
+    """Return the pod settings of an existing OSD.
+
+    If the OSD's device set was removed from the manifest, the OSD keeps its last settings.
+    """
     return for_osd(spec, device_set) if device_set else osd.settings
 
 
 def for_osd(spec: CephClusterSpec, device_set: StorageClassDeviceSet) -> dict[str, Any]:
-    """The settings that an OSD gets only with a new pod."""
+    """Return the scheduling rules, resources and arguments for the pod of an OSD.
+
+    A change of these settings takes effect only in a new pod.
+    """
     fast = FAST if device_set.tune_fast_device_class else {}
     options: dict[str, object] = dict(SLOW if device_set.tune_device_class else fast)
     if weight := claim_templates.annotation(device_set, claim_templates.INITIAL_WEIGHT):

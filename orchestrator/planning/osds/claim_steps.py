@@ -1,6 +1,7 @@
-"""Decides which claims are created or enlarged, and which get a Job that makes their OSD.
+"""Decides which PersistentVolumeClaims are created or enlarged, and which get a Job.
 
-No rule here deletes a claim. A lower `count`, or a set that leaves the manifest, changes nothing.
+The Job creates the OSD on the claims. This module never deletes a claim. Nothing changes
+if `count` is lowered, or if a device set is removed from the manifest.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -21,11 +22,14 @@ from orchestrator.planning.osds.claim_groups import Group
 from orchestrator.planning.placement import device_sets
 
 Work = tuple[tuple[Change, ...], dict[str, Any]]
-"""Lines of the plan, and the order with which the role `volume_claims` carries them out."""
+"""Some lines of the plan, and the instruction for the role `volume_claims` that applies them."""
 
 
 def steps(context: Context, groups: Sequence[Group]) -> Iterator[ClaimStep]:
-    """Growth has its own step, because a storage class may refuse it."""
+    """Yield the steps that create and enlarge PersistentVolumeClaims and manage their Jobs.
+
+    Claims are enlarged in a separate step, because a storage class may refuse that.
+    """
     if context.facts.claims is None:
         return
     work = (
@@ -49,7 +53,11 @@ def step(work: Iterable[Work], fsid: Fsid | None, admin_host: HostName) -> Itera
 
 
 def _device_sets(context: Context) -> tuple[StorageClassDeviceSet, ...]:
-    """The sets that may get new OSDs now. No OSD may be newer than the mons."""
+    """Return the device sets that may get new OSDs now.
+
+    The result is empty while the mons are being upgraded, because no OSD may have a newer
+    Ceph version than the mons.
+    """
     upgrade = context.facts.upgrade
     ahead = upgrade and upgrade.current is DaemonType.MON
     return () if ahead else context.spec.storage.storage_class_device_sets
@@ -166,7 +174,10 @@ def _growth(context: Context, groups: Sequence[Group]) -> Iterator[Work]:
 def claims_with_templates(
     context: Context, groups: Sequence[Group]
 ) -> Iterator[tuple[VolumeClaim, VolumeClaimTemplate]]:
-    """The claims that mons and OSDs use, if the manifest still has a template for them."""
+    """Yield each PersistentVolumeClaim of a mon or OSD, together with its template.
+
+    A claim is skipped if the manifest no longer has its template.
+    """
     for group in groups:
         templates = claim_templates.by_role(group.wanted) if group.wanted else {}
         yield from ((one, templates[one.role]) for one in group.used if one.role in templates)

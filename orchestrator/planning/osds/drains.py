@@ -164,7 +164,7 @@ class _Drain:
 
 
 def is_whole(cluster: Cluster) -> bool:
-    """Whether all placement groups have all their copies.
+    """Return whether all placement groups have all their copies.
 
     This is also true if Ceph does not list any placement groups.
     """
@@ -175,10 +175,11 @@ def is_whole(cluster: Cluster) -> bool:
 
 
 def eviction_rules(context: Context, notes: Mapping[str, str]) -> Wanted | None:
-    """The rules for the PodDisruptionBudgets. None if the state of the cluster is unknown.
+    """Return the rules for the PodDisruptionBudgets.
 
-    `notes` is the state that the previous pass saved: `draining` (the drained failure domain),
-    `seconds` (the duration of the drain), and `noout` (whether that flag was set).
+    Return None if the state of the cluster is unknown. `notes` is the state that the
+    previous pass saved: `draining` (the drained failure domain), `seconds` (the duration of
+    the drain), and `noout` (whether that flag was set).
     """
     cluster = context.facts.cluster
     if cluster is None or {"osds", "status", "failure_domains"} & set(cluster.unanswered):
@@ -205,16 +206,17 @@ def eviction_rules(context: Context, notes: Mapping[str, str]) -> Wanted | None:
 
 
 def recheck_seconds(spec: CephClusterSpec) -> float:
-    """Seconds between two checks of temporary PodDisruptionBudgets, for example during a drain.
+    """Return the seconds between two checks of temporary PodDisruptionBudgets.
 
-    The value is `healthCheck.daemonHealth.osd.interval` in the manifest.
+    Budgets are temporary during a drain, for example. The value is
+    `healthCheck.daemonHealth.osd.interval` in the manifest.
     """
     found = float(durations.seconds(spec.health_check.daemon_health.osd.interval))
     return found if found > 0 else LOOK_SECONDS
 
 
 def smallest_failure_domain(domains: tuple[str, ...]) -> str:
-    """The smallest type of failure domain that any pool uses, such as `osd` or `host`.
+    """Return the smallest type of failure domain that any pool uses, such as `osd` or `host`.
 
     Every pool survives the loss of one domain of this type. Without pools, the result is `host`.
     """

@@ -20,9 +20,10 @@ def limits(context: Context, host: Host, device_class: str) -> DaemonResources:
 
 
 def resources_by_class(context: Context, host: Host) -> dict[str, DaemonResources]:
-    """The CPU and memory of the host's OSDs, by device class. Empty if the manifest sets none.
+    """Return the CPU and memory of the host's OSDs, by device class.
 
-    The key `""` is for all classes that have no entry in `spec.resources`.
+    The result is empty if the manifest sets none. The key `""` is for all classes that have
+    no entry in `spec.resources`.
     """
     names = (REST, *resources.osd_classes(context.spec))
     found = {name: limits(context, host, name) for name in names}
@@ -30,8 +31,8 @@ def resources_by_class(context: Context, host: Host) -> dict[str, DaemonResource
 
 
 def are_classes_unknown(context: Context) -> bool:
-    """Whether OSD resources cannot be computed, because Ceph did not report the device classes.
+    """Return whether OSD resources depend on device classes that Ceph did not report.
 
-    False if the manifest sets no resources for a specific device class.
+    Return False if the manifest sets no resources for a specific device class.
     """
     return context.known_osds is None and bool(resources.osd_classes(context.spec))

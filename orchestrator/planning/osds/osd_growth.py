@@ -1,4 +1,4 @@
-"""Restarts an OSD whose disk or volume has grown. An OSD takes new room only when it starts."""
+"""Restarts an OSD whose disk or volume has grown, so that the OSD uses the new space."""
 
 from collections.abc import Iterable, Iterator
 
@@ -12,7 +12,7 @@ def is_due(daemon: Daemon) -> bool:
 
 
 def among(host: Host, osds: Iterable[OsdId]) -> tuple[OsdId, ...]:
-    """Those of `osds` that must restart to grow."""
+    """Return the OSDs in `osds` that must restart because their device has grown."""
     due = {daemon.id for daemon in host.daemons_of(DaemonType.OSD) if is_due(daemon)}
     return tuple(osd for osd in osds if str(osd) in due)
 

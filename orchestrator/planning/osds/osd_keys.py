@@ -1,8 +1,8 @@
-"""Gives OSDs their new key, if the key was changed in Ceph. With the old key they cannot start.
+"""Gives an OSD its new cephx key after the key was changed in Ceph.
 
-On bare hosts, the new key is written to the place where the OSD reads it. In Kubernetes, the pod
-must restart, because it asks Ceph for the key when it starts. If the OSD is up, Ceph must allow
-this restart.
+The OSD cannot start with the old key. On bare hosts, the new key is written to the place
+where the OSD reads it. In Kubernetes, the pod must restart, because it asks Ceph for the
+key when it starts. If the OSD is up, Ceph must allow this restart.
 """
 
 from collections.abc import Mapping
@@ -15,11 +15,12 @@ from orchestrator.planning.context import Context
 
 
 def find_outdated_keys(context: Context, host: Host) -> Mapping[OsdId, bool]:
-    """Finds the host's OSDs with an outdated cephx key. Maps each to True if it must restart now.
+    """Return the host's OSDs that have an outdated cephx key.
 
-    An OSD must restart if Ceph says that it is down: then the old key no longer works. That holds
-    for a stopped unit too, because systemd may start it again before the step runs.
-    An OSD that is up can work with the old key for some time, so it need not restart now.
+    Each OSD maps to True if it must restart now. An OSD must restart if Ceph says that it is
+    down, because then the old key no longer works. This also applies to a stopped unit,
+    because systemd may start the unit again before the step runs. An OSD that is up can work
+    with the old key for some time, so it need not restart now.
     """
     cluster, known = context.facts.cluster, context.known_osds or {}
     if cluster is None:
@@ -35,7 +36,7 @@ def find_outdated_keys(context: Context, host: Host) -> Mapping[OsdId, bool]:
 
 
 def needs_ok_to_stop(context: Context, host: Host, osd: OsdId) -> bool:
-    """Whether `osd` must pass `ceph osd ok-to-stop` before it can get its new key.
+    """Return whether `osd` must pass `ceph osd ok-to-stop` before it can get its new key.
 
     That is so in Kubernetes if the OSD is up, because its pod must restart.
     """

@@ -22,7 +22,7 @@ def steps(context: Context) -> Iterator[AbsentStep]:
 
 
 def is_obsolete(context: Context, moved_osd: osd_places.Moved) -> bool:
-    """Whether the unit of a moved OSD can be removed from the old host.
+    """Return whether the unit of a moved OSD can be removed from the old host.
 
     If the unit is stopped, it can be removed once the OSD runs on the new host. If the unit still
     runs, the disk may still be in the old host. So the unit is removed only if Ceph says that the

@@ -19,7 +19,7 @@ SHOWN = 8
 
 
 def hosts_ready_for_osds(hosts: Iterable[Host]) -> tuple[Host, ...]:
-    """The hosts that are reachable and have `ceph-osd` and `ceph-volume` installed."""
+    """Return the hosts that are reachable and have `ceph-osd` and `ceph-volume` installed."""
     return tuple(host for host in hosts if host.reachable and set(host.binaries) >= PROGRAMS)
 
 
@@ -33,7 +33,7 @@ def has_uuid(osd: Osd | None, uuid: str) -> bool:
 
 
 def blocking_reasons(context: Context) -> Iterator[Reason]:
-    """Reports problems that prevent work on OSDs, such as an OSD that is on two devices."""
+    """Report problems that prevent work on OSDs, such as an OSD that is on two devices."""
     survey = context.survey
     yield from survey.assignment.refused
     yield from _conflicts(context)
@@ -63,9 +63,9 @@ def _needed_units(context: Context) -> list[osd_places.Moved]:
 def running_elsewhere_reason(
     context: Context, host: Host, osd: OsdId, uuid: str, osd_map_entry: Osd | None
 ) -> Reason | None:
-    """The reason why an OSD is not started on this host: it may still run on another host.
+    """Return the reason why an OSD is not started on this host: it may still run on another host.
 
-    Two daemons would write to the same disk. None if the OSD can start here.
+    Two daemons would write to the same disk. Return None if the OSD can start here.
     """
     if any(one.daemon.osd_uuid == uuid and one.daemon.running for one in context.survey.moved):
         text = f"osd.{osd} still runs on the host that its disk came from"
@@ -84,7 +84,7 @@ def running_elsewhere_reason(
 
 
 def notices(context: Context, known: Mapping[OsdId, Osd] | None) -> Iterator[Reason]:
-    """Reports unused devices, OSDs that Ceph does not know, and OSDs without a disk."""
+    """Report unused devices, OSDs that Ceph does not know, and OSDs without a disk."""
     survey = context.survey
     yield from survey.assignment.unknown
     yield from _excluded_host_notices(context)
@@ -102,7 +102,7 @@ def notices(context: Context, known: Mapping[OsdId, Osd] | None) -> Iterator[Rea
 
 
 def _excluded_host_notices(context: Context) -> Iterator[Reason]:
-    """Reports hosts that `spec.storage` selects but the placement rules exclude.
+    """Report hosts that `spec.storage` selects but the placement rules exclude.
 
     If the manifest uses all nodes, this is reported only if no host is left.
     """

@@ -35,9 +35,10 @@ class _Spare:
 
 
 def unneeded_osds(context: Context) -> Mapping[OsdId, Osd]:
-    """The OSDs that are down, out and safe to destroy, by id.
+    """Return the OSDs that are down, out and safe to destroy, by id.
 
-    Empty on bare hosts, and if `spec.removeOSDsIfOutAndSafeToRemove` is not set.
+    The result is empty on bare hosts, and if `spec.removeOSDsIfOutAndSafeToRemove` is not
+    set.
     """
     cluster = context.facts.cluster
     if cluster is None or not _is_removal_enabled(context):
@@ -56,7 +57,7 @@ def _is_down_and_out(osd: Osd) -> bool:
 
 
 def needed_osds(context: Context, host: Host, present: Mapping[OsdId, str]) -> dict[OsdId, str]:
-    """Filters the OSDs found on the host, and returns those that should run.
+    """Filter the OSDs found on the host, and returns those that should run.
 
     An OSD is left out if it is down, out and safe to destroy, and its Deployment is old enough to
     be removed. If Ceph does not report whether an OSD is safe to destroy, an existing Deployment
@@ -76,7 +77,7 @@ def needed_osds(context: Context, host: Host, present: Mapping[OsdId, str]) -> d
 
 
 def _leaving_and_down(context: Context) -> set[str]:
-    """The uuids of OSDs that are down and are being drained, removed or replaced.
+    """Return the uuids of OSDs that are down and are being drained, removed or replaced.
 
     These OSDs get no new systemd unit or Deployment.
     """
@@ -100,7 +101,7 @@ def _osds_of_unknown_safety(context: Context, present: Mapping[OsdId, str]) -> s
 
 
 def steps(context: Context) -> Iterator[AbsentStep]:
-    """One step that removes the Deployments of OSDs that the cluster no longer needs.
+    """Yield one step that removes the Deployments of OSDs that the cluster no longer needs.
 
     Only Deployments that are older than an hour are removed.
     """
@@ -110,7 +111,7 @@ def steps(context: Context) -> Iterator[AbsentStep]:
 
 
 def notices(context: Context) -> Iterator[Reason]:
-    """Names OSDs that the cluster no longer needs, and that a person may purge."""
+    """Name OSDs that the cluster no longer needs, and that a person may purge."""
     hosts = context.facts.hosts.values()
     made = {one.id for host in hosts for one in (*host.daemons, *host.stranded)}
     leaving = {one.id for one in context.survey.requests if not one.done}
@@ -135,9 +136,10 @@ def _osds_to_remove(context: Context) -> Iterator[_Spare]:
 
 
 def _is_removable(daemon: Daemon, unneeded: Mapping[OsdId, Osd]) -> bool:
-    """Whether the daemon is one of the given unneeded OSDs, and its Deployment is old enough.
+    """Return whether the daemon is an OSD in `unneeded` whose Deployment is old enough.
 
-    The uuid must be the same too, because Ceph may give the id of a purged OSD to a new one.
+    Both the id and the uuid must match, because Ceph may give the id of a purged OSD to a
+    new OSD.
     """
     known = next((osd for osd in unneeded.values() if str(osd.id) == daemon.id), None)
     same = known is not None and known.uuid == daemon.osd_uuid

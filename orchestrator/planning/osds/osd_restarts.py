@@ -43,7 +43,7 @@ class Round:
 def plan_round(
     context: Context, waiting: Sequence[OsdId], osds: int | None, trials: osd_trials.Trials
 ) -> Round:
-    """Decides which of the waiting OSDs restart next.
+    """Decide which of the waiting OSDs restart next.
 
     `osds` is the number of OSDs in the cluster, or None if it is unknown.
     """
@@ -80,9 +80,9 @@ def _restarts(context: Context, order: Sequence[OsdId], max_parallel: int) -> Re
 
 
 def _pg_wait_reason(context: Context, waiting: Sequence[OsdId]) -> Reason | None:
-    """The reason why all restarts must wait for healthy placement groups.
+    """Return the reason why all restarts must wait for healthy placement groups.
 
-    None if the restarts need not wait.
+    Return None if the restarts need not wait.
     """
     why = stop_consent.pg_wait_message(context.spec, stop_consent.pgmap(context.facts.cluster))
     if not why:
@@ -97,7 +97,7 @@ def _progress_reason(
     rest: Sequence[OsdId],
     policy: stop_consent.Consent,
 ) -> Reason:
-    """Reports how many OSDs have restarted, and why the remaining OSDs must wait."""
+    """Report how many OSDs have restarted, and why the remaining OSDs must wait."""
     said = list(_wait_messages(batch, rest))
     more = f" and {len(said) - SHOWN} more" if len(said) > SHOWN else ""
     text = f"OSDs restarted so far: {restarts.progress}; {'; '.join(said[:SHOWN])}{more}"

@@ -18,7 +18,7 @@ from orchestrator.planning.upgrades import parts
 
 
 def startup_options_hash(record: str) -> str:
-    """Extracts the hash of the startup-only options from an OSD's configuration hash.
+    """Extract the hash of the startup-only options from an OSD's configuration hash.
 
     It is the part after the dot.
     """
@@ -26,7 +26,7 @@ def startup_options_hash(record: str) -> str:
 
 
 def needs_restart(daemon: Daemon, expected: str) -> bool:
-    """Whether the running OSD must restart, for new start options or for an upgrade."""
+    """Return whether the running OSD must restart, for new start options or for an upgrade."""
     known, wanted = map(startup_options_hash, (daemon.record, expected))
     changed = bool(daemon.upgrade_to) or (bool(daemon.record) and known != wanted)
     return daemon.running and changed and not daemon.left_alone
@@ -46,7 +46,7 @@ class Trials:
     lost: tuple[tuple[OsdId, Host], ...]
 
     def first(self, batch: Sequence[OsdId]) -> tuple[OsdId, ...]:
-        """The OSDs in `batch` that may restart now.
+        """Return the OSDs in `batch` that may restart now.
 
         OSDs restart together only if their startup options are proven: another OSD is already up
         with the same options. If the first OSD has unproven options, it restarts alone, as a
@@ -56,9 +56,9 @@ class Trials:
         return known if known and known[0] == batch[0] else tuple(batch[:1])
 
     def obstacle(self, waiting: Sequence[OsdId]) -> Reason | None:
-        """Reports that further OSD restarts must wait, because a restarted OSD is still down.
+        """Report that further OSD restarts must wait, because a restarted OSD is still down.
 
-        None if all restarted OSDs are up.
+        Return None if all restarted OSDs are up.
         """
         if not self.lost:
             return None
@@ -78,7 +78,7 @@ def _log_hint(osd: OsdId, host: Host) -> str:
 
 
 def evaluate_canaries(context: Context, expected: Callable[[Host, Daemon], str]) -> Trials:
-    """Finds the startup options that work, and the OSDs that stayed down after a restart.
+    """Find the startup options that work, and the OSDs that stayed down after a restart.
 
     The callback `expected` returns the configuration hash that an OSD should have. Hosts that
     failed in this run are included, because their OSDs may be down.

@@ -113,7 +113,10 @@ class Updates:
         return tuple(one for _, one in sorted(found.items()) if one.current != one.wanted)
 
     def _classes(self) -> Iterator[Class]:
-        """The current and the wanted device class of each OSD that has a class in the manifest."""
+        """Yield the current and the desired device class of each OSD.
+
+        OSDs for which the manifest sets no class are skipped.
+        """
         for name, decisions in self.context.survey.decisions.items():
             uuids = _uuids(self.context.facts.hosts[name])
             yield from _classes_on_host(decisions, self._osds_in_crush_map, uuids)
@@ -147,7 +150,7 @@ def _class_on_claim(group: claim_groups.Group, placed: dict[OsdId, Osd]) -> Iter
 
 
 def _uuids(host: Host) -> set[str]:
-    """The uuids of the OSDs on the host's devices.
+    """Return the uuids of the OSDs on the host's devices.
 
     OSDs are compared by uuid, because Ceph may give the id of a removed OSD to a new one.
     """

@@ -62,8 +62,8 @@ class Part:
 class Work:
     """The OSD work that one step does on one host.
 
-    The field `ignored` has the uuids of OSDs that are not touched. The field `restarts` has the
-    only OSDs that may be stopped.
+    `ignored` has the uuids of OSDs that are not touched. Only the OSDs in `restarts` may be
+    stopped.
     """
 
     host: Host
@@ -97,7 +97,7 @@ class HostWork:
 
 
 def plan_osds(context: Context) -> Part:
-    """The steps for OSDs, and the reasons why other work must wait.
+    """Return the steps for OSDs, and the reasons why other work must wait.
 
     New OSDs are created without waiting for restarts.
     """
@@ -147,9 +147,10 @@ def _steps(
     on_claims: Sequence[claim_osds.Need],
     restart_round: osd_restarts.Round,
 ) -> Iterator[OsdStep]:
-    """The OSD steps. First comes all work that needs no restart, and then a batch restarts.
+    """Yield the OSD steps: first all work without restarts, then one batch of restarts.
 
-    OSDs on claims have their own steps, because these need no access to the disks of a node.
+    OSDs on PersistentVolumeClaims get separate steps, because those steps need no access to
+    the disks of a node.
     """
     quiet = [work.quiet for work in works if work.quiet.changes]
     if quiet:
@@ -166,7 +167,7 @@ def _steps(
 
 
 def _restart_work(work: HostWork, batch: frozenset[OsdId]) -> Work:
-    """The work that restarts the OSDs in `batch` on one host.
+    """Return the work that restarts the OSDs in `batch` on one host.
 
     OSDs outside `batch` are not touched, even if they need a restart.
     """
@@ -225,7 +226,7 @@ def _classes(context: Context, host: Host) -> dict[str, OsdClass]:
 
 
 def osd_record(spec: CephClusterSpec, host: Host, limits: DaemonResources = UNLIMITED) -> str:
-    """The hash of the wanted configuration of an OSD on `host`.
+    """Return the hash of the wanted configuration of an OSD on `host`.
 
     If the OSD has startup-only options, a dot and a second hash for these options follow. The first
     hash covers the CRUSH root and the host's inventory name. It omits other CRUSH levels, such as
@@ -239,7 +240,7 @@ def osd_record(spec: CephClusterSpec, host: Host, limits: DaemonResources = UNLI
 
 
 def startup_network_options(spec: CephClusterSpec) -> str:
-    """A text with the network options that an OSD reads only when it starts.
+    """Return a text with the network options that an OSD reads only when it starts.
 
     If this text changes, the OSDs must restart.
     """
@@ -293,7 +294,7 @@ def _prepare(host: Host, decision: Decision) -> Change:
 def _cleanup_changes(
     context: Context, host: Host, decisions: Sequence[Decision]
 ) -> Iterator[Change]:
-    """The changes that clean up devices after an interrupted OSD preparation.
+    """Yield the changes that clean up devices after an interrupted OSD preparation.
 
     Devices that are selected now are left out, because they are prepared again.
     """
@@ -357,7 +358,7 @@ def _needs(context: Context, host: Host, present: Mapping[OsdId, str]) -> Iterat
 
 
 def _expected_config_hash(context: Context, host: Host, daemon: Daemon) -> str:
-    """The configuration hash that this OSD should have.
+    """Return the configuration hash that this OSD should have.
 
     If the OSD's stored hash differs, the OSD is set up again.
     """
@@ -378,7 +379,7 @@ def _activation(context: Context, host: Host, osd: OsdId) -> Need:
 
 
 def _osd_uuids_on_host(context: Context, host: Host) -> dict[OsdId, str]:
-    """The uuids of this cluster's OSDs on the host, by id.
+    """Return the uuids of this cluster's OSDs on the host, by id.
 
     OSDs that Ceph does not know and OSDs that are on two devices are left out.
     """

@@ -23,17 +23,23 @@ HEALTHY_PGS = (
 SHOWN_STATES = 5
 
 FEW = 3
-"""With fewer OSDs than this, `ok-to-stop` almost always fails, so it is skipped, as in Rook."""
+"""The minimum number of OSDs for which `ceph osd ok-to-stop` is checked.
+
+With fewer OSDs the check almost always fails, so it is skipped, as in Rook.
+"""
 
 
 def pgmap(cluster: Cluster | None) -> Mapping[str, Any]:
-    """What Ceph's status says about placement groups. Empty if that is unknown."""
+    """Return what Ceph's status says about placement groups.
+
+    The result is empty if that is unknown.
+    """
     found = cluster.status.get("pgmap") if cluster else None
     return found if isinstance(found, Mapping) else {}
 
 
 def are_pgs_healthy(pgmap: Mapping[str, Any], pattern: str = "") -> bool:
-    """Whether the state of every placement group matches `pattern`.
+    """Return whether the state of every placement group matches `pattern`.
 
     If `pattern` is empty, Rook's default is used.
     """
@@ -52,11 +58,11 @@ def _state(entry: object) -> tuple[str, int]:
 
 
 def pg_wait_message(spec: CephClusterSpec, pgmap: Mapping[str, Any]) -> str:
-    """The reason why OSDs must wait for placement groups before a restart.
+    """Return the reason why OSDs must wait for placement groups before a restart.
 
-    Empty if they need not wait. As in Rook, this is only checked if the manifest sets
-    `upgradeOSDRequiresHealthyPGs`. Without this field, it is enough that Ceph allows the restart:
-    Ceph checks that the data has enough copies.
+    The result is empty if they need not wait. As in Rook, this is only checked if the
+    manifest sets `upgradeOSDRequiresHealthyPGs`. Without this field, it is enough that Ceph
+    allows the restart: Ceph checks that the data has enough copies.
     """
     if spec.skip_upgrade_checks or not spec.upgrade_osd_requires_healthy_pgs:
         return ""
@@ -88,7 +94,7 @@ class Consent:
 
 
 def restart_policy(spec: CephClusterSpec, osd_count: int | None) -> Consent:
-    """The rules for restarts of OSDs that follow from the manifest.
+    """Return the rules for restarts of OSDs that follow from the manifest.
 
     `osd_count` is the number of OSDs in the cluster, or None if it is unknown.
     """
@@ -125,7 +131,7 @@ def next_batch(
     policy: Consent,
     refused_seconds: float = 0.0,
 ) -> Batch:
-    """Chooses the OSDs to restart now: the first group of waiting OSDs that passed `ok-to-stop`.
+    """Choose the OSDs to restart now: the first group of waiting OSDs that passed `ok-to-stop`.
 
     An OSD that may not stop does not delay the others. If Ceph refuses all of them, the batch is
     empty. But if Ceph has refused for longer than the manifest allows, one OSD restarts anyway.
@@ -155,6 +161,9 @@ def _restart_group(
 def sort_for_ok_to_stop(
     waiting: Sequence[OsdId], answers: Sequence[StopAnswer] | None
 ) -> list[OsdId]:
-    """Sorts the waiting OSDs for the next `ok-to-stop` check. Those that failed it come last."""
+    """Sort the waiting OSDs for the next `ok-to-stop` check.
+
+    OSDs that failed the last check come last.
+    """
     refused = {one.osd for one in answers or () if not one.ok}
     return sorted(waiting, key=lambda osd: osd in refused)

@@ -44,7 +44,7 @@ def find_demands(wanted: Objects, facts: Facts) -> Iterator[Demand]:
 
 
 def _managed_hosts(facts: Facts) -> list[Host]:
-    """The reachable hosts on which we may install packages, except those in maintenance.
+    """Return the reachable hosts on which we may install packages, except those in maintenance.
 
     A host may lack both Ceph and the inventory variable `ceph_packages`. Such a host is
     included only if the cluster is new, or if we have installed packages on some host.
@@ -72,7 +72,7 @@ def _is_new(facts: Facts) -> bool:
 
 
 def _cluster_version(asked: Tag, facts: Facts) -> Tag:
-    """The Ceph version to install on a host that joins the cluster.
+    """Return the Ceph version to install on a host that joins the cluster.
 
     It is the oldest version of any mon, because no daemon may be newer than the mons. Without mons,
     it is the newest installed version that matches `asked`, or else `asked` itself.
@@ -85,9 +85,10 @@ def _cluster_version(asked: Tag, facts: Facts) -> Tag:
 
 
 def _host_demand(joining: Demand, asked: Tag, facts: Facts) -> Demand | None:
-    """The programs and the version to install on one host. None if nothing is needed.
+    """Return the programs and the Ceph version to install on one host.
 
-    `joining` is what the host would need if it had no Ceph packages.
+    Return None if nothing is needed. `joining` describes what the host would need if it had
+    no Ceph packages.
     """
     host, usual, upgrade = joining.host, joining.tag, facts.upgrade
     installed = releases.parse_version(host.ceph_version)
@@ -106,7 +107,7 @@ def _host_demand(joining: Demand, asked: Tag, facts: Facts) -> Demand | None:
 
 
 def _has_turn(host: Host, upgrade: Upgrade) -> bool:
-    """Whether the upgrade is not blocked, and has reached a daemon type that `host` runs.
+    """Return whether the upgrade is not blocked, and has reached a daemon type that `host` runs.
 
     Packages are not installed earlier, because a daemon that crashes would restart with a newer
     version than the mons. A host without daemons gets its packages after the mons.
@@ -116,7 +117,7 @@ def _has_turn(host: Host, upgrade: Upgrade) -> bool:
 
 
 def _cannot_wait(demand: Demand, upgrade: Upgrade, facts: Facts) -> bool:
-    """Whether the host needs the new packages now, to fix a fault that blocks the upgrade.
+    """Return whether the host needs the new packages now, to fix a fault that blocks the upgrade.
 
     Once all mons are upgraded, a lost mon can only be replaced by a mon of the new Ceph release.
     Also, another patch version may fix a daemon that is down.
@@ -135,7 +136,7 @@ def mons_are_upgraded(facts: Facts) -> bool:
 
 
 def _may_be_cured(host: Host, wanted: Tag) -> bool:
-    """Whether a daemon on `host` is down, and installing `wanted` might fix the daemon.
+    """Return whether a daemon on `host` is down, and installing `wanted` might fix the daemon.
 
     `wanted` must be another patch version of the installed Ceph release.
     """

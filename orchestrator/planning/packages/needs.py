@@ -20,17 +20,17 @@ KINDS = {
     DaemonType.FS_MIRROR: "CephFilesystemMirror",
     DaemonType.NFS: "CephNFS",
 }
-"""Daemons of these types are only needed if the manifest has such an object."""
+"""Maps optional daemon types to the kind of resource that needs them, such as CephFilesystem."""
 
 _VOLUME_APART = 17
-"""Before this release, ceph-volume is in the package ceph-osd."""
+"""The first Ceph release with a separate package for ceph-volume. Earlier, it was in ceph-osd."""
 
 
 def programs(wanted: Objects, facts: Facts) -> dict[HostName, tuple[str, ...]]:
-    """For each host, the programs of all daemons that the host has or may get.
+    """Return the programs that each host needs for its present and possible future daemons.
 
-    They are installed in advance, so that a daemon can move to another host without delay, even
-    while no package repository answers.
+    The programs are installed in advance. So a daemon can move to another host without
+    delay, even while no package repository answers.
     """
     spec = host_names.resolve_in_spec(wanted.cluster.spec, facts)
     survey = Survey(spec=spec, facts=facts, fsid=None)
@@ -77,7 +77,7 @@ def packages(host: Host, needed: Collection[str], release: int = _VOLUME_APART) 
 
 
 def other_packages(host: Host, needed: Collection[str]) -> tuple[str, ...]:
-    """The packages that the host lacks, and that are not a part of Ceph."""
+    """Return the packages that the host lacks, and that are not a part of Ceph."""
     if GANESHA not in lacking(host, needed):
         return ()
     urls = ("nfs-ganesha-rados-urls",) if host.packages.manager == "dnf" else ()
@@ -85,7 +85,7 @@ def other_packages(host: Host, needed: Collection[str]) -> tuple[str, ...]:
 
 
 def with_programs(host: Host, needed: Collection[str], version: str) -> Host:
-    """The host's facts as they will be once the missing programs are installed."""
+    """Return the host's facts as they will be once the missing programs are installed."""
     added = lacking(host, needed)
     dashboard = ("dashboard",) if DASHBOARD in added and host.mgr_modules else ()
     return replace(

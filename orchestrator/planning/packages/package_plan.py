@@ -39,7 +39,7 @@ class PackagePlan:
     stops_upgrade: bool = False
 
     def predict_facts(self, facts: Facts) -> Facts:
-        """The facts as they will be after the packages are installed.
+        """Return the facts as they will be after the packages are installed.
 
         The rest of the plan uses these facts, so it can place daemons on hosts that lack Ceph now.
         If `stops_upgrade` is true, all daemons are marked to keep their version.
@@ -50,9 +50,10 @@ class PackagePlan:
         return facts.merged(hosts, facts.cluster) if hosts else facts
 
     def prepend_to(self, rest: Plan) -> Plan:
-        """Returns the plan `rest`, with the installation of packages as its first step.
+        """Return the plan `rest`, with the installation of packages as its first step.
 
-        If `rest` is refused as a whole, and so has no admin host, nothing is installed.
+        Nothing is installed if `rest` has no admin host, which means that the whole plan was
+        refused.
         """
         admin_host = rest.first.admin_host if rest.first else rest.admin_host
         if admin_host and self.orders:
@@ -74,7 +75,7 @@ class PackagePlan:
 
 
 def plan_packages(wanted: Objects, seen: Facts) -> PackagePlan:
-    """Plans the installation of Ceph's packages on the hosts.
+    """Plan the installation of Ceph's packages on the hosts.
 
     An upgrade begins only if all hosts can get the new version.
     """
@@ -108,7 +109,10 @@ def _others_not_offered(demand: Demand) -> list[str]:
 
 
 def _without_ganesha(found: Sequence[Demand]) -> Iterator[Demand]:
-    """What is left to install on hosts that cannot get NFS-Ganesha. Ceph does not wait for it."""
+    """Yield the remaining installations for hosts that cannot get NFS-Ganesha.
+
+    The installation of Ceph does not wait for NFS-Ganesha.
+    """
     for demand in found:
         rest = replace(demand, programs=tuple(p for p in demand.programs if p != needs.GANESHA))
         host = rest.host
@@ -125,7 +129,7 @@ def _ganesha_unavailable(demand: Demand) -> Reason:
 
 
 def _old_hosts(facts: Facts) -> list[Host]:
-    """The hosts that do not have the packages of the present upgrade."""
+    """Return the hosts that do not have the packages of the present upgrade."""
     if facts.upgrade is None:
         return []
     target = releases.parse_version(facts.upgrade.target)
@@ -135,7 +139,7 @@ def _old_hosts(facts: Facts) -> list[Host]:
 
 
 def _left_behind(facts: Facts, found: Sequence[Demand]) -> Iterator[Reason]:
-    """Reports mon hosts that would not get the new packages, and so block the upgrade.
+    """Report mon hosts that would not get the new packages, and so block the upgrade.
 
     If the upgrade began anyway, it could not finish. It could not be undone either,
     because mons cannot be downgraded.
@@ -151,10 +155,11 @@ def _left_behind(facts: Facts, found: Sequence[Demand]) -> Iterator[Reason]:
 
 
 def _too_old_for_a_mon(facts: Facts) -> dict[HostName, Host]:
-    """The facts of hosts that must not get a new mon, with `ceph-mon` shown as missing.
+    """Return the facts of hosts whose packages are too old for a new mon.
 
-    These hosts have old packages and no mon. Upgraded mons would not let an old mon join. Empty
-    until all mons are upgraded.
+    In the result, `ceph-mon` is shown as missing, so that no mon is placed there. Upgraded
+    mons would not let an old mon join. Hosts that already have a mon are left out. The
+    result is empty until all mons are upgraded.
     """
     hosts = _old_hosts(facts) if demands.mons_are_upgraded(facts) else ()
     return {
@@ -217,7 +222,7 @@ def _order(demand: Demand, asked: Tag, version: Version | None) -> Order:
 
 
 def _release(tag: Tag) -> str:
-    """The name of Ceph's package repository for `tag`, such as `20.2.4` or `tentacle`.
+    """Return the name of Ceph's package repository for `tag`, such as `20.2.4` or `tentacle`.
 
     Ceph has a repository for each exact version, and one with the newest version of each release.
     """

@@ -1,4 +1,4 @@
-"""Reports differing Ceph versions of the manifest's image, packages and daemons."""
+"""Reports when the manifest's image, the packages and the daemons differ in Ceph version."""
 
 from collections.abc import Iterator
 

@@ -1,7 +1,7 @@
-"""Where the pods of a device set may run, as fields of a pod's spec.
+"""Builds the scheduling fields of the pod spec for the pods of a device set.
 
-As in Rook, the placement of the set is merged with `spec.placement.all`. The entries `osd` and
-`prepareosd` do not apply.
+As in Rook, the placement of the device set is merged with `spec.placement.all`. The
+entries `osd` and `prepareosd` do not apply.
 """
 
 from typing import Any
@@ -37,9 +37,11 @@ def _fields(spec: CephClusterSpec, own: Placement, scheduler: str) -> dict[str, 
 
 
 def portable(fields: dict[str, Any], label: str) -> dict[str, Any]:
-    """The fields for an OSD that leaves a lost node soon, but stays in its zone or rack.
+    """Return the scheduling fields for the pod of a portable OSD.
 
-    `label` names that place, as `KEY=VALUE`. It is empty if the nodes have no such labels.
+    The pod moves quickly away from an unreachable node, but stays in its zone or rack.
+    `label` names that zone or rack, as `KEY=VALUE`. `label` is empty if the nodes have no
+    such labels.
     """
     given = fields.get("tolerations", [])
     if all(one.get("key") != _UNREACHABLE for one in given):

@@ -21,7 +21,7 @@ LONGEST_ID = 2
 
 
 def eligible_hosts(facts: Facts, kind: DaemonType) -> tuple[Host, ...]:
-    """Hosts that may have daemons of this type, even if they do not answer."""
+    """Return the hosts that may have daemons of this type, even if they do not answer."""
     group = GROUPS[kind]
     members = tuple(host for host in facts.hosts.values() if group in host.groups)
     return members or tuple(facts.hosts.values())
@@ -35,10 +35,11 @@ def choose(
     per_host: int | None,
     rules: Rules | None = None,
 ) -> tuple[Host, ...]:
-    """Chooses a reachable host for each new daemon. Returns fewer hosts if too few are suitable.
+    """Choose a reachable host for each new daemon.
 
-    The function `load` returns the number of daemons that a host already has. `per_host` is the
-    maximum number of daemons on one host, or None for no limit.
+    Return fewer hosts if too few are suitable. The function `load` returns the number of
+    daemons that a host already has. `per_host` is the maximum number of daemons on one
+    host, or None for no limit.
     """
     places: list[Host] = []
     usable = [host for host in candidates if host.reachable]
@@ -83,9 +84,10 @@ def _daemon_count(host: Host, chosen_hosts: Sequence[Host], load: Callable[[Host
 
 
 def next_daemon_ids(count: int, used_ids: Collection[str]) -> tuple[str, ...]:
-    """Ids for new daemons. They continue alphabetically after the highest id that is taken.
+    """Return the ids for new daemons.
 
-    So an id is never used again.
+    They continue alphabetically after the highest id that is taken. So an id is never used
+    again.
     """
     highest = max(
         (names.letter_index(name) for name in used_ids if _is_letter_id(name)), default=-1
@@ -94,7 +96,7 @@ def next_daemon_ids(count: int, used_ids: Collection[str]) -> tuple[str, ...]:
 
 
 def _is_letter_id(name: str) -> bool:
-    """Whether `name` is a daemon id of one or two lowercase letters, such as `a` or `ab`.
+    """Return whether `name` is a daemon id of one or two lowercase letters, such as `a` or `ab`.
 
     A longer id, such as `store`, is the name of a host.
     """

@@ -76,7 +76,7 @@ class Rules:
         return inventory_groups.similar_groups(self.kind, self._groups)
 
     def is_unusual(self, host: Host) -> bool:
-        """Whether a new mgr should avoid this host if another host is possible.
+        """Return whether a new mgr should avoid this host if another host is possible.
 
         As in ceph-ansible, mgrs go to the hosts of mons first. This rule only applies if the
         inventory has no group for mgrs.
@@ -86,9 +86,10 @@ class Rules:
         return bool(inventory_groups.exclusion_message(host, self._mon_groups))
 
     def daemons_in_site(self, host: Host, added: Sequence[Host]) -> float:
-        """How many daemons of this type the host's site has. It is 0 unless the cluster stretches.
+        """Return the number of daemons of this type in the host's site of a stretch cluster.
 
-        A site without data is the last choice. Mons have their own rules for zones.
+        Return infinity for a site without data, so that it is the last choice. Return 0 if the
+        cluster is not a stretch cluster. Also return 0 for mons, which have their own zone rules.
         """
         zones = mon_zones.of_stretch_cluster(self.spec)
         if zones is None or self.kind is DaemonType.MON:
@@ -106,7 +107,10 @@ class Rules:
         return inventory_groups.group_names(self.facts.hosts.values())
 
     def eviction(self, host: Host) -> str:
-        """The reason why a running daemon must leave this host. Empty if it may stay."""
+        """Return the reason why a running daemon must leave this host.
+
+        The result is empty if it may stay.
+        """
         scheduled = host.pods and self.kind is not DaemonType.MON  # Kubernetes chooses its node
         if not scheduled and retirement.is_drained(self.facts, host.name):
             return "the host is drained"
@@ -117,16 +121,18 @@ class Rules:
         )
 
     def refusal(self, host: Host, added: Sequence[Host] = ()) -> str:
-        """The reason why this host may not get a new daemon. Empty if it may.
+        """Return the reason why this host may not get a new daemon.
 
-        The list `added` has the hosts that were just chosen for other new daemons.
+        The result is empty if it may. The list `added` has the hosts that were just chosen for
+        other new daemons.
         """
         return self.unfit(host) or self._inter_pod_refusal(host, added)
 
     def unfit(self, host: Host) -> str:
-        """The reason why this host may not get a new daemon. Empty if it may.
+        """Return the reason why this host may not get a new daemon.
 
-        Pod affinities and topology spread constraints are not checked here.
+        The result is empty if it may. Pod affinities and topology spread constraints are not
+        checked here.
         """
         return (
             self.eviction(host)
@@ -168,7 +174,10 @@ class Rules:
         )
 
     def scores(self, hosts: Sequence[Host], added: Sequence[Host] = ()) -> list[int]:
-        """A score for each host, computed as in Kubernetes. A higher score is better."""
+        """Return a score for each host, computed as in Kubernetes.
+
+        A higher score is better.
+        """
         placement = self.placement
         if not self.spec.placement or not hosts:
             return [0] * len(hosts)
@@ -209,10 +218,11 @@ UNSCHEDULABLE = "node.kubernetes.io/unschedulable"
 
 
 def osd_refusal(spec: CephClusterSpec, host: Host) -> str:
-    """The reason why this host may not get a new OSD. Empty if it may.
+    """Return the reason why this host may not get a new OSD.
 
-    Both placements, `osd` and `prepareosd`, must allow the host. Pod affinities and spread
-    constraints are ignored, because an OSD must be where its disk is.
+    The result is empty if it may. Both placements, `osd` and `prepareosd`, must allow the
+    host. Pod affinities and spread constraints are ignored, because an OSD must be where
+    its disk is.
     """
     zones = mon_zones.of_stretch_cluster(spec)
     if zones and zones.of(host.labels) not in zones.with_data:
@@ -235,7 +245,7 @@ def osd_refusal(spec: CephClusterSpec, host: Host) -> str:
 def excluded_host_reasons(
     rules: Rules, hosts: Sequence[Host], added: Sequence[Host] = ()
 ) -> Iterator[Reason]:
-    """Reports hosts that answer, but may not get a new daemon.
+    """Report hosts that answer, but may not get a new daemon.
 
     Hosts with the same reason share one message.
     """

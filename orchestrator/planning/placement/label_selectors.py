@@ -17,7 +17,7 @@ _INTEGER = re.compile(r"[+-]?[0-9]+")
 
 
 def matches(requirement: Requirement, labels: Labels) -> bool:
-    """Whether the labels meet one requirement.
+    """Return whether the labels meet one requirement.
 
     If the label is missing, `NotIn` is met, but `Gt` and `Lt` are not.
     """
@@ -48,7 +48,10 @@ def _matches_gt_or_lt(requirement: Requirement, value: str) -> bool:
 
 
 def _integer(text: str) -> int | None:
-    """The text as a number. None if it is not an integer of at most 64 bits."""
+    """Return the text as a number.
+
+    Return None if it is not an integer of at most 64 bits.
+    """
     number = int(text) if _INTEGER.fullmatch(text) else None
     return number if number is not None and -(2**63) <= number < 2**63 else None
 
@@ -56,9 +59,9 @@ def _integer(text: str) -> int | None:
 def unmet_requirements(
     term: NodeSelectorTerm, labels: Labels, name: str
 ) -> tuple[Requirement, ...] | None:
-    """The requirements of `term` that the node does not meet.
+    """Return the requirements of `term` that the node does not meet.
 
-    None if the term has no requirements, because such a term matches no node.
+    Return None if the term has no requirements, because such a term matches no node.
     """
     if not term.match_expressions and not term.match_fields:
         return None
@@ -76,7 +79,7 @@ def matches_term(term: NodeSelectorTerm, labels: Labels, name: str) -> bool:
 
 
 def selects(selector: LabelSelector | None, labels: Labels) -> bool:
-    """Whether the selector matches the labels.
+    """Return whether the selector matches the labels.
 
     If `selector` is None, it matches nothing. If it is empty, it matches everything.
     """
@@ -87,7 +90,7 @@ def selects(selector: LabelSelector | None, labels: Labels) -> bool:
 
 
 def format_requirement(requirement: Requirement) -> str:
-    """A requirement as text, such as `zone In [a, b]`."""
+    """Return a requirement as text, such as `zone In [a, b]`."""
     values = f" [{', '.join(requirement.values)}]" if requirement.values else ""
     return f"{requirement.key} {requirement.operator}{values}"
 

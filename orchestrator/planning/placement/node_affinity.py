@@ -9,9 +9,10 @@ from orchestrator.planning.placement.pods import HOSTNAME, node_labels
 
 
 def refusal(host: Host, affinity: NodeAffinity | None) -> str:
-    """The reason why the required nodeAffinity excludes the host. Empty if it does not.
+    """Return the reason why the required nodeAffinity excludes the host.
 
-    A host must match at least one of the required terms.
+    The result is empty if it does not. A host must match at least one of the required
+    terms.
     """
     required = affinity.required_during_scheduling_ignored_during_execution if affinity else None
     if required is None:
@@ -41,7 +42,7 @@ def _describe_host_value(requirement: Requirement, host: Host) -> str:
 
 
 def score(host: Host, affinity: NodeAffinity | None) -> int:
-    """The sum of the weights of all preferred terms that match the host.
+    """Return the sum of the weights of all preferred terms that match the host.
 
     Terms without requirements do not count.
     """
@@ -56,7 +57,7 @@ def score(host: Host, affinity: NodeAffinity | None) -> int:
 
 
 def missing_labels_text(hosts: Sequence[Host], affinity: NodeAffinity | None) -> str:
-    """The labels that the required nodeAffinity asks for, but that no host has.
+    """Return the labels that the required nodeAffinity asks for, but that no host has.
 
     A host only has to match one of the required terms. If all labels of one term exist, nothing is
     missing, and the result is empty.

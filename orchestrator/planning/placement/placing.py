@@ -25,7 +25,7 @@ NONE = Placement()
 
 
 def for_daemon_type(spec: CephClusterSpec, kind: DaemonType) -> Placement:
-    """The placement for daemons of type `kind`.
+    """Return the placement for daemons of type `kind`.
 
     For mons, mgrs and existing OSDs, it is merged with `spec.placement.all`. Other daemon types
     have no key in the CephCluster's placement, so `all` does not apply to them.
@@ -41,7 +41,7 @@ def for_daemon_type(spec: CephClusterSpec, kind: DaemonType) -> Placement:
 
 
 def for_osd_preparation(spec: CephClusterSpec) -> Placement:
-    """The placement of the jobs that create OSDs on disks."""
+    """Return the placement of the jobs that create OSDs on disks."""
     return _merge_for_osds(_osd_base_placement(spec), spec.placement.get(PREPARE, NONE))
 
 
@@ -58,7 +58,7 @@ def _osd_base_placement(spec: CephClusterSpec) -> Placement:
 
 
 def merge_placements(base: Placement, own: Placement) -> Placement:
-    """Merges a daemon's own placement with the base placement.
+    """Merge a daemon's own placement with the base placement.
 
     Each field that the daemon's placement sets overrides the base. The tolerations of both are
     kept.
@@ -102,7 +102,7 @@ def _merge_affinities(base: NodeAffinity | None, own: NodeAffinity | None) -> No
 def _merge_required_terms(
     base: NodeSelector | None, own: NodeSelector | None
 ) -> NodeSelector | None:
-    """Merges two required node affinities: a host must match the first term of each.
+    """Merge two required node affinities: a host must match the first term of each.
 
     Further terms of the daemon's own affinity are kept as alternatives. Further terms of the base
     affinity are ignored.

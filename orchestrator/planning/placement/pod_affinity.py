@@ -18,7 +18,7 @@ Domain = tuple[str, str]
 """A topology key and its value."""
 
 HARD_WEIGHT = 1
-"""The score that a domain gets if the required podAffinity of a pod in it matches the new pod."""
+"""The score for a topology domain with a pod whose required podAffinity matches the new pod."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -30,7 +30,10 @@ class Neighbours:
     namespace: str
 
     def refusal(self, host: Host) -> str:
-        """The reason why the new pod may not be on this host. Empty if it may."""
+        """Return the reason why the new pod may not be on this host.
+
+        The result is empty if it may.
+        """
         labels = node_labels(host)
         return (
             self._affinity_refusal(labels)
@@ -39,10 +42,11 @@ class Neighbours:
         )
 
     def _affinity_refusal(self, labels: Labels) -> str:
-        """Why a host with these labels fails the required podAffinity. Empty if it passes.
+        """Return why a host with these labels fails the required podAffinity.
 
-        Only daemons that match all terms count. If no daemon matches yet, a pod that matches its
-        own terms may run anywhere, because it is the first of its group.
+        The result is empty if it passes. Only daemons that match all terms count. If no daemon
+        matches yet, a pod that matches its own terms may run anywhere, because it is the first
+        of its group.
         """
         terms = required_affinity_terms(self.pod.placement)
         if not terms:
@@ -79,7 +83,7 @@ class Neighbours:
                     yield _anti_affinity_message(other, term, labels, "its podAntiAffinity")
 
     def score(self, host: Host) -> int:
-        """How well the host fits the preferences of the new pod and of existing pods.
+        """Return how well the host fits the preferences of the new pod and of existing pods.
 
         Higher is better. The score may be negative.
         """
@@ -98,7 +102,7 @@ class Neighbours:
         return found
 
     def _weighted_terms(self, other: Pod) -> Iterator[tuple[PodAffinityTerm, int]]:
-        """The weighted affinity terms that apply between the new pod and an existing pod.
+        """Yield the weighted affinity terms that apply between the new pod and an existing pod.
 
         The terms of both pods count. Anti-affinity terms have negative weights.
         """

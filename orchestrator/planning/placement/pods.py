@@ -34,13 +34,16 @@ class Placed:
 
 
 def node_labels(host: Host) -> dict[str, str]:
-    """The labels of the host, and the labels that every node of Kubernetes has."""
+    """Return the labels of the host, and the labels that every node of Kubernetes has."""
     implied = {HOSTNAME: str(host.name), "kubernetes.io/os": "linux"}
     return {**implied, **host.labels}
 
 
 def pod(spec: CephClusterSpec, kind: DaemonType, daemon_id: str, namespace: str) -> Pod:
-    """The pod of a daemon. An empty id means a new daemon, whose id is not known yet."""
+    """Return the pod of a daemon.
+
+    An empty id means a new daemon, whose id is not known yet.
+    """
     return Pod(
         name=f"{kind}.{daemon_id}" if daemon_id else f"a new {kind}",
         labels={
@@ -78,7 +81,7 @@ def _instance_labels(kind: DaemonType, daemon_id: str) -> dict[str, str]:
 def existing_pods(
     spec: CephClusterSpec, facts: Facts, namespace: str, leaving: Collection[str] = ()
 ) -> Iterator[Placed]:
-    """All daemons on the hosts, described as pods.
+    """Yield all daemons on the hosts, described as pods.
 
     Daemons that will be removed are left out. The list `leaving` has their names, such as `mon.a`.
     """
@@ -90,7 +93,7 @@ def existing_pods(
 
 
 def term_selects(term: PodAffinityTerm, declaring_pod: Pod, other: Pod, namespace: str) -> bool:
-    """Whether an affinity term of the first pod matches the second pod."""
+    """Return whether an affinity term of the first pod matches the second pod."""
     return _in_namespace(term, namespace) and selects(
         with_label_keys(term.label_selector, declaring_pod.labels, term), other.labels
     )
@@ -99,7 +102,7 @@ def term_selects(term: PodAffinityTerm, declaring_pod: Pod, other: Pod, namespac
 def with_label_keys(
     selector: LabelSelector | None, pod_labels: Labels, term: PodAffinityTerm | None
 ) -> LabelSelector | None:
-    """Extends the selector with the term's `matchLabelKeys` and `mismatchLabelKeys`.
+    """Extend the selector with the term's `matchLabelKeys` and `mismatchLabelKeys`.
 
     The label values (`pod_labels`) come from the pod that declares the term.
     """
@@ -114,7 +117,7 @@ def extend_selector(
     match_keys: Collection[str],
     mismatch_keys: Collection[str] = (),
 ) -> LabelSelector:
-    """Extends the selector so that it compares other pods' labels with this pod's labels.
+    """Extend the selector so that it compares other pods' labels with this pod's labels.
 
     - `pod_labels`: the labels of this pod
     - `match_keys`: label keys for which another pod must have the same value

@@ -26,7 +26,10 @@ class Spread:
     hosts: Sequence[Host]
 
     def refusal(self, host: Host) -> str:
-        """The reason why the pod may not go to this host. Empty if it may."""
+        """Return the reason why the pod may not go to this host.
+
+        The result is empty if it may.
+        """
         return next(self._refusals(host), "")
 
     def _refusals(self, host: Host) -> Iterator[str]:
@@ -54,7 +57,7 @@ class Spread:
         return selects(selector, other.labels)
 
     def _counts(self, constraint: TopologySpreadConstraint, policy: str) -> Counter[str]:
-        """The number of matching daemons in each domain, for example in each zone.
+        """Return the number of matching daemons in each domain, for example in each zone.
 
         A domain without such daemons has the number 0.
         """
@@ -70,7 +73,7 @@ class Spread:
         return found
 
     def _eligible_hosts(self, constraint: TopologySpreadConstraint, policy: str) -> Iterable[Host]:
-        """The hosts that count for the topology spread constraint.
+        """Yield the hosts that count for the topology spread constraint.
 
         A host must have a label for every topology key. The constraint's
         `nodeAffinityPolicy` and `nodeTaintsPolicy` may exclude more hosts.
@@ -88,7 +91,10 @@ class Spread:
                 yield host
 
     def scores(self, feasible: Sequence[Host]) -> list[int]:
-        """A score from 0 to 100 for each host. A higher score means that pods are spread better."""
+        """Return a score from 0 to 100 for each host.
+
+        A higher score means that pods are spread better.
+        """
         soft = self._constraints_with_policy("ScheduleAnyway")
         if not soft:
             return [0] * len(feasible)
@@ -119,7 +125,7 @@ def _min_domain_count(constraint: TopologySpreadConstraint, counts: Counter[str]
 
 
 def _weight(constraint: TopologySpreadConstraint, hosts: Sequence[Host]) -> float:
-    """The weight of the constraint in the scores.
+    """Return the weight of the constraint in the scores.
 
     A topology key with many values has more weight, because each domain has fewer daemons.
     """

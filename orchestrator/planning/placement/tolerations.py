@@ -11,7 +11,7 @@ AVOIDS = "PreferNoSchedule"
 
 
 def tolerates(toleration: Toleration, taint: Taint) -> bool:
-    """Whether the toleration matches the taint.
+    """Return whether the toleration matches the taint.
 
     An empty effect matches all effects, and an empty key matches all keys. An empty operator means
     `Equal`.
@@ -30,7 +30,7 @@ def is_tolerated(taint: Taint, tolerations: Sequence[Toleration]) -> bool:
 def blocking_taints(
     taints: Sequence[Taint], tolerations: Sequence[Toleration]
 ) -> tuple[Taint, ...]:
-    """The taints that keep new daemons away from the host.
+    """Return the taints that keep new daemons away from the host.
 
     Tolerated taints are left out.
     """
@@ -42,7 +42,7 @@ def blocking_taints(
 def evicting_taints(
     taints: Sequence[Taint], tolerations: Sequence[Toleration]
 ) -> tuple[Taint, ...]:
-    """The taints that make a running daemon leave the host.
+    """Return the taints that make a running daemon leave the host.
 
     Tolerated taints are left out. With `tolerationSeconds`, Kubernetes tolerates a taint only for
     some time. Planning has no clock, so here the daemon stays.
@@ -53,8 +53,8 @@ def evicting_taints(
 
 
 def count_soft_taints(taints: Sequence[Taint], tolerations: Sequence[Toleration]) -> int:
-    """The number of `PreferNoSchedule` taints that are not tolerated.
+    """Return the number of `PreferNoSchedule` taints that are not tolerated.
 
-    They make the host less suitable, but do not exclude it.
+    These taints make the host less suitable, but do not exclude the host.
     """
     return sum(one.effect == AVOIDS and not is_tolerated(one, tolerations) for one in taints)

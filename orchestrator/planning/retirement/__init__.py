@@ -1,1 +1,1 @@
-"""How OSDs and hosts are taken out of service: drained, removed, replaced, or in maintenance."""
+"""Plans the drain, removal and replacement of OSDs, and the drain and maintenance of hosts."""

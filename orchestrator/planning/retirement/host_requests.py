@@ -18,7 +18,7 @@ from orchestrator.planning.retirement.proposal import (
 
 
 def drain(facts: Facts, name: HostName, *, zap: bool = False, force: bool = False) -> Proposal:
-    """Builds the requests that `orchestrator host drain` will store.
+    """Build the requests that `orchestrator host drain` will store.
 
     A drain moves or removes all daemons of a host. The host need not be reachable, and
     need not be in the inventory.
@@ -61,7 +61,7 @@ def _drain_lines(host: Host, request: HostRequest, cluster: Cluster) -> Iterator
 
 
 def maintenance(facts: Facts, name: HostName, *, force: bool = False) -> Proposal:
-    """Builds the request that puts a host into maintenance, for example for a reboot.
+    """Build the request that puts a host into maintenance, for example for a reboot.
 
     Later, when the request is stored, Ceph is asked whether the host's daemons may stop.
     """
@@ -95,7 +95,7 @@ def maintenance(facts: Facts, name: HostName, *, force: bool = False) -> Proposa
 
 
 def _has_last_mgr(facts: Facts, cluster: Cluster, host: Host) -> bool:
-    """Whether `host` has a mgr, and no mgr runs on any other host that is in service.
+    """Return whether `host` has a mgr, and no mgr runs on any other host that is in service.
 
     Always false in Kubernetes, which starts the mgr on another node by itself.
     """
@@ -109,7 +109,10 @@ def _has_last_mgr(facts: Facts, cluster: Cluster, host: Host) -> bool:
 
 
 def return_to_service(facts: Facts, name: HostName) -> Proposal:
-    """End a maintenance or a drain. OSDs that were destroyed meanwhile do not come back."""
+    """Build the requests that end the maintenance or the drain of a host.
+
+    OSDs that were destroyed meanwhile do not come back.
+    """
     require_cluster(facts)
     _find(facts, name)
     stored = retirement.host_request(facts, name)
@@ -130,10 +133,10 @@ def return_to_service(facts: Facts, name: HostName) -> Proposal:
 
 
 def _find(facts: Facts, name: HostName) -> tuple[Host, str]:
-    """The host with this name, and the name of its CRUSH bucket.
+    """Return the host with this name, and the name of its CRUSH bucket.
 
-    A host that is no longer in the inventory is found by its stored request or by the name of its
-    bucket. Raises NotFoundError if there is no such host.
+    A host that is no longer in the inventory is found by its stored request or by the name
+    of its bucket. Raise NotFoundError if there is no such host.
     """
     buckets = Buckets(facts=facts).known
     if name in facts.hosts:
@@ -152,7 +155,7 @@ def _osds(cluster: Cluster, host: Host, bucket: str) -> list[Osd]:
 
 
 def _mons(facts: Facts, host: Host) -> tuple[str, ...]:
-    """The names of the mons in the monmap that belong to `host`.
+    """Return the names of the mons in the monmap that belong to `host`.
 
     An unreachable host cannot report its mons. For such a host, return the mons that no
     host has reported. If several hosts are unreachable, these mons must also have the IP

@@ -30,7 +30,7 @@ MDS_HINT = " (an active MDS needs a standby for that: metadataServer.activeStand
 
 
 def is_back(request: HostRequest, facts: Facts) -> bool:
-    """Whether a host in maintenance has restarted and is reachable again.
+    """Return whether a host in maintenance has restarted and is reachable again.
 
     Both a reboot and a restart of all the host's OSDs count, if they happened after the
     maintenance began.
@@ -48,7 +48,7 @@ def _state(request: HostRequest, facts: Facts) -> RequestState:
 
 
 def _missing_daemons(request: HostRequest, facts: Facts, cluster: Cluster) -> list[str]:
-    """The host's mons and OSDs that ran before the maintenance and are not back yet.
+    """Return the host's mons and OSDs that ran before the maintenance and are not back yet.
 
     OSDs that are out, have failed or have lost their disk do not count.
     """
@@ -61,7 +61,7 @@ def _missing_daemons(request: HostRequest, facts: Facts, cluster: Cluster) -> li
 
 
 def _is_dead(uuid: str, host: Host | None) -> bool:
-    """Whether the OSD's unit has failed or its disk is gone.
+    """Return whether the OSD's unit has failed or its disk is gone.
 
     A maintenance does not wait for such an OSD, because `noout` would prevent Ceph's recovery.
     """
@@ -74,7 +74,7 @@ def _is_dead(uuid: str, host: Host | None) -> bool:
 
 
 def without_osd_restarts(plan: Plan, facts: Facts, cluster: Cluster) -> Plan:
-    """Returns the plan without OSD restarts, if a host in maintenance has OSDs that are up.
+    """Return the plan without OSD restarts, if a host in maintenance has OSDs that are up.
 
     These OSDs may stop at any moment, but `ceph osd ok-to-stop` assumes that they stay up. Restarts
     are also dropped if it is unknown which hosts are in maintenance.
@@ -97,7 +97,7 @@ def without_osd_restarts(plan: Plan, facts: Facts, cluster: Cluster) -> Plan:
 
 
 def flag_work(facts: Facts, cluster: Cluster) -> Iterator[Work]:
-    """Keep `noout` set during a maintenance, and unset it afterwards."""
+    """Yield the work that keeps `noout` set during a host's maintenance, and unsets it later."""
     for request in retirement.host_requests(facts):
         host, key = request.host, request.key
         end = {"orders": {"key": key, "action": "return"}}
@@ -124,7 +124,7 @@ def drain_steps(plan: Plan, facts: Facts, cluster: Cluster) -> Iterator[Step]:
 
 
 def _mds_removal(plan: Plan, host: Host, facts: Facts, cluster: Cluster) -> Iterator[AbsentStep]:
-    """Yields a step that removes one MDS from a drained host, if clients do not need it.
+    """Yield a step that removes one MDS from a drained host, if clients do not need it.
 
     The planner of the CephFilesystem then creates the MDS on another host.
     """
@@ -148,7 +148,7 @@ def _mds_removal(plan: Plan, host: Host, facts: Facts, cluster: Cluster) -> Iter
 
 
 def _is_spare(mds: Daemon, facts: Facts, cluster: Cluster) -> bool:
-    """Whether the MDS can be removed without leaving a filesystem rank unserved.
+    """Return whether the MDS can be removed without leaving a filesystem rank unserved.
 
     All ranks must be active, and the MDS must hold no rank or have a standby. While ranks or other
     MDS are missing, only a stopped MDS can be removed.
@@ -170,7 +170,7 @@ def _is_spare(mds: Daemon, facts: Facts, cluster: Cluster) -> bool:
 
 
 def _remaining_daemons(request: HostRequest, facts: Facts, cluster: Cluster) -> list[str]:
-    """The names of the daemons that must still leave a drained host.
+    """Return the names of the daemons that must still leave a drained host.
 
     In Kubernetes only mons and OSDs count, because Kubernetes itself moves the other daemons.
     """
@@ -191,7 +191,7 @@ def _remaining_daemons(request: HostRequest, facts: Facts, cluster: Cluster) -> 
 
 
 def _lost_mgrs(facts: Facts, cluster: Cluster) -> set[str] | None:
-    """The names of mgrs that have a cephx key, but were not found on any host.
+    """Return the names of mgrs that have a cephx key, but were not found on any host.
 
     We assume that these mgrs are on an unreachable host that is drained.
     Return None in the two cases where we cannot be sure:

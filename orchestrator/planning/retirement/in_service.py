@@ -10,13 +10,14 @@ from orchestrator.planning.retirement import host_steps, retiring_osd
 
 
 def hide_out_of_service(facts: Facts) -> Facts:
-    """The facts for all other planning rules, with out-of-service OSDs and hosts hidden.
+    """Return the facts for all other planning rules, with out-of-service OSDs and hosts hidden.
 
     Stopped OSDs that are being retired, and unreachable drained hosts, are left out. Daemons of a
     host in maintenance are marked so that they are not touched.
     """
     if facts.cluster and retirement.are_requests_unknown(facts):
-        # Any mon may be in maintenance, and any OSD may have a low weight because it leaves.
+        # The stored requests are unknown. So any mon may be in maintenance, and any OSD may have a
+        # low weight because it is being removed.
         facts = replace(facts, outages={}, cluster=replace(facts.cluster, grown_osds=()))
     if retirement.are_requests_unanswered(facts):
         facts = _without_starts(facts)
@@ -24,9 +25,10 @@ def hide_out_of_service(facts: Facts) -> Facts:
 
 
 def _without_starts(facts: Facts) -> Facts:
-    """The facts in which stopped daemons are not touched, because each may be stopped on purpose.
+    """Return the facts with all stopped daemons marked, so that they are not started.
 
-    This case is common: Ceph answers late just after somebody has stopped a mon for a maintenance.
+    Any of these daemons may have been stopped on purpose. This case is common, because Ceph
+    answers slowly just after somebody has stopped a mon for maintenance.
     """
     hosts = {
         name: replace(host, daemons=tuple(map(_left_alone_if_stopped, host.daemons)))
@@ -40,7 +42,7 @@ def _left_alone_if_stopped(daemon: Daemon) -> Daemon:
 
 
 def _without_stopped_osds(facts: Facts) -> Facts:
-    """The facts without the units of OSDs that are being retired and must stay stopped.
+    """Return the facts without the units of OSDs that are being retired and must stay stopped.
 
     All OSDs that are being retired are also left out of `grown_osds`, so that their CRUSH weights
     are not raised.
@@ -63,7 +65,7 @@ def _without_stopped_osds(facts: Facts) -> Facts:
 
 
 def _with_maintenance(facts: Facts) -> Facts:
-    """The facts, changed so that daemons of hosts in maintenance are not touched.
+    """Return the facts, changed so that daemons of hosts in maintenance are not touched.
 
     These daemons are not started or restarted until their host is back. Outages of these mons are
     hidden, so that the mons are not replaced.
@@ -81,7 +83,7 @@ def _with_maintenance(facts: Facts) -> Facts:
 
 
 def _without_lost_hosts(facts: Facts) -> Facts:
-    """The facts without unreachable drained hosts, so that no step waits for them."""
+    """Return the facts without unreachable drained hosts, so that no step waits for them."""
     for request in retirement.host_requests(facts):
         host = facts.hosts.get(request.host)
         if host and request.goal is HostGoal.DRAIN and _is_lost(host, facts):
@@ -91,9 +93,9 @@ def _without_lost_hosts(facts: Facts) -> Facts:
 
 
 def _is_lost(host: Host, facts: Facts) -> bool:
-    """Whether the host is unreachable and may be left out of the facts.
+    """Return whether the host is unreachable and may be left out of the facts.
 
-    False for the last host of an inventory group such as `osds`. The group would
+    Return False for the last host of an inventory group such as `osds`. The group would
     disappear with that host, and then every host could get OSDs.
     """
     others = inventory_groups.group_names(one for one in facts.hosts.values() if one is not host)

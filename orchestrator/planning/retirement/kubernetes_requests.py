@@ -23,7 +23,7 @@ ANNOTATION = osd_requests.ANNOTATION
 def work(
     spec: CephClusterSpec, facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]
 ) -> Iterator[Work]:
-    """Yields the work that stores new OSD requests, and cancels obsolete ones.
+    """Yield the work that stores new OSD requests, and cancels obsolete ones.
 
     A request is obsolete if its annotation was removed, or if its Node exists again.
     """
@@ -67,9 +67,10 @@ def _gone_nodes(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) -> 
 
 
 def _without_node(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) -> list[Osd]:
-    """The OSDs that are down, whose Node was deleted, and that have no request yet.
+    """Return the OSDs that are down, whose Node was deleted, and that have no request yet.
 
-    Empty while any node is NotReady, because the disks of these OSDs may be in that node.
+    The result is empty while any node is NotReady, because the disks of these OSDs may be
+    in that node.
     """
     hosts = facts.hosts.values()
     stranded = {one.osd_uuid for host in hosts for one in host.stranded if not one.left_alone}

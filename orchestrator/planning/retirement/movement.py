@@ -9,7 +9,7 @@ from orchestrator.model.names import OsdId
 from orchestrator.planning.osds import stop_consent
 
 BACKFILL_FULL = 0.9
-"""Ceph's default: an OSD that is fuller takes no data from others."""
+"""Ceph's default backfillfull ratio. An OSD above this ratio accepts no data from other OSDs."""
 
 UNAVAILABLE = ("down", "incomplete", "peered", "stale", "unfound")
 """A placement group with one of these words in its state waits for an OSD that is down."""
@@ -18,7 +18,10 @@ MINUTE, HOUR = 60, 3600
 
 
 def obstacle(cluster: Cluster, leaving: Collection[OsdId]) -> str:
-    """Why the other OSDs cannot take all data of `leaving`. Empty if no reason is known."""
+    """Return why the other OSDs cannot take all data of `leaving`.
+
+    The result is empty if no reason is known.
+    """
     staying = [
         osd
         for osd in cluster.osds
@@ -42,7 +45,7 @@ def _lacking_domains(cluster: Cluster, staying: list[Osd], gone: list[Osd]) -> I
 
 
 def _domains(cluster: Cluster, rule: CrushRule, osds: Sequence[Osd]) -> set[str]:
-    """The failure domains in which the rule can use one of these OSDs."""
+    """Return the failure domains in which the CRUSH rule can use one of these OSDs."""
     places = (
         {**cluster.crush_hosts.get(osd.host, {}), "host": osd.host, "osd": f"osd.{osd.id}"}
         for osd in osds
@@ -52,7 +55,7 @@ def _domains(cluster: Cluster, rule: CrushRule, osds: Sequence[Osd]) -> set[str]
 
 
 def _lacking_space(cluster: Cluster, staying: Sequence[Osd]) -> str:
-    """A message if the OSDs in `staying` would become too full for backfill, else empty.
+    """Return a message if the OSDs in `staying` would become too full for backfill, else empty.
 
     Their capacity is estimated from the CRUSH weights. The totals of `ceph df` cover only OSDs that
     are `in`.
@@ -73,9 +76,9 @@ def is_data_unavailable(cluster: Cluster) -> bool:
 
 
 def estimate(cluster: Cluster) -> str:
-    """A text with the number of objects that the cluster must move, and the time left.
+    """Return a text with the number of objects that the cluster must move, and the time left.
 
-    Empty if no object must move.
+    The result is empty if no object must move.
     """
     pgmap = stop_consent.pgmap(cluster)
     left = int(_number(pgmap, "misplaced_objects") + _number(pgmap, "degraded_objects"))

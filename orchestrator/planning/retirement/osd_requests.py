@@ -26,9 +26,10 @@ SHOWN = 20
 def retire(
     facts: Facts, ids: Sequence[OsdId], goal: OsdGoal, *, zap: bool = False, force: bool = False
 ) -> Proposal:
-    """Builds the requests to drain, remove or replace OSDs. `goal` selects the operation.
+    """Build the requests to drain, remove or replace OSDs.
 
-    If an earlier command has stored a request for an OSD, that request is updated.
+    `goal` selects the operation. If an earlier command has stored a request for an OSD,
+    that request is updated.
     """
     cluster = require_cluster(facts)
     found = [_find(facts, cluster, osd, goal) for osd in ids]
@@ -98,7 +99,7 @@ def _require_possible(osd: RetiringOsd, goal: OsdGoal) -> RetiringOsd:
 
 
 def _changed(request: OsdRequest, goal: OsdGoal, *, zap: bool, force: bool) -> OsdRequest:
-    """Returns `request`, updated for a new command such as `orchestrator osd remove`.
+    """Return `request`, updated for a new command such as `orchestrator osd remove`.
 
     `goal` is the new operation: drain, remove or replace. `--zap` and `--force` of an
     earlier command are not kept.
@@ -116,7 +117,7 @@ def _require_room(cluster: Cluster, leaving: Sequence[OsdId], goal: OsdGoal) -> 
 
 
 def new_request(facts: Facts, cluster: Cluster, osd: Osd) -> OsdRequest:
-    """A new `OsdRequest` with the OSD's present host, disks and CRUSH weight.
+    """Return a new `OsdRequest` with the OSD's present host, disks and CRUSH weight.
 
     The caller must set its `goal` to the operation: drain, remove or replace.
     """
@@ -150,9 +151,10 @@ def _database_bytes(osd: Osd, tree: Tree) -> int:
 
 
 def host_of(facts: Facts, osd: Osd) -> Host | None:
-    """The host that has the OSD's systemd unit or Deployment.
+    """Return the host that has the OSD's systemd unit or Deployment.
 
-    The fallback is the host whose CRUSH bucket contains the OSD. None if there is none.
+    The fallback is the host whose CRUSH bucket contains the OSD. Return None if there is
+    none.
     """
     hosts = facts.hosts.values()
     for host in hosts:
@@ -202,9 +204,9 @@ def _ending(request: OsdRequest) -> Iterator[str]:
 
 
 def cancel(facts: Facts, ids: Sequence[OsdId]) -> Proposal:
-    """Builds the `Proposal` that cancels the drain, removal or replacement of these OSDs.
+    """Build the `Proposal` that cancels the drain, removal or replacement of these OSDs.
 
-    Raises RefusedError if one of the OSDs is already destroyed.
+    Raise RefusedError if one of the OSDs is already destroyed.
     """
     cluster = require_cluster(facts)
     open_ = {one.request.id: one for one in retiring_osd.find_all(facts) if not one.request.done}
@@ -227,9 +229,9 @@ def keep(requests: Sequence[OsdRequest]) -> Proposal:
 
 
 def forget(facts: Facts, ids: Sequence[OsdId]) -> Proposal:
-    """Builds the `Proposal` that deletes the records of these removed or replaced OSDs.
+    """Build the `Proposal` that deletes the stored requests of removed or replaced OSDs.
 
-    Without these records, the old disks can get new OSDs.
+    After that, the old disks can get new OSDs.
     """
     require_cluster(facts)
     done = [one for one in retirement.osd_requests(facts) if one.done]

@@ -19,7 +19,7 @@ from orchestrator.planning.retirement.work import Work
 
 TIB = 1024**4
 SAME_SIZE = 0.1
-"""A new disk keeps the CRUSH weight of the old one if their sizes differ by less than this."""
+"""The relative size difference below which a new disk keeps the old disk's CRUSH weight."""
 
 
 def steps(plan: Plan, facts: Facts, osds: Sequence[RetiringOsd]) -> Iterator[RetirementStep]:
@@ -36,7 +36,7 @@ def steps(plan: Plan, facts: Facts, osds: Sequence[RetiringOsd]) -> Iterator[Ret
 
 
 def out_or_in_work(osd: RetiringOsd) -> Iterator[Work]:
-    """Yields the work that marks the OSD out, or restores it if its request was canceled."""
+    """Yield the work that marks the OSD out, or restores it if its request was canceled."""
     request = osd.request
     if request.goal is OsdGoal.KEEP:
         text = "the request was taken back"
@@ -69,10 +69,10 @@ def _destruction(osd: RetiringOsd) -> Work:
 
 
 def _keeps_deployment(osd: RetiringOsd) -> bool:
-    """Whether the OSD's Deployment stays after the OSD is destroyed.
+    """Return whether the OSD's Deployment stays after the OSD is destroyed.
 
-    True for a replacement in Kubernetes. As in Rook, the Deployment shows the progress until the
-    new disk is there.
+    Return True for a replacement in Kubernetes. As in Rook, the Deployment shows the
+    progress until the new disk is there.
     """
     return osd.facts.in_kubernetes and osd.request.goal is OsdGoal.REPLACE
 
@@ -86,7 +86,7 @@ def _unit_removal(osd: object, data: str = "delete") -> dict[str, Any]:
 
 
 def _unit_work(osd: RetiringOsd, *, reused: bool) -> Iterator[Work]:
-    """Yields the work that removes the unit or Deployment of a destroyed OSD.
+    """Yield the work that removes the unit or Deployment of a destroyed OSD.
 
     During a replacement in Kubernetes, the work updates the progress on the Deployment instead.
     `reused` is true if this plan gives the OSD's id to a new disk.
@@ -104,7 +104,7 @@ def _unit_work(osd: RetiringOsd, *, reused: bool) -> Iterator[Work]:
 
 
 def _units_of_purged_osds(facts: Facts, osds: Sequence[RetiringOsd]) -> Iterator[Work]:
-    """Yields the work that removes units of manually purged OSDs whose disks are gone."""
+    """Yield the work that removes units of manually purged OSDs whose disks are gone."""
     cluster = facts.cluster
     if cluster is None or "osds" in cluster.unanswered:
         return
@@ -120,7 +120,7 @@ def _units_of_purged_osds(facts: Facts, osds: Sequence[RetiringOsd]) -> Iterator
 
 
 def _newly_found_disks(osd: RetiringOsd) -> Iterator[Work]:
-    """Yields the work that updates the list of disks in the request of a removed OSD.
+    """Yield the work that updates the list of disks in the request of a removed OSD.
 
     A disk may have been absent, or had another path, when the request was made. After a wipe, only
     this list identifies the disk.
@@ -164,10 +164,10 @@ def _completion(osd: RetiringOsd) -> Iterator[Work]:
 
 
 def _weight_of_new_disk(osd: RetiringOsd, uuid: str) -> float | None:
-    """The CRUSH weight for a replaced OSD, scaled to the size of its new disk.
+    """Return the CRUSH weight for a replaced OSD, scaled to the size of its new disk.
 
-    None if the size is unknown or nearly unchanged. Ceph itself keeps the old weight, so a smaller
-    disk would become too full.
+    Return None if the size is unknown or nearly unchanged. Ceph itself keeps the old
+    weight, so a smaller disk would become too full.
     """
     request, disks = osd.request, osd.host.devices if osd.host else ()
     new = next((disk.size for disk in disks if disk.osd and disk.osd.uuid == uuid), 0)
@@ -178,7 +178,7 @@ def _weight_of_new_disk(osd: RetiringOsd, uuid: str) -> float | None:
 
 
 def blocked(osds: Sequence[RetiringOsd]) -> Iterator[Reason]:
-    """Reports why the drain, removal or replacement of these OSDs must wait."""
+    """Report why the drain, removal or replacement of these OSDs must wait."""
     moving = [one for one in osds if one.is_moving and not one.must_go_out]
     if moving:
         yield _movement_reason(moving)
@@ -210,7 +210,7 @@ def _hint(osd: RetiringOsd) -> str:
 
 
 def notices(plan: Plan, osds: Sequence[RetiringOsd]) -> Iterator[Reason]:
-    """Reports OSDs that need an admin's action: they are drained, or need a new disk."""
+    """Report OSDs that need an admin's action: they are drained, or need a new disk."""
     reused = {osd for one in plan.devices if one.wanted for osd in one.wanted.osd_ids}
     for osd in osds:
         request = osd.request

@@ -20,7 +20,7 @@ class NotFoundError(Exception):
 
 
 class RefusedError(Exception):
-    """The request is not safe, or not possible now. The text says what to do."""
+    """The request is not safe, or not possible now. The error message says what to do."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -40,7 +40,10 @@ class Proposal:
         return retirement.with_requests(facts, self.stored, (one.key for one in self.forgotten))
 
     def step(self, plan: Plan, facts: Facts) -> RetirementStep | None:
-        """The step that stores the requests and marks OSDs out. None if nothing is new."""
+        """Return the step that stores the requests and marks OSDs out.
+
+        Return None if nothing is new.
+        """
         known = (*retirement.osd_requests(facts), *retirement.host_requests(facts))
         new = [one for one in self.stored if one not in known]
         osds = [
@@ -54,7 +57,7 @@ class Proposal:
         return next(work.steps(plan, works), None)
 
     def is_carried_out(self, plan: Plan, facts: Facts) -> bool:
-        """Whether the orchestrator and Ceph have done all they can for this command."""
+        """Return whether the orchestrator and Ceph have done all they can for this command."""
         cluster = facts.cluster
         if cluster is None or cluster.intents is None or "osds" in cluster.unanswered:
             return False
@@ -66,7 +69,7 @@ class Proposal:
         )
 
     def is_overruled(self, facts: Facts) -> bool:
-        """Whether somebody has canceled or changed an operation that this command began.
+        """Return whether somebody has canceled or changed an operation that this command began.
 
         For example, a later command may have turned an OSD's drain into a removal.
         """
@@ -94,7 +97,7 @@ def _work(action: Action, verb: str, request: Request) -> Work:
 
 
 def require_cluster(facts: Facts) -> Cluster:
-    """Returns `facts.cluster`. Raises RefusedError if its OSDs or requests are unknown."""
+    """Return `facts.cluster`, or raise RefusedError if its OSDs or requests are unknown."""
     cluster = facts.cluster
     if cluster is None:
         raise RefusedError("the mons do not answer; `orchestrator plan` says why")

@@ -18,11 +18,11 @@ from orchestrator.planning.retirement import (
 
 LOOK_SECONDS = 30.0
 AWAITED = frozenset({"HostDraining", "HostInMaintenance", "OsdAwaitsDisk"})
-"""Notices about something that changes without an event, so that a timed look must find it."""
+"""Codes of notices about states that change without an event, and so need a periodic check."""
 
 
 def add_to_plan(spec: CephClusterSpec, plan: Plan, facts: Facts) -> Plan:
-    """Returns the plan with the steps that take OSDs and hosts out of service.
+    """Return the plan with the steps that take OSDs and hosts out of service.
 
     Steps for mons stay first. The steps for retiring OSDs come before the rest, because an old OSD
     must be destroyed before a new OSD gets its id.

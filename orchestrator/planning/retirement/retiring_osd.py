@@ -22,7 +22,7 @@ class RetiringOsd:
 
     @cached_property
     def entry(self) -> Osd | None:
-        """What the OSD map lists under the id: the old OSD, a destroyed one, or a new one."""
+        """The OSD map's entry for this id: the old OSD, a destroyed OSD or a new OSD."""
         return next((one for one in self.cluster.osds if one.id == self.request.id), None)
 
     @property
@@ -84,7 +84,7 @@ class RetiringOsd:
 
     @property
     def is_moving(self) -> bool:
-        """Whether Ceph still needs the OSD."""
+        """Whether the OSD is being taken out of service, but Ceph still needs it."""
         leaves = self.old is not None and self.request.goal is not OsdGoal.KEEP
         return leaves and (self.must_go_out or bool(self.state.objection))
 
@@ -126,9 +126,9 @@ class RetiringOsd:
 
 
 def find_all(facts: Facts) -> list[RetiringOsd]:
-    """A `RetiringOsd` for each stored request to drain, remove or replace an OSD.
+    """Return a `RetiringOsd` for each stored request to drain, remove or replace an OSD.
 
-    Empty if Ceph did not list its OSDs.
+    The result is empty if Ceph did not list its OSDs.
     """
     cluster = facts.cluster
     if cluster is None or "osds" in cluster.unanswered:
@@ -138,7 +138,7 @@ def find_all(facts: Facts) -> list[RetiringOsd]:
 
 
 def osd_units(facts: Facts) -> Iterator[tuple[Host, Daemon]]:
-    """Yields each OSD unit or Deployment that a reachable host reports, with that host."""
+    """Yield each OSD unit or Deployment that a reachable host reports, with that host."""
     for host in facts.hosts.values():
         if host.reachable:
             yield from ((host, one) for one in (*host.daemons_of(DaemonType.OSD), *host.stranded))

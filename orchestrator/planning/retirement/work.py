@@ -33,7 +33,7 @@ class Work:
 
 
 def store_order(request: retirement.Request) -> dict[str, Any]:
-    """The value of `Work.in_ceph` that stores a request."""
+    """Return the value of `Work.in_ceph` that stores a request."""
     document = retirement.documents([request])[request.key]
     return {"orders": {"key": request.key, "action": "store", "request": document}}
 
@@ -41,9 +41,10 @@ def store_order(request: retirement.Request) -> dict[str, Any]:
 def steps(
     plan: Plan, works: Iterable[Work], kind: type[RetirementStep] = RetirementStep
 ) -> Iterator[RetirementStep]:
-    """Yields one step that does all of `works`. There is no step if `works` is empty.
+    """Yield one step that does all of `works`.
 
-    `plan` provides the fsid, the mons and the admin host.
+    There is no step if `works` is empty. `plan` provides the fsid, the mons and the admin
+    host.
     """
     listed = list(works)
     hosts = dict.fromkeys(one.host for one in listed if one.host and one.on_host)

@@ -45,11 +45,11 @@ NAMESPACED = (CSI, BUDGETS, MONITORS, PRUNER)
 """The services that exist once per Kubernetes namespace, instead of once per node."""
 
 OF_IMAGE = (CRASH, EXPORTER, PRUNER)
-"""The services whose pods run Ceph's image. They get a new version after all daemons."""
+"""The services whose pods run Ceph's image. They are upgraded after all daemons."""
 
 PROGRAMS = {CRASH: "ceph-crash", EXPORTER: "ceph-exporter"}
 PERIODS = {"1h": "hourly", "24h": "daily", "1d": "daily", "": "daily"}
-"""The periods that Rook accepts, each with logrotate's word for it."""
+"""Maps each log rotation period that Rook accepts to the matching logrotate keyword."""
 
 MEGABYTE = 1000**2
 
@@ -59,13 +59,16 @@ UNSERVED = Reason(
     "(monitoring.coreos.com/v1), or this account may not use them; install the Prometheus "
     "operator, or leave out spec.monitoring.enabled",
 )
-"""This is only a notice, because Prometheus can still read the same metrics from the Services."""
+"""The notice that Kubernetes does not offer ServiceMonitors.
+
+This does not block the plan, because Prometheus can read the same metrics from the Services.
+"""
 
 Work = tuple[Change, WantedService]
 
 
 def add_to_steps(context: Context, steps: Sequence[Step]) -> tuple[Step, ...]:
-    """Adds the setup of host services, such as the crash collector, to the planned steps.
+    """Add the setup of host services, such as the crash collector, to the planned steps.
 
     If the last step creates OSDs, it also sets up the services. Otherwise the services get a
     separate step.
@@ -111,7 +114,7 @@ def _work_by_host(
 
 
 def _wanted_state(context: Context, service: Service, *, present: bool) -> Iterator[WantedService]:
-    """The state that the manifest wants for this service.
+    """Yield the state that the manifest wants for this service.
 
     The PodDisruptionBudgets also depend on the state of the cluster. If that state is unknown,
     there is no result.
@@ -125,7 +128,7 @@ def _wanted_state(context: Context, service: Service, *, present: bool) -> Itera
 
 
 def _wanted_csi_state(context: Context, *, present: bool) -> WantedService:
-    """The wanted state of the service that creates Ceph users for CSI drivers.
+    """Return the wanted state of the service that creates Ceph users for CSI drivers.
 
     The service's configuration hash omits the key type for new users. So a change of that type
     alone does not replace existing keys.
@@ -139,10 +142,11 @@ def _wanted_csi_state(context: Context, *, present: bool) -> WantedService:
 
 
 def budget_recheck_seconds(context: Context) -> float | None:
-    """Seconds until the next check of the PodDisruptionBudgets. None if none is needed.
+    """Return the seconds until the next check of the PodDisruptionBudgets.
 
-    The cluster is reconciled immediately when OSDs stop or come back. Other changes are
-    found by this timed check. Without it, a missed change could block evictions for ever.
+    Return None if none is needed. The cluster is reconciled immediately when OSDs stop or
+    come back. Other changes are found by this timed check. Without it, a missed change
+    could block evictions for ever.
     """
     if not context.spec.disruption_management.manage_pod_budgets:
         return None
@@ -160,7 +164,7 @@ def budget_recheck_seconds(context: Context) -> float | None:
 
 
 def _wanted_budget_state(drain: drains.Wanted) -> WantedService:
-    """The wanted state of the PodDisruptionBudgets.
+    """Return the wanted state of the PodDisruptionBudgets.
 
     The configuration hash omits the failure domains whose `noout` flag must be unset, because that
     is a one-time action.
@@ -176,7 +180,7 @@ def _wanted_budget_state(drain: drains.Wanted) -> WantedService:
 
 
 def _hosts_with_daemons(context: Context, steps: Sequence[Step]) -> set[HostName]:
-    """The hosts that have daemons of the cluster now, or will get some in the planned steps."""
+    """Return the hosts that have daemons of the cluster, or get some in the planned steps."""
     hosts = context.facts.hosts.values()
     known = (host for host in hosts if host.reachable or host.failed_in_run)
     found = {host.name for host in known if any(_is_ours(host, context))}
@@ -197,7 +201,7 @@ def _is_ours(host: Host, context: Context) -> Iterator[bool]:
 
 
 def service_from_spec(spec: CephClusterSpec, name: str, *, present: bool) -> WantedService:
-    """The state that the manifest wants for this host service.
+    """Return the state that the manifest wants for this host service.
 
     `present` is true if the host has daemons. Without daemons, a host does not need the service.
     """
@@ -230,7 +234,7 @@ def _logrotate(spec: CephClusterSpec) -> tuple[bool, dict[str, object]]:
 
 
 def _csi(spec: CephClusterSpec) -> tuple[bool, dict[str, object]]:
-    """Returns `(True, settings)` for the service `csi`, which is always enabled.
+    """Return `(True, settings)` for the service `csi`, which is always enabled.
 
     The setting `users` says whether the service creates Ceph users for the CSI drivers.
     """
@@ -246,9 +250,9 @@ def _pruner(spec: CephClusterSpec) -> tuple[bool, dict[str, object]]:
 
 
 def _no_budgets(_spec: CephClusterSpec) -> tuple[bool, dict[str, object]]:
-    """Returns `(False, {})`: the PodDisruptionBudgets are disabled and have no settings.
+    """Return `(False, {})`, which means that the PodDisruptionBudgets are disabled.
 
-    Used only if `managePodBudgets` is off.
+    This is used only if `managePodBudgets` is off.
     """
     return False, {}
 
@@ -309,11 +313,11 @@ def _difference(service: Service, desired: WantedService) -> tuple[Action, str] 
 
 
 def _removal_action(service: Service, *, forbidden: bool) -> tuple[Action, str] | None:
-    """What must be done to remove or disable a service. None if nothing must be done.
+    """Return what must be done to remove or disable a service.
 
-    A service that the orchestrator has set up is removed. The `ceph-crash` unit from Ceph's package
-    is disabled if the manifest turns off the crash collector (`forbidden`). No other unit is
-    touched.
+    Return None if nothing must be done. A service that the orchestrator has set up is
+    removed. The `ceph-crash` unit from Ceph's package is disabled if the manifest turns off
+    the crash collector (`forbidden`). No other unit is touched.
     """
     if service.record:
         return (
@@ -326,9 +330,9 @@ def _removal_action(service: Service, *, forbidden: bool) -> tuple[Action, str] 
 
 
 def kept_items_note(service: Service, *, off: bool = False) -> str:
-    """Text for the plan that lists what is kept when `service` is removed.
+    """Return a note for the plan that lists what stays when `service` is removed.
 
-    Anything that existed before the orchestrator set up the service is kept.
+    Anything that existed before the orchestrator set up the service stays.
     """
     found = [one for one in service.stays if not off or one.startswith("/")]
     if not found:
@@ -338,7 +342,7 @@ def kept_items_note(service: Service, *, off: bool = False) -> str:
 
 
 def notices(spec: CephClusterSpec, hosts: Sequence[Host]) -> Iterator[Reason]:
-    """Reports programs, such as `ceph-crash`, that are missing on a host or in the Ceph image."""
+    """Report programs, such as `ceph-crash`, that are missing on a host or in the Ceph image."""
     lacking = [
         (host, PROGRAMS.get(service.name, service.name))
         for host in hosts
@@ -360,9 +364,10 @@ def notices(spec: CephClusterSpec, hosts: Sequence[Host]) -> Iterator[Reason]:
 
 
 def crash_retention_options(spec: CephClusterSpec) -> dict[tuple[str, str], str]:
-    """The option that sets how long the mgr keeps crash reports.
+    """Return the option that sets how long the mgr keeps crash reports.
 
-    Empty if the manifest does not set `daysToRetain`, or disables the crash collector.
+    The result is empty if the manifest does not set `daysToRetain`, or disables the crash
+    collector.
     """
     days = spec.crash_collector.days_to_retain
     if not days or spec.crash_collector.disable:

@@ -15,7 +15,7 @@ UNSAFE = "20.2.0"
 
 
 def remove_if_unsafe(cluster: Mapping[str, Any], version: str) -> dict[str, Any]:
-    """A copy of the CephCluster manifest. For Ceph 20.2.0, `csi.readAffinity` is removed."""
+    """Return a copy of the CephCluster manifest, without `csi.readAffinity` on Ceph 20.2.0."""
     spec = cluster.get("spec") or {}
     csi = spec.get("csi") or {}
     if version != UNSAFE or "readAffinity" not in csi:
@@ -25,13 +25,13 @@ def remove_if_unsafe(cluster: Mapping[str, Any], version: str) -> dict[str, Any]
 
 
 def is_unsafe(cluster: Cluster) -> bool:
-    """Whether any daemon runs Ceph 20.2.0, where read affinity can cause data loss."""
+    """Return whether any daemon runs Ceph 20.2.0, where read affinity can cause data loss."""
     running = (text for versions in cluster.versions.values() for text in versions)
     return any(text.startswith(f"ceph version {UNSAFE} ") for text in running)
 
 
 def notices(spec: CephClusterSpec, hosts: Iterable[Host]) -> Iterator[Reason]:
-    """Reports that `spec.csi.readAffinity` is ignored, because the image has Ceph 20.2.0."""
+    """Report that `spec.csi.readAffinity` is ignored, because the image has Ceph 20.2.0."""
     if spec.csi.read_affinity.enabled and any(
         host.pods and host.ceph_version == UNSAFE for host in hosts
     ):

@@ -15,7 +15,7 @@ OF_CLUSTER = frozenset(
     {"MON_DISK_CRIT", "MON_DOWN", "OBJECT_UNFOUND", "OSD_FULL", "PG_AVAILABILITY", "PG_DAMAGED"}
 )
 OF_FILESYSTEMS = frozenset({"FS_DEGRADED", "FS_WITH_FAILED_MDS", "MDS_ALL_DOWN", "MDS_DAMAGE"})
-"""These checks stop only the upgrade of MDS."""
+"""The health checks that stop only the upgrade of MDS daemons."""
 
 REMEDY = "repair that, accept it with `ceph health mute CODE`, or set spec.skipUpgradeChecks"
 

@@ -15,11 +15,11 @@ from orchestrator.planning.upgrades import releases
 from orchestrator.planning.upgrades.releases import Version
 
 Tag = tuple[int, ...]
-"""A version or its beginning: `v20` is (20,). The empty tag matches every version."""
+"""A full or partial Ceph version, such as (20,) for `v20`. An empty tag matches every version."""
 
 _TAG = re.compile(r"[^@]+:v?(\d\d(?:\.\d+){0,2})(?:-[\w.-]+)?(?:@.+)?")
 _STABLE = 2
-"""The second number of all stable versions of Ceph."""
+"""The minor version number of all stable Ceph versions, as in 19.2.3."""
 
 
 def image_tag(spec: CephClusterSpec) -> Tag:
@@ -36,17 +36,17 @@ def versions(texts: Iterable[str]) -> set[Version]:
 
 
 def is_managed(host: Host) -> bool:
-    """Whether we may change the version of the host's packages."""
+    """Return whether we may change the version of the host's packages."""
     if host.package_policy is Policy.UNSET:
         return host.packages.ours
     return host.package_policy is Policy.MANAGED
 
 
 def newest_offered(asked: Tag, hosts: Iterable[Host]) -> Version | None:
-    """Chooses a Ceph version that matches `asked` from the hosts' package repositories.
+    """Choose a Ceph version that matches `asked` from the hosts' package repositories.
 
     The version that most hosts can install is chosen. In a tie, the newest is chosen.
-    None if no version matches.
+    Return None if no version matches.
     """
     answers = (host.packages.offers for host in hosts if host.packages.offers)
     found = [one for offers in answers for one in matching(asked, versions(offers.versions))]
@@ -54,9 +54,10 @@ def newest_offered(asked: Tag, hosts: Iterable[Host]) -> Version | None:
 
 
 def upgrade_version(spec: CephClusterSpec, facts: Facts) -> Version | None:
-    """The version to which the daemons are upgraded. None if no upgrade is asked for.
+    """Return the version to which the daemons are upgraded.
 
-    A tag such as `v20` causes no upgrade if all daemons already run a version 20.x.y.
+    Return None if no upgrade is asked for. A tag such as `v20` causes no upgrade if all
+    daemons already run a version 20.x.y.
     """
     asked = image_tag(spec)
     hosts = [host for host in facts.hosts.values() if host.daemons]

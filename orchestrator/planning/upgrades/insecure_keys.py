@@ -21,7 +21,7 @@ REMEDIES = {
 
 
 def notices(facts: Facts) -> Iterator[Reason]:
-    """Reports Ceph's health errors about the old key type, and how to fix them.
+    """Report Ceph's health errors about the old key type, and how to fix them.
 
     The notice already appears during an upgrade that will cause these errors.
     """

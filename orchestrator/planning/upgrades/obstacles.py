@@ -1,4 +1,4 @@
-"""Finds what keeps the next daemon from being upgraded: a pause, bad health, or a lost daemon."""
+"""Finds what blocks the upgrade of the next daemon: a pause, bad health, or a lost daemon."""
 
 from collections.abc import Iterator, Mapping
 
@@ -12,7 +12,7 @@ from orchestrator.planning.upgrades import health_checks
 def pause_obstacles(
     annotations: Mapping[str, str], cluster: Cluster, kind: DaemonType
 ) -> Iterator[Obstacle]:
-    """Yields an obstacle for each pause that stops the upgrade of this daemon type.
+    """Yield an obstacle for each pause that stops the upgrade of this daemon type.
 
     A pause comes from the annotation `ceph-orchestrator/pause-upgrade`, or from
     `orchestrator upgrade pause`. A pause that names a daemon type stops that type and

@@ -21,13 +21,13 @@ def is_outdated(daemon: Daemon, target_version: Version) -> bool:
 
 
 def without_version(kind: DaemonType, facts: Facts) -> list[str]:
-    """The names of our running daemons on bare hosts that did not report their version."""
+    """Return the names of our running daemons on bare hosts that did not report their version."""
     ours = (one for host, one in facts.daemons(kind) if one.record and not host.pods)
     return [one.name for one in ours if one.running and not one.version]
 
 
 def died_before_upgrade(osd: Osd, facts: Facts) -> bool:
-    """Whether the OSD is `out` and went `down` before the first mon was upgraded.
+    """Return whether the OSD is `out` and went `down` before the first mon was upgraded.
 
     Checking only `out` is not enough. If an OSD crashes with the new version, Ceph marks it
     `out` too.
@@ -44,7 +44,10 @@ def died_before_upgrade(osd: Osd, facts: Facts) -> bool:
 def upgrade_progress(
     kind: DaemonType, facts: Facts, cluster: Cluster, target_version: Version
 ) -> Part:
-    """The upgrade progress of one daemon type. OSDs that are down and out are ignored."""
+    """Return the upgrade progress of one daemon type.
+
+    OSDs that are down and out are ignored.
+    """
     dead = {f"osd.{osd.id}" for osd in cluster.osds if not osd.up and not osd.in_}
     ours = (daemon for host, daemon in facts.daemons(kind) if is_managed(host, daemon))
     daemons = [one for one in ours if one.name not in dead]

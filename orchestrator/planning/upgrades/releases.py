@@ -10,13 +10,16 @@ Version = tuple[int, int, int]
 
 NAMES = {15: "octopus", 16: "pacific", 17: "quincy", 18: "reef", 19: "squid", 20: "tentacle"}
 ALWAYS_UPGRADED = (DaemonType.MON, DaemonType.MGR, DaemonType.OSD, DaemonType.MDS, DaemonType.RGW)
-"""All daemons of these types count for an upgrade. Of the other types, only our own count."""
+"""The daemon types for which an upgrade includes every daemon.
+
+For other types, an upgrade includes only the daemons that the orchestrator has set up.
+"""
 
 _VERSION = re.compile(r"(?:ceph version )?(\d+)\.(\d+)\.(\d+)")
 
 
 def parse_version(text: str) -> Version | None:
-    """The version in a text that begins like `ceph version 19.2.3` or `19.2.3`, or None."""
+    """Return the version in a text that begins like `ceph version 19.2.3` or `19.2.3`, or None."""
     found = _VERSION.match(text)
     return (int(found[1]), int(found[2]), int(found[3])) if found else None
 
@@ -31,7 +34,10 @@ def format_release(release: int) -> str:
 
 
 def major_version(name: str) -> int | None:
-    """The number of the release with this name. None if the name is unknown."""
+    """Return the number of the release with this name.
+
+    Return None if the name is unknown.
+    """
     return next((release for release, known in NAMES.items() if known == name), None)
 
 

@@ -7,12 +7,18 @@ from orchestrator.planning.upgrades.releases import Version, parse_version
 
 
 def desired_version(spec: CephClusterSpec, facts: Facts) -> Version | None:
-    """The version that the manifest asks for. None if it asks for none, or if that is unknown."""
+    """Return the version that the manifest asks for.
+
+    Return None if it asks for none, or if that is unknown.
+    """
     return image_version(facts) if facts.in_kubernetes else host_target.upgrade_version(spec, facts)
 
 
 def image_version(facts: Facts) -> Version | None:
-    """The Ceph version in the container image. None if it is unknown, and on bare hosts."""
+    """Return the Ceph version in the container image.
+
+    Return None if it is unknown, and on bare hosts.
+    """
     found = {parse_version(host.ceph_version) for host in facts.hosts.values() if host.pods}
     known = {one for one in found if one}
     return known.pop() if len(known) == 1 else None

@@ -54,7 +54,7 @@ def mark_daemons_for_upgrade(
 
 
 def is_image_ahead(facts: Facts) -> bool:
-    """Whether a mon, mgr or OSD does not run the version in the container image yet."""
+    """Return whether a mon, mgr or OSD does not run the version in the container image yet."""
     image = target.image_version(facts)
     running = {
         one for kind in CORE for one in releases.count_daemons_by_version(facts.cluster, kind)
@@ -63,7 +63,7 @@ def is_image_ahead(facts: Facts) -> bool:
 
 
 def _is_unfinished(part: Part, facts: Facts, wanted: Version) -> bool:
-    """Whether daemons of this type still need the upgrade.
+    """Return whether daemons of this type still need the upgrade.
 
     Ceph may report more daemons with another version than we found on the hosts. That can
     be harmless: an image tag such as `v20` may give pods different patch releases. So
@@ -98,7 +98,7 @@ def _hold_for_unknown_image(_host: Host, daemon: Daemon) -> Daemon:
 
 
 def _hold_without_quorum(host: Host, daemon: Daemon, wanted: Version) -> Daemon:
-    """Returns the daemon, with `held` set to forbid a restart that would upgrade it.
+    """Return the daemon, with `held` set to forbid a restart that would upgrade it.
 
     Used while Ceph does not answer. Then it is unknown which daemons may be upgraded.
     A broken daemon is not held: its repair may start it with the new version.
@@ -118,7 +118,8 @@ def _mark(host: Host, daemon: Daemon, upgrade: Upgrade, wanted: Version) -> Daem
     down = host.pods and daemon.running_seconds < 0
     if down and (daemon.drifted or not daemon.keyring):
         return daemon  # its repair cannot wait
-    # Bad health does not hold back a daemon that is down anyway: the new version may cure it.
+    # Bad cluster health does not block the upgrade of a daemon that is already down, because the
+    # new version may fix that daemon.
     stopped = any(not (down and one.transient) for one in upgrade.obstacles)
     if daemon.type is upgrade.current and not stopped:
         return replace(daemon, upgrade_to=upgrade.target)

@@ -13,11 +13,11 @@ from orchestrator.planning.upgrades import health_checks, parts, releases, targe
 from orchestrator.planning.upgrades.releases import Version, format_release, format_version
 
 LONGEST_JUMP = 2
-"""Ceph supports upgrades from the two previous releases."""
+"""The maximum number of major releases in one upgrade. Ceph supports two."""
 
 
 def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
-    """Reports why the cluster must not change to the version that the manifest asks for."""
+    """Report why the cluster must not change to the version that the manifest asks for."""
     cluster, wanted = facts.cluster, target.desired_version(spec, facts)
     running = set(releases.count_daemons_by_version(cluster, "overall"))
     if wanted is None or running == {wanted}:
@@ -115,7 +115,7 @@ def _refuse_if_unmanaged_daemons(
 
 
 def _services_of_others(facts: Facts) -> Iterator[str]:
-    """The sections of `ceph versions` that list more daemons than we would upgrade."""
+    """Yield the sections of `ceph versions` that list more daemons than we would upgrade."""
     daemons = ((host, one) for host in facts.hosts.values() for one in host.daemons)
     ours = Counter(one.type.about.service for host, one in daemons if parts.is_managed(host, one))
     for name in facts.cluster.versions if facts.cluster else ():

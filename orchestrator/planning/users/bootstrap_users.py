@@ -18,7 +18,7 @@ SHORT_LIVED = ("client.bootstrap-osd", OURS)
 
 
 def steps(context: Context, osd_steps: Sequence[OsdStep]) -> Iterator[ConfigStep]:
-    """One step that removes the temporary Ceph users of an interrupted OSD preparation.
+    """Yield one step that removes the temporary Ceph users of an interrupted OSD preparation.
 
     There is no step if OSDs are created now, because their preparation removes these users at its
     end.

@@ -55,7 +55,7 @@ CAPS: Mapping[str, Mapping[str, str]] = {
 
 
 def plan_repairs(facts: Facts, *, crashes: bool = False) -> Iterator[tuple[Change, User]]:
-    """Users of this cluster that have wrong caps, each with the change that repairs them.
+    """Yield the users of this cluster that have wrong caps, each with the change that repairs them.
 
     `crashes` is true if hosts will get the crash collector. Then its user is checked too.
     """
@@ -69,7 +69,7 @@ def plan_repairs(facts: Facts, *, crashes: bool = False) -> Iterator[tuple[Chang
 
 
 def _has_acceptable_caps(user: AuthEntity, wanted: Mapping[str, str]) -> bool:
-    """Whether the Ceph user has acceptable caps.
+    """Return whether the Ceph user has acceptable caps.
 
     Most users must have exactly the desired caps. For `client.crash`, each cap may also be `profile
     crash` (as in Ceph's manual) or `allow *`.
@@ -81,11 +81,11 @@ def _has_acceptable_caps(user: AuthEntity, wanted: Mapping[str, str]) -> bool:
 
 
 HANDING_IN = ("profile crash", "allow *")
-"""A user with one of these caps can report crashes."""
+"""The caps that allow a Ceph user to report crashes. One of them is enough."""
 
 
 def _wanted_caps_by_user(facts: Facts) -> dict[str, Mapping[str, str]]:
-    """The wanted caps of each Ceph user that the orchestrator manages.
+    """Return the wanted caps of each Ceph user that the orchestrator manages.
 
     The result covers `client.admin`, the daemons on the hosts, and the services that we set up.
     """
@@ -108,7 +108,7 @@ def _wanted_caps_by_user(facts: Facts) -> dict[str, Mapping[str, str]]:
 
 
 def _normalize_caps(caps: Mapping[str, str]) -> dict[str, str]:
-    """The caps in a form that can be compared.
+    """Return the caps in a form that can be compared.
 
     For example, Ceph treats `profile osd` and `allow profile osd` as equal.
     """

@@ -28,22 +28,23 @@ WARNINGS = (
     "AUTH_INSECURE_KEYS_ALLOWED",
     "AUTH_INSECURE_KEYS_CREATABLE",
 )
-"""Ceph shows these warnings while it accepts keys of the type aes."""
+"""The health warnings that Ceph shows while it accepts keys of the type aes."""
 
 
 def latest_generation(entities: Iterable[str], base: str) -> str:
-    """The name of the latest generation of a Ceph user. The generation is a numeric suffix.
+    """Return the name of the latest generation of a Ceph user.
 
-    For example, `client.x.2` comes after `client.x.1` and `client.x`.
+    The generation is a numeric suffix. For example, `client.x.2` comes after `client.x.1`
+    and `client.x`.
     """
     found = key_generations.csi_users(entities, base)
     return found[max(found)] if found else base
 
 
 def rotation(spec: CephClusterSpec) -> dict[str, object]:
-    """The key generation for CSI users, as a setting for the Ansible role.
+    """Return the key generation for CSI users, as a setting for the Ansible role.
 
-    Empty if the manifest asks for no key rotation.
+    The result is empty if the manifest asks for no key rotation.
     """
     wanted = key_generations.wanted_generation(spec.security.cephx.csi)
     return {"generation": wanted} if wanted > key_generations.FIRST else {}
@@ -60,10 +61,10 @@ def _is_behind(spec: CephClusterSpec, cluster: Cluster) -> bool:
 
 
 def _retired(spec: CephClusterSpec, cluster: Cluster | None) -> list[str]:
-    """The names of old CSI users to remove, because they exceed `keepPriorKeyCountMax`.
+    """Return the names of old CSI users to remove, because they exceed `keepPriorKeyCountMax`.
 
-    Empty if the manifest does not set that field, because mounted volumes may still need these
-    users.
+    The result is empty if the manifest does not set that field, because mounted volumes may
+    still need these users.
     """
     policy = spec.security.cephx.csi
     if not (cluster and rotation(spec) and "keep_prior_key_count_max" in policy.model_fields_set):
@@ -88,7 +89,7 @@ def _rotation_reasons(spec: CephClusterSpec, cluster: Cluster) -> Iterator[str]:
 
 
 def key_type(spec: CephClusterSpec) -> str:
-    """The type of keys for new CSI users.
+    """Return the type of keys for new CSI users.
 
     It is the type in the manifest. If there is none, it is aes, which every kernel can use. If the
     manifest forbids aes, it is aes256k.
@@ -99,7 +100,7 @@ def key_type(spec: CephClusterSpec) -> str:
 
 
 def settings(spec: CephClusterSpec, cluster: Cluster | None) -> dict[str, object]:
-    """The Ansible role's settings for the keys of CSI users."""
+    """Return the Ansible role's settings for the keys of CSI users."""
     return {
         "key_type": key_type(spec),
         "keys_renewed": spec.security.cephx.csi.key_type is not None,
@@ -109,11 +110,12 @@ def settings(spec: CephClusterSpec, cluster: Cluster | None) -> dict[str, object
 
 
 def _ciphers(spec: CephClusterSpec, cluster: Cluster | None) -> list[str]:
-    """The cephx key types that the mons must accept. Empty if nothing must change.
+    """Return the cephx key types that the mons must accept.
 
-    If the manifest has no `allowedCiphers`, all types are allowed, as in Rook. That causes a health
-    warning, so it is done only when a key must be created. A type that the mons already accept is
-    never removed, because existing keys may use it.
+    The result is empty if nothing must change. If the manifest has no `allowedCiphers`, all
+    types are allowed, as in Rook. That causes a health warning, so it is done only when a
+    key must be created. A type that the mons already accept is never removed, because
+    existing keys may use it.
     """
     listed = spec.security.cephx.allowed_ciphers or ()
     if not listed and not _needs_new_key(spec, cluster):
@@ -123,7 +125,7 @@ def _ciphers(spec: CephClusterSpec, cluster: Cluster | None) -> list[str]:
 
 
 def _needs_new_key(spec: CephClusterSpec, cluster: Cluster | None) -> bool:
-    """Whether a new key is needed: a CSI user is missing, or needs a key of another type."""
+    """Return whether a new key is needed: a CSI user is missing, or needs a key of another type."""
     if cluster is None or not cluster.auth:
         return cluster is None
     missing = len(_users(cluster)) < len(ENTITIES) or _is_behind(spec, cluster)
@@ -131,7 +133,10 @@ def _needs_new_key(spec: CephClusterSpec, cluster: Cluster | None) -> bool:
 
 
 def describe_difference(spec: CephClusterSpec, cluster: Cluster | None) -> str:
-    """Says how existing CSI users differ from the manifest. Empty if they do not differ."""
+    """Say how existing CSI users differ from the manifest.
+
+    The result is empty if they do not differ.
+    """
     if cluster is None or spec.csi.skip_user_creation:
         return ""
     types = _key_type_reason(spec, cluster) if cluster.ciphers else ""
@@ -169,7 +174,7 @@ def _describe_users(users: Collection[AuthEntity]) -> str:
 
 
 def notices(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
-    """Says that the mons still accept a type of keys that the manifest does not allow.
+    """Say that the mons still accept a type of keys that the manifest does not allow.
 
     The mons must accept it, because users with such keys would lose access otherwise.
     """
@@ -190,7 +195,7 @@ def notices(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
 
 
 def warnings_to_mute(spec: CephClusterSpec, facts: Facts) -> tuple[str, ...]:
-    """Warnings that are muted because CSI drivers need keys of the type aes.
+    """Return the warnings that are muted because CSI drivers need keys of the type aes.
 
     They are muted only if the orchestrator enabled aes in the mons. If somebody else enabled aes
     earlier, the warnings stay visible.
@@ -210,7 +215,10 @@ def warnings_to_mute(spec: CephClusterSpec, facts: Facts) -> tuple[str, ...]:
 
 
 def _can_have_csi_drivers(host: Host) -> bool:
-    """Whether the host can have CSI drivers. Only nodes of Kubernetes have them."""
+    """Return whether the host can have CSI drivers.
+
+    Only nodes of Kubernetes have them.
+    """
     return host.pods
 
 

@@ -17,7 +17,7 @@ BOOTSTRAP_USERS = tuple(
 
 
 def has_only_run_mons(facts: Facts) -> bool:
-    """Whether we created this cluster, and no mgr or OSD has joined it so far.
+    """Return whether we created this cluster, and no mgr or OSD has joined it so far.
 
     An empty list of available mgr modules shows that no mgr has ever run: the mons get this list
     from the first mgr, and keep it even if that mgr is removed.
@@ -30,7 +30,10 @@ def has_only_run_mons(facts: Facts) -> bool:
 
 
 def steps(context: Context) -> Iterator[ConfigStep]:
-    """One step that removes Ceph's bootstrap users. It must run before the first mgr starts."""
+    """Yield one step that removes Ceph's bootstrap users.
+
+    The step must run before the first mgr starts.
+    """
     cluster = context.facts.cluster
     if cluster is None or not has_only_run_mons(context.facts):
         return
