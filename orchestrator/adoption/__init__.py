@@ -19,7 +19,7 @@ from orchestrator.planning.hosts import cluster_hosts
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Description:
-    """The texts of the manifests and of the notes, or else the reasons for a refusal."""
+    """The result of `describe`: the manifests and notes, or the reasons for a refusal."""
 
     manifests: str = ""
     notes: str = ""

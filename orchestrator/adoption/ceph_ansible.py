@@ -37,7 +37,7 @@ MEANINGS = {
     r"(handler_)?health_.*|.*_wait_osd_up": "not read; a restart waits until Ceph allows it",
     r"ceph_.*(docker|container)_.*": "not read; no daemon runs in a container",
 }
-"""The first pattern that matches a name counts."""
+"""Explanations of ceph-ansible variables, by name pattern. The first matching pattern is used."""
 
 
 def notes(variables: Collection[str]) -> Iterator[str]:

@@ -46,7 +46,7 @@ def build_spec(facts: Facts, cluster: Cluster, *, take_options: bool) -> Fields:
 
 
 def running_versions(cluster: Cluster) -> set[str]:
-    """The versions that the daemons run, such as 20.2.4."""
+    """Return the Ceph versions that the daemons run, such as 20.2.4."""
     texts = " ".join(cluster.versions.get("overall") or ())
     return set(re.findall(r"ceph version (\d+\.\d+\.\d+)", texts))
 
@@ -54,7 +54,7 @@ def running_versions(cluster: Cluster) -> set[str]:
 def why_option_stays(option: file_options.FileOption, facts: Facts) -> str:
     """Return the reason why `--take-options` leaves an option in ceph.conf.
 
-    Empty if the option can move to the manifest's `cephConfig`.
+    The result is empty if the option can move to the manifest's `cephConfig`.
     """
     used = any(
         option.name in options
@@ -164,7 +164,7 @@ def _network(facts: Facts, cluster: Cluster) -> Fields:
 
 
 def _common_value(facts: Facts, cluster: Cluster, name: str) -> str:
-    """The value that all daemons have for an option. Empty if they differ."""
+    """Return the value that all daemons have for a Ceph option, or "" if their values differ."""
     stored = {one.who: one.value for one in cluster.config if one.name == name}
     values = {
         file_options.value_for(daemon, file_options.values_by_section(host, name), stored) or ""
@@ -179,6 +179,6 @@ def _is_true(text: str) -> bool:
 
 
 def _number(text: str) -> int:
-    """The whole number in a text such as `15.000000`, or else 0."""
+    """Return the whole number in a text such as `15.000000`. Return 0 for any other text."""
     found = re.fullmatch(r"(\d+)(\.0*)?", text)
     return int(found[1]) if found else 0

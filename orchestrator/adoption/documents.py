@@ -16,7 +16,10 @@ Fields = dict[str, Any]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Document:
-    """One resource. `daemons` has the names of its MDS or gateways, such as `mds.ceph-1`."""
+    """The manifest of one adopted resource.
+
+    `daemons` has the names of the resource's MDS daemons or gateways, such as `mds.ceph-1`.
+    """
 
     kind: str
     name: str
@@ -33,7 +36,7 @@ def parse(*documents: Document) -> Manifest:
 
 
 def without_empty(**fields: object) -> Fields:
-    """The fields that are not empty, zero or false."""
+    """Return the fields that are not empty, zero or false."""
     return {name: value for name, value in fields.items() if value}
 
 

@@ -19,7 +19,10 @@ def as_markdown(
     left_out: Sequence[str],
     variables: Collection[str],
 ) -> str:
-    """The notes as Markdown. The first document is the CephCluster."""
+    """Return the text of NOTES.md for an adopted cluster.
+
+    The first entry of `documents` must be the CephCluster.
+    """
     sections = {
         "Not managed": [*left_out, *_unmanaged(facts, documents)],
         "CRUSH map and disks": [*_crush(facts, cluster), *_disks(facts)],

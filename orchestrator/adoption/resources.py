@@ -13,7 +13,11 @@ from orchestrator.planning.adoption import file_options
 from orchestrator.planning.options import option_values
 
 PARAMETERS = ("compression_mode", "compression_algorithm", "target_size_ratio")
-"""Other parameters, such as pg_num, stay as they are: the autoscaler may change them."""
+"""The pool parameters that are copied into the manifest of an adopted pool.
+
+Other parameters, such as pg_num, are not copied, because the autoscaler may change
+them.
+"""
 
 
 def describe_resources(facts: Facts, cluster: Cluster) -> list[Document]:
@@ -82,7 +86,10 @@ def _filesystem_of(host: Host, mds: Daemon, cluster: Cluster) -> str:
 
 
 def _object_stores(facts: Facts, cluster: Cluster) -> Iterator[Document]:
-    """Yield a CephObjectStore for each RGW zone with running gateways, named as the zone."""
+    """Yield a CephObjectStore for each RGW zone that has running gateways.
+
+    Each CephObjectStore gets the name of its zone.
+    """
     pools = {one.name: one for one in cluster.pools or ()}
     zones: dict[str, list[found_gateways.FoundGateway]] = {}
     for gateway in found_gateways.find_gateways(facts):

@@ -39,7 +39,7 @@ def _devices(host: Host, cluster: Cluster) -> list[Fields]:
 
 
 def _osds(host: Host, cluster: Cluster) -> Iterator[tuple[str, Fields]]:
-    """The device and the settings of each OSD on a host."""
+    """Yield the device and the settings of each OSD on a host."""
     classes = {osd.uuid: osd.device_class for osd in cluster.osds}
     lasting = {disk.path: disk.stable_path for disk in host.devices}
     for osd in host.osds_lvm:
@@ -60,7 +60,7 @@ def _osds(host: Host, cluster: Cluster) -> Iterator[tuple[str, Fields]]:
 
 
 def _is_made_from_disk(osd: LvmOsd) -> bool:
-    """Whether ceph-volume itself created the OSD's logical volume on a single disk.
+    """Return whether ceph-volume itself created the OSD's logical volume on a single disk.
 
     A logical volume that an admin created may share its disk with other volumes.
     """

@@ -1,4 +1,4 @@
-"""Computes a trial plan to check that adoption manifests change no running cluster."""
+"""Computes a trial plan to check that the generated manifests would not change the cluster."""
 
 from collections.abc import Iterator, Sequence
 
@@ -23,7 +23,8 @@ def cluster_refusals(main: Document, facts: Facts) -> Iterator[Reason]:
     yield from plan.blocked
     for step in plan.steps:
         for change in () if isinstance(step, AdoptionStep) else step.changes:
-            # cluster_spec.py gives an option only the value that the daemons have already.
+            # Setting a Ceph option is harmless here: cluster_spec.py only copies values that the
+            # daemons already use.
             copied = change.action is Action.SET and change.subject.startswith("config ")
             if not copied and not _is_harmless(change):
                 text = f"{_first_run_message(change)}; settle that by hand first"
@@ -67,10 +68,10 @@ def _objections(main: Document, resource: Document, facts: Facts) -> Iterator[st
 
 
 def _is_harmless(change: Change) -> bool:
-    """Whether a planned change is allowed in the first run after `orchestrator adopt`.
+    """Return whether a planned change is allowed in the first run after `orchestrator adopt`.
 
-    It may write configuration files, mark something as managed by us, or set up the crash
-    collector.
+    An allowed change writes configuration files, marks something as managed by the
+    orchestrator, or sets up the crash collector.
     """
     return (
         change.reason == NOT_SET_UP

@@ -24,7 +24,7 @@ class Access:
     - `realm_secret`: the name of the Secret with the keys, if `user` is a realm
     - `values`: other values that the application needs, such as the name of a `pool`
     - `variables`: for a bucket claim, the environment variables that go with the two keys
-    - `peer`: which token for a mirror peer is read instead of the user's key
+    - `peer`: if set, it selects a mirror peer token, which is read instead of the user's key
     - `example`: a command that works with these credentials
     - `problem`: why the resource is not usable yet, and how to fix that; if set, all other fields
       are empty
@@ -42,7 +42,7 @@ class Access:
 
     @property
     def asked(self) -> dict[str, Any]:
-        """The Ansible variable that asks the playbook `credentials.yml` for this user's keys."""
+        """The Ansible variable that makes the playbook `credentials.yml` read this user's keys."""
         if self.realm_secret:
             return {"credentials_realms": [self.user]}
         if self.peer:

@@ -4,10 +4,13 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 
 INTENT = "adoption/cluster"
-"""The record in the mons' store that says how the cluster was found."""
+"""The key under which the mons store the cluster's state from before the adoption."""
 
 DAEMONS = "ceph-orchestrator/adopted-daemons"
-"""An annotation of filesystems and object stores: the ids of daemons that keep their own names."""
+"""The annotation that lists the adopted daemons of a filesystem or an object store.
+
+Its value has the daemon ids. These daemons keep their original names.
+"""
 
 KEEP_NAME = "ceph-orchestrator/keep-name"
 """An annotation that allows a name which Kubernetes would refuse, such as `my_pool`."""

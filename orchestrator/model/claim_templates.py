@@ -1,4 +1,4 @@
-"""Finds the template for a claim in the manifest."""
+"""Finds the volume claim templates for OSDs and mons in the manifest."""
 
 from collections.abc import Mapping
 
@@ -14,7 +14,11 @@ PRIMARY_AFFINITY = "crushPrimaryAffinity"
 
 
 def by_role(device_set: StorageClassDeviceSet) -> Mapping[str, VolumeClaimTemplate]:
-    """The templates of a device set. As in Rook, a single template is for data, with any name."""
+    """Return the claim templates of a device set by their role: data, metadata or wal.
+
+    As in Rook, if there is only one template, it is the data template. Its name does not
+    matter.
+    """
     templates = device_set.volume_claim_templates
     if len(templates) == 1:
         return {DATA: templates[0]}
@@ -26,7 +30,10 @@ def annotation(device_set: StorageClassDeviceSet, name: str) -> str:
 
 
 def for_mon(spec: CephClusterSpec, node_labels: Mapping[str, str]) -> VolumeClaimTemplate | None:
-    """The template for a mon on a node with these labels. That of the node's zone has priority."""
+    """Return the volume claim template for a mon on a node with the given labels.
+
+    If the node's zone has its own template, that template is used.
+    """
     mon, zones = spec.mon, mon_zones.from_spec(spec)
     listed = mon.stretch_cluster.zones if mon.stretch_cluster else mon.zones
     own = (one for one in listed if zones and one.name == zones.of(node_labels))
@@ -34,7 +41,7 @@ def for_mon(spec: CephClusterSpec, node_labels: Mapping[str, str]) -> VolumeClai
 
 
 def size(template: VolumeClaimTemplate) -> int:
-    """The requested size in bytes. It is 0 if the template has none."""
+    """Return the size in bytes that a claim template requests, or 0 if it requests no size."""
     return quantities.whole(template.spec.resources.requests.get("storage", 0))
 
 

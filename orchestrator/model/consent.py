@@ -7,11 +7,14 @@ from collections.abc import Iterator, Mapping
 from orchestrator.model.names import Fsid
 
 DESPITE = "ceph-orchestrator/new-cluster-despite"
-"""The annotation of a CephCluster. Its value names the other clusters by their fsids."""
+"""The CephCluster annotation that allows a new cluster on hosts that other clusters have used.
+
+Its value lists the fsids of these other clusters.
+"""
 
 
 def tolerated_fsids(annotations: Mapping[str, str]) -> frozenset[Fsid]:
-    """The fsids in the annotation `new-cluster-despite`.
+    """Return the fsids in the annotation `new-cluster-despite`.
 
     Data or daemons of these clusters on the hosts do not block the creation of a new cluster.
     """
@@ -21,7 +24,7 @@ def tolerated_fsids(annotations: Mapping[str, str]) -> frozenset[Fsid]:
 
 
 def invalid_fsids(annotations: Mapping[str, str]) -> Iterator[str]:
-    """The words in the annotation `new-cluster-despite` that are not valid fsids."""
+    """Yield the words in the annotation `new-cluster-despite` that are not valid fsids."""
     return (word for word in _annotation_words(annotations) if not _is_fsid(word))
 
 

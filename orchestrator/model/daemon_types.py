@@ -1,4 +1,4 @@
-"""The types of Ceph daemons. All plans and messages read their descriptions here.
+"""Defines the types of Ceph daemons and their properties, for all plans and messages.
 
 The code on the hosts has its own table: `plugins/module_utils/common/daemon_types.py`.
 """
@@ -8,19 +8,19 @@ from dataclasses import dataclass, field, replace
 from enum import StrEnum
 
 ANY = "*"
-"""Stands for a daemon's id in the names below."""
+"""The placeholder for a daemon's id in the names of units, folders and Ceph users."""
 
 OTHER_PORTS = ("6800-7568/tcp",)
 """All daemons except mons choose their ports from this range."""
 
 _SIDECAR = "mgr-sidecar"
-"""This key in the manifest's `resources` is for another container in the pod of a mgr."""
+"""The key in `spec.resources` for the sidecar container in a mgr's pod."""
 
 
 class DaemonType(StrEnum):
     """The types of daemons that we look for on hosts. The values are Rook's names.
 
-    Ceph wants its daemons to be upgraded in this order.
+    The members are listed in the order in which Ceph daemons must be upgraded.
     """
 
     MON = "mon"
@@ -180,7 +180,7 @@ DESCRIPTIONS: Mapping[DaemonType, Description] = {
         least_memory=64,
         enough_memory=1024,
     ),
-    # The caps of an NFS server name its CephNFS, so they are not listed here.
+    # The caps of an NFS server contain the name of its CephNFS, so they are not listed here.
     DaemonType.NFS: replace(
         default_description("nfs"),
         singular="an NFS server",

@@ -80,5 +80,5 @@ class Decision:
 
     @property
     def standing(self) -> str:
-        """The state for display: `osd.3`, `selected` or `skipped`."""
+        """The device's state as it is shown to the user: `osd.3`, `selected` or `skipped`."""
         return ", ".join(f"osd.{osd}" for osd in self.osds) or str(self.state)

@@ -71,7 +71,7 @@ def device_entry(decision: Decision) -> dict[str, Any]:
 
 
 def status_fields(decisions: Sequence[Decision]) -> dict[str, Any]:
-    """The status fields about devices: a count for each state, and a list of limited length."""
+    """Return the status fields about devices: a count per state, and a list of limited length."""
     decisions = drop_redundant_volumes(decisions)
     shown = _devices_to_list(decisions)
     omitted = len(decisions) - len(shown)
@@ -98,7 +98,7 @@ def _devices_to_list(decisions: Sequence[Decision]) -> list[Decision]:
 
 
 def _rank(decision: Decision) -> int:
-    """How important a device is for the list. A lower number is more important.
+    """Return a device's priority for the list in the status. Lower numbers come first.
 
     Selected devices come first, then devices that were skipped unexpectedly, then OSDs, then all
     others.

@@ -17,7 +17,7 @@ _PART = re.compile(r"([0-9]+(?:\.[0-9]*)?|\.[0-9]+)(ns|us|µs|μs|ms|s|m|h)")
 
 
 def seconds(text: str) -> Decimal:
-    """The duration in seconds.
+    """Convert a duration such as `1h30m` to seconds.
 
     An empty string gives 0. The schema must already have validated `text`.
     """

@@ -18,7 +18,7 @@ _ENDPOINT = re.compile(r"(\[[^\[\]]+\]|[^:\[\]]+):(\d+)")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Ports:
-    """The ports of a mon. 0 means that the mon does not use this messenger."""
+    """The ports of a mon for msgr2 and msgr1. Port 0 means that the protocol is not used."""
 
     v2: int = MSGR2_PORT
     v1: int = MSGR1_PORT
@@ -30,7 +30,10 @@ BOTH = Ports()
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Endpoint:
-    """A mon as Rook stores it: `a=[2001:db8::10]:6789`. Port 3300 means msgr2 only."""
+    """A mon's name and address in Rook's format, such as `a=[2001:db8::10]:6789`.
+
+    Port 3300 means that the mon uses only msgr2.
+    """
 
     name: str
     address: str
@@ -38,7 +41,7 @@ class Endpoint:
 
     @property
     def ports(self) -> Ports:
-        """The ports of both messengers.
+        """The mon's ports for the protocols msgr2 (v2) and msgr1 (v1).
 
         If `port` is 3300, the mon only uses v2. Otherwise `port` belongs to v1, and the mon also
         uses v2 on port 3300.
@@ -51,7 +54,10 @@ class Endpoint:
 
 
 def address_vector(address: str, ports: Ports) -> str:
-    """All addresses of a mon in Ceph's form: `[v2:[fd00::1]:3300,v1:[fd00::1]:6789]`."""
+    """Return all addresses of a mon as a Ceph address vector.
+
+    An example is `[v2:[fd00::1]:3300,v1:[fd00::1]:6789]`.
+    """
     host = bracket_ipv6(address)
     spoken = (("v2", ports.v2), ("v1", ports.v1))
     return "[" + ",".join(f"{kind}:{host}:{port}" for kind, port in spoken if port) + "]"
@@ -92,7 +98,7 @@ def parse(text: str) -> tuple[tuple[Endpoint, ...], tuple[str, ...]]:
 
 
 def mon_host(mons: Iterable[Endpoint], out_of_quorum: Collection[str] = ()) -> str:
-    """The value of `mon_host`. Mons that are out of quorum are left out."""
+    """Return the value for the Ceph option `mon_host`, without the mons that are out of quorum."""
     return ",".join(mon.addrs for mon in mons if mon.name not in out_of_quorum)
 
 
@@ -113,7 +119,7 @@ def with_msgr2(endpoint: str) -> str:
 
 
 def is_address(text: str) -> bool:
-    """Whether the text is an IP address and not a name."""
+    """Return whether the text is an IP address and not a name."""
     try:
         ipaddress.ip_address(text)
     except ValueError:

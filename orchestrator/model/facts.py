@@ -1,8 +1,9 @@
-"""What is known about the hosts and about Ceph. It is parsed once, and then never changed.
+"""Defines the facts: immutable data about the state of the hosts and of Ceph.
 
-Every field comes from the module `ceph_host_info`; a contract test checks that the example in its
-RETURN section fits these types. A host that did not answer has `reachable` false. Its empty fields
-then mean "unknown".
+Every field comes from the Ansible module `ceph_host_info` and is parsed once. A
+contract test checks that the example in the module's RETURN section fits these types.
+If a host did not answer, its field `reachable` is false, and its empty fields mean
+"unknown".
 """
 
 from collections.abc import Mapping
@@ -87,7 +88,7 @@ class Device:
 
     @property
     def stable_path(self) -> str:
-        """The permanent link to the device, or its path if it has none."""
+        """The device's persistent link in /dev/disk/by-id, or its path if there is no such link."""
         return self.by_id or self.path
 
 
@@ -114,7 +115,7 @@ class LvmOsd:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Unfinished:
-    """A device whose preparation for OSDs was interrupted. The host has a record of this."""
+    """A device whose preparation for OSDs was interrupted, according to a marker on the host."""
 
     by_id: str
     device: str = ""
@@ -123,7 +124,10 @@ class Unfinished:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MonmapEntry:
-    """A member of the monmap in a mon's store. `addr` is an IP, `addrs` are in Ceph's form."""
+    """One mon in the monmap, as read from a mon's data directory.
+
+    `addr` is the mon's IP address. `addrs` has its addresses in Ceph's format.
+    """
 
     name: str
     addr: str
@@ -132,7 +136,7 @@ class MonmapEntry:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Daemon:
-    """A Ceph daemon on a host: its data, its unit, and what we have set up for it.
+    """The facts about one Ceph daemon on a host: its data, systemd unit and configuration.
 
     - `record`: a hash of the configuration that we applied last; empty if we did not set up the
       daemon
@@ -148,7 +152,7 @@ class Daemon:
     - `made_seconds`: the age of its Deployment; -1 if unknown
     - `key_digest`: the digest of an OSD's key, to compare it with the one in Ceph
     - `grown`: a device of an OSD has grown since the OSD started
-    - `growth_error`: why an OSD did not take new room at its last start
+    - `growth_error`: why an OSD could not expand to the new device size at its last start
     - `replace_request`, `replace_stage`: what Rook's annotations say about an OSD's replacement
     - `claim`: the PersistentVolumeClaim with the data of a mon or an OSD
     - `problem`: why the data of a mon cannot be read
@@ -223,7 +227,10 @@ class OtherCluster:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OtherMon:
-    """Mon data of another Ceph cluster on a Kubernetes node. The fsid is empty if unknown."""
+    """Mon data on a Kubernetes node that belongs to another Ceph cluster.
+
+    The fsid is empty if it is unknown.
+    """
 
     id: str
     path: str
@@ -267,9 +274,9 @@ class Service:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Keyring:
-    """A keyring file that we wrote for an application. `keys` has a digest of each user's key.
+    """A keyring file that the orchestrator wrote for an application.
 
-    `keys` is empty if the file is gone.
+    `keys` has a digest of each user's key. It is empty if the file no longer exists.
     """
 
     path: str
@@ -346,7 +353,7 @@ class Host:
     - `address`: the address in the inventory, if it is an IP
     - `moving_addresses`: the addresses of the host that may move to another host
     - `reached_at`: the IP at which Ansible has reached it
-    - `mon_services`: a new mon gets its own address, which is only known after its creation
+    - `mon_services`: whether a new mon gets its own address, which is known only after its creation
     - `running_options`: each running daemon's options that override the mon config database
     - `mgr_modules`: the installed modules
     - `secrets`: digests of secrets in the inventory, by name and key
@@ -419,7 +426,10 @@ class Host:
 
     @property
     def failed_in_run(self) -> bool:
-        """Whether the host answered, but then a task failed there. Its facts are still valid."""
+        """Whether the host was reachable, but a task then failed on it.
+
+        The facts about such a host are still valid.
+        """
         return not self.reachable and self.refusal == "HostFailed"
 
     @property
@@ -454,7 +464,10 @@ class MonMember:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Osd:
-    """An OSD as listed in the OSD map. `down_since` is Unix time, or None if up or unknown."""
+    """An OSD as listed in the OSD map.
+
+    `down_since` is a Unix time. It is None if the OSD is up or the time is unknown.
+    """
 
     id: OsdId
     uuid: str
@@ -601,7 +614,7 @@ class Setting:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OwnedSecret:
-    """Two digests of a secret option: of the value that we set, and of the value in Ceph."""
+    """A secret Ceph option, as digests of the value that we set and of the current value."""
 
     given: str
     stored: str
@@ -609,7 +622,7 @@ class OwnedSecret:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Owned:
-    """The record of everything that we have set in this cluster. It is stored in the cluster.
+    """Everything that the orchestrator has set in this cluster. The cluster stores this list.
 
     - `settings`, `secrets`: our config options, by section and name
     - `replaced`: the values that we overwrote
@@ -627,7 +640,7 @@ class Owned:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HealthMute:
-    """A muted health check. A sticky mute stays when the check is healthy again."""
+    """A muted Ceph health check. A sticky mute remains even after the problem is gone."""
 
     code: str
     sticky: bool = False
@@ -683,7 +696,7 @@ class Cluster:
     - `ciphers`: types of keys that the mons accept; empty if Ceph only has one type
     - `tiebreaker`: the name of the tiebreaker mon; empty unless stretch mode is on
     - `pools`, `filesystems`: None if unknown
-    - `intents`: records of work that takes longer than one run, by "topic/name"; None if unknown
+    - `intents`: the stored state of work that takes several runs, by "topic/name"; None if unknown
     - `made`: our records of RGW users and other created resources that the mons cannot list; maps
       kind and name to a hash of the settings; None if unknown
     - `mirroring`: the state of each mirroring that we have set up, by names such as `pool/images`
@@ -754,7 +767,7 @@ NO_RESTARTS = Restarts()
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StoredIdentity:
-    """What the workstation or the operator stores about a cluster's identity, without keys.
+    """A cluster's identity, as stored by the workstation or the operator. It contains no keys.
 
     `established` is true once the mons had a quorum. If the hosts are empty after that, the cluster
     counts as lost, and we do not create a new cluster.
@@ -766,7 +779,7 @@ class StoredIdentity:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Outage:
-    """How long a mon has been out of quorum. This is a lower bound."""
+    """How long a mon has been out of quorum. The real time may be longer."""
 
     since: datetime
     seconds: float
@@ -805,7 +818,10 @@ class Facts:
 
     @property
     def claims(self) -> tuple[VolumeClaim, ...] | None:
-        """The claims of mons and OSDs. None if they are unknown, or if the cluster uses none."""
+        """The PersistentVolumeClaims of mons and OSDs.
+
+        The value is None if the claims are unknown, or if the cluster uses no claims.
+        """
         return next((host.claims for host in self.hosts.values() if host.claims is not None), None)
 
     def daemons(self, kind: DaemonType) -> tuple[tuple[Host, Daemon], ...]:

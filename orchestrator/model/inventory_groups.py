@@ -13,21 +13,21 @@ GROUPS = {kind: kind.about.group for kind in DaemonType}
 
 *_FIRST, _LAST = GROUPS.values()
 LISTED = f"{', '.join(_FIRST)} or {_LAST}"
-"""The names of all groups as a part of a sentence, such as `mons, mgrs or osds`."""
+"""The names of all inventory groups as text for messages, such as `mons, mgrs or osds`."""
 
 _WORDS = re.compile(r"[a-z]+")
 _OTHERS = frozenset({"no", "non", "not", "without", "client", "clients"})
 
 
 def group_names(hosts: Iterable[Host]) -> frozenset[str]:
-    """The inventory groups to which at least one of the hosts belongs."""
+    """Return the inventory groups to which at least one of the hosts belongs."""
     return frozenset(group for host in hosts for group in host.groups)
 
 
 def similar_groups(kind: DaemonType, groups: Collection[str]) -> tuple[str, ...]:
     """Find groups with a name similar to the standard name, such as `ceph-osd` for `osds`.
 
-    Empty if the inventory has a group with the standard name.
+    The result is empty if the inventory has a group with the standard name.
     """
     if GROUPS[kind] in groups:
         return ()
@@ -35,7 +35,10 @@ def similar_groups(kind: DaemonType, groups: Collection[str]) -> tuple[str, ...]
 
 
 def allowed_groups(kind: DaemonType, groups: Collection[str]) -> tuple[str, ...]:
-    """The inventory groups to which new daemons of this type are restricted, if any."""
+    """Return the inventory groups whose hosts may get new daemons of this type.
+
+    An empty result means that the inventory does not restrict the hosts.
+    """
     return (GROUPS[kind],) if GROUPS[kind] in groups else similar_groups(kind, groups)
 
 
@@ -51,9 +54,10 @@ def _is_group_for(kind: DaemonType, group: str, groups: Collection[str]) -> bool
 
 
 def _is_ceph_group(words: Collection[str], groups: Collection[str]) -> bool:
-    """Whether a group that is just called `mon` or `mgr` is for Ceph, and not for monitoring.
+    """Return whether an inventory group named only `mon` or `mgr` is meant for Ceph.
 
-    It is for Ceph if the inventory also has a group for OSDs.
+    Such a group could also be meant for monitoring. It counts as a Ceph group if the
+    inventory also has a group for OSDs.
     """
     osds = GROUPS[DaemonType.OSD]
     return len(words) == 1 and (osds in groups or bool(similar_groups(DaemonType.OSD, groups)))
@@ -62,7 +66,7 @@ def _is_ceph_group(words: Collection[str], groups: Collection[str]) -> bool:
 def exclusion_message(host: Host, groups: Collection[str]) -> str:
     """Return a message if the host is outside all the given inventory groups.
 
-    Empty if the host is in one of the groups, or if no groups are given.
+    The result is empty if the host is in one of the groups, or if no groups are given.
     """
     if not groups or set(groups) & set(host.groups):
         return ""

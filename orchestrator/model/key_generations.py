@@ -21,13 +21,16 @@ STATUS_FIELDS = {
     "crash": "crashCollector",
     "exporter": "cephExporter",
 }
-"""The field of `status.cephx` for each group of keys. MDS and gateways are in their resources."""
+"""Maps each group of cephx keys to its field in the CephCluster's `status.cephx`.
+
+The keys of MDS daemons and gateways are reported in the status of their own resources.
+"""
 
 CSI_USER = "client.csi-rbd-node"
-"""All CSI users are rotated together, so one of them stands for all."""
+"""The Ceph user that represents all CSI users, because their keys are rotated together."""
 
 PEER_USER = "client.rbd-mirror-peer"
-"""The user in the token with which other clusters mirror pools."""
+"""The Ceph user in the peer token. Other clusters use this token to mirror pools."""
 
 
 def wanted_generation(policy: KeyPolicy) -> int:
@@ -51,12 +54,12 @@ def generation(entry: Mapping[str, Any]) -> int:
 
 
 def is_unfinished(facts: Facts, name: str) -> bool:
-    """Whether the rotation of one key, such as `osd/osd.3`, has begun and not ended."""
+    """Return whether the rotation of one key, such as `osd/osd.3`, has begun and not ended."""
     return "oldKey" in record(facts, name)
 
 
 def is_rotating(facts: Facts, *groups: str) -> bool:
-    """Whether a key rotation is in progress for any of `groups`, such as `mds` or `rgw`."""
+    """Return whether a key rotation is in progress for any of `groups`, such as `mds` or `rgw`."""
     intents = facts.cluster.intents if facts.cluster else None
     return any(name.startswith(f"keys/{group}/") for name in intents or () for group in groups)
 
@@ -89,7 +92,7 @@ def csi_users(entities: Iterable[str], base: str) -> dict[int, str]:
 
 
 def cluster_status(facts: Facts) -> dict[str, Any]:
-    """The field `cephx` of a CephCluster's status. Empty if the generations are unknown."""
+    """Return `status.cephx` for a CephCluster, or {} if the key generations are unknown."""
     if facts.cluster is None or facts.cluster.intents is None:
         return {}
     groups = {field: dict(group_status(facts, group)) for group, field in STATUS_FIELDS.items()}
@@ -118,7 +121,7 @@ def _csi_status(facts: Facts, key_types: Mapping[str, str]) -> dict[str, Any]:
 def daemon_status(facts: Facts, group: str) -> dict[str, Any]:
     """Return `status.cephx` for a CephFilesystem (`mds`) or a CephObjectStore (`rgw`).
 
-    Empty before the first key rotation.
+    The result is empty before the first key rotation.
     """
     found = record(facts, group)
     return {"cephx": {"daemon": dict(found)}} if found else {}

@@ -1,4 +1,7 @@
-"""Where the keys of encrypted OSDs on claims are: in Secrets, or in the store of `security.kms`."""
+"""Decides where the encryption keys of OSDs on PersistentVolumeClaims are stored.
+
+The keys are in Secrets, or in the key management service that `security.kms` names.
+"""
 
 from collections.abc import Mapping
 from typing import Any
@@ -8,7 +11,7 @@ from orchestrator.model.spec import CephClusterSpec
 PROVIDER = "KMS_PROVIDER"
 SECRETS, VAULT, KMIP = "secrets", "vault", "kmip"
 IN_CLOUDS = ("azure-kv", "ibmkeyprotect")
-"""Rook has these providers too. They are not built."""
+"""The cloud key management services that Rook supports, but this orchestrator does not."""
 
 OPTIONS: Mapping[str, tuple[str, ...]] = {
     SECRETS: (),
@@ -20,7 +23,10 @@ OPTIONS: Mapping[str, tuple[str, ...]] = {
     ),
     KMIP: ("KMIP_ENDPOINT", "TLS_SERVER_NAME"),
 }
-"""The keys of `connectionDetails` that pods get. None of them has a secret value."""
+"""For each provider, the `connectionDetails` options that are passed to pods.
+
+None of these options has a secret value.
+"""
 
 _NAMES = {SECRETS: "a Secret", VAULT: "Vault", KMIP: "a KMIP server"}
 
@@ -30,7 +36,7 @@ def is_needed(spec: CephClusterSpec) -> bool:
 
 
 def details(spec: CephClusterSpec) -> dict[str, str]:
-    """The entries of `connectionDetails` that have a value."""
+    """Return the entries of `connectionDetails` that have a value."""
     given = spec.security.kms.connection_details
     return {name: value.strip() for name, value in given.items() if value.strip()}
 
@@ -40,7 +46,7 @@ def provider(spec: CephClusterSpec) -> str:
 
 
 def from_spec(spec: CephClusterSpec) -> dict[str, Any]:
-    """What a pod needs to reach the store of new keys."""
+    """Return the settings that a pod needs to reach the key store for new encryption keys."""
     name = provider(spec)
     known = {key: value for key, value in details(spec).items() if key in OPTIONS.get(name, ())}
     secret = spec.security.kms.token_secret_name if known else ""
@@ -48,7 +54,11 @@ def from_spec(spec: CephClusterSpec) -> dict[str, Any]:
 
 
 def for_osd(spec: CephClusterSpec, held: Mapping[str, Any]) -> dict[str, Any]:
-    """The settings for an OSD whose key is in the store `held`. A key never moves by itself."""
+    """Return the key store settings for an existing encrypted OSD.
+
+    `held` describes the store that has the OSD's key. If the manifest names another
+    provider, return `held`, because a key is never moved automatically.
+    """
     return from_spec(spec) if held.get("provider") == provider(spec) else dict(held)
 
 

@@ -10,7 +10,11 @@ import re
 
 OBJECT_LIMIT = 63
 JOB_LIMIT = 53
-"""Job names have a lower limit, because Kubernetes appends a suffix to name the pods."""
+"""The maximum length of a Job's name.
+
+It is lower than for other objects, because Kubernetes appends a suffix to name the
+pods.
+"""
 
 PART = "[a-z0-9]([-a-z0-9]*[a-z0-9])?"
 VALID = re.compile(rf"{PART}(\.{PART})*")
@@ -19,15 +23,15 @@ LABEL_LIMIT = 63
 
 
 def object_name(template: str, node: str) -> str:
-    """The name of a Deployment, ConfigMap or similar object.
+    """Return the name of a node's Deployment, ConfigMap or similar object.
 
-    In `template`, `{}` stands for the node.
+    In `template`, `{}` stands for the node name.
     """
     return _name_within_limit(template, node, OBJECT_LIMIT)
 
 
 def job_name(template: str, node: str) -> str:
-    """The name of a Job. In `template`, `{}` stands for the node."""
+    """Return the name of a node's Job. In `template`, `{}` stands for the node name."""
     return _name_within_limit(template, node, JOB_LIMIT)
 
 
@@ -38,7 +42,7 @@ def _name_within_limit(template: str, node: str, limit: int) -> str:
 
 
 def short_hash(name: str) -> str:
-    """The first 16 bytes of the name's SHA-256, in hexadecimal."""
+    """Return the first 16 bytes of the name's SHA-256, in hexadecimal."""
     return hashlib.sha256(name.encode()).digest()[:HASH_BYTES].hex()
 
 

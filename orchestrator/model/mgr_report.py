@@ -1,4 +1,4 @@
-"""`status.mgr`: the active mgr, its host, and the URLs of its modules.
+"""Builds `status.mgr`: the active mgr, its host, and the URLs of its modules.
 
 In Kubernetes, a Service always leads to the active mgr. Hosts have no such Service, so other tools
 use these URLs. While no mgr is active, the status keeps the last URLs with `available: false`, so
@@ -30,7 +30,7 @@ def report(facts: Facts, previous: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _on_unreachable_hosts(facts: Facts, cluster: Cluster) -> list[str]:
-    """The mgrs that Ceph lists, but whose hosts do not answer.
+    """Return the mgrs that Ceph still lists although their hosts are unreachable.
 
     Ceph needs 30 seconds to notice that a mgr is gone.
     """

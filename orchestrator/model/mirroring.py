@@ -7,12 +7,14 @@ from typing import Any
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Mirrored:
-    """What Ceph says about one mirroring that we have set up.
+    """The mirroring state of one pool, RADOS namespace or filesystem, as Ceph reports it.
+
+    This covers only mirroring that the orchestrator has set up.
 
     - `checked`: when Ceph was asked
     - `token`: a digest of the token for peers; empty if its user is missing
     - `error`: why the other fields are unknown
-    - `drifted`: what Ceph lacks, compared with our record
+    - `drifted`: the parts of our stored mirroring settings that are missing in Ceph
     - `lost_peers`: the Secrets whose peers Ceph no longer has
     - `info`, `summary`, `schedules`, `daemons`: as Ceph printed them, for the status
     """
@@ -29,5 +31,5 @@ class Mirrored:
 
     @property
     def images(self) -> int:
-        """How many images are mirrored. 0 if that is unknown."""
+        """The number of mirrored images, or 0 if the number is unknown."""
         return sum((self.summary.get("states") or {}).values())

@@ -6,13 +6,13 @@ from typing import Any
 SECRET = "rook-ceph-mon"  # noqa: S105 - the name of an object
 ENDPOINTS = "rook-ceph-mon-endpoints"
 CREDENTIALS = "rook-ceph-operator-creds"
-"""Where older imports of an external cluster store the user and the key."""
+"""The Secret in which older imports of an external cluster store the Ceph user and its key."""
 
 NO_MON = "-1"
 """The value of maxMonId before the first quorum."""
 
 
 def had_quorum(endpoints: Mapping[str, Any] | None) -> bool:
-    """Whether the mons in this ConfigMap ever had a quorum."""
+    """Return whether the mons in this ConfigMap ever had a quorum."""
     data = (endpoints or {}).get("data") or {}
     return str(data.get("maxMonId") or NO_MON) != NO_MON

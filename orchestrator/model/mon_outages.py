@@ -1,4 +1,4 @@
-"""How long each mon has been out of quorum.
+"""Measures how long each mon has been out of quorum.
 
 Ceph reports only the age of the current quorum. That is a lower bound, because a new quorum begins
 whenever a mon joins or leaves. So `status.mon` also stores when each mon was first seen missing.
@@ -14,9 +14,9 @@ from typing import Any
 from orchestrator.model.facts import Cluster, Outage
 
 MOMENT = timedelta(seconds=60)
-"""If a mon is missing in two consecutive checks within this time, it counts as one outage.
+"""The longest time between two checks for which a mon's outage counts as continuous.
 
-Rook checks every 45 seconds.
+The mon must be out of quorum in both checks. Rook checks every 45 seconds.
 """
 
 
@@ -38,7 +38,10 @@ def measure_outages(
 
 
 def build_mon_status(outages: Mapping[str, Outage], now: datetime) -> dict[str, Any]:
-    """Build `status.mon`, which records the outages. Empty if all mons are in quorum."""
+    """Build `status.mon`, which records the outages.
+
+    The result is empty if all mons are in quorum.
+    """
     if not outages:
         return {}
     entries = [
@@ -52,7 +55,7 @@ def _outage(since: datetime, now: datetime) -> Outage:
 
 
 def _quorum_start_time(cluster: Cluster, now: datetime) -> datetime:
-    """The time when the quorum began.
+    """Return the time when the quorum began.
 
     Return the current time if Ceph's `quorum_age` is missing or invalid, such as 1e999.
     """

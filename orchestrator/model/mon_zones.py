@@ -1,4 +1,4 @@
-"""The zones over which `spec.mon` spreads the mons: `zones`, or those of a stretch cluster."""
+"""Reads the zones for mons from `spec.mon.zones` or `spec.mon.stretchCluster`."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -13,7 +13,7 @@ TOPOLOGY_LABELS: Mapping[str, str] = {
         for level in ("datacenter", "room", "pod", "pdu", "row", "rack", "chassis")
     },
 }
-"""CRUSH levels above a host, widest first, and the label that names the bucket of each level."""
+"""The CRUSH levels above a host, widest first, each with the label that names its bucket."""
 
 DEFAULT_LABEL = TOPOLOGY_LABELS["zone"]
 
@@ -22,8 +22,8 @@ DEFAULT_LABEL = TOPOLOGY_LABELS["zone"]
 class Zones:
     """The zones that the manifest names.
 
-    - `label`: the label of a host whose value is its zone
-    - `seats`: the most mons that each zone may have
+    - `label`: the host label that contains the zone name
+    - `seats`: the maximum number of mons in each zone
     - `arbiter`: the zone of the tiebreaker mon; empty unless this is a stretch cluster
     """
 

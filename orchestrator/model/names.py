@@ -41,12 +41,12 @@ class ObjectKey:
 
 
 def is_localhost(name: str) -> bool:
-    """Whether `name` is a loopback name or address, such as `localhost` or `::1`."""
+    """Return whether `name` is a loopback name or address, such as `localhost` or `::1`."""
     return name.lower().split(".", 1)[0] == "localhost" or name in {"127.0.0.1", "::1"}
 
 
 def daemon_letter(index: int) -> DaemonName:
-    """Rook's name for the daemon with this index: 0 is a, 25 is z, 26 is aa."""
+    """Return Rook's name for the daemon with this index: 0 is a, 25 is z, 26 is aa."""
     if index < 0:
         raise ValueError(f"a daemon's index is at least 0, not {index}")
     letters = ""
@@ -58,7 +58,7 @@ def daemon_letter(index: int) -> DaemonName:
 
 
 def letter_index(name: str) -> int:
-    """The index that belongs to a daemon's name: a is 0, z is 25, aa is 26.
+    """Convert a daemon's name to its index: a is 0, z is 25, aa is 26.
 
     Raises ValueError if the name does not consist of the letters a to z.
     """

@@ -17,7 +17,7 @@ class Child(Generic[Spec]):
     - `source`: the file or server from which the resource was read
     - `deleting`: whether the resource must be deleted
     - `cephx_status`: its `status.cephx` in Kubernetes, which tells how often Rook rotated its key
-    - `context`: what its kind has read from other objects, such as a claim's StorageClass
+    - `context`: data that was read from other objects, such as a bucket claim's StorageClass
     """
 
     key: ObjectKey
@@ -39,8 +39,8 @@ Children = tuple[Child[Any], ...]
 class Objects:
     """The input for planning: the CephCluster and its resources, which may refer to each other.
 
-    `peers` are resources that are not planned now. They are only used to detect name conflicts in
-    Ceph.
+    `peers` are resources that are not planned now. They are only used to detect name
+    conflicts in Ceph.
     """
 
     cluster: CephCluster

@@ -27,7 +27,7 @@ OWN_NETWORKS = (
     ("mgr", "hostNetwork"),
     ("monitoring", "exporter", "hostNetwork"),
 )
-"""Fields that put pods on the network of the nodes, besides `network.provider`."""
+"""The spec fields, other than `network.provider`, that put pods on the host network."""
 
 Raw = Mapping[str, Any]
 

@@ -1,6 +1,12 @@
-"""Ceph treats spaces, dashes and underscores in the name of an option as the same character."""
+"""Normalizes the names of Ceph options.
+
+Ceph treats spaces, dashes and underscores in an option name as the same character.
+"""
 
 
 def with_underscores(name: str) -> str:
-    """For example, `osd max-backfills` becomes `osd_max_backfills`."""
+    """Replace the spaces and dashes in a Ceph option name with underscores.
+
+    For example, `osd max-backfills` becomes `osd_max_backfills`.
+    """
     return name.replace(" ", "_").replace("-", "_")

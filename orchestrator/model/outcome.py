@@ -24,7 +24,7 @@ class Failure:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Difference:
-    """What a task would change: the text before and after. Secrets are removed."""
+    """The text before and after a change that an Ansible task would make. Secrets are removed."""
 
     host: HostName
     task: str

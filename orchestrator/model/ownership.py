@@ -1,11 +1,11 @@
-"""The owner reference of an object. It makes Kubernetes delete the object with its CephCluster."""
+"""Builds the owner reference that makes Kubernetes delete an object with its CephCluster."""
 
 from collections.abc import Mapping
 from typing import Any
 
 
 def reference(metadata: Mapping[str, Any]) -> dict[str, Any]:
-    """The `ownerReferences` entry that points to the CephCluster with this `metadata`."""
+    """Return the `ownerReferences` entry that points to the CephCluster with this `metadata`."""
     return {
         "apiVersion": "ceph.rook.io/v1",
         "kind": "CephCluster",

@@ -20,7 +20,7 @@ from orchestrator.model.upgrade import Upgrade
 
 
 class Action(StrEnum):
-    """The verb of a change, as the plan shows it."""
+    """The type of a planned change. The plan shows it as a verb."""
 
     CREATE = "create"
     INSTALL = "install"
@@ -68,7 +68,7 @@ class Reason:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PlacedMon:
-    """A mon with its IP and its host. The host is None if no known host has the mon.
+    """A mon in a plan, with its IP address and its host. The host is None if it is unknown.
 
     - `served`: the mon gets its address from a Kubernetes Service; until then, the address is empty
     - `heard`: the mon's current ports; only set if the ports will change
@@ -89,7 +89,7 @@ class PlacedMon:
 
     @property
     def addrs(self) -> str:
-        """All addresses of the mon in Ceph's form."""
+        """All addresses of the mon, as a Ceph address vector."""
         if not self.address:
             return ""
         return endpoints.address_vector(self.address, self.ports)
@@ -166,7 +166,7 @@ class ConfigOption:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class User:
-    """A user or daemon of Ceph with all caps that it must have."""
+    """A Ceph user or daemon, with all the caps that it must have."""
 
     entity: str
     caps: Mapping[str, str]
@@ -199,7 +199,7 @@ class ModuleSetting:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DashboardSetup:
-    """What must be set up in the dashboard once it runs.
+    """The settings to apply to the Ceph dashboard after it has started.
 
     If no password is given, the dashboard keeps its current password or gets a random one.
     """
@@ -228,7 +228,7 @@ class OsdHost:
     - `ignored`: uuids of OSDs that must not run here, although their disks are here
     - `restarts`: running OSDs that restart because their startup settings (`restart_on`) changed
     - `rekeyed`: OSDs whose key changed in Ceph, and whether each OSD must restart
-    - `renewed`: OSDs that restart because they take a new key or new room only when they start
+    - `renewed`: OSDs that must restart to use a new key or a larger device
     - `classes`: resources by device class, if there are any; an empty name stands for all other
       classes
     - `device_classes`: the class of each OSD, as Ceph says
@@ -269,7 +269,7 @@ class WantedService:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HostServices:
-    """The services of one host that need work."""
+    """The auxiliary services, such as `crash`, that must be changed on one host."""
 
     host: HostName
     services: tuple[WantedService, ...]
@@ -307,7 +307,7 @@ class MonStep(Base):
     - `settings`, `mutes`, `full_ratios`: for a new cluster, its options, its muted health checks,
       and the ratios at which OSDs count as full
     - `readdressed`: mons that get another address in the monmap; `mons` has the new address
-    - `restarts`: running mons that must restart because they keep another mon out of the quorum
+    - `restarts`: running mons that must restart so that another mon can join the quorum
     """
 
     targets: tuple[PlacedDaemon, ...]
@@ -321,7 +321,7 @@ class MonStep(Base):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ConfigStep(Base):
-    """Changes what is stored in the mons: options, muted health checks, caps, and values for OSDs.
+    """A step that changes Ceph options, muted health checks, caps and OSD settings in the mons.
 
     - `removed`: options that are unset
     - `released`: options that keep their value, but that we no longer manage
@@ -487,12 +487,18 @@ class ClaimStep(ObjectStep):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class KeyStep(ObjectStep):
-    """Rotates some cephx keys with the role `keys`. `hosts` are the hosts with their keyrings."""
+    """A step that rotates cephx keys with the Ansible role `keys`.
+
+    `hosts` lists the hosts that have keyrings with these keys.
+    """
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RetirementStep(ObjectStep):
-    """Takes OSDs and hosts out of service. It has the variables of the role `retirement`."""
+    """A step that takes OSDs and hosts out of service, with the Ansible role `retirement`.
+
+    It holds the variables for that role.
+    """
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -528,7 +534,7 @@ class ObjectPlan:
     blocked: tuple[Reason, ...] = ()
     notices: tuple[Reason, ...] = ()
     placement_groups: int = 0
-    """How many copies of placement groups the changes add to the cluster."""
+    """The number of placement group copies that the planned changes add to the cluster."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -25,10 +25,10 @@ def exact(quantity: int | str) -> Decimal:
 
 
 def whole(quantity: int | str) -> int:
-    """The quantity in whole units, such as bytes, rounded up."""
+    """Convert a Kubernetes quantity to whole units, such as bytes. The result is rounded up."""
     return int(exact(quantity).to_integral_value(ROUND_CEILING))
 
 
 def thousandths(quantity: int | str) -> int:
-    """The quantity in thousandths, rounded up: `1.5` CPUs gives 1500."""
+    """Convert a Kubernetes quantity to thousandths, rounded up: `1.5` CPUs gives 1500."""
     return int((exact(quantity) * 1000).to_integral_value(ROUND_CEILING))

@@ -13,7 +13,7 @@ FIELD = "restartsRefusedSince"
 
 
 def read_refused_since(status: Mapping[str, Any]) -> datetime | None:
-    """The time in `status.storage.restartsRefusedSince`. None if it is missing or invalid."""
+    """Return `status.storage.restartsRefusedSince`, or None if it is missing or invalid."""
     storage = status.get("storage")
     text = storage.get(FIELD) if isinstance(storage, Mapping) else None
     try:

@@ -1,13 +1,15 @@
-"""The resources of a daemon: what Kubernetes' limits and requests mean on a host."""
+"""Translates the Kubernetes resource limits and requests of a daemon for use on a host."""
 
 from dataclasses import dataclass
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DaemonResources:
-    """Memory in bytes, and CPU time in thousandths of a CPU. 0 means no limit.
+    """The memory and CPU limits and requests of a daemon.
 
-    A request reserves nothing on a host. For memory, it is the amount that an OSD tries to use.
+    Memory is in bytes, and CPU time is in thousandths of a CPU. 0 means no limit. On a
+    host, a request reserves nothing. The memory request is the amount that an OSD tries to
+    use.
     """
 
     memory_limit: int = 0

@@ -1,8 +1,8 @@
-"""Requests to take OSDs and hosts out of service.
+"""Defines the requests that take OSDs and hosts out of service.
 
-A request is a record of a wanted action, such as "remove osd.3". The mons store these
-records, and the facts show them as `Cluster.intents`. The progress of the action is read
-from Ceph and from the hosts.
+A request describes an action that should happen, such as "remove osd.3". The mons store
+the requests, and the facts show them as `Cluster.intents`. The progress of the action
+is read from Ceph and from the hosts.
 """
 
 from collections.abc import Iterable, Mapping
@@ -55,7 +55,8 @@ class OsdRequest:
     - `bucket`, `weight`, `was_in`, `was_up`: its CRUSH host, weight and state before the request
     - `disks`: maps the path of each data device to its WWN or serial number, which may be empty
     - `size`: the bytes of its data device; 0 if the device was not found
-    - `database`, `database_mb`: whether it may have its database on another device, and that size
+    - `database`, `database_mb`: whether its database may be on another device, and the database
+      size
     - `force`: do not wait until all copies of the data exist again
     - `zap`, `wiped`: whether the user wants its devices wiped, and whether that was done
     """
@@ -157,7 +158,7 @@ def unreadable_request_keys(facts: Facts) -> list[str]:
 
 
 def are_requests_unknown(facts: Facts) -> bool:
-    """Whether some stored OSD or host requests could not be read.
+    """Return whether some stored OSD or host requests could not be read.
 
     If so, we do not know which hosts are drained or in maintenance, or which disks were
     removed.
@@ -166,7 +167,7 @@ def are_requests_unknown(facts: Facts) -> bool:
 
 
 def are_requests_unanswered(facts: Facts) -> bool:
-    """Whether the mons have a quorum, but did not list the stored requests."""
+    """Return whether the mons have a quorum, but did not list the stored requests."""
     return bool(facts.cluster and facts.cluster.intents is None and facts.cluster.errors)
 
 
@@ -180,7 +181,10 @@ def is_drained(facts: Facts, host: HostName) -> bool:
 
 
 def host_refusal(facts: Facts, host: HostName) -> str:
-    """Say why a drain or maintenance forbids new daemons on the host, or return ""."""
+    """Return the reason why a drained host or a host in maintenance gets no new daemons.
+
+    Return "" for any other host.
+    """
     request = host_request(facts, host)
     if request is None or request.goal is HostGoal.RETURN:
         return ""

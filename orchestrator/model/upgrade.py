@@ -5,17 +5,26 @@ from dataclasses import dataclass
 from orchestrator.model.daemon_types import DaemonType
 
 ORDER = tuple(DaemonType)
-"""The order in which Ceph wants its daemons to be upgraded."""
+"""The order in which the types of Ceph daemons must be upgraded."""
 
 PAUSE_INTENT = "upgrade/pause"
-"""`orchestrator upgrade pause` writes this intent. Its field `before` may name a daemon type."""
+"""The key under which `orchestrator upgrade pause` stores its request in the mons.
+
+The request's field `before` may name a daemon type.
+"""
 
 PAUSE_ANNOTATION = "ceph-orchestrator/pause-upgrade"
 PAUSE_VALUES = ("true", "false", *map(str, ORDER))
-"""The values of the annotation. A daemon type pauses the upgrade before these daemons."""
+"""The valid values of the annotation `pause-upgrade`.
+
+If the value is a daemon type, the upgrade pauses before the daemons of that type.
+"""
 
 TIMES_PREFIX = "upgrade/times/"
-"""The intent `upgrade/times/VERSION/TYPE` says how long this part of an upgrade took."""
+"""The prefix of the keys under which the mons store the durations of upgrades.
+
+`upgrade/times/VERSION/TYPE` says how long the upgrade of one daemon type took.
+"""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -60,7 +69,10 @@ class Part:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Obstacle:
-    """Why the next daemon is not upgraded now. A transient obstacle may end by itself."""
+    """The reason why the next daemon cannot be upgraded now.
+
+    A transient obstacle may go away without any action by the user.
+    """
 
     code: str
     message: str

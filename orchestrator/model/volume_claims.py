@@ -1,4 +1,4 @@
-"""What is known about the PersistentVolumeClaims of OSDs and mons."""
+"""The facts about the PersistentVolumeClaims of OSDs and mons."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
@@ -11,7 +11,7 @@ DATA, METADATA, WAL = "data", "metadata", "wal"
 
 
 class JobState(StrEnum):
-    """How far a Job is. It is `REFUSED` if a volume is not blank."""
+    """The state of the Job that prepares an OSD. `REFUSED` means that a volume is not blank."""
 
     WAITING = "waiting"
     RUNNING = "running"
@@ -22,12 +22,12 @@ class JobState(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ClaimJob:
-    """The Job that makes an OSD on claims.
+    """The Kubernetes Job that creates an OSD on PersistentVolumeClaims.
 
-    - `record`: a hash of the settings with which it was made
-    - `seconds`: its age
-    - `volumes`: the names of its claims, by their role
-    - `key_store`: where it puts the key; empty if it does not encrypt
+    - `record`: a hash of the settings with which the Job was created
+    - `seconds`: the age of the Job
+    - `volumes`: the names of the claims, by role (data, metadata or wal)
+    - `key_store`: where the Job stores the encryption key; empty if the OSD is not encrypted
     """
 
     name: str
@@ -53,14 +53,16 @@ class Rotation:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ClaimedOsd:
-    """An OSD on claims, as its Deployment or the annotation of its data claim describes it.
+    """An OSD on PersistentVolumeClaims.
 
-    - `node`: the node on which it was made; it stays there unless it is portable
+    The values come from the OSD's Deployment, or from an annotation of its data claim.
+
+    - `node`: the node on which the OSD was created; only a portable OSD can leave this node
     - `affinity`: a label of the nodes to which a portable OSD may move, as `KEY=VALUE`
-    - `volumes`: the names of its claims, by their role
-    - `plain`: false if Rook made it with encryption or LVM
-    - `settings`: what its device set said when its Deployment was last written
-    - `key_store`: where its key is; empty unless we have encrypted it
+    - `volumes`: the names of the claims, by role (data, metadata or wal)
+    - `plain`: false if Rook created the OSD with encryption or LVM
+    - `settings`: the settings of the device set when the Deployment was last written
+    - `key_store`: where the encryption key is; empty unless this orchestrator encrypted the OSD
     """
 
     id: OsdId
@@ -77,11 +79,11 @@ class ClaimedOsd:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class VolumeClaim:
-    """The claim of a mon, or one claim of an OSD. The claims of an OSD have the same `index`.
+    """A PersistentVolumeClaim of a mon or an OSD. All claims of one OSD have the same `index`.
 
     - `requested`, `capacity`: in bytes; the capacity is 0 until the claim has a volume
-    - `fsid`: the cluster whose data it holds; empty until that is certain
-    - `osd`, `job`, `rotation`: only a data claim has them
+    - `fsid`: the cluster whose data is on the volume; empty until that is certain
+    - `osd`, `job`, `rotation`: set only for the data claim of an OSD
     """
 
     name: str
@@ -100,7 +102,10 @@ class VolumeClaim:
 
 
 def osd_uuids(claims: Iterable[VolumeClaim] | None) -> frozenset[str]:
-    """The uuids of OSDs on claims. A new OSD gets the uid of its claim."""
+    """Return the uuids of the OSDs on PersistentVolumeClaims.
+
+    The uids of the claims are included, because a new OSD uses its claim's uid as its uuid.
+    """
     of_sets = [one for one in claims or () if one.device_set]
     made = (one.osd.uuid for one in of_sets if one.osd)
     return frozenset((*made, *(one.uid for one in of_sets)))

@@ -17,7 +17,7 @@ def pluralize(number: int, noun: str, plural: str = "") -> str:
 
 
 def format_bytes(count: float) -> str:
-    """A number of bytes for people, such as `3.6 TiB`."""
+    """Format a number of bytes as readable text, such as `3.6 TiB`."""
     for unit in UNITS[:-1]:
         if count < 1024:  # noqa: PLR2004 - what each unit has of the one before
             return f"{count:.0f} {unit}" if unit == UNITS[0] else f"{count:.1f} {unit}"

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Workload:
-    """A Deployment whose program is not a daemon of Ceph.
+    """A Deployment that runs a program other than a Ceph daemon, such as the COSI driver.
 
     - `kind`, `owner`: the kind and the name of the resource that it belongs to
     - `record`: a hash of the description that we last applied

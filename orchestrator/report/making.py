@@ -1,4 +1,4 @@
-"""Builds the HTML report from the record, the artifacts and the status of the last run."""
+"""Builds the HTML report from the last run's stored record, Ansible artifacts and status."""
 
 from collections.abc import Mapping
 from datetime import datetime

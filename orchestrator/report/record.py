@@ -47,7 +47,10 @@ class SeenDaemon:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SeenHost:
-    """A host, as it was when its facts were last read. `error` says why they couldn't be read."""
+    """The state of a host when its facts were last gathered.
+
+    If the facts could not be gathered, `error` has the reason.
+    """
 
     name: str
     address: str = ""
@@ -83,7 +86,7 @@ _RECORD = TypeAdapter(Record)
 
 
 def document(record: Record) -> dict[str, Any]:
-    """The record as a document for JSON."""
+    """Convert the record of a run to a dict that can be stored as JSON."""
     found: dict[str, Any] = _RECORD.dump_python(record, mode="json")
     return found
 
@@ -124,7 +127,7 @@ def _ending(result: Result) -> Ending:
 
 
 def host_summaries(facts: Facts) -> tuple[SeenHost, ...]:
-    """Every host of the inventory with its daemons."""
+    """Return a summary of each inventory host and its daemons for the HTML report."""
     return tuple(_host_summary(host, facts) for host in facts.hosts.values())
 
 
@@ -151,7 +154,7 @@ def _daemon_state_text(daemon: Daemon, facts: Facts) -> str:
 def _state_in_ceph(daemon: Daemon, facts: Facts) -> str:
     """Return the state of a daemon in Ceph.
 
-    Empty if Ceph didn't answer or doesn't know the daemon.
+    The result is empty if Ceph didn't answer or doesn't know the daemon.
     """
     cluster = facts.cluster
     if cluster is None:

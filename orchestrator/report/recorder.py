@@ -46,9 +46,9 @@ class Recorder:
         self._troubles.append(text)
 
     def begin(self, cluster: CephCluster) -> None:
-        """Begin a new record.
+        """Start recording a new `orchestrator run`.
 
-        It replaces the old record when the first playbook of this run begins.
+        The new record replaces the stored record when the first playbook of this run begins.
         """
         self._planned = ()
         self._record = Record(
@@ -77,7 +77,10 @@ class Recorder:
         self._save_record(replace(record, runs=(*record.runs, run), hosts=hosts))
 
     def end(self, result: Result) -> Result:
-        """Write the end of the run. If a file couldn't be written, add a notice to the result."""
+        """Record the end of the run, and return the run's result.
+
+        If a state file could not be written, a notice is added to the result.
+        """
         if self._record:
             self._save_record(with_end(self._record, result, self._current_timestamp()))
         self._record = None

@@ -13,7 +13,7 @@ from orchestrator.report.timeline import BAD, Span
 
 SLOWEST = 12
 NAMES = 6
-"""At most this many hosts are named. The others are only counted."""
+"""The maximum number of host names in a list. Further hosts are only counted."""
 
 Tasks = Mapping[str, Sequence[TaskResult]]
 
@@ -50,14 +50,14 @@ class RunRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HostCard:
-    """A host, and its disks from the cluster's status."""
+    """The data that the HTML report shows for one host, including its disks from the status."""
 
     seen: SeenHost
     disks: tuple[Mapping[str, Any], ...]
 
 
 def run_rows(record: Record, tasks: Tasks, spans: Sequence[Span]) -> tuple[RunRow, ...]:
-    """A row for each playbook run."""
+    """Return a table row for each playbook run."""
     return tuple(
         _run_row(number, run, _sort_by_host(record, tasks.get(run.run, ())), span)
         for number, (run, span) in enumerate(zip(record.runs, spans, strict=True), start=1)

@@ -37,7 +37,10 @@ class TaskResult:
 
 
 def read(artifacts: Path, run: str, playbook: str) -> tuple[TaskResult, ...]:
-    """The task results of one playbook run. Empty if its artifacts have been removed."""
+    """Return the task results of one playbook run from its Ansible artifacts.
+
+    The result is empty if the artifacts have been removed.
+    """
     fold = Fold(run=run, playbook=playbook)
     found = (_result(fold, event) for event in _read_events(artifacts / run / "job_events"))
     return tuple(result for result in found if result)

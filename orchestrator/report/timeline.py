@@ -1,4 +1,4 @@
-"""Computes the timeline chart of the HTML report: a lane for each host, a bar for each task.
+"""Computes the timeline chart of the HTML report: a row for each host, a bar for each task.
 
 Positions are in thousandths of the axis, so the page can have any width. For large clusters, only
 the hosts that failed or worked longest are drawn; the others are counted. This module does no I/O.
@@ -13,7 +13,10 @@ from orchestrator.report.tasks import TaskResult, TaskState
 AXIS = 1000.0
 MOST_LANES = 60
 MOST_BARS = 300
-"""At most this many hosts are drawn, each with at most this many tasks. Others are only counted."""
+"""The limits for the hosts in the chart, and for the tasks of each host.
+
+Further hosts and tasks are only counted.
+"""
 
 THINNEST = 1.5
 MOST_TICKS = 5
@@ -174,7 +177,7 @@ def _tick_interval(seconds: float) -> float:
 
 
 def duration(seconds: float) -> str:
-    """Write a length of time for people: `0.4 s`, `12 s`, `3 min 05 s`."""
+    """Format a number of seconds as readable text: `0.4 s`, `12 s`, `3 min 05 s`."""
     if seconds < 9.95:  # noqa: PLR2004 - only short times need tenths
         return f"{seconds:.1f} s"
     whole = round(seconds)

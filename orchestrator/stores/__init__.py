@@ -1,4 +1,4 @@
-"""Defines how the spec, the status and the identity of clusters are stored, as Protocols.
+"""Defines the Protocols for storing the spec, the status and the identity of clusters.
 
 The module `files` stores them on the admin's workstation, and `kubernetes` in the API server. All
 methods raise StoreError if the store can't be read or written.
@@ -28,10 +28,13 @@ class SilentError(StoreError):
 
 
 class SpecSource(Protocol):
-    """Gives the wanted state of a cluster."""
+    """Provides the desired state (the spec) of a cluster."""
 
     def get(self, key: ClusterKey) -> CephCluster | None:
-        """The present spec of the cluster. None if there is no such cluster. Raises SpecError."""
+        """Return the current CephCluster, or None if there is no such cluster.
+
+        Raise SpecError if the spec is invalid.
+        """
 
 
 class StatusSink(Protocol):
@@ -54,7 +57,7 @@ class IdentityStore(Protocol):
     """Stores the fsid of a cluster and whether its mons were ever in quorum. It holds no keys."""
 
     def remembered(self, key: ClusterKey) -> StoredIdentity | None:
-        """The stored identity. None if the cluster's creation has never begun."""
+        """Return the cluster's stored identity, or None if its creation has never begun."""
 
     def begin(self, key: ClusterKey, fsid: Fsid | None) -> Fsid:
         """Return the fsid for a new cluster.

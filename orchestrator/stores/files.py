@@ -120,9 +120,10 @@ class LastRunFile:
 
 @dataclass(frozen=True, slots=True)
 class IdentityFile:
-    """The file identity.json. It is written before the first mon is created.
+    """The file identity.json, which stores the cluster's fsid.
 
-    So an interrupted creation continues with the same fsid.
+    It is written before the first mon is created, so an interrupted creation continues with
+    the same fsid.
     """
 
     home: Home
@@ -131,7 +132,7 @@ class IdentityFile:
         return self.home.of(key) / "identity.json"
 
     def remembered(self, key: ClusterKey) -> StoredIdentity | None:
-        """The stored identity, or None. Raises StoreError if the file is damaged."""
+        """Return the stored identity, or None. Raises StoreError if the file is damaged."""
         stored = _read(self._path(key))
         if not stored:
             return None
@@ -211,7 +212,7 @@ class FileLock:
 
     @contextmanager
     def hold(self, key: ClusterKey) -> Iterator[None]:
-        """Hold the lock within a block.
+        """Hold the cluster's lock while the `with` block runs.
 
         If another process has the lock, raise StoreError with the pid of that process.
         """
@@ -224,7 +225,7 @@ class FileLock:
             yield
 
     def held(self, key: ClusterKey) -> bool:
-        """Whether a run for this cluster is active on this workstation."""
+        """Return whether a run for this cluster is active on this workstation."""
         path = self.home.of(key) / "lock"
         if not path.exists():
             return False
@@ -302,7 +303,10 @@ def _remove(path: Path) -> None:
 
 
 def _write(path: Path, value: Mapping[str, Any]) -> None:
-    """Write a new file and then rename it, so that nobody ever reads half a file."""
+    """Write a JSON file atomically, so that no reader sees a partly written file.
+
+    The content goes into a temporary file, which is then renamed.
+    """
     _make_private_directory(path.parent)
     try:
         handle, name = tempfile.mkstemp(dir=path.parent, prefix=f".{path.name}.")

@@ -1,4 +1,5 @@
-"""`orchestrator run --watch`: runs again when the files change, and at intervals.
+"""Implements `orchestrator run --watch`, which reconciles at intervals and when files change.
 
-The files are read again for each run. Between runs only the name of the cluster is remembered.
+The files are read again for each run. Between runs only the name of the cluster is
+remembered.
 """

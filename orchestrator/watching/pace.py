@@ -14,7 +14,7 @@ class Pace:
     interval: float
 
     def delay(self, failures: int, chance: float) -> float:
-        """Seconds until the next run. `chance` is a random number from 0 to 1.
+        """Return the seconds until the next run. `chance` is a random number from 0 to 1.
 
         After a failure the next run comes soon. The pause doubles with each failure in a row, up to
         the interval.

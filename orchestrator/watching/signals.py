@@ -9,7 +9,7 @@ from orchestrator.signals import temporary_handler
 
 @dataclass(slots=True)
 class Signals:
-    """Remembers which signals came.
+    """Remembers which signals the process has received.
 
     The fields are plain values, because a signal handler can set such values safely.
     """
@@ -18,7 +18,7 @@ class Signals:
     again: bool = False
 
     def noticed(self) -> AbstractContextManager[None]:
-        """Handle the signals within a block. Afterwards the old handlers are restored."""
+        """Catch SIGHUP, SIGINT and SIGTERM inside a `with` block, then restore the old handlers."""
         return temporary_handler(
             (signal.SIGHUP, signal.SIGINT, signal.SIGTERM), self._record_signal
         )

@@ -37,14 +37,15 @@ class _Plain(yaml.SafeDumper):
 
 
 def text(kind: Kind, descriptions: Mapping[str, str] | None = None) -> str:
-    """The CustomResourceDefinition of a kind as YAML text, for a file in deploy/crds."""
+    """Return the CustomResourceDefinition of a kind as YAML text, for a file in deploy/crds."""
     return HEAD + yaml.dump(crd(kind, descriptions), Dumper=_Plain, sort_keys=False, width=100)
 
 
 def crd(kind: Kind, descriptions: Mapping[str, str] | None = None) -> dict[str, Any]:
-    """The whole CustomResourceDefinition of a kind, as plain values.
+    """Return the whole CustomResourceDefinition of a kind as a dict.
 
-    `descriptions` has the texts for `kubectl explain`, by paths such as `spec.mon.count`.
+    `descriptions` maps field paths, such as `spec.mon.count`, to the texts for `kubectl
+    explain`.
     """
     return {
         "apiVersion": "apiextensions.k8s.io/v1",
@@ -77,7 +78,7 @@ def _version(kind: Kind, descriptions: Mapping[str, str]) -> dict[str, Any]:
 
 
 def _scale_subresource(kind: Kind) -> dict[str, Any]:
-    """The CRD's `scale` subresource. Empty if this resource kind cannot be scaled."""
+    """Return the CRD's `scale` subresource, or {} if this resource kind cannot be scaled."""
     if not kind.replicas:
         return {}
     paths = {
@@ -100,7 +101,7 @@ def _column(column: Column) -> dict[str, Any]:
 
 
 def _annotated_schema(kind: Kind, descriptions: Mapping[str, str]) -> dict[str, Any]:
-    """The schema of a kind, with the descriptions of its fields and its CEL rules."""
+    """Return the schema of a kind, with the descriptions of its fields and its CEL rules."""
     schema = _schema(kind)
     fields = dict(structural.walk(schema))
     for path, description in descriptions.items():

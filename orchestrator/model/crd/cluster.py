@@ -11,7 +11,8 @@ CEPH_CLUSTER = Kind(
     about="A Ceph cluster: which daemons run where, and which disks hold its data.",
     spec=CephClusterSpec,
     status=Status,
-    # Rook's columns of `kubectl get`, in Rook's order: scripts read them.
+    # `kubectl get` shows the same columns as with Rook, in the same order, because scripts read
+    # them.
     columns=(
         Column(
             name="DataDirHostPath",

@@ -1,4 +1,4 @@
-"""Converts a pydantic model to a structural schema, the only kind that a CRD may have.
+"""Converts a pydantic model to a structural schema, which Kubernetes requires for a CRD.
 
 The schema has no references, and it only uses what Kubernetes 1.20 knows.
 """
@@ -95,7 +95,10 @@ class _Writer:
 
 
 def _map_value_schemas(raw: Mapping[str, Any]) -> Iterator[Mapping[str, Any]]:
-    """The schemas of a map's values. A structural schema cannot describe the keys."""
+    """Yield the schemas of a map's values.
+
+    The keys are ignored, because a structural schema cannot describe them.
+    """
     if isinstance(raw.get("additionalProperties"), Mapping):
         yield raw["additionalProperties"]
     yield from raw.get("patternProperties", {}).values()

@@ -1,6 +1,6 @@
-"""Reads a manifest: YAML text becomes a CephCluster with warnings, or a list of all problems.
+"""Parses the YAML text of a manifest into a CephCluster with warnings, or reports all errors.
 
-No file is opened here.
+This package opens no files.
 """
 
 from orchestrator.model.manifest.parsing import Manifest, parse_manifest, parse_object

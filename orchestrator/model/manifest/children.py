@@ -55,7 +55,7 @@ class Reading:
 def kind_of(document: Document, kinds: Iterable[Kind]) -> Kind | None:
     """Look up the resource kind of a YAML document by its `kind` and API group.
 
-    None if the kind is unknown or not supported.
+    Return None if the kind is unknown or not supported.
     """
     group = document.api_version.partition("/")[0]
     for kind in kinds:
@@ -74,7 +74,10 @@ def from_document(document: Document, kind: Kind, source: str, around: Surroundi
 
 
 def cluster_namespace(document: Document, kind: Kind, around: Surroundings) -> str:
-    """The namespace of the document's CephCluster. Empty if the document does not say that."""
+    """Return the namespace of the CephCluster to which a YAML document belongs.
+
+    The result is empty if the document does not identify a namespace.
+    """
     if kind.cluster_namespace is None:
         return document.key.namespace
     return kind.cluster_namespace(document.with_namespace, around)
@@ -159,7 +162,7 @@ def wrong_namespace_warnings(
 ) -> Iterator[Problem]:
     """Warn about each resource that has no CephCluster.
 
-    Each document comes with the namespace in which it expects its cluster.
+    `documents` has pairs of a document and the namespace in which its cluster should be.
     """
     namespaces = {one.key.namespace for one in clusters}
     for one, expected in documents:

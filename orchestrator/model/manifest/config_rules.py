@@ -28,7 +28,7 @@ _LEVELS = (
     "root",
     "osd",
 )
-"""Words with which a mask may begin: the class of a disk, or a level of Ceph's CRUSH maps."""
+"""The words with which a Ceph config mask may begin: the device class, or a CRUSH level."""
 _NEVER_STORED = frozenset({"chdir", "daemonize", "fsid", "host", "mon_host", "monmap"})
 """The mons refuse to store these options. In Ceph's sources they have the flag `no_mon_update`."""
 

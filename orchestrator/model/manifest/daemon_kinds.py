@@ -47,7 +47,7 @@ _OF_A_CLASS = "osd-"
 
 
 def warn_unknown_types(spec: CephClusterSpec) -> Iterator[Finding]:
-    """Finds keys that are not a known daemon type, in `spec.placement` and similar maps.
+    """Find keys that are not a known daemon type, in `spec.placement` and similar maps.
 
     In `resources`, a key may also be `osd-` with the name of a device class.
     """

@@ -1,4 +1,4 @@
-"""Refuses device sets and templates of claims with which no OSD or mon could be made."""
+"""Refuses device sets and volume claim templates that cannot be used to create an OSD or a mon."""
 
 import re
 from collections.abc import Iterator
@@ -13,7 +13,10 @@ from orchestrator.model.spec.storage import StorageClassDeviceSet
 from orchestrator.model.volume_claims import DATA, METADATA, WAL
 
 LONGEST_NAMES = 46
-"""The limit for the names of a set and a template together. A pod's volume is named after both."""
+"""The maximum combined length of the names of a device set and one of its claim templates.
+
+The limit exists because the name of a pod's volume contains both names.
+"""
 
 _SETTINGS = {
     claim_templates.DEVICE_CLASS: "deviceClass",

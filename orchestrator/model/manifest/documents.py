@@ -42,7 +42,7 @@ class Document:
 
     @property
     def with_namespace(self) -> Mapping[str, object]:
-        """The object as an API server would store it: its metadata has a namespace."""
+        """The object with `metadata.namespace` filled in, as an API server would store it."""
         found = self.raw.get("metadata")
         values = found if isinstance(found, Mapping) else {}
         return {**self.raw, "metadata": {**values, "namespace": self.key.namespace}}
@@ -53,13 +53,16 @@ class Document:
 
 @dataclass(slots=True)
 class Index:
-    """Finds the documents of a file by kind and name, and remembers which were asked for."""
+    """Looks up the documents of a YAML file by kind and name, and remembers each match."""
 
     documents: tuple[Document, ...]
     used: list[Document] = field(default_factory=list)
 
     def get(self, kind: str, namespace: str, name: str) -> Mapping[str, object] | None:
-        """The last such document, because `kubectl apply` also lets the last one win."""
+        """Return the document with this kind, namespace and name, or None.
+
+        If several documents match, return the last one, as `kubectl apply` would use it too.
+        """
         for one in reversed(self.documents):
             if (one.kind, one.key.name) == (kind, name) and namespace in {"", one.key.namespace}:
                 self.used.append(one)

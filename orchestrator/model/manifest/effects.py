@@ -19,14 +19,15 @@ If an invalid `external.enable` were ignored, we would create a new cluster inst
 external cluster.
 """
 _SETTINGS = "config"
-"""The name of the maps with settings of OSDs.
+"""The field name of the maps that hold OSD settings.
 
-A mistake in such a map always matters: an unknown key may be a misplaced field that selects disks.
+A mistake in such a map always matters, because an unknown key may be a misplaced field
+that selects disks.
 """
 
 
 def matters(finding: Finding, platform: Platform) -> bool:
-    """Whether a validation error is about a field that can have an effect on this platform."""
+    """Return whether a validation error is about a field that may take effect on the platform."""
     if platform is Platform.KUBERNETES or finding.path[:1] != ("spec",):
         return True
     return _has_effect(finding.path[1:], support.EFFECTS[platform] | _ALWAYS)
@@ -37,10 +38,10 @@ def add_no_effect_note(finding: Finding) -> Finding:
 
 
 def _has_effect(path: Path, supported_fields: frozenset[str]) -> bool:
-    """Whether the field at this path can have an effect.
+    """Return whether the field at this path can have an effect.
 
-    True if the table of supported fields lists the field, or a parent or child of the field. Also
-    true for an unknown field.
+    The result is true if the table of supported fields lists the field, or a parent or
+    child of the field. It is also true for an unknown field.
     """
     pattern = ""
     for depth, part in enumerate(path):

@@ -15,7 +15,7 @@ _ALIKE = 0.7
 def names_at(model: type[BaseModel], path: Path) -> tuple[str, ...]:
     """Return the valid field names at a path in the model.
 
-    Empty if any key is allowed there, or if the value there is not an object.
+    The result is empty if any key is allowed there, or if the value there is not an object.
     """
     annotation: object = model
     for part in path:
@@ -25,7 +25,10 @@ def names_at(model: type[BaseModel], path: Path) -> tuple[str, ...]:
 
 
 def closest_match(name: str, candidates: Collection[str]) -> str:
-    """The candidate that is most similar to `name`. Empty if none is similar enough."""
+    """Return the candidate that is most similar to `name`.
+
+    The result is empty if none is similar enough.
+    """
     by_lower = {candidate.lower(): candidate for candidate in candidates}
     found = difflib.get_close_matches(name.lower().replace("_", ""), by_lower, 1, _ALIKE)
     return by_lower[found[0]] if found else ""
@@ -44,7 +47,7 @@ def _child_type(annotation: object, part: str | int) -> object:
 
 
 def _unwrap_type(annotation: object) -> object:
-    """The type without `Annotated` and `| None`."""
+    """Return the type without `Annotated` and `| None`."""
     while hasattr(annotation, "__metadata__"):
         annotation = get_args(annotation)[0]
     if get_origin(annotation) is None or type(None) not in get_args(annotation):

@@ -20,7 +20,7 @@ _FORMS = {
     "VAULT_SKIP_VERIFY": ("(?i)true|false|0|1", '"true" or "false"'),
     "KMIP_ENDPOINT": (_HOST + _PORT, "kmip.example.com:5696"),
 }
-"""A pattern and a valid value for each option that has a fixed form."""
+"""Maps each KMS option with a fixed format to a regular expression and an example value."""
 
 _HARMLESS = (key_stores.PROVIDER, "VAULT_BACKEND", "VAULT_SECRET_ENGINE")
 _MACROS = "@(yearly|annually|monthly|weekly|daily|midnight|hourly|every +[0-9hms.]+)"
@@ -75,7 +75,12 @@ def check_schedule(spec: CephClusterSpec) -> Iterator[Finding]:
 
 
 def warn_unused_settings(spec: CephClusterSpec) -> Iterator[Finding]:
-    """Without device sets, the keys of `encryptedDevice` are easy to expect in the wrong place."""
+    """Warn about settings in `spec.security` that have no effect.
+
+    `kms` and `keyRotation` apply only to encrypted device sets. Users may wrongly expect
+    them to apply to `encryptedDevice` too. If there are encrypted device sets, warn about
+    unknown options in `connectionDetails`.
+    """
     if key_stores.is_needed(spec):
         yield from _unknown_options(spec)
         return

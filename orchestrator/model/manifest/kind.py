@@ -26,7 +26,10 @@ A plan without changes means that nothing is left to remove.
 """
 
 Made = Callable[[Facts], Iterator[Child[Any]]]
-"""A function that rebuilds, from the facts, the resources that we created and that still exist."""
+"""A function that returns the resources that the orchestrator created and that still exist.
+
+It rebuilds these resources from the facts.
+"""
 
 Reported = Callable[[Child[Any], Facts], Mapping[str, Any]]
 """A function that returns the status fields that are specific to a kind."""
@@ -51,7 +54,7 @@ PHASE = Column(name="Phase", type="string", path=".status.phase")
 AGE = Column(name="Age", type="date", path=".metadata.creationTimestamp")
 
 RECONCILE_PHASES: Mapping[str, str] = {"Progressing": "Reconciling", "Failure": "ReconcileFailed"}
-"""Rook uses these names of phases for most kinds around an object store."""
+"""The phase names that Rook uses for most resource kinds related to object stores."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -71,8 +74,8 @@ class Kind:
     - `access`: how an application reaches an object, for `orchestrator credentials`
     - `peer_access`: the same for `--peer-token`: how another cluster mirrors an object
     - `secrets`: the Secrets in the cluster's namespace whose values the roles need for an object
-    - `polled`: fields of the status that only a fresh look gives; a change of them makes no Event
-    - `poll_seconds`: how often the operator looks again for these fields; None for never
+    - `polled`: status fields that need newly gathered facts; their changes cause no Event
+    - `poll_seconds`: how often the operator refreshes these fields; None means never
     - `remove`: plans what must be removed from Ceph when an object is deleted; without it, nothing
       is removed, and objects get no finalizer
     - `made`: lists objects that we created; on hosts, only these can be deleted
@@ -89,7 +92,8 @@ class Kind:
       CephCluster; it returns "" if the object does not say that
     - `context`: reads from other objects what the planner needs; the result is `Child.context`
     - `check_context`: finds the mistakes that only this context shows
-    - `refers_to`: the name that an object has in a field of another kind's `needed_by`
+    - `refers_to`: returns the name that an object refers to, for a field in another kind's
+      `needed_by`
     - `has_finalizer`: False if Kubernetes alone removes what belongs to an object; `remove` is then
       only for hosts
     - `finalizer_name`: the finalizer, if its name is not the usual one
@@ -163,7 +167,7 @@ class Kind:
         return self.plural.lower()
 
     def answers_to(self, word: str) -> bool:
-        """Whether the word is a name that kubectl accepts for this kind."""
+        """Return whether the word is a name that kubectl accepts for this kind."""
         return word.lower() in {self.name.lower(), self.resource, *self.short_names}
 
     @property

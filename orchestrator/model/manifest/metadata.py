@@ -9,7 +9,7 @@ from orchestrator.model import adoption, consent, upgrade
 from orchestrator.model.manifest.problems import ABSENT, Finding
 from orchestrator.model.spec.base import Int64, Section, StringMap
 
-# As in kubectl, for a manifest without a namespace.
+# A manifest without a namespace gets this namespace, as with kubectl.
 DEFAULT_NAMESPACE = "default"
 
 _LABEL = r"[a-z0-9]([-a-z0-9]*[a-z0-9])?"
@@ -40,7 +40,7 @@ def check_names(metadata: Metadata) -> tuple[Finding, ...]:
 
 
 def is_name_for_ceph_only(name: str) -> bool:
-    """Whether the name is safe in Ceph and on hosts, although Kubernetes refuses it."""
+    """Return whether a name is invalid in Kubernetes, but safe in Ceph and on hosts."""
     safe = len(name) <= _NAME_LENGTH and _CEPH_NAME.fullmatch(name)
     return bool(safe) and not _SUBDOMAIN.fullmatch(name)
 
@@ -51,7 +51,7 @@ def keeps_ceph_name(metadata: Metadata) -> bool:
 
 
 def check_annotations(metadata: Metadata) -> tuple[Finding, ...]:
-    """Checks the values of the annotations `pause-upgrade` and `new-cluster-despite`."""
+    """Check the values of the annotations `pause-upgrade` and `new-cluster-despite`."""
     path = ("metadata", "annotations", consent.DESPITE)
     remedy = "write its fsid; the message that refuses the new cluster shows it"
     return _check_pause(metadata) + tuple(

@@ -10,7 +10,7 @@ _OTHER_FIELDS = {"dashboard": "spec.dashboard", "prometheus": "spec.monitoring"}
 
 
 def warn_reserved_modules(spec: CephClusterSpec) -> Iterator[Finding]:
-    """Warns about `dashboard` and `prometheus` in `mgr.modules`, where they have no effect.
+    """Warn about `dashboard` and `prometheus` in `mgr.modules`, where they have no effect.
 
     `spec.dashboard` and `spec.monitoring` control these modules.
     """
@@ -22,7 +22,7 @@ def warn_reserved_modules(spec: CephClusterSpec) -> Iterator[Finding]:
 
 
 def warn_shared_dashboard_port(spec: CephClusterSpec) -> Iterator[Finding]:
-    """Warns if several mgrs may share a host, because only one can bind the dashboard port."""
+    """Warn if several mgrs may share a host, because only one can bind the dashboard port."""
     mgr = spec.mgr
     if mgr.allow_multiple_per_node and mgr.count > 1 and spec.dashboard.enabled:
         yield Finding(
@@ -34,7 +34,7 @@ def warn_shared_dashboard_port(spec: CephClusterSpec) -> Iterator[Finding]:
 
 
 def warn_privileged_port(spec: CephClusterSpec) -> Iterator[Finding]:
-    """Warns about a dashboard port below 1024. A mgr cannot bind it, because it is not root.
+    """Warn about a dashboard port below 1024. A mgr cannot bind it, because it is not root.
 
     Like Rook, we use the default port instead.
     """

@@ -23,9 +23,9 @@ _CHOOSING = (
     "useAllDevices",
     "useAllNodes",
 )
-"""Fields of storage that select nodes and disks."""
+"""The fields of `spec.storage` that select nodes and disks."""
 _PLACED = ("all", "osd", "prepareosd")
-"""Kinds of daemons whose placement decides on which hosts disks are used."""
+"""The keys of `spec.placement` that decide which hosts get OSDs."""
 _HOSTS = "nodeAffinity"
 _PLACEMENT = "placement"
 
@@ -42,7 +42,7 @@ def suggest_fix(model: type[BaseModel], loc: Path, value: object) -> str:
 
 
 def _suggest_outer_section(model: type[BaseModel], loc: Path) -> str:
-    """Suggest less indentation if an outer section has a field of this name. Otherwise empty."""
+    """Suggest less indentation if the unknown field is valid in an outer section, else ""."""
     for depth in range(len(loc) - 2, -1, -1):
         if loc[-1] in fields.names_at(model, loc[:depth]):
             return wording.indentation_advice(str(loc[-1]), loc[:depth])
@@ -76,7 +76,7 @@ def unknown_top_level_field(key: str, value: object, kind: str, spec: type[BaseM
 
 
 def seems_to_limit_osds(finding: Finding) -> bool:
-    """Whether an unknown field was probably meant to limit the disks or hosts for OSDs."""
+    """Return whether an unknown field was probably meant to limit the disks or hosts for OSDs."""
     path = finding.path[1:] if finding.path[0] == "spec" else finding.path
     if path[0] == _STORAGE:
         return True
@@ -92,12 +92,12 @@ def seems_to_limit_osds(finding: Finding) -> bool:
 
 
 def _is_node_affinity_path(path: Path) -> bool:
-    """Whether an element of `path` is `nodeAffinity` or a misspelling of it."""
+    """Return whether an element of `path` is `nodeAffinity` or a misspelling of it."""
     return any(fields.closest_match(str(part), (_HOSTS, "podAffinity")) == _HOSTS for part in path)
 
 
 def _sets_osd_node_affinity(name: str, value: object) -> bool:
-    """Whether the given field sets a `nodeAffinity` for OSDs, directly or inside `placement`."""
+    """Return whether a field sets a `nodeAffinity` for OSDs, directly or inside `placement`."""
     if not isinstance(value, Mapping):
         return False
     if fields.closest_match(name, (_PLACEMENT,)):

@@ -25,7 +25,7 @@ Object = tuple[nodes.Node, Mapping[str, object]]
 
 
 def no_cluster_error(objects: Sequence[Object], source: str) -> Problem:
-    """The error for a YAML file that contains no CephCluster.
+    """Return the error for a YAML file that contains no CephCluster.
 
     It points to the most likely cause in the file, such as a misspelt `kind` or Helm values.
     """

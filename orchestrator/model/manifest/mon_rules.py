@@ -51,7 +51,7 @@ def check_ip_families(spec: CephClusterSpec) -> Iterator[Finding]:
 
 
 def check_multiple_per_node(spec: CephClusterSpec) -> Iterator[Finding]:
-    """Refuses `allowMultiplePerNode` on the host network, where the mons' ports would conflict."""
+    """Refuse `allowMultiplePerNode` on the host network, where the mons' ports would conflict."""
     on_host = spec.network.provider == "host" or spec.network.host_network
     if on_host and spec.mon.allow_multiple_per_node and spec.mon.count > 1:
         yield Finding(

@@ -54,7 +54,7 @@ def to_python(node: Node) -> object:
 
 
 def line_and_column(node: Node, path: Path) -> tuple[int, int]:
-    """Line and column of the field at a path.
+    """Return the line and column of the field at a path.
 
     If the field does not exist, return the position of its nearest existing parent.
     """
@@ -73,7 +73,10 @@ def line_and_column(node: Node, path: Path) -> tuple[int, int]:
 
 
 def source_text(node: Node, path: Path) -> str:
-    """The source text of the scalar at `path`, such as `0123`. Empty if there is no scalar."""
+    """Return the source text of the scalar at `path`, such as `0123`.
+
+    The result is empty if there is no scalar.
+    """
     for part in path:
         match node:
             case Fields(values=values) if part in values:

@@ -33,12 +33,12 @@ def check_values(spec: CephClusterSpec) -> Iterator[Finding]:
 
 
 def problem(key: str, value: str) -> str:
-    """Say what is wrong with the value of one setting. Empty if it is valid or not set."""
+    """Return the error message for the value of one OSD setting, or "" if it is valid or unset."""
     return _CHECKS[key](value) if value else ""
 
 
 def warn_unknown_keys(spec: CephClusterSpec) -> Iterator[Finding]:
-    """Warns about unknown keys in the `config` maps of `spec.storage`.
+    """Warn about unknown keys in the `config` maps of `spec.storage`.
 
     Old manifests have keys that Rook no longer knows, such as storeType.
     """

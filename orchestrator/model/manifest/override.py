@@ -17,7 +17,10 @@ _TEXT: Path = ("data", "config")
 
 
 def is_override_config_map(document: Document, cluster: Document) -> bool:
-    """Whether this is the cluster's ConfigMap `rook-config-override`, or a per-node variant."""
+    """Return whether a document is the cluster's ConfigMap `rook-config-override`.
+
+    A per-node variant of this ConfigMap counts too.
+    """
     name = document.key.name
     named = name == _NAME or name.startswith(f"{_NAME}-")
     return (
@@ -62,7 +65,10 @@ def _ceph_config_section(name: str, section: str) -> str:
 
 
 def _options_by_section(document: Document) -> Mapping[str, Mapping[str, str]]:
-    """The options in the ConfigMap, by section. As in Rook, an invalid text has no effect."""
+    """Return the Ceph options in the override ConfigMap, by section.
+
+    If the text in the ConfigMap is invalid, it is ignored, as in Rook.
+    """
     data = document.raw.get("data")
     text = str(data.get("config", "")) if isinstance(data, Mapping) else ""
     lines = (line.strip() for line in text.splitlines())

@@ -34,7 +34,11 @@ from orchestrator.model.operator_settings import OperatorSettings
 from orchestrator.model.spec import API_VERSION, KIND, CephCluster, CephClusterSpec
 
 _UNRESTRICTED = OperatorSettings(claim_config=None)
-"""A file does not tell the operator's settings, and its author is the cluster's admin."""
+"""The operator settings for manifests in a file. They allow all options in bucket claims.
+
+A file contains no operator settings. Its author is the cluster's admin, who needs no
+limits.
+"""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -112,7 +116,7 @@ def _override_warnings(
 
 
 def parse_object(raw: Mapping[str, object], *, source: str) -> Manifest:
-    """Reads a CephCluster from the Kubernetes API.
+    """Read a CephCluster from the Kubernetes API.
 
     The rules are the same as for a YAML file, but messages have no line numbers.
     """
@@ -157,7 +161,7 @@ class _Reader:
     def _no_effect_warnings(
         self, spec: CephClusterSpec, already_warned: tuple[Path, ...]
     ) -> tuple[Problem, ...]:
-        """Warnings about fields that have no effect.
+        """Return warnings about fields that have no effect.
 
         Fields that already have a warning are skipped, and so are their children.
         """

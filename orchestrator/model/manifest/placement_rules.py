@@ -1,4 +1,4 @@
-"""Mistakes in `spec.placement` that Kubernetes would refuse when the pods are created.
+"""Finds mistakes in `spec.placement` that Kubernetes would refuse when the pods are created.
 
 Rook's schema accepts any text for an operator or an effect. In Kubernetes, such a mistake would
 leave pods pending. On hosts, the rule would match every host or no host. So the manifest is

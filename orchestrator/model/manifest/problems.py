@@ -21,7 +21,10 @@ _HIDDEN = (
 )
 
 IN_QUOTES = "write it in quotes"
-"""The remedy for a number or boolean where a string is required. The quoted value is appended."""
+"""The advice shown when a field needs a string, but has a number or a boolean.
+
+The quoted value is appended to this text.
+"""
 
 
 class _Absent:
@@ -69,7 +72,7 @@ class SpecError(Exception):
 
 
 def sort_by_position(problems: Iterable[Problem]) -> tuple[Problem, ...]:
-    """The problems, sorted by their place in the text."""
+    """Return the problems sorted by their line and column in the manifest."""
     return tuple(sorted(problems, key=lambda problem: (problem.line, problem.column)))
 
 
@@ -99,7 +102,7 @@ def from_finding(
 
 
 def path_text(path: Path) -> str:
-    """The path as people write it: spec.storage.nodes[0].name."""
+    """Format a field path as text, such as `spec.storage.nodes[0].name`."""
     text = ""
     for part in path:
         if isinstance(part, int):
@@ -112,7 +115,7 @@ def path_text(path: Path) -> str:
 
 
 def value_text(value: object) -> str:
-    """The value on one line, shortened if it is long."""
+    """Format a value as one line for an error message. A long value is shortened."""
     if isinstance(value, _Absent):
         return ""
     text = json.dumps(value, ensure_ascii=False, default=str)

@@ -62,7 +62,7 @@ def _check_minimum_memory(
 def _check_limits_vs_requests(
     path: Path, resources: Resources, cluster_wide: Resources
 ) -> Iterator[Finding]:
-    """Finds limits that are lower than the request. Kubernetes refuses pods with such limits.
+    """Find limits that are lower than the request. Kubernetes refuses pods with such limits.
 
     If a node does not set a limit or request, the cluster-wide value is used.
     """

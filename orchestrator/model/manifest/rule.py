@@ -1,4 +1,4 @@
-"""A rule that compares several fields of a spec, which a schema cannot do.
+"""Defines `Rule`, a check that compares several fields of a spec. A schema cannot do that.
 
 Every kind of manifest has its own rules.
 """
@@ -42,10 +42,10 @@ def apply(
 
 
 def _affects_field(pattern: str, path: Path) -> bool:
-    """Whether an invalid value at this path affects the field that the pattern describes.
+    """Return whether an invalid value at this path affects the field that the pattern describes.
 
-    True for the field itself and for its parents. If the pattern ends with `**`, this is also true
-    for its children.
+    The result is true for the field itself and for its parents. If the pattern ends with
+    `**`, this is also true for its children.
     """
     parts = pattern.split(".")
     below = parts[-1] == "**"

@@ -28,7 +28,7 @@ from orchestrator.model.spec import CephClusterSpec, patterns
 
 _STRETCH_ZONES = 3
 _STRETCH_COUNTS = (3, 5)
-# Rook mounts these in its pods. A data directory at the same path would hide them.
+# Rook mounts these paths in its pods. A data directory at the same path would hide them.
 _RESERVED = frozenset({"/etc/ceph", "/rook", "/var/log/ceph"})
 
 
@@ -205,7 +205,7 @@ REFUSALS: Mapping[Platform, tuple[Rule[CephClusterSpec], ...]] = {
     Platform.HOSTS: _EVERYWHERE,
     Platform.KUBERNETES: (*_EVERYWHERE, *_IN_PODS),
 }
-# These only run if the whole manifest is valid.
+# These rules run only if the whole manifest is valid.
 WARNINGS = (
     Rule(mon_rules.warn_even_count),
     Rule(mon_rules.warn_invalid_timeouts),

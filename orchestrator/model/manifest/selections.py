@@ -19,7 +19,7 @@ def devices(spec: CephClusterSpec) -> Iterator[tuple[Path, Device]]:
 
 
 def configs(spec: CephClusterSpec) -> Iterator[tuple[Path, Mapping[str, str]]]:
-    """Every `config` map with settings of OSDs, and its path."""
+    """Yield (path, map) for every `config` map with OSD settings in the spec."""
     for path, selection in selections(spec):
         yield (*path, "config"), selection.config
     for path, device in devices(spec):

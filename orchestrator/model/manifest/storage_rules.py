@@ -11,12 +11,12 @@ from orchestrator.model.spec.storage import FULL_RATIOS, Storage
 _CHOICES = ("devices", "device_filter", "device_path_filter")
 """The fields that select disks. As in Rook, only the first one that is set has an effect.
 
-If a node does not set a field, it gets the value of the whole cluster.
+If a node does not set a field, the cluster-wide value applies.
 """
 
 
 def check_full_ratio_order(spec: CephClusterSpec) -> Iterator[Finding]:
-    """Checks that `nearFullRatio` <= `backfillFullRatio` <= `fullRatio`.
+    """Check that `nearFullRatio` <= `backfillFullRatio` <= `fullRatio`.
 
     With any other order, Ceph reports an error and does not use the ratios as written.
     """
@@ -35,7 +35,7 @@ def check_full_ratio_order(spec: CephClusterSpec) -> Iterator[Finding]:
 
 
 def warn_overridden_selectors(spec: CephClusterSpec) -> Iterator[Finding]:
-    """Warns if one disk selector overrides another, as `devices` overrides `deviceFilter`."""
+    """Warn if one disk selector overrides another, as `devices` overrides `deviceFilter`."""
     for path, own in selections(spec):
         given = [one for one in _CHOICES if getattr(own, one) or getattr(spec.storage, one)]
         for name in given[1:]:

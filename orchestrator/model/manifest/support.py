@@ -28,7 +28,7 @@ _SETTINGS = (
     "walSizeMB",
 )
 _SELECTORS = ("limit", "model", "rotational", "size", "vendor")
-# Kinds of pods that may be keys of a section.
+# The pod types that may be used as keys in sections such as `spec.placement`.
 _KEPT = tuple(one.about for one in DaemonType if one.about.kept)
 _PODS = ("all", *(str(one) for one in DaemonType if one.about.kept))
 _BESIDE = ("crashcollector", "exporter")
@@ -220,13 +220,16 @@ GIVEN: Mapping[Platform, Mapping[str, object]] = {
     Platform.HOSTS: SATISFIED,
     Platform.KUBERNETES: {},
 }
-"""Unsupported fields cause no warning with these values, which the platform always satisfies."""
+"""For each platform, the field values that the platform always satisfies.
+
+An unsupported field causes no warning if it has such a value.
+"""
 
 
 def unsupported_fields(
     spec: CephClusterSpec, platform: Platform = Platform.HOSTS
 ) -> tuple[Path, ...]:
-    """The fields below spec that are set but have no effect, in the order of the schema."""
+    """Return the paths of the spec's fields that are set but have no effect, in schema order."""
     return tuple(_Search(EFFECTS[platform], GIVEN[platform]).section((), "", spec))
 
 
@@ -252,7 +255,7 @@ class FieldEffects:
         return path in self._supported_fields(platform)
 
     def unsupported(self, spec: Section, platform: Platform) -> tuple[Path, ...]:
-        """The fields that are set in `spec` and need a warning."""
+        """Return the fields that are set in `spec` but have no effect, and so need a warning."""
         silent = frozenset((*self._supported_fields(platform), *self.in_plan))
         return tuple(_Search(silent, self.given).section((), "", spec))
 
@@ -312,7 +315,7 @@ class _Search:
 
 
 def _is_empty(value: object) -> bool:
-    """Whether the value is an empty text or list, or an object in which all values are empty."""
+    """Return whether a value is an empty string or list, or an object with only empty values."""
     match value:
         case "":
             return True

@@ -1,4 +1,4 @@
-"""Lets a kind read other objects while its own objects are parsed.
+"""Gives the parser of a resource access to other Kubernetes objects.
 
 For example, an ObjectBucketClaim finds its object store in its StorageClass.
 """
@@ -11,15 +11,21 @@ from orchestrator.model.manifest.support import Platform
 from orchestrator.model.operator_settings import OperatorSettings
 
 Raw = Mapping[str, Any]
-"""A Kubernetes object that nobody has validated."""
+"""A Kubernetes object that has not been validated."""
 
 Lookup = Callable[[str, str, str], Raw | None]
-"""Finds an object by kind, namespace and name. The namespace is empty for a kind without one."""
+"""A function that finds a Kubernetes object by kind, namespace and name.
+
+The namespace is empty for a cluster-scoped kind.
+"""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Surroundings:
-    """The other objects of a file or an API server, and the operator's settings."""
+    """The context for parsing a resource: other Kubernetes objects and the operator's settings.
+
+    The other objects come from the same file or API server.
+    """
 
     get: Lookup = lambda _kind, _namespace, _name: None
     platform: Platform = Platform.KUBERNETES
@@ -27,20 +33,23 @@ class Surroundings:
 
 
 def value_at(raw: object, *path: str) -> object:
-    """The value at a path such as `spec`, `store`. None if a part of the path is missing."""
+    """Return the value at a path in nested mappings, or None if the path does not exist.
+
+    For example, the path `"spec", "store"` reads `spec.store`.
+    """
     for name in path:
         raw = raw.get(name) if isinstance(raw, Mapping) else None
     return raw
 
 
 def text_at(raw: object, *path: str) -> str:
-    """The string at a path. Empty if the value is missing or has another type."""
+    """Return the string at a path in nested mappings, or "" if there is no string."""
     found = value_at(raw, *path)
     return found if isinstance(found, str) else ""
 
 
 def texts_at(raw: object, *path: str) -> dict[str, str]:
-    """The mapping of strings at a path, such as labels. Other values are left out."""
+    """Return the mapping at a path, such as the labels, with only its string values."""
     found = value_at(raw, *path)
     pairs = found.items() if isinstance(found, Mapping) else ()
     return {str(name): text for name, text in pairs if isinstance(text, str)}

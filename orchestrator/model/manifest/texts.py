@@ -26,16 +26,21 @@ _FREE = (
     ("spec", "security", "kms"),
     ("status",),
 )
-"""These fields are not checked.
+"""The fields whose strings are not checked.
 
-They have texts for other programs, shell commands, or values that no message may show.
+They contain text for other programs, shell commands, or values that must not appear in
+messages.
 """
 _OPTIONS = (
     ("spec", "cephConfig"),
     ("spec", "gateway", "rgwConfig"),
     ("spec", "gateway", "rgwCommandFlags"),
 )
-"""Ceph's options may have variables, free text and passwords, so fewer checks apply."""
+"""The fields that contain Ceph options.
+
+Fewer checks apply to them, because Ceph options may contain variables, free text and
+passwords.
+"""
 
 
 def check_strings(raw: Mapping[str, object]) -> tuple[Finding, ...]:

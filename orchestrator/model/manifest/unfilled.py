@@ -1,4 +1,4 @@
-"""Placeholders that a tool should have replaced, such as `${NAME}` (Flux) or `{{ name }}` (Helm).
+"""Finds unreplaced placeholders, such as `${NAME}` (Flux) or `{{ name }}` (Helm).
 
 Without this check, a placeholder would cause a misleading error. In a device filter, it would match
 no device, and the cluster would get no OSDs.
@@ -18,7 +18,7 @@ _UNQUOTED_TEMPLATE = re.compile(r"^[^#\"'\n]*?(\{\{[^\n]*)", re.MULTILINE)
 IS_TEMPLATE = ("is a template", "render it first, as `helm template` does")
 
 Words = tuple[str, str]
-"""A message and its remedy."""
+"""An error message, and the advice on how to fix the error."""
 
 
 def find_placeholder(text: str) -> Words | None:
@@ -41,7 +41,7 @@ def _placeholder_message(text: str, variable: re.Pattern[str]) -> Words | None:
 
 
 def find_template_position(text: str) -> tuple[int, int] | None:
-    """The line and column of the first unquoted `{{` in `text`, or None."""
+    """Return the line and column of the first unquoted `{{` in `text`, or None."""
     found = _UNQUOTED_TEMPLATE.search(text)
     if not found:
         return None

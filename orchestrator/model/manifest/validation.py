@@ -74,7 +74,7 @@ def _with_optional_fields(model: type[Model]) -> type[Model]:
 
 
 def _empty_value(annotation: Any) -> Any:  # noqa: ANN401 - any type of field
-    """The empty value of a type, such as "" or 0. It is not validated."""
+    """Return the empty value of a type, such as "" or 0. It is not validated."""
     base = get_origin(annotation) or annotation
     if issubclass(base, BaseModel):
         return _with_optional_fields(base)()

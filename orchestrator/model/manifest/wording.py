@@ -1,4 +1,4 @@
-"""Pydantic's errors in our own words: what the field must be, and how to correct it."""
+"""Rewrites pydantic's errors as messages that say what a field must be and how to correct it."""
 
 from collections.abc import Mapping
 
@@ -42,7 +42,10 @@ def from_pydantic_error(details: ErrorDetails, root: Path) -> Finding:
 
 
 def field_loc(details: ErrorDetails) -> Path:
-    """The path of the error, without the suffix `[key]` that pydantic adds for an invalid key."""
+    """Return the field path of a pydantic error.
+
+    The suffix `[key]`, which pydantic adds for an invalid key, is removed.
+    """
     loc = details["loc"]
     return loc[:-1] if loc and loc[-1] == _KEY else loc
 
@@ -82,12 +85,12 @@ def _remedy(details: ErrorDetails, loc: Path) -> str:
 
 
 def _is_named_list_entry(loc: Path) -> bool:
-    """Whether the path points to an entry of the list `devices`, `modules` or `nodes`."""
+    """Return whether the path points to an entry of the list `devices`, `modules` or `nodes`."""
     return len(loc) > 1 and isinstance(loc[-1], int) and loc[-2] in _NAMED
 
 
 def _error_context(details: ErrorDetails) -> dict[str, object]:
-    """The context values of a pydantic error, with whole floats as integers: 1.0 becomes 1."""
+    """Return the context values of a pydantic error. Whole floats such as 1.0 become integers."""
     context = details.get("ctx", {})
     return {
         name: int(value) if isinstance(value, float) and value.is_integer() else value

@@ -1,4 +1,4 @@
-"""What all sections of the spec have in common: they are frozen, strict, and use Rook's names.
+"""The base class for spec sections, which are frozen, strict, and use Rook's field names.
 
 Formats such as quantities, durations, patterns and 32-bit numbers are defined here once.
 """
@@ -73,16 +73,16 @@ def check_unquoted_values(check: Callable[[str], object]) -> Callable[[object], 
 
 
 def zero_means(default: int) -> AfterValidator:
-    """Replaces 0 by the default.
+    """Return a validator that replaces 0 with the given default.
 
-    Rook does so too, because Go cannot distinguish 0 from a missing value.
+    Rook does the same, because Go cannot distinguish 0 from a missing value.
     """
     return AfterValidator(lambda value: value or default)
 
 
 @dataclass(frozen=True, slots=True)
 class Matching:
-    """Checks that a whole text matches a pattern of the CRD.
+    """A validator that checks that a whole string matches a regular expression of the CRD.
 
     `message` describes the pattern in words.
     """

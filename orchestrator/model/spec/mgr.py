@@ -1,4 +1,4 @@
-"""`spec.mgr` and `spec.dashboard`: the managers, their modules, their web page."""
+"""The models for `spec.mgr` and `spec.dashboard`: the mgrs, their modules and the dashboard."""
 
 from typing import Annotated, Literal
 

@@ -1,4 +1,4 @@
-"""`spec.mon`: how many monitors and where."""
+"""The models for `spec.mon`, which sets the number and the placement of the mons."""
 
 from typing import Annotated
 

@@ -1,4 +1,4 @@
-"""Regular expressions, as Rook reads them.
+"""Evaluates regular expressions in the same way as Rook.
 
 Rook is written in Go and uses the engine RE2. Python's `re` accepts patterns that RE2 refuses, such
 as look-around and back-references. Then the same filter would select other disks in Kubernetes than
@@ -23,17 +23,17 @@ class PatternError(ValueError):
 
 
 def check(pattern: str) -> None:
-    """Raises PatternError if RE2 refuses the pattern."""
+    """Raise PatternError if RE2 refuses the pattern."""
     _compile_pattern(pattern)
 
 
 def search(pattern: str, text: str) -> bool:
-    """Whether the pattern occurs anywhere in the text. It need not match the whole text."""
+    """Return whether the pattern occurs anywhere in the text. It need not match the whole text."""
     return _compile_pattern(pattern).search(text) is not None
 
 
 def looks_like_regex(text: str) -> bool:
-    """Whether `text` looks like a regular expression, such as `^sd[a-c]`."""
+    """Return whether `text` looks like a regular expression, such as `^sd[a-c]`."""
     return _SIGNS.search(text) is not None
 
 

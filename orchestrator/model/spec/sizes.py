@@ -19,7 +19,7 @@ class SizeError(ValueError):
 
 @dataclass(frozen=True, slots=True)
 class SizeRange:
-    """The lowest and the highest number of bytes, both included. None means no limit."""
+    """A range of device sizes in bytes. Both limits are included, and None means no limit."""
 
     low: Decimal | None
     high: Decimal | None
@@ -43,7 +43,7 @@ def parse(text: str) -> SizeRange:
 
 
 def _rounding_range(text: str) -> SizeRange:
-    """The range of all sizes that round to the size in the text.
+    """Return the range of all sizes that round to the size in the text.
 
     For example, `480G` gives 479.5 to 480.5 GB, and `1.8T` gives 1.75 to 1.85 TB.
     """

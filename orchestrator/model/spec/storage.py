@@ -26,7 +26,10 @@ class Device(Section):
 
 
 class Selection(Section):
-    """Which devices to use. The values of a node win over those of the cluster (`Storage`)."""
+    """The fields that select devices for OSDs.
+
+    The values of a node override the cluster-wide values in `Storage`.
+    """
 
     use_all_devices: bool | None = None
     device_filter: Pattern = ""

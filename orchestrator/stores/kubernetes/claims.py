@@ -1,4 +1,7 @@
-"""Names the objects around an ObjectBucketClaim, and lets them go when the claim goes."""
+"""Defines the kinds of objects that an ObjectBucketClaim uses, and cleans up after a claim.
+
+When a claim is deleted, its ObjectBucket, Secret and ConfigMap must be deleted too.
+"""
 
 from functools import partial
 
@@ -13,7 +16,10 @@ OBJECT_BUCKET = Kind(f"{GROUP}/{VERSION}", "ObjectBucket")
 STORAGE_CLASS = Kind("storage.k8s.io/v1", "StorageClass")
 WITHOUT_NAMESPACE = {kind.name: kind for kind in (OBJECT_BUCKET, STORAGE_CLASS)}
 DELIVERED = {kind.name: kind for kind in (SECRET, CONFIG_MAP)}
-"""What a claim gets in its own namespace. Both have the label LABEL."""
+"""The kinds of objects that are created in a bucket claim's namespace: Secret and ConfigMap.
+
+Both objects have the label `LABEL`.
+"""
 
 
 def release(connection: Connection, claim: Object) -> None:
@@ -30,7 +36,11 @@ def release(connection: Connection, claim: Object) -> None:
 
 
 def _delivered(connection: Connection, kind: Kind, claim: Object) -> Object | None:
-    """After `kubectl delete --cascade=orphan` the object has our finalizer, but no owner."""
+    """Return the Secret or ConfigMap that belongs to a bucket claim, or None.
+
+    An object that has the claim's name but no owner counts too. After `kubectl delete
+    --cascade=orphan`, the object has no owner but still has our finalizer.
+    """
     key = key_of(claim)
     found = connection.get(kind, key.namespace, key.name)
     orphaned = found and not metadata(found).get("ownerReferences")

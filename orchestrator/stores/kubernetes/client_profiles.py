@@ -24,7 +24,7 @@ PARTS = {"rbd": "radosNamespace", "cephFs": "subVolumeGroup"}
 """For each ClientProfile section, the field that names the RADOS namespace or subvolume group."""
 
 MOUNTING = ("kernelMountOptions", "fuseMountOptions")
-"""A new ClientProfile gets these fields from the ClientProfile of the whole cluster."""
+"""The mount option fields that a new ClientProfile copies from the cluster-wide ClientProfile."""
 
 UNSERVED = (
     "CSI drivers cannot use its clusterID yet: the server has no ClientProfiles (csi.ceph.io/v1); "
@@ -69,7 +69,7 @@ class ClientProfiles:
         return LEAVING if is_being_deleted(found) else ""
 
     def held(self, namespace: str) -> Mapping[str, Object] | None:
-        """Return all ClientProfiles by their names. None if the server doesn't have this kind."""
+        """Return all ClientProfiles by name, or None if the ClientProfile CRD is not installed."""
         if not self._is_crd_installed:
             return None
         found = self.connection.list(CLIENT_PROFILE, self.home or namespace)
@@ -147,7 +147,7 @@ class ClientProfiles:
 
 
 def is_up_to_date(existing: Mapping[str, Object], namespace: str, wanted: ClientProfile) -> bool:
-    """Whether the desired ClientProfile exists and is up to date.
+    """Return whether the desired ClientProfile exists and is up to date.
 
     `existing` maps names to all existing ClientProfiles. This avoids one API request per resource.
     """
@@ -187,7 +187,7 @@ def _cluster_id_taken_error(wanted: ClientProfile) -> StoreError:
 def _has_same_target(
     existing_spec: Mapping[str, Any], namespace: str, wanted: ClientProfile
 ) -> bool:
-    """Whether an existing ClientProfile points to the same storage as the desired one.
+    """Return whether an existing ClientProfile points to the same storage as the desired one.
 
     It must refer to the same cluster, and must not name a different RADOS namespace or subvolume
     group. A ClientProfile may have both an `rbd` and a `cephFs` section, so only the desired
@@ -204,7 +204,7 @@ def _cluster_of(live: Mapping[str, Any]) -> str:
 
 
 def _is_recently_deleted(live: Mapping[str, Any], now: datetime) -> bool:
-    """Whether the ClientProfile is being deleted, and the timeout `PATIENCE` has not expired."""
+    """Return whether the ClientProfile's deletion began less than `PATIENCE` ago."""
     since = metadata(live).get("deletionTimestamp")
     return bool(since) and now - datetime.fromisoformat(str(since)) < PATIENCE
 

@@ -70,7 +70,10 @@ class OneCluster:
     counts_as: Callable[[Object], Object] = dict
 
     def get(self, key: ClusterKey) -> CephCluster | None:
-        """The present spec. None if the object is gone. Raises SpecError."""
+        """Read and parse the CephCluster. Return None if the object no longer exists.
+
+        Raise SpecError if the spec is invalid.
+        """
         found = self.read() if key == self.key else None
         if not found:
             return None
@@ -88,7 +91,7 @@ class OneCluster:
         return found
 
     def hold(self) -> None:
-        """Set the finalizer, so that the object stays until its cluster is removed."""
+        """Add the finalizer, so that the CephCluster stays until the Ceph cluster is removed."""
         self._update_finalizers(lambda names: names if FINALIZER in names else [*names, FINALIZER])
 
     def release(self) -> None:

@@ -50,7 +50,7 @@ class ConflictError(StoreError):
 
 
 class ForbiddenError(StoreError):
-    """The operator's account lacks a right."""
+    """The operator's service account lacks a permission for the request."""
 
 
 class NotServedError(StoreError):
@@ -97,7 +97,7 @@ class Connection:
 
     @property
     def dynamic(self) -> DynamicClient:
-        """The dynamic client. The first call asks the server which kinds it has."""
+        """The dynamic Kubernetes client. The first use asks the API server which kinds it has."""
         with self._discovering:
             if self._dynamic is None:
                 self._dynamic = DynamicClient(self.api, cache_file=NO_CACHE)
@@ -118,7 +118,7 @@ class Connection:
             raise NotServedError(f"the API server serves no {kind}") from error
 
     def served(self, api_version: str) -> tuple[Kind, ...]:
-        """The kinds that the server has in an API version such as ceph.rook.io/v1."""
+        """Return the kinds that the API server offers in an API version such as ceph.rook.io/v1."""
         with translate_errors(f"cannot list the kinds of {api_version}"):
             try:
                 response = self.dynamic.request("get", f"/apis/{api_version}", serialize=False)
@@ -230,7 +230,7 @@ def connect(kubeconfig: Path | None = None, context: str = "") -> Connection:
         text = _first_line(error).removesuffix(f" in {kubeconfig}")
         raise AccessError(_bad_kubeconfig_message(kubeconfig, text)) from error
     except (AttributeError, KeyError, TypeError, YAMLError) as error:
-        # The client raises these for a file that isn't a kubeconfig.
+        # The client raises these exceptions for a file that is not a kubeconfig.
         raise AccessError(_bad_kubeconfig_message(kubeconfig, "it is no kubeconfig")) from error
     settings.connection_pool_maxsize = MOST_CONNECTIONS
     settings.tcp_keepalive = True
@@ -262,7 +262,7 @@ def _bad_kubeconfig_message(kubeconfig: Path | None, reason: str) -> str:
 
 @contextmanager
 def translate_errors(what: str) -> Iterator[None]:
-    """A context manager that turns exceptions of the kubernetes client into a StoreError.
+    """Convert exceptions of the kubernetes client to a StoreError inside a `with` block.
 
     The error message is one line. The argument is its prefix, such as "cannot read Node a".
     """
@@ -312,7 +312,7 @@ def _cause(error: Any) -> str:  # noqa: ANN401 - two classes without types
 
 
 def _no_answer_message(error: MaxRetryError) -> str:
-    """An error message that says which server did not answer and why.
+    """Return an error message that says which server did not answer and why.
 
     The names of Python classes are left out.
     """

@@ -12,10 +12,13 @@ from orchestrator.stores.kubernetes.connection import (
 )
 
 BLOCKING = sorted((kind for kind in KINDS if kind.blocks_deletion), key=lambda kind: kind.name)
-"""The kinds whose objects block a deletion, in the order of Rook's condition."""
+"""The resource kinds that block the deletion of a CephCluster.
+
+They are in the same order as in Rook's status condition.
+"""
 
 CSI_DRIVERS = ("rbd.csi.ceph.com", "cephfs.csi.ceph.com")
-"""The name of a driver is the operator's namespace, a dot, and one of these."""
+"""The suffixes of the CSI driver names. A full name is `<operator namespace>.<suffix>`."""
 
 
 def children(connection: Connection, namespace: str) -> Iterator[tuple[str, tuple[str, ...]]]:
@@ -34,7 +37,7 @@ def children(connection: Connection, namespace: str) -> Iterator[tuple[str, tupl
 
 
 def volumes(connection: Connection, namespace: str) -> tuple[str, ...]:
-    """The names of the PersistentVolumes that are stored in the namespace's Ceph cluster."""
+    """Return the names of the PersistentVolumes whose data is in the namespace's Ceph cluster."""
     found = connection.list(PERSISTENT_VOLUME)
     return tuple(
         sorted(
@@ -44,7 +47,7 @@ def volumes(connection: Connection, namespace: str) -> tuple[str, ...]:
 
 
 def _is_stored_in_cluster(volume: Mapping[str, Any], namespace: str) -> bool:
-    """Whether a PersistentVolume is stored in the namespace's Ceph cluster.
+    """Return whether a PersistentVolume is stored in the namespace's Ceph cluster.
 
     Usually the volume's clusterID equals `namespace`. A volume in a RADOS namespace or subvolume
     group has a different clusterID, so the namespace of its Secret is checked too.

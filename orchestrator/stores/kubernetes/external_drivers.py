@@ -19,7 +19,7 @@ from orchestrator.stores.kubernetes.client_profiles import MOUNTING, SECRETS, se
 
 
 def ceph_connection_spec(cluster: CephCluster, ceph_state: Cluster) -> dict[str, Any]:
-    """The spec of the CephConnection. The mons are those that Ceph itself lists."""
+    """Return the spec of an external cluster's CephConnection, with the mons that Ceph reports."""
     asked = cluster.spec.csi.read_affinity
     usual = (HOSTNAME, *topology.LEVELS.values())
     labels = list(asked.crush_location_labels or usual)
@@ -38,7 +38,7 @@ def _mon_addresses(ceph_state: Cluster, *, new: bool) -> Iterator[str]:
 
 
 def _requires_msgr2(spec: CephClusterSpec, ceph_state: Cluster) -> bool:
-    """Whether clients must use the protocol msgr2."""
+    """Return whether clients must use the protocol msgr2."""
     asked = spec.network.connections
     wanted = asked.require_msgr2 or asked.encryption.enabled or asked.compression.enabled
     return wanted or not any(
@@ -47,7 +47,7 @@ def _requires_msgr2(spec: CephClusterSpec, ceph_state: Cluster) -> bool:
 
 
 def client_profile_spec(cluster: CephCluster, ceph_state: Cluster) -> dict[str, Any]:
-    """The spec of the ClientProfile for the whole cluster."""
+    """Return the spec of the cluster-wide ClientProfile of an external cluster."""
     spec, namespace = cluster.spec, cluster.key.namespace
     kernel = spec.csi.cephfs.kernel_mount_options
     if not kernel and _requires_msgr2(spec, ceph_state):

@@ -77,7 +77,7 @@ def _is_ours(live: Mapping[str, Any], uid: str) -> bool:
 
 
 def _has_wanted_values(live: Any, wanted: Any) -> bool:  # noqa: ANN401 - JSON
-    """Whether the existing object has all the desired values. It may have more fields."""
+    """Return whether the existing object has all the desired values. It may have more fields."""
     if isinstance(wanted, Mapping):
         held = live if isinstance(live, Mapping) else {}
         return all(_has_wanted_values(held.get(key), value) for key, value in wanted.items())

@@ -14,9 +14,10 @@ from orchestrator.stores.kubernetes.clusters import key_of
 from orchestrator.stores.kubernetes.connection import Connection, ForbiddenError, Kind, Object
 
 CLUSTER_NAMESPACE = "ceph-orchestrator/cluster-namespace"
-"""This annotation tells which cluster has set the finalizer of an object in another namespace.
+"""The annotation that stores the namespace of the cluster that set an object's finalizer.
 
-The object finds its cluster through other objects, and a user may delete these first.
+It is for objects outside the cluster's namespace. Such an object normally finds its
+cluster through other objects, but a user may delete those objects first.
 """
 
 Listing = dict[tuple[str, str], Object]
@@ -24,9 +25,10 @@ Listing = dict[tuple[str, str], Object]
 
 @dataclass(slots=True)
 class Finder:
-    """Reads each list only once, so make a new Finder for each look. Raises StoreError.
+    """Finds the objects that belong to the CephCluster in `namespace`.
 
-    `namespace` is that of the CephCluster.
+    A Finder caches each list that it reads from the API server. Create a new Finder to get
+    fresh data. The methods raise StoreError.
     """
 
     connection: Connection
@@ -37,14 +39,19 @@ class Finder:
     _lists: dict[tuple[Kind, str], Listing] = field(default_factory=dict)
 
     def resources(self, kind: TableKind) -> list[tuple[Object, children.Object]]:
-        """The cluster's objects of one kind: as the server has them, and ready for validation."""
+        """Return the cluster's objects of one kind.
+
+        Each item is a pair: the raw object from the API server, and the same object prepared
+        for validation.
+        """
         try:
             return [(raw, self._prepared(kind, raw)) for raw in self.objects(kind)]
         except ForbiddenError as error:
             if kind.cluster_namespace is None and kind.blocks_deletion:
                 raise
-            # An admin may withhold the rights in other namespaces, and the Role of version 0.1 has
-            # none for kinds that block no deletion. Pools must work without them.
+            # An admin may deny the permissions in other namespaces. Also, the Role of version 0.1
+            # has no permissions for kinds that do not block a cluster's deletion. Pools must still
+            # work in both cases.
             self.warn(f"{kind.plural} are not served: {error}")
             return []
 
@@ -55,11 +62,11 @@ class Finder:
         return [raw for raw in listed if self.cluster_namespace(kind, raw) == self.namespace]
 
     def everywhere(self, kind: TableKind) -> list[Object]:
-        """The objects of all clusters, for a kind that may be in any namespace."""
+        """Return all objects of a kind that may be in any namespace, from all clusters."""
         return list(self._of_table(kind, self.namespace).values())
 
     def cluster_namespace(self, kind: TableKind, raw: Object) -> str:
-        """The namespace of the object's cluster. Empty if the object belongs to none."""
+        """Return the namespace of the object's CephCluster, or "" if the object has no cluster."""
         if kind.cluster_namespace is None:
             return key_of(raw).namespace
         found = kind.cluster_namespace(immutable.with_original_values(kind, raw), self._around)
@@ -83,7 +90,11 @@ class Finder:
         return self._of_table(table_kind, namespace).get((namespace, name))
 
     def _labelled(self, kind: Kind) -> Listing:
-        """The objects of claims. Empty if we may not list them: the list only saves requests."""
+        """Return the Secrets or ConfigMaps of all bucket claims, found by their label.
+
+        The result is empty if the operator may not list them. This does no harm, because the
+        list only saves API requests.
+        """
         try:
             return self._list(kind, "", labels=claims.LABEL)
         except ForbiddenError:

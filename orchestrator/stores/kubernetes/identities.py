@@ -32,7 +32,10 @@ PROTECTION = "ceph.rook.io/disaster-protection"
 
 @dataclass(frozen=True, slots=True)
 class IdentityObjects:
-    """Reads the identity of a namespace's CephCluster. Rook allows only one in a namespace."""
+    """Reads the identity of the Ceph cluster in a namespace from Kubernetes objects.
+
+    Rook allows only one CephCluster in a namespace.
+    """
 
     connection: Connection
 
@@ -95,9 +98,10 @@ class IdentityObjects:
 
 
 def owns_ceph_cluster(connection: Connection, namespace: str, uid: str) -> bool:
-    """Whether the Ceph cluster of a namespace belongs to the CephCluster with this uid.
+    """Return whether the CephCluster with this uid owns the Ceph cluster in the namespace.
 
-    If the Ceph cluster has no owner, the result is true. If there is no Ceph cluster, it is false.
+    Return True also if the Ceph cluster has no owner. Return False if there is no Ceph
+    cluster.
     """
     secret = connection.get(SECRET, namespace, mon_objects.SECRET)
     if secret is None:

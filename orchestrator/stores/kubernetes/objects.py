@@ -123,8 +123,9 @@ class Objects:
     ) -> Mapping[str, tuple[str, ...]]:
         """Return the names of the resources that depend on the given resource.
 
-        The keys are the plurals of their kinds, such as `CephFilesystems`. `every` is the result
-        of `found`. Dependents that may be in other namespaces are taken from there.
+        The keys of the result are plural kind names, such as `CephFilesystems`. The argument
+        `every` is the result of `found()`. It is searched for dependents that may be in other
+        namespaces.
         """
         named = {
             other.plural: _dependents_anywhere(resource, other, every)
@@ -185,7 +186,10 @@ class Objects:
                         self._release_object(kind, raw)
 
     def awaited_namespaces(self, kind: TableKind) -> frozenset[str]:
-        """The namespaces of the clusters for which deleted objects of this kind wait."""
+        """Return the cluster namespace of each object of this kind that is being deleted.
+
+        These objects wait for their cluster to finish the cleanup.
+        """
         finder = self._finder("")
         deleted = filter(is_being_deleted, finder.everywhere(kind))
         return frozenset(finder.cluster_namespace(kind, raw) for raw in deleted) - {""}
@@ -204,7 +208,7 @@ class Objects:
         )
 
     def _is_profile_shared(self, raw: Object) -> bool:
-        """Whether another resource has the same clusterID, and so uses the same ClientProfile.
+        """Return whether another resource uses the same ClientProfile (the same clusterID).
 
         For example, two resources may name the same RADOS namespace.
         """
@@ -217,10 +221,10 @@ class Objects:
         )
 
     def put(self, found: Found, state: State) -> bool:
-        """Write the state into the object's status. Returns whether it has news.
+        """Write the state into the object's status. Return whether the status has changed.
 
-        Nothing is written if the object was edited since it was read, because the state belongs to
-        the old spec.
+        A change of only the polled fields (`Kind.polled`) does not count. Nothing is written if
+        the object was edited since it was read, because the state belongs to the old spec.
         """
         read = found.raw.get("status") or {}
         if self._status(found, state, read) == read:
@@ -244,7 +248,7 @@ class Objects:
         return written
 
     def _status(self, resource: Found, state: State, before: Mapping[str, Any]) -> dict[str, Any]:
-        """The object's new status. If the object is ready, the message includes its warnings."""
+        """Return the object's new status. For a ready object, the message includes its warnings."""
         if state.phase is Phase.READY:
             state = replace(
                 state, message="; ".join(filter(None, (state.message, resource.warnings)))
@@ -290,9 +294,10 @@ def _with_cluster_namespace(raw: Object, found: Found) -> Object:
 def _dependents_anywhere(
     resource: Found, other: TableKind, every: Sequence[Found]
 ) -> Iterator[str]:
-    """Yield `namespace/name`, or only the name in the resource's own namespace.
+    """Yield the names of the objects of kind `other` that refer to `resource`.
 
-    If the resource may itself be in any namespace, only its neighbours can refer to it.
+    An object in another namespace is named as `namespace/name`. If the kind of `resource`
+    may itself be in any namespace, only objects in the same namespace count.
     """
     key, reference = resource.child.key, resource.kind.needed_by[other.name]
     for one in every:
@@ -304,7 +309,7 @@ def _dependents_anywhere(
 
 
 def _cluster_id(raw: Object) -> str:
-    """The clusterID for CSI drivers in the object's status. Empty if there is none."""
+    """Return the clusterID for CSI drivers from the object's status, or "" if there is none."""
     return str(((raw.get("status") or {}).get("info") or {}).get("clusterID") or "")
 
 
