@@ -39,7 +39,7 @@ from orchestrator.stores import files, optional_writes
 
 @dataclass(slots=True)
 class Interruption:
-    """Remembers Ctrl-C or SIGTERM, so that a run can end properly."""
+    """Remembers that Ctrl-C or SIGTERM arrived, so that the run can stop cleanly."""
 
     event: threading.Event = field(default_factory=threading.Event)
     number: int = 0
@@ -52,7 +52,7 @@ class Interruption:
         self.event.set()
 
     def sleep(self, seconds: float) -> None:
-        """Sleep, but wake up at an interruption."""
+        """Sleep for the given seconds, but return early if Ctrl-C or SIGTERM arrives."""
         self.event.wait(seconds)
 
 
@@ -89,8 +89,8 @@ class Workstation:
     def _tolerate_write_errors(self) -> None:
         """Let the run continue if the state files on this machine cannot be written.
 
-        This covers the cluster's status, and the record that the mons have reached a quorum. A
-        full disk on the workstation must not leave the hosts half changed.
+        These files store the cluster's status and the fact that the mons have reached a quorum.
+        A full disk on the workstation must not leave the hosts half changed.
         """
         world, tell = self.world, self.recorder.trouble
         if not isinstance(world.statuses, optional_writes.Statuses):  # --wait runs many times
@@ -113,8 +113,8 @@ class Workstation:
     def request(self, step: Step, *, check: bool = False) -> Outcome:
         """Run a step that stores a user's request, for example to drain an OSD.
 
-        Call `plan` first, because this method uses the facts that `plan` caches. It then drops
-        that cache: the facts may be old if the user took a long time to confirm.
+        Call `plan` first, because this method uses the facts that `plan` caches. This method
+        then drops the cached facts, because they may be old if the user was slow to confirm.
 
         No cluster lock is taken, so a request can be stored or cancelled during another run.
         """

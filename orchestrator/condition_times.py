@@ -24,7 +24,7 @@ MOST_CODES = 20
 
 
 class Cause(StrEnum):
-    """The reasons that the condition UpToDate can give."""
+    """The possible values of `reason` in the condition UpToDate."""
 
     AS_DESCRIBED = "AsDescribed"
     DISKS_REFUSED = "DisksRefused"
@@ -40,8 +40,8 @@ class Cause(StrEnum):
 class Condition:
     """A Rook condition, with the matching values for `phase` and `state` in the status.
 
-    The field `lacking` describes a problem that remains after a successful pass, such as refused
-    disks. This text becomes the message of the condition UpToDate.
+    The field `lacking` describes a problem that remains after a successful reconcile pass,
+    such as refused disks. This text becomes the message of the condition UpToDate.
     """
 
     type: str
@@ -131,7 +131,7 @@ def deletion_blocked_condition(
 
 
 def deletion_allowed_condition(key: ClusterKey) -> Condition:
-    """Return the condition DeletionIsBlocked=False: no resource depends on the cluster now."""
+    """Return the condition DeletionIsBlocked=False, for a cluster with no dependent resources."""
     text = f'CephCluster "{key}" has no dependent custom resources blocking deletion'
     return _deletion_condition(blocked=False, reason="ObjectHasNoDependents", text=text)
 
@@ -155,7 +155,7 @@ def find_condition(status: Mapping[str, Any], kind: str) -> Mapping[str, Any]:
 
 
 def is_in_status(condition: Condition, status: Mapping[str, Any]) -> bool:
-    """Whether the status already has this condition, so it need not be written again."""
+    """Return whether the status already has this condition and needs no update."""
     known = find_condition(status, condition.type)
     same = (str(condition.status), condition.message)
     return (known.get("status"), known.get("message")) == same
@@ -196,5 +196,5 @@ def add_or_keep_timestamps(
 
 
 def timestamp(now: datetime) -> str:
-    """The time as text in the form of RFC 3339: in UTC, with whole seconds."""
+    """Format a UTC time as in RFC 3339, with whole seconds."""
     return now.strftime("%Y-%m-%dT%H:%M:%SZ")

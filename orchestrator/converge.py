@@ -17,8 +17,8 @@ PAUSE_SECONDS = 2.0
 class Patience:
     """How long to wait for a temporary obstacle to end, such as a mon election.
 
-    While we wait, we pause and gather facts in a loop. Both count towards the timeout
-    `seconds`, because gathering facts may take longer than a pause.
+    While we wait, we alternately sleep and gather facts. The timeout `seconds` covers both,
+    because gathering facts may take longer than the sleep.
     """
 
     seconds: float
@@ -29,9 +29,9 @@ class Patience:
 def converge(key: ClusterKey, world: World, patience: Patience) -> Result:
     """Bring all hosts to the desired state. If a host fails, continue with the other hosts.
 
-    The result has the failures of all hosts. The cluster lock is released at the end. Exception:
-    after a cancelled step the lock stays until it expires, because tasks may still be running on
-    the hosts.
+    The result has the failures of all hosts. The cluster lock is released at the end, unless
+    a step was cancelled. In that case the lock stays until it expires, because tasks may
+    still be running on the hosts.
     """
     with world.at_work():
         result = _converge_despite_failures(key, world, patience)
@@ -59,10 +59,10 @@ def _converge_despite_failures(key: ClusterKey, world: World, patience: Patience
 
 
 def _skip_failed_hosts(result: Result, world: World) -> bool:
-    """Add the hosts with failed tasks to `world.failed_hosts`, so that later passes skip them.
+    """Add the hosts with failed tasks to `world.failed_hosts`, so that this run skips them.
 
-    Returns False if no host was added: the failure is not specific to a host, or the hosts are
-    already listed.
+    Returns False if no host was added. This happens if the failure is not specific to a
+    host, or if the hosts are already listed.
     """
     outcome = result.outcome
     if result.step is None or outcome is None or outcome.canceled:
@@ -112,12 +112,12 @@ def _skip_failed_changes(result: Result, world: World, earlier_failures: Sequenc
 
 
 def _only_tasks_failed(outcome: Outcome) -> bool:
-    """Whether only tasks have failed, and not Ansible itself."""
+    """Return whether all failures come from tasks, and none from Ansible itself."""
     return all(failure.task for failure in outcome.failures)
 
 
 def _repeat_passes(key: ClusterKey, world: World, patience: Patience) -> Result:
-    """Repeats the pass until it fails, is blocked permanently, or nothing is left to do."""
+    """Reconcile until a pass fails, the plan is blocked permanently, or nothing is left to do."""
     waited = 0.0
     looked_again = False
     while True:

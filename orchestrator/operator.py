@@ -52,7 +52,7 @@ In that case, the operator also takes settings from a ConfigMap.
 """
 
 AnsibleFor = Callable[[OneCluster, Callbacks], ClusterAnsible]
-"""Makes the object that runs Ansible for one CephCluster."""
+"""A factory that creates the Ansible runner for one CephCluster."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -299,7 +299,7 @@ def _report_version_detection(statuses: StatusSubresource, key: ClusterKey) -> N
 
 
 def log_and_metrics(metrics: Metrics) -> Listeners:
-    """Listeners that write metrics and logs."""
+    """Return Listeners that report the progress of a reconcile pass in logs and metrics."""
 
     def ended(key: ClusterKey, outcome: Outcome) -> None:
         phase = outcome.playbook.removesuffix(".yml")
@@ -327,9 +327,10 @@ def _log_step_start(plan: Plan, step: Step) -> None:
 
 
 def _lock_owner(uid: str) -> Owner:
-    """The owner of the locks that this operator takes.
+    """Return the owner for the cluster locks that this operator takes.
 
-    All operators of a cluster use the same owner, because the Lease lets only one of them work.
+    All operators of a cluster use the same owner, because the Lease lets only one of them
+    work at a time.
     """
     return Owner(name="operator", id=hashlib.sha256(uid.encode()).hexdigest()[:16])
 

@@ -40,8 +40,8 @@ from orchestrator.stores import IdentityStore, SpecSource, StatusSink
 class Ansible(Protocol):
     """The Ansible operations that a reconcile pass uses.
 
-    They list the inventory's hosts (`members`), gather facts (`observe`), run a step (`apply`)
-    and release the cluster lock.
+    `members` lists the inventory's hosts, `observe` gathers facts, `apply` runs a step, and
+    `release` releases the cluster lock.
     """
 
     def members(self) -> tuple[Member, ...]: ...
@@ -167,9 +167,9 @@ def compute_plan(
 ) -> tuple[Facts, Plan]:
     """Compute the plan. Returns the facts, which may have been refreshed, and the plan.
 
-    If OSDs must restart, this asks Ceph which OSDs may stop. By default it asks only if the plan
-    has no other step to run first. With `thorough=True` it always asks, so that the plan shows all
-    steps.
+    If OSDs must restart, this asks Ceph which OSDs may stop. By default it asks only if the
+    plan has no other step to run first. With `thorough=True` it always asks, so that the plan
+    shows all steps.
     """
     plan = _plan(cluster, world, facts)
     if asked := plan.package_queries:
@@ -276,7 +276,7 @@ def dry_run(key: ClusterKey, world: World) -> Iterator[tuple[Plan, Step, Outcome
 
 
 def failed_before_any_result(outcome: Outcome) -> bool:
-    """Whether Ansible itself failed before it got a result from any host.
+    """Return whether Ansible itself failed before it got a result from any host.
 
     "Host unreachable" counts as a result.
     """
@@ -381,7 +381,7 @@ def _first_step_variables(key: ClusterKey, world: World, plan: Plan, facts: Fact
 
 
 def _is_lock_still_held(world: World, hosts: Sequence[HostName], facts: Facts) -> bool:
-    """Whether we still hold the cluster lock on `hosts` and need not take it again.
+    """Return whether we still hold the cluster lock on `hosts` and need not take it again.
 
     The result is False if the facts are older than `FRESH`, or if less than half of the
     lock's lifetime remains.
@@ -393,9 +393,10 @@ def _is_lock_still_held(world: World, hosts: Sequence[HostName], facts: Facts) -
 def _record_lock_state(
     key: ClusterKey, world: World, run_variables: Variables, outcome: Outcome
 ) -> None:
-    """Record in `world.locks` whether we still hold the lock after a playbook run.
+    """Store in `world.locks` whether we still hold the cluster lock after a playbook run.
 
-    `release_lock` uses this record. The playbook of the plan's last step releases the lock itself.
+    `release_lock` reads this entry later. The playbook of the plan's last step releases the
+    lock by itself.
     """
     before = world.locks.pop(key, None)
     done = outcome.ok and run_variables.extra["lock_release_hosts"]
@@ -416,10 +417,10 @@ def release_lock(key: ClusterKey, world: World) -> None:
 def _end_pass_locked_out(
     cluster: CephCluster, world: World, plan: Plan, run_variables: Variables, holder: Lock
 ) -> Result:
-    """End the pass as blocked, because somebody else holds the cluster lock.
+    """End the reconcile pass as blocked, because somebody else holds the cluster lock.
 
-    The next pass gathers facts again. If the lock spans several hosts, we may already hold it on
-    some hosts. We release it there to avoid a deadlock.
+    The next pass gathers facts again. If the lock spans several hosts, we may already hold it
+    on some hosts. We release it there to avoid a deadlock.
     """
     if len(run_variables.extra["lock_renewal_hosts"]) > 1:
         world.ansible.release(locking.unlock_variables(run_variables))
@@ -431,7 +432,7 @@ def _end_pass_locked_out(
 def _end_failed_pass(
     cluster: CephCluster, world: World, outcome: Outcome, step: Step | None = None
 ) -> Result:
-    """Ends a pass in which Ansible failed, and forgets the facts.
+    """End a reconcile pass in which Ansible failed, and drop the cached facts.
 
     A failed run may have changed anything, so the next pass gathers facts again.
     """

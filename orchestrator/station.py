@@ -64,9 +64,10 @@ class Wanted:
     preview: bool = False
 
     def object(self, connection: Connection, namespace: str) -> Object:
-        """The CephCluster from the API server. For a preview, it has the spec of the manifest.
+        """Return the CephCluster from the API server.
 
-        Raises StoreError and SpecError.
+        For a preview, its spec is replaced with the spec from the manifest. Raises StoreError or
+        SpecError.
         """
         if self.manifest is None:
             return _find_cluster(connection, self.key, namespace)
@@ -86,9 +87,9 @@ class Wanted:
 
 
 def _find_cluster(connection: Connection, key: ClusterKey | None, namespace: str) -> Object:
-    """The CephCluster with this key. Without a key, there must be exactly one CephCluster.
+    """Return the CephCluster with this key. Without a key, return the only CephCluster.
 
-    Raises StoreError if there is no such CephCluster.
+    Raises StoreError if there is no such CephCluster, or if there is no key and several exist.
     """
     if key is not None:
         found = connection.get(CEPH_CLUSTER, key.namespace, key.name)
@@ -104,7 +105,10 @@ def _find_cluster(connection: Connection, key: ClusterKey | None, namespace: str
 
 
 REQUESTED = "orchestrator.ceph.io/requested"
-"""The annotation of a CephCluster with the time of the last request for an OSD or a host."""
+"""The CephCluster annotation that holds the time of the last OSD or host request.
+
+An OSD drain is an example of such a request.
+"""
 
 RunnerFor = Callable[[Settings, Callable[[], bool]], AnsibleFor]
 """The type of `operator.runner_for`."""
@@ -256,7 +260,7 @@ def _merged_children_lister(
 
 
 def _verdict_to_result(verdict: Verdict, key: ClusterKey) -> Result:
-    """Convert the Verdict of an operator pass to a Result for the command line.
+    """Convert the operator's Verdict on a reconcile pass to a Result for the command line.
 
     If the pass ended before it could reconcile, the Result has a blocked plan that gives the
     reason.

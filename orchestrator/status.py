@@ -54,7 +54,10 @@ EXPRESSIONS = {
     "versions": "versions",
     "mon_version": "keys(versions.mon)[0]",
 }
-"""For each field of the status, its place in the section `cluster` of `ceph_host_info`."""
+"""Maps each status field to the JMESPath expression that finds its value.
+
+The expressions search the section `cluster` in the result of `ceph_host_info`.
+"""
 
 _COMPILED = {name: jmespath.compile(text) for name, text in EXPRESSIONS.items()}
 
@@ -87,7 +90,7 @@ PROCESSING = "Processing OSD"
 
 
 def running_step_condition(step: Step, *, deleting: bool = False) -> Condition:
-    """The condition while a step runs."""
+    """Return the condition to report while a step runs."""
     return (
         deleting_condition()
         if deleting
@@ -96,14 +99,14 @@ def running_step_condition(step: Step, *, deleting: bool = False) -> Condition:
 
 
 def _step_message(step: Step) -> str:
-    """Rook's message while a step runs. If OSDs restart, the message names each of them."""
+    """Return Rook's status message for a running step. It names each OSD that restarts."""
     hosts = step.hosts if isinstance(step, OsdStep) else ()
     named = [f'{PROCESSING} {osd} on node "{one.host}"' for one in hosts for osd in one.restarts]
     return ", ".join(named) or MESSAGES[type(step)]
 
 
 def detecting_version_condition() -> Condition:
-    """The condition while we find out which Ceph release an image contains."""
+    """Return the condition to report while the Ceph version of an image is detected."""
     return _progressing_condition("Detecting Ceph version")
 
 
@@ -195,7 +198,7 @@ def _unused_disk_messages(decisions: Iterable[Decision]) -> Iterator[str]:
 
 
 def connecting_condition() -> Condition:
-    """The condition while we connect to an external cluster for the first time."""
+    """Return the condition to report during the first connection to an external cluster."""
     return Condition(
         type="Connecting",
         status=True,
@@ -208,7 +211,7 @@ def connecting_condition() -> Condition:
 
 
 def connected_condition() -> Condition:
-    """The condition when an external cluster has answered."""
+    """Return the condition to report when an external cluster has answered."""
     return Condition(
         type="Connected",
         status=True,
@@ -221,7 +224,7 @@ def connected_condition() -> Condition:
 
 
 def unreachable_condition(message: str) -> Condition:
-    """The condition when an external cluster has not answered."""
+    """Return the condition to report when an external cluster has not answered."""
     return _error_condition(message, Cause.BLOCKED)
 
 
@@ -443,9 +446,9 @@ def _bytes(value: object) -> int | None:
 
 
 def _versions(raw: object) -> dict[str, dict[str, int]]:
-    """For each kind of daemon, the number of daemons that run each version.
+    """Return how many daemons run each Ceph version, grouped by daemon type.
 
-    Ceph 16 also lists kinds without daemons. They are left out, as in Rook.
+    Ceph 16 also lists types that have no daemons. These types are left out, as in Rook.
     """
     if not isinstance(raw, Mapping):
         return {}
@@ -457,7 +460,7 @@ def _versions(raw: object) -> dict[str, dict[str, int]]:
 
 
 def _count_by_version(raw_counts: Mapping[str, object]) -> dict[str, int]:
-    """The number of daemons for each version.
+    """Return the number of daemons for each version.
 
     The result has at most MOST_NAMES versions, in case Ceph's output is malformed.
     """

@@ -1,4 +1,5 @@
 """Runs the steps of a plan with Ansible.
 
-The data goes this way: inventory and variables → ansible-runner → events → Outcome.
+We give an inventory and variables to ansible-runner. It produces events, and we turn
+these events into an Outcome.
 """

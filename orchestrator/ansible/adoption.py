@@ -1,4 +1,4 @@
-"""Builds the Ansible variables for an adoption or for `orchestrator release`.
+"""Builds the Ansible variables to adopt an existing cluster, or to release it again.
 
 This module does no I/O.
 """

@@ -18,31 +18,33 @@ from orchestrator.ansible import config_file
 from orchestrator.ansible.config_file import Config
 
 LARGEST_RESULT = 50_000_000
-"""ansible-runner keeps the results of tasks up to this number of characters.
+"""The maximum size of a task result that ansible-runner keeps, in characters.
 
-Its own limit of 700,000 is too low for a large cluster.
+The default of ansible-runner is 700,000, which is too low for a large cluster.
 """
 
 MOST_RETRIES = 1
 MOST_SECONDS = 30
-"""When facts are read from all hosts, Ansible waits at most this long for a connection to a host.
+"""The longest time that Ansible waits for a connection while it gathers facts from all hosts.
 
-A longer wait would not help: if a host is off, it does not come back within seconds.
+A longer wait would not help. If a host is off, it does not come back within seconds.
 """
 
 HOST_KEYS = "ANSIBLE_HOST_KEY_CHECKING"
 _SSH = "ssh_connection"
 SSH_ARGS = "-o ControlMaster=auto -o ControlPersist=60s"
-"""Ansible's default arguments for ssh, without `-C`.
+"""Ansible's default arguments for ssh, without `-C` (compression).
 
-A module is a zip file already. To compress it again costs much processor time and saves little.
+An Ansible module is already a zip file. Compressing it again costs much CPU time and
+saves little.
 """
 
 KEEPALIVE = "-o ServerAliveInterval=5 -o ServerAliveCountMax=4"
-"""Makes ssh give up an open connection after 25 seconds of silence.
+"""The ssh options that close a connection after the host has been silent for 25 seconds.
 
-A host that loses power closes no connection. Without this, a run waits until TCP gives up: 15
-minutes or more. sshd answers these probes itself, so a long task is not affected.
+A host that loses power does not close its connections. Without these options, a run
+waits for the TCP timeout, which is 15 minutes or more. Long tasks are not affected,
+because sshd itself answers the keepalive probes.
 """
 
 _COLLECTIONS = ("~/.ansible/collections", "/usr/share/ansible/collections")
@@ -61,7 +63,8 @@ OURS = {
     "ANSIBLE_LOCALHOST_WARNING": "False",
     # Without our own prefix, facts cached by other playbooks would be variables of our roles.
     "ANSIBLE_CACHE_PLUGIN_PREFIX": "ceph_orchestrator_",
-    # Ansible must not ask for passwords: it has no terminal. We have asked for them before.
+    # Ansible must not ask for passwords, because it has no terminal. We ask for the passwords
+    # before Ansible starts.
     "ANSIBLE_ASK_PASS": "False",
     "ANSIBLE_BECOME_ASK_PASS": "False",
     "ANSIBLE_ASK_VAULT_PASS": "False",
@@ -75,7 +78,10 @@ LISTING = {
     "ANSIBLE_INVENTORY_EXPORT": "False",
     "ANSIBLE_VERBOSITY": "0",
 }
-"""Settings that make `ansible-inventory` print only JSON, with group variables in each host."""
+"""Settings that make `ansible-inventory` print nothing but JSON.
+
+The variables of each host then include the variables of its groups.
+"""
 
 PLAYS = {
     "ANSIBLE_ANY_ERRORS_FATAL": "False",
@@ -89,9 +95,10 @@ PLAYS = {
     "ANSIBLE_STRATEGY": "linear",
     "ANSIBLE_TASK_TIMEOUT": "0",
 }
-"""Our playbooks need these values. They are Ansible's defaults.
+"""The Ansible settings that our playbooks need.
 
-The ansible.cfg of another project may have other values.
+These values are Ansible's defaults. We set them because the ansible.cfg of another
+project may have other values.
 """
 
 
@@ -107,29 +114,34 @@ class AnsibleEnvironment:
     here: Path
 
     def environment(self, forks: int) -> dict[str, str]:
-        """Return the environment variables that every program of Ansible gets."""
+        """Return the environment variables that every Ansible program gets."""
         path = self.config.environment.get("PATH", os.defpath)
         chosen = {"ANSIBLE_CONFIG": str(self.config.path)} if self.config.path else {}
         plugins = self.config.get("ANSIBLE_INVENTORY_ENABLED", ("inventory", "enable_plugins"))
-        # If this variable is missing, ansible-runner sets it to False and ignores the file.
+        # If this environment variable is missing, ansible-runner sets it to False. The value in
+        # ansible.cfg would then be ignored.
         checked = self.config.get(HOST_KEYS, ("defaults", "host_key_checking"))
         extra = self.config.get("ANSIBLE_SSH_EXTRA_ARGS", (_SSH, "ssh_extra_args"))
         return {
             **chosen,
             **({} if self._has_ssh_args() else {"ANSIBLE_SSH_ARGS": SSH_ARGS}),
             **({HOST_KEYS: checked} if checked else {}),
-            # Our own inventory for each step is YAML.
+            # We generate a YAML inventory for each step, so the yaml plugin must be enabled.
             **({"ANSIBLE_INVENTORY_ENABLED": f"{plugins},yaml"} if plugins else {}),
             **_locale_override(tuple(os.environ.get(name) for name in _LOCALE_VARIABLES)),
             **OURS,
             "PATH": f"{Path(sys.executable).parent}{os.pathsep}{path}",
             "ANSIBLE_FORKS": str(forks),
-            # These come last on the command line, and ssh takes the first value of an option.
+            # The user's own ssh options win. Our options come last on the command line, and ssh
+            # uses the first value of an option.
             "ANSIBLE_SSH_EXTRA_ARGS": f"{extra} {KEEPALIVE}".lstrip(),
         }
 
     def _has_ssh_args(self) -> bool:
-        """Whether the user has set them. An empty value counts, because it turns sharing off."""
+        """Return whether the user has set `ssh_args`, in ansible.cfg or in the environment.
+
+        An empty value also counts, because it turns off SSH connection sharing.
+        """
         config = self.config
         return "ANSIBLE_SSH_ARGS" in config.environment or (_SSH, "ssh_args") in config.values
 

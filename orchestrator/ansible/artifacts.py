@@ -1,7 +1,7 @@
-"""The files that a run leaves on the workstation: its events, Ansible's output and its result.
+"""Writes the files of a run on the workstation: its events, Ansible's output and its result.
 
-People and the report read these files. The run itself doesn't need them, so it goes on when the
-disk is full. The files of an active run are never removed.
+Users and the HTML report read these files. The run itself doesn't need them, so it
+continues when the disk is full. The files of an active run are never removed.
 """
 
 import json
@@ -61,11 +61,11 @@ class Artifacts:
         self._write("rc", str(rc))
 
     def output(self) -> str:
-        """The last lines that Ansible printed."""
+        """Return the last lines that Ansible printed."""
         return "\n".join(self._last)
 
     def _write(self, name: str, text: str) -> None:
-        """Append to a file. After the first failure nothing more is written."""
+        """Append text to a file of the run. After a write has failed, nothing more is written."""
         path = self._folder / name
         if self.problem:
             return

@@ -20,7 +20,7 @@ Key = tuple[str, str]
 
 
 class ConfigError(InventoryError):
-    """The ansible.cfg cannot be read. The text names the file, the line and the remedy."""
+    """The ansible.cfg cannot be read. The message names the file, the line and the fix."""
 
 
 @dataclass(frozen=True, slots=True)

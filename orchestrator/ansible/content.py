@@ -1,7 +1,7 @@
 """Finds the playbooks, roles and modules of the Ansible collection.
 
-An installed package has them inside the Python package. A clone of the repository has them in the
-folder above the Python package.
+After an installation, these files are inside the Python package. In a git clone, they
+are in the folder above the Python package.
 """
 
 from pathlib import Path
@@ -31,7 +31,7 @@ def link_collection(directory: Path) -> Path:
 def link_for_import(directory: Path) -> Path:
     """Link this collection into `directory`, so that Python can import its modules from there."""
     path = link_collection(directory)
-    # Python uses the first `ansible_collections` package that it finds. Without this file that
-    # would be the one installed with Ansible, which doesn't have our collection.
+    # Python uses the first `ansible_collections` package that it finds. Without this file, Python
+    # would find the package that is installed with Ansible, which lacks our collection.
     (path / "ansible_collections" / "__init__.py").touch()
     return path

@@ -26,7 +26,7 @@ def secret_changes_summary(host: HostName, count: int) -> Difference:
 def task_differences(event_data: Mapping[str, Any]) -> Iterator[Difference]:
     """Return the changes that a task would make on one host.
 
-    `event_data` is the event of the task.
+    `event_data` is the data of the task's ansible-runner event.
     """
     result = event_data.get("res") or {}
     task = str(event_data.get("task", ""))

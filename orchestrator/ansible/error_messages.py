@@ -31,7 +31,7 @@ _REMEDIES = {
     "--become-password-file",
     "no vault secrets found": _REMEDY,
 }
-"""Maps parts of Ansible's error messages to the advice that we append."""
+"""Maps a phrase in an Ansible error message to the advice that we add to that message."""
 
 _KEPT_LINES = 3
 
@@ -40,7 +40,7 @@ Lines = Callable[[str], list[str]]
 
 
 def with_remedy(text: str) -> str:
-    """Return the message of a failed task, and add a remedy if one is known."""
+    """Return the message of a failed task, with advice on how to fix it if we have any."""
     found = next((remedy for words, remedy in _REMEDIES.items() if words in text), "")
     return f"{text.rstrip('.')}; remedy: {found}" if found else text
 

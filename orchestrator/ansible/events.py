@@ -1,8 +1,8 @@
 """Turns the events of ansible-runner into progress lines and one Outcome.
 
-Only the failures and one report for each host are kept. ansible-runner drops the content
-of a result that is too large. Such a result counts as "no answer", never as an empty
-answer.
+Only the failures and one report for each host stay in memory. If a task result is too
+large, ansible-runner drops its content. Such a result counts as "no answer", never as
+an empty answer.
 
 This module does no I/O.
 """
@@ -22,7 +22,10 @@ FACTS_MODULE = "ceph_host_info"
 LOCK_MODULE = "ceph_lock"
 LONGEST_MESSAGE = 2000
 ARGUMENT_CHECK = "Validating arguments against arg spec"
-"""Ansible runs this task at the start of each role. It is shown only when it fails."""
+"""The task that Ansible runs at the start of each role to check the role's arguments.
+
+We show this task only when it fails.
+"""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,8 +1,8 @@
-"""Turns the raw answers of the module `ceph_host_info` into values of the model.
+"""Parses the results of the Ansible module `ceph_host_info` into objects such as Host.
 
-If the answer of a host can't be parsed, the host counts as unreachable, not as empty. If one
-section of the Ceph cluster's state can't be parsed, only that section is left out, and `errors`
-names it.
+If the result of a host can't be parsed, the host counts as unreachable, not as empty.
+If one section of the Ceph cluster's state can't be parsed, only that section is left
+out. The field `errors` then names the section.
 """
 
 from collections.abc import Iterable, Mapping
@@ -19,7 +19,10 @@ from orchestrator.model.outcome import Failure, Outcome
 from orchestrator.model.packages import Offers, Policy
 
 PLANNED_FROM = ("osds", "mgr", "mgr_modules", "config", "mutes", "status", "failure_domains")
-"""Planning needs these parts of Ceph's answers. If one is missing, some steps cannot be planned."""
+"""The sections of Ceph's state that the planner needs.
+
+If a section is missing, some steps cannot be planned.
+"""
 
 SAID = (
     "groups",
@@ -41,7 +44,7 @@ _CLUSTER = TypeAdapter(Cluster)
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Member:
-    """What the inventory says about a host."""
+    """A host as the Ansible inventory describes it."""
 
     name: HostName
     groups: tuple[str, ...] = ()
@@ -74,10 +77,10 @@ def update_facts(facts: Facts, outcome: Outcome) -> Facts:
 
 
 def with_offers(facts: Facts, asked: Iterable[HostName], outcome: Outcome) -> Facts:
-    """Return a copy of `facts` that says what the hosts' package repositories offer.
+    """Return a copy of `facts` that includes what each host's package repositories offer.
 
-    Only the hosts in `asked` are updated from `outcome`. If a host reported nothing about its
-    repositories, the error "no answer" is recorded instead.
+    Only the hosts in `asked` are updated from `outcome`. If a host reported nothing about
+    its repositories, it gets the error "no answer" instead.
     """
     silence = Offers(error="no answer")
     return facts.merged(
@@ -155,10 +158,10 @@ def _parse_and_verify_host(name: HostName, raw: Mapping[str, Any]) -> Host:
 
 
 def names_match(inventory_name: HostName, hostname: str) -> bool:
-    """Whether an inventory name and a machine's hostname may refer to the same host.
+    """Return whether an inventory name and a machine's hostname may mean the same host.
 
-    Upper and lower case don't matter, and a short name matches its full name. An IP address or
-    localhost in the inventory matches any name.
+    Upper and lower case don't matter, and a short name matches its full name. An IP address
+    or localhost in the inventory matches any name.
     """
     ours, theirs = inventory_name.lower(), hostname.lower()
     if not theirs or endpoints.is_address(ours) or is_localhost(ours):
@@ -185,9 +188,10 @@ def parse_host(name: HostName, raw: Mapping[str, Any]) -> Host:
 def fallback_reporting_host(outcome: Outcome) -> HostName | None:
     """Choose a fallback host to report Ceph's state, if no host has reported it in this run.
 
-    Usually the host of the leader mon reports the state. But that host may be unreachable, fail in
-    its look, or be missing from the inventory. The fallback is any host with a mon in quorum.
-    Returns None if the state is already known, or if there is no fallback host.
+    Usually the host of the leader mon reports the state. But that host may be unreachable,
+    may fail to gather facts, or may be missing from the inventory. The fallback is any host
+    with a mon in quorum. Returns None if the state is already known, or if there is no
+    fallback host.
     """
     if not outcome.ok and not outcome.unreachable and outcome.playbook != "facts.yml":
         return None  # the facts after a failed step are not used

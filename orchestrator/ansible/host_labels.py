@@ -23,9 +23,9 @@ _FIELDS = frozenset({"key", "value", "effect"})
 
 
 class LabelError(ValueError):
-    """A label or a taint cannot be read.
+    """A label or a taint of a host is invalid.
 
-    The text names the variable, its value and the correct syntax.
+    The message names the inventory variable, its value and the correct syntax.
     """
 
 
@@ -48,7 +48,8 @@ def labels(variables: Mapping[str, Any]) -> dict[str, str]:
 def taints(variables: Mapping[str, Any]) -> tuple[Taint, ...]:
     """Read the taints in `ceph_taints`.
 
-    Each taint is a text such as `key=value:effect`, as for kubectl, or a mapping.
+    Each taint is either a mapping or a string in kubectl's format, such as
+    `key=value:effect`.
     """
     given = variables.get("ceph_taints") or ()
     if not isinstance(given, list | tuple):

@@ -31,7 +31,7 @@ from orchestrator.model.plan import (
 )
 
 REMOVING = frozenset({DaemonType.MON, DaemonType.MGR, DaemonType.OSD})
-"""Daemon types that are removed by their own role. The role `daemon` removes all other types."""
+"""The daemon types whose own Ansible role removes them. The role `daemon` removes the rest."""
 
 
 def variables_by_host(step: PlainStep, facts: Facts) -> dict[HostName, dict[str, Any]]:  # noqa: PLR0911 - one for each kind of step
@@ -76,7 +76,11 @@ def _mons(step: MonStep) -> list[tuple[HostName, dict[str, Any]]]:
 
 
 def _location_argument(location: str) -> dict[str, Any]:
-    """A mon can join a stretch cluster only with its location. Ceph has no option for that."""
+    """Return the environment that passes a CRUSH location to a mon, or {} if there is none.
+
+    A mon needs its location to join a stretch cluster. Ceph has no config option for the
+    location, so it is passed as an argument in CEPH_ARGS.
+    """
     return {"environment": {"CEPH_ARGS": f"--set-crush-location={location}"}} if location else {}
 
 
@@ -147,7 +151,7 @@ def _removal_entry(daemon: RemovedDaemon) -> tuple[str, dict[str, str]]:
 
 
 def _must_remove_keys(name: HostName, removed: Sequence[RemovedDaemon], facts: Facts) -> bool:
-    """Whether the Ceph keys must be removed from a host.
+    """Return whether the Ceph keys must be removed from a host.
 
     This is the case if all mons of the host are removed together with their data.
     """

@@ -23,7 +23,10 @@ TARGETS = "ceph_targets"
 
 
 _ADDRESSES = ("monitor_address", "ansible_host", "ansible_ssh_host")
-"""Variables with a host's address. `monitor_address` is ceph-ansible's; it may be 0.0.0.0."""
+"""The inventory variables that may hold a host's address.
+
+`monitor_address` comes from ceph-ansible, and its value may be 0.0.0.0.
+"""
 _VARIABLE = re.compile(r"\s*\{\{\s*([A-Za-z_]\w*)\s*\}\}\s*")
 _DEEPEST = 5
 
@@ -34,14 +37,14 @@ NO_HOST = (
 
 
 class InventoryError(Exception):
-    """The inventory cannot be used. The text says why and what to do."""
+    """The inventory cannot be used. The message says why and what to do."""
 
 
 def parse_hosts(listing: Mapping[str, Any]) -> tuple[Member, ...]:
     """Read the hosts from the JSON of `ansible-inventory --list`.
 
-    They are in natural order (`ceph-2` before `ceph-10`). Only the values that planning needs are
-    kept, so passwords are left out. Raises InventoryError.
+    The hosts are returned in natural order (`ceph-2` before `ceph-10`). They have only the
+    values that the planner needs, so passwords are left out. Raises InventoryError.
     """
     variables: Mapping[str, Mapping[str, Any]] = listing.get("_meta", {}).get("hostvars", {})
     groups = _groups(listing)
@@ -119,7 +122,7 @@ def _hosts(listing: Mapping[str, Any], group: str, seen: set[str]) -> set[str]:
 def _reject_unprintable_names(names: Iterable[str]) -> None:
     """Raise InventoryError if a host's name has characters that can't be printed.
 
-    The inventory is then a binary file, and Ansible has read its bytes as names of hosts.
+    This happens if the inventory is a binary file and Ansible reads its bytes as host names.
     """
     for name in sorted(names):
         if not name.isprintable():

@@ -1,4 +1,7 @@
-"""Remembers hosts whose look has hung, so that the next looks do not wait as long again."""
+"""Remembers the hosts that timed out while facts were gathered.
+
+These hosts get a shorter timeout the next time, so that they don't delay every run.
+"""
 
 import time
 from collections.abc import Callable
@@ -9,10 +12,13 @@ from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Outcome
 
 TOO_LATE = "the host gave no facts within"
-"""The action plugin of `ceph_host_info` says this."""
+"""The error text that the action plugin `ceph_host_info` reports when a host times out."""
 
 REMEMBERED_SECONDS = 600.0
-"""After this time a host gets its whole time again. It may be only slow by then."""
+"""How long a host keeps the shorter timeout after it has timed out.
+
+Afterwards the host gets the full timeout again, because it may now be slow but working.
+"""
 
 
 @dataclass(slots=True)
@@ -28,6 +34,6 @@ class LateHosts:
         self._until = {host: until for host, until in found.items() if host not in outcome.reports}
 
     def variables(self) -> dict[str, Any]:
-        """Return the variables for the role `facts`."""
+        """Return the variable that tells the role `facts` which hosts timed out recently."""
         late = [str(host) for host, until in self._until.items() if until > self.clock()]
         return {"facts_late_hosts": late} if late else {}

@@ -1,4 +1,4 @@
-"""Renews the lock while a long step runs, so that nobody else can take the lock."""
+"""Renews the cluster lock while a long step runs, so that nobody else can take the lock."""
 
 import threading
 from collections.abc import Callable, Iterator

@@ -15,8 +15,8 @@ from orchestrator.model.owner import Owner
 MAY_LOSE_THE_QUORUM = frozenset({"mon.yml", "site.yml", "absent.yml", "cleanup.yml"})
 """Playbooks that may leave the cluster without a quorum when they are interrupted.
 
-Usually the mons' store holds the lock. Without a quorum it can't, so these playbooks also take the
-lock on the hosts.
+Usually the cluster lock is saved in the mon store. This needs a quorum, so these
+playbooks also take the lock on the hosts.
 """
 
 

@@ -19,7 +19,7 @@ _FIELDS = {
 
 
 class VariableError(Exception):
-    """A variable cannot be used. The text names it, its value and the remedy."""
+    """An inventory variable is invalid. The message names the variable, its value and the fix."""
 
 
 def policy(variables: Mapping[str, Any]) -> Policy:
@@ -51,7 +51,7 @@ def _check_repository(given: object) -> None:
 
 
 def _remedy(name: str, value: object) -> str:
-    """Say how to correct a field of `ceph_package_repository`. Empty if it is valid.
+    """Return advice on how to fix a field of `ceph_package_repository`, or "" if it is valid.
 
     Jinja templates are accepted here. Their rendered values are checked later, on the host.
     """

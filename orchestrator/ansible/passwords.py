@@ -1,7 +1,8 @@
-"""Gives Ansible's programs the passwords for SSH, for becoming root and for vaults.
+"""Passes the SSH, become and vault passwords to Ansible's programs.
 
-The passwords are written to files in the private directory of a run and removed with it. They are
-never in an environment variable or on a command line, where other users could read them.
+The passwords are written to files in the private directory of a run, and are removed
+with that directory. They are never put in an environment variable or on a command line,
+where other users could read them.
 """
 
 from collections.abc import Iterator

@@ -33,7 +33,7 @@ def long_lived_directory(owner: object, processes: Processes) -> Path:
 
 
 def base_directory() -> Path:
-    """Return the folder in which private folders are made."""
+    """Return the parent directory for private directories. This is a tmpfs if possible."""
     return TMPFS if os.access(TMPFS, os.W_OK) else Path(tempfile.gettempdir())
 
 

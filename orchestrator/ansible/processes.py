@@ -1,9 +1,9 @@
-"""Finds the processes of a run, also after the orchestrator itself was killed.
+"""Finds the processes of an Ansible run, even after the orchestrator itself was killed.
 
-A process group isn't enough to find them: Ansible's main process ignores SIGHUP, and each of its
-workers has its own session. So each process gets a token in its environment. The main process also
-records its pid and start time before it execs Ansible. The start time is needed because pids are
-reused.
+A process group isn't enough to find them. Ansible's main process ignores SIGHUP, and
+each of its workers has its own session. So each process gets a token in its environment.
+The main process also writes its pid and start time to a file before it execs Ansible.
+The start time is needed because pids are reused.
 """
 
 import json
@@ -23,7 +23,7 @@ PROC = Path("/proc")
 BOOT = PROC / "sys" / "kernel" / "random" / "boot_id"
 END_SECONDS = 5.0
 PRIVATE = "ceph-orchestrator-"
-"""The names of private directories begin with this."""
+"""The name prefix of the private temporary directories."""
 
 _NOTE_AND_BECOME = 'read -r line < /proc/$$/stat && printf "%s\\n" "$line" > "$0"; exec "$@"'
 _STARTED = 19  # counted after the process name, which may itself contain blanks and brackets
@@ -31,7 +31,7 @@ _STARTED = 19  # counted after the process name, which may itself contain blanks
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Process:
-    """A process: its pid, and the time when it started, in ticks since the machine's boot."""
+    """A process, identified by its pid and its start time in clock ticks since boot."""
 
     pid: int
     started: int
@@ -117,7 +117,7 @@ class Run:
         return found is None or note.get("boot") != _boot_id() or asdict(found) != parent
 
     def end(self, *, private: bool = False) -> int:
-        """Kill the run's processes and delete its record. Returns the number of processes.
+        """Kill the run's processes and unregister the run. Returns the number of processes.
 
         If `private` is true, the private directory of the run is removed too.
         """
@@ -136,7 +136,8 @@ class Run:
     def _remove_private_directory(self) -> None:
         """Remove the run's private directory, whose path is stored in parent.json.
 
-        The directory name must start with PRIVATE, in case somebody has edited that file.
+        The directory is removed only if its name starts with PRIVATE. This protects other
+        directories if somebody has edited parent.json.
         """
         path = Path(str(_read_record(self.folder / "parent.json").get("private", "")))
         if path.name.startswith(PRIVATE):
@@ -161,7 +162,7 @@ class Run:
     def _main_process(self) -> Process | None:
         """Return the run's main process, as recorded in the file `main`.
 
-        Returns None if the machine was booted since then.
+        Returns None if the machine has rebooted since the run started.
         """
         if _read_record(self.folder / "parent.json").get("boot") != _boot_id():
             return None
@@ -180,7 +181,7 @@ def make_private_directory(directory: Path) -> None:
 
 
 def find_process(pid: int) -> Process | None:
-    """The process that has this pid now. None if there is none, or if it has ended already."""
+    """Return the process that has this pid now, or None if there is none or it has ended."""
     text = _read_bytes_or_empty(PROC / str(pid) / "stat").decode(errors="replace")
     state = text.rpartition(")")[2].split()[:1]
     return None if state == ["Z"] else _parse_proc_stat(text)

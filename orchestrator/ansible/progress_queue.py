@@ -38,7 +38,7 @@ def report_in_background(on_progress: Tell) -> Iterator[Tell]:
 
 
 def _put_end_mark(waiting: "queue.Queue[Progress | None]") -> None:
-    """Put the end mark into the queue. If the queue is full, drop old entries first."""
+    """Put None into the queue to mark its end. If the queue is full, drop old entries first."""
     while True:
         try:
             waiting.put_nowait(None)

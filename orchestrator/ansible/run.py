@@ -1,8 +1,9 @@
-"""The only place that starts Ansible.
+"""Starts Ansible. No other module does this.
 
-Each run has a private directory (0700, in memory) with its variables, its inventory and its events.
-So no event is lost when a disk is full. The directory is removed when the run ends. Only the
-artifacts stay. They hold no secrets, because tasks with secrets have `no_log`.
+Each run has a private directory (0700, in memory) for its variables, its inventory and
+its events. So no event is lost when a disk is full. The directory is removed when the
+run ends, and only the artifacts stay. The artifacts hold no secrets, because tasks with
+secrets have `no_log`.
 """
 
 import json
@@ -56,7 +57,10 @@ CANCEL_SECONDS = 1
 LISTING_SECONDS = 30.0
 LOOKING_FORKS = 25
 SLOW_SECONDS = 5.0
-"""A host that takes longer than this for a look gives its fork to the next host."""
+"""A host that needs longer than this to gather facts no longer counts against `forks`.
+
+Ansible can then start on the next host.
+"""
 
 FEWEST_FORKS, MOST_FORKS = 5, 50
 
@@ -89,12 +93,15 @@ class Order:
     playbook: str
     extra: Mapping[str, Any]
     overlay: Mapping[str, Any] | None = None
-    """An inventory that is read after the user's and overrides it in this run."""
+    """An extra inventory for this run. Ansible reads it last, so it overrides the user's values."""
 
     limit: Sequence[str] | None = None
     forks: int
     slow_after: float = math.inf
-    """After these seconds a host gives its fork to the next one. That needs more memory."""
+    """The seconds after which a slow host no longer counts against `forks`.
+
+    Ansible then starts another worker for the next host, which needs more memory.
+    """
 
     check: bool = False
 
@@ -284,8 +291,8 @@ class Runner:
     def _renew_lock(self, variables: Variables, ended: Callable[[], bool]) -> tuple[Lock, ...]:
         """Renew the cluster lock once. The renewal is cancelled when `ended()` returns True.
 
-        If somebody else has taken the lock, the returned tuple has their Lock. Otherwise it is
-        empty.
+        If somebody else has taken the lock, the returned tuple contains that Lock. Otherwise
+        the tuple is empty.
         """
         hosts = variables.extra["lock_renewal_hosts"]
         order = Order(
@@ -348,7 +355,8 @@ class Runner:
 
     def _prepare_runner_arguments(self, order: Order, folder: Path, token: str) -> dict[str, Any]:
         """Write the variable files for a playbook run. Returns ansible-runner's arguments."""
-        # These variables hold users' texts. Only the defaults of roles may be templates.
+        # These variables contain text from users, which Ansible must not render as templates. Only
+        # role defaults may be templates.
         overlay, extra = unsafe.mark_strings((order.overlay, order.extra))
         overlay = write_key_files(
             folder, variable_files.add_host_defaults(self._neutral, overlay), self._keys

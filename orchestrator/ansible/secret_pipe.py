@@ -1,7 +1,7 @@
-"""Passes secrets from a run of Ansible to this process, through a named pipe.
+"""Passes secrets from an Ansible run to this process through a named pipe.
 
-The content of the pipe is only in the memory of the kernel. It is never in a file, even after a
-crash.
+The content of the pipe exists only in kernel memory. It is never in a file, even after
+a crash.
 """
 
 import json
@@ -15,7 +15,7 @@ from typing import Any
 from orchestrator.ansible import private
 
 _MOST = 1 << 16
-"""The size of a pipe in Linux. Ansible can write this many bytes before somebody reads them."""
+"""The capacity of a Linux pipe. Ansible can write this many bytes without waiting for a reader."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,9 +1,9 @@
-"""Makes Ansible's variables for the settings, mgr modules and dashboard of a step.
+"""Builds the Ansible variables for the Ceph settings, mgr modules and dashboard of a step.
 
 If a step has no value for a variable, the role's default is used.
 
-An option may come from a Secret. Usually only the Secret's name is passed on. Its content
-is read only by tasks that hide their output.
+The value of a Ceph option may come from a Secret. Usually the variables contain only the
+Secret's name. Only tasks that hide their output read the Secret's content.
 
 This module does no I/O.
 """

@@ -1,8 +1,8 @@
-"""Repairs private keys of the inventory that ssh would refuse.
+"""Repairs the private SSH keys that the inventory names, if ssh would refuse them.
 
-ssh refuses a key file if its last newline is missing, if it has Windows line ends, or if other
-users can read it. The run gets a corrected copy of such a key; the file itself isn't changed. We
-never ask for the passphrase of a key.
+ssh refuses a key file if its last newline is missing, if it has Windows line endings,
+or if other users can read it. The run gets a corrected copy of such a key. The original
+file isn't changed. We never ask for the passphrase of a key.
 """
 
 import base64
@@ -19,7 +19,7 @@ _OTHERS = 0o077
 
 
 class KeyRefusedError(Exception):
-    """An SSH key cannot be used. The text says why and what to do."""
+    """An SSH key cannot be used. The message says why and what to do."""
 
 
 def repair_keys(

@@ -1,4 +1,4 @@
-"""Marks a user's texts so that Ansible doesn't read `{{ }}` in them as templates."""
+"""Marks strings from users as `!unsafe`, so that Ansible doesn't render `{{ }}` in them."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -9,13 +9,13 @@ TAG = "!unsafe"
 
 
 class Unsafe(str):
-    """A text that is written to YAML with Ansible's tag `!unsafe`."""
+    """A string that is written to YAML with Ansible's tag `!unsafe`."""
 
     __slots__ = ()
 
 
 def mark_strings(value: Any) -> Any:  # noqa: ANN401 - any JSON
-    """Mark each string in a nested value as `!unsafe` if Ansible could take it for a template.
+    """Mark each string in a nested value as `!unsafe` if it looks like a Jinja template.
 
     Other strings get no tag, because Ansible 2.19 reads `!unsafe "off"` as a boolean.
     """

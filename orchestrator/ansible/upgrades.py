@@ -11,10 +11,10 @@ from orchestrator.model.upgrade import ORDER, TIMES_PREFIX
 
 
 def variables(step: Step, facts: Facts) -> dict[str, Any]:
-    """Return the Ansible variables for a step that upgrades daemons, or {} for others.
+    """Return the Ansible variables for a step that upgrades daemons, or {} for other steps.
 
-    They list the daemons to upgrade. They also name the key in the mon store under which the
-    playbook saves the duration of the upgrade.
+    The variables list the daemons to upgrade. They also name the key in the mon store under
+    which the playbook saves the duration of the upgrade.
     """
     prefixes = tuple(f"{kind}." for kind in ORDER)
     upgraded = (one for one in step.changes if one.action is Action.UPGRADE)
@@ -47,13 +47,14 @@ def _restart_variables(step: Step, facts: Facts) -> dict[str, Any]:
 
 
 def _variables_for_next_part(step: Step, facts: Facts) -> dict[str, Any]:
-    """Return variables that make a mon or mgr upgrade also ask Ceph which OSDs may stop.
+    """Return variables that prepare the OSD upgrade during the last mon or mgr upgrade.
 
-    The OSD upgrade can then start without gathering facts again. The result is empty unless
-    the step upgrades the last outdated mon or the last outdated mgr.
+    They make the playbook ask Ceph which OSDs may stop. The OSD upgrade can then start
+    without gathering facts again. The result is empty unless the step upgrades the last
+    outdated mon or the last outdated mgr.
 
-    The OSDs may come directly after the last mon, because mgrs then upgrade themselves if
-    their host has a new major release. The variables also list these mgrs.
+    After the last mon is upgraded, a mgr restarts by itself if its host has a new major
+    release. So the OSDs may be next. The variables also list these mgrs.
     """
     kind = DaemonType.MON if isinstance(step, MonStep) else DaemonType.MGR
     version = facts.hosts[step.changes[0].host or step.admin_host].ceph_version

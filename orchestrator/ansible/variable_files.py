@@ -1,7 +1,8 @@
-"""Writes the variables of a run to files in its private directory.
+"""Writes the variables of a run to files in the run's private directory.
 
-A host's variables go to `host_vars`, beside our own inventory. Ansible reads that inventory last,
-so our variables override the user's `host_vars`, `group_vars` and inventory files.
+The variables of each host go to a `host_vars` directory next to our generated inventory.
+Ansible reads that inventory last, so our variables override the user's `host_vars`,
+`group_vars` and inventory files.
 """
 
 from collections.abc import Mapping, Sequence
@@ -17,10 +18,10 @@ PYTHONS = (
     "python3",
     *(f"python3.{minor}" for minor in range(14, 8, -1)),
 )
-"""Where Ansible looks for Python on a host, if the inventory doesn't say.
+"""The Python interpreters that Ansible tries on a host if the inventory names none.
 
-Modules need the package `rados`, which belongs to /usr/bin/python3. By default Ansible would take
-the newest Python that it finds.
+Our modules need the package `rados`, which is installed for /usr/bin/python3. By default
+Ansible would take the newest Python that it finds.
 """
 
 SHELL = "ceph_orchestrator.ceph.quick_sh"

@@ -42,7 +42,7 @@ TARGETS_OF: Mapping[type[Step], str] = {
     MgrStep: "mgr_targets",
     OsdStep: "osd_targets",
 }
-"""The variable of `site.yml` that names the hosts for each of its parts."""
+"""Maps each type of step to the variable of `site.yml` that lists the step's hosts."""
 
 
 LEADER = "leader"

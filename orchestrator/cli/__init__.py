@@ -1,7 +1,7 @@
 """The command line of the orchestrator. Each command has its own module.
 
-The commands share the modules `options`, `reading` (reads the manifest) and `ending` (prints the
-last messages and sets the exit code).
+The commands share three modules. `options` defines common options, and `reading` reads
+the manifest. `ending` prints the last messages and sets the exit code.
 """
 
 import gc
@@ -31,7 +31,7 @@ from orchestrator.cli import (
 
 
 def main() -> NoReturn:
-    """The entry point of the `orchestrator` command."""
+    """Run the `orchestrator` command. This is the program's entry point."""
     gc.freeze()  # imported modules never become garbage, so no collection needs to visit them
     cli(prog_name="orchestrator")
     sys.exit(ending.CONVERGED)

@@ -17,7 +17,10 @@ from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.objects import Child, Children
 
 GRANTING = tuple((kind, kind.access) for kind in CHILDREN if kind.access)
-"""The kinds that have credentials, each with the function that describes its credentials."""
+"""The resource kinds that have credentials.
+
+Each kind is paired with the function that describes its credentials.
+"""
 
 MIRRORED = tuple((kind, kind.peer_access) for kind in CHILDREN if kind.peer_access)
 

@@ -34,7 +34,7 @@ Exit codes: 0 converged (plan: nothing to do), 1 a run failed,
 
 
 def report_user_errors(command: Callable[P, R]) -> Callable[P, R]:
-    """A decorator that prints a short message for errors that the user can correct.
+    """Wrap a command so that it prints a short message for errors that the user can correct.
 
     Only a bug shows a traceback.
     """
@@ -66,10 +66,11 @@ def report_user_errors(command: Callable[P, R]) -> Callable[P, R]:
 
 
 SHOWN_AFTER_FAILURE = ("OsdNotBack", "MgrNotBack", "TakeoverRefused")
-"""Codes of the only blocking reasons that are shown after a failed run.
+"""The codes of the "blocked" messages that are still shown after a failed run.
 
-The run may have caused the first two. A refused takeover of an S3 user fails the run, and the other
-refused takeovers belong beside it.
+OsdNotBack and MgrNotBack are shown because the run may have caused them.
+TakeoverRefused is shown because the run fails if the takeover of an S3 user is refused.
+The user should then see the other refused takeovers too.
 """
 
 

@@ -60,7 +60,7 @@ def build_workstation(target: Target, view: ProgressView, *, preview: bool) -> W
 
 
 def status(target: Target) -> tuple[ClusterKey, dict[str, Any]]:
-    """Return the name of the CephCluster and its present status in Kubernetes."""
+    """Return the name of the CephCluster and its current status in Kubernetes."""
     import_operator()
     from orchestrator import station as stations  # noqa: PLC0415 - see above
     from orchestrator.stores.kubernetes import clusters, connection  # noqa: PLC0415 - see above

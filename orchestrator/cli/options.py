@@ -55,9 +55,10 @@ output_option = click.option(
 
 
 def output_format_option(human_format: str) -> Decorator:
-    """Make the option -o, which chooses the output format.
+    """Create the option -o, which chooses the output format.
 
-    `human_format` is the name of the format for people. The formats yaml and json are for programs.
+    `human_format` is the name of the human-readable format. The other formats are yaml and
+    json.
     """
     forms = click.Choice([human_format, "yaml", "json"])
     return click.option(
@@ -103,7 +104,10 @@ operator_namespace_option = click.option(
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Target:
-    """What a command works on: a manifest with its hosts, or a CephCluster in Kubernetes."""
+    """The cluster that a command works on.
+
+    This is either a manifest with its hosts, or a CephCluster in Kubernetes.
+    """
 
     manifest: Path | None
     name: str
@@ -115,7 +119,7 @@ class Target:
 
 
 def target_options(command: Callable[..., R]) -> Callable[..., R]:
-    """Add the options of a Target. The command gets them as the argument `target`."""
+    """Add the options that select a cluster. The command gets them as the argument `target`."""
 
     @wraps(command)
     def called(**given: Any) -> R:  # noqa: ANN401 - whatever the other options are

@@ -1,7 +1,7 @@
-"""The password options, named as in Ansible, and the password prompts.
+"""Defines the password options and prompts. The options have the same names as in Ansible.
 
-Passwords are asked for when a command begins. Ansible can't ask for them later, because it has no
-terminal.
+We ask for the passwords when a command starts. Ansible can't ask for them later, because
+it has no terminal.
 """
 
 import os
@@ -20,7 +20,7 @@ from orchestrator.ansible.passwords import Passwords
 R = TypeVar("R")
 
 Setting = tuple[str, tuple[str, str]]
-"""An environment variable, and the section and option of ansible.cfg with the same meaning."""
+"""An Ansible setting, given as its environment variable and its place in ansible.cfg."""
 
 SECRET = click.Path(exists=True, dir_okay=False, resolve_path=True, path_type=Path)
 
@@ -175,7 +175,10 @@ def _prompting_setting(kind: _Kind, options: Asked, config: Config) -> str:
 
 
 def _is_interactive() -> bool:
-    """Whether the user can answer a prompt: this command runs in the foreground of a terminal."""
+    """Return whether the user can answer a prompt.
+
+    This is true if the command runs in the foreground of a terminal.
+    """
     try:
         terminal = os.open("/dev/tty", os.O_RDWR | os.O_NOCTTY)
     except OSError:

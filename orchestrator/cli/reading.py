@@ -21,7 +21,10 @@ from orchestrator.model.names import ClusterKey
 from orchestrator.stores import files
 
 TO_BE_DELETED = "metadata.deletionTimestamp is set; `orchestrator delete` removes the cluster"
-"""The error of `run` for a manifest with a deletionTimestamp: `run` asks for no confirmation."""
+"""The error message of `orchestrator run` for a manifest that has a deletionTimestamp.
+
+`run` refuses to delete a cluster, because it does not ask for confirmation.
+"""
 
 
 def cluster_key(home: files.Home, path: Path | None, name: str, *, warn: bool = True) -> ClusterKey:

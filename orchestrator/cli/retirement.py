@@ -27,7 +27,10 @@ Propose = Callable[[Facts], Proposal]
 
 SHORTEST_PAUSE, LONGEST_PAUSE = 2.0, 30.0
 STALLED_SECONDS = 120.0
-"""--wait ends if nothing that only needs time has been the obstacle for this long."""
+"""`--wait` gives up if the request has been stalled for this many seconds.
+
+A request is stalled if the plan has no steps and no obstacle that ends by itself.
+"""
 
 STUCK = frozenset({"OsdDataCannotMove", "OsdNotStopped"})
 EXIT_CODES = """

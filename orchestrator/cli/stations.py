@@ -1,4 +1,4 @@
-"""Chooses the Workstation for a command's options: one for hosts, or one for Kubernetes."""
+"""Builds the Workstation object that runs a command, either on hosts or in Kubernetes."""
 
 import click
 

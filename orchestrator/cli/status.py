@@ -14,9 +14,9 @@ from orchestrator.model.names import ClusterKey
 
 HEALTHY = "HEALTH_OK"
 Seen = tuple[ClusterKey, dict[str, Any], bool]
-"""A tuple: the cluster's key, its status, and whether to exit with code 0.
+"""A tuple of the cluster's key, its status, and a flag that is true for exit code 0.
 
-Without --wait, the last value is always true.
+Without --wait, the flag is always true.
 """
 
 

@@ -21,7 +21,7 @@ def source_name(path: Path) -> str:
 
 
 def is_stream(path: Path) -> bool:
-    """Whether the manifest can be read only once, for example because it comes from a pipe."""
+    """Return whether the manifest can be read only once, for example from a pipe."""
     return path == STANDARD_INPUT or (path.exists() and not path.is_file())
 
 

@@ -1,4 +1,4 @@
-"""`orchestrator run --watch`: connects the loop of `watching` to the command line."""
+"""`orchestrator run --watch`: reconciles the cluster in a loop, using the `watching` code."""
 
 import os
 import sys

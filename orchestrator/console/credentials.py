@@ -8,10 +8,11 @@ from orchestrator.model.access import Credentials
 
 
 def as_text(credentials: Credentials) -> str:
-    """Return the text of a file that is both a ceph.conf and a keyring.
+    """Return the credentials as text, by default as a combined ceph.conf and keyring.
 
-    Ceph's programs can use this one file for both. For a user of an object store, this returns a
-    configuration file for S3 clients. For a bucket claim, it returns the seven variables.
+    Ceph's programs can read this one file as both. For an object store user, the text is a
+    configuration file for S3 clients. For a bucket claim, the text sets the claim's seven
+    environment variables.
     """
     access = credentials.access
     if access.variables:
@@ -38,7 +39,10 @@ def as_text(credentials: Credentials) -> str:
 
 
 def _inventory_variables(credentials: Credentials) -> str:
-    """Return the keys of a realm as YAML, for the inventory of the cluster that pulls the realm."""
+    """Return the keys of an RGW realm as YAML inventory variables.
+
+    They belong in the inventory of the cluster that pulls the realm.
+    """
     keys = credentials.secrets.items()
     lines = (f"    {name.replace('_', '-')}: !unsafe {json.dumps(key)}" for name, key in keys)
     return "\n".join(("ceph_secrets:", f"  {credentials.access.realm_secret}:", *lines))
@@ -120,4 +124,4 @@ FORMS: Mapping[str, Callable[[Credentials], str]] = {
     "json": as_json,
     "env": as_environment,
 }
-"""The formats by their names on the command line."""
+"""Maps the name of each output format to the function that formats the credentials."""

@@ -1,4 +1,7 @@
-"""Prints the devices of all hosts with their state and the reason, as a table or a document."""
+"""Prints the devices of all hosts as a table, JSON or YAML.
+
+Each device is shown with its state and the reason for that state.
+"""
 
 from typing import Any
 
@@ -50,7 +53,7 @@ def devices_document(listing: Listing) -> dict[str, Any]:
 
 
 def _reason_line(reason: Reason) -> str:
-    """Write a reason as one line: `host: Code: message`."""
+    """Format a Reason as one line: `host: Code: message`."""
     return ": ".join(part for part in (reason.host, reason.code, reason.message) if part)
 
 

@@ -46,7 +46,7 @@ def result_document(result: Result) -> dict[str, Any]:
 
 
 def playbook(step: Step) -> str:
-    """The name of a step's playbook without `.yml`."""
+    """Return the name of a step's playbook without `.yml`."""
     return variables.playbook(step).removesuffix(".yml")
 
 
@@ -76,10 +76,10 @@ def dumps(document: Mapping[str, Any] | Sequence[Any], form: str) -> str:
 
 
 def event_line(kind: str, event: Any) -> str:  # noqa: ANN401 - any of our frozen values
-    """An event as one line of JSON. The key `event` names its kind."""
+    """Format an event as one line of JSON. The key `event` holds the type of the event."""
     return json.dumps({"event": kind, **asdict(event)}, default=str)
 
 
 def dumps_line(kind: str, document: Mapping[str, Any]) -> str:
-    """A document as one line of JSON. The key `event` names its kind."""
+    """Format a document as one line of JSON. The key `event` holds the given `kind`."""
     return json.dumps({"event": kind, **document})

@@ -1,7 +1,7 @@
-"""Makes links to the documentation.
+"""Builds links to the documentation.
 
-By default a link leads to the file that comes with the program. If you serve the built site
-(`make docs`), put its address into ORCHESTRATOR_DOCS.
+By default a link points to the file that is installed with the program. If you host the
+site that `make docs` builds, set ORCHESTRATOR_DOCS to its URL.
 """
 
 import os

@@ -7,7 +7,7 @@ from orchestrator.model.placements import HostVerdict
 
 
 def placements_text(verdicts: Sequence[HostVerdict]) -> str:
-    """Return one line for each kind of daemon and each host, with the reason."""
+    """Return one line per daemon type and host that says why the host was chosen or not."""
     width = max((len(one.host) for one in verdicts), default=0)
     lines = [
         f"  {one.daemon:<3}  {one.host:<{width}}  {one.standing:<8}  {one.reason}".rstrip()

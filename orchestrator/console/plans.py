@@ -1,4 +1,4 @@
-"""Prints a plan for people: every change with its daemon, host and reason."""
+"""Prints a plan as readable text. Each change is shown with its daemon, host and reason."""
 
 from collections.abc import Iterator
 
@@ -47,7 +47,7 @@ def _step_lines(plan: Plan) -> Iterator[str]:
 def _summarize_takeovers(changes: tuple[Change, ...], plan: Plan) -> tuple[Change, ...]:
     """Replace the changes that only take over existing daemons with one summary change.
 
-    The plan already has a `TakenOver` notice for each of their hosts.
+    The details are not needed, because the plan has a `TakenOver` notice for each such host.
     """
     hosts = {one.host for one in plan.notices if one.code == "TakenOver"}
     rest = tuple(one for one in changes if one.reason != NOT_SET_UP or one.host not in hosts)
@@ -82,6 +82,6 @@ def _reason_lines(plan: Plan) -> Iterator[str]:
 
 
 def reason_text(reason: Reason) -> str:
-    """Write a reason as one line: `Code: host: message`."""
+    """Format a Reason as one line: `Code: host: message`."""
     place = f"{reason.host}: " if reason.host else ""
     return f"{reason.code}: {place}{reason.message}"

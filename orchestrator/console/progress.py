@@ -20,7 +20,7 @@ from orchestrator.model import wording
 from orchestrator.model.plan import Plan, Reason, Step
 
 MOST_NAMES = 4
-"""At most this many changes or hosts are named. The others are only counted."""
+"""The maximum number of changes or hosts that are listed by name. The rest are only counted."""
 
 
 class ProgressView(Protocol):

@@ -1,4 +1,4 @@
-"""Prints the status for people, with the same columns as kubectl and details from Ceph."""
+"""Prints the cluster's status as a table, with kubectl's columns and more details from Ceph."""
 
 from collections.abc import Iterator, Mapping
 from datetime import UTC, datetime
@@ -15,7 +15,7 @@ HEALTH_STYLES = {"HEALTH_OK": "green", "HEALTH_WARN": "yellow", "HEALTH_ERR": "r
 
 
 def status_table(key: ClusterKey, status: Mapping[str, Any]) -> RenderableType:
-    """A table with one row for the cluster, and the details below it."""
+    """Return a table with one row for the cluster, followed by the details."""
     ceph = status.get("ceph") or {}
     table = Table(box=box.SIMPLE, header_style="bold", pad_edge=False)
     for name in ("NAMESPACE", "NAME", "PHASE", "MESSAGE", "HEALTH", "FSID"):

@@ -1,4 +1,4 @@
-"""A progress view that only names hosts that are slow to answer."""
+"""A progress view that prints only the names of hosts that are slow to answer."""
 
 import threading
 from collections.abc import Callable
@@ -12,7 +12,7 @@ PATIENCE_SECONDS = 10.0
 MOST_NAMES = 4
 
 Later = Callable[[float, Callable[[], None]], None]
-"""Calls a function after the given number of seconds, unless the process ends before."""
+"""Calls a function after the given number of seconds, unless the process exits first."""
 
 
 def _later(seconds: float, call: Callable[[], None]) -> None:
@@ -22,7 +22,7 @@ def _later(seconds: float, call: Callable[[], None]) -> None:
 
 
 class Waiting:
-    """Names the hosts that haven't answered after 10 seconds. It shows nothing else."""
+    """Prints the names of the hosts that haven't answered after 10 seconds, and nothing else."""
 
     def __init__(self, echo: Callable[[str], None], later: Later = _later) -> None:
         self._echo = echo
@@ -31,10 +31,10 @@ class Waiting:
         self._is_timed = False
 
     def on_step(self, plan: Plan, step: Step) -> None:
-        """Show nothing: `plan --diff` prints its steps at the end."""
+        """Show nothing, because `orchestrator plan --diff` prints its steps at the end."""
 
     def on_wait(self, reason: Reason) -> None:
-        """Do nothing: only `run` waits."""
+        """Do nothing, because only `orchestrator run` waits, and it uses another view."""
 
     def on_progress(self, progress: Progress) -> None:
         if progress.kind == "start":

@@ -1,4 +1,6 @@
-"""Starts a reconcile pass when something in the cluster changes: informer → queue → worker.
+"""Starts a reconcile pass when something in the cluster changes.
 
-The queue holds only names of clusters, no events. Each pass reads the present state itself.
+An informer sees the change and adds the cluster to a queue. A worker then takes the
+cluster from the queue. The queue holds only cluster names and no events, so each pass
+reads the current state itself.
 """

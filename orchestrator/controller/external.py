@@ -34,7 +34,10 @@ IMPORTED: tuple[tuple[Kind, str], ...] = (
     (SECRET, "rook-csi-cephfs-node"),
     (SECRET, "rook-ceph-config"),
 )
-"""The imported Secrets and ConfigMaps. As in Rook, they are deleted with the CephCluster."""
+"""The Secrets and ConfigMaps that are imported for an external cluster.
+
+As in Rook, they are deleted together with the CephCluster.
+"""
 
 Say = Callable[[Condition], None]
 
@@ -44,8 +47,8 @@ def connect_and_report(
 ) -> tuple[Verdict, Cluster | None]:
     """Ask the external cluster for its state, and write the status of the CephCluster.
 
-    Returns the result of the pass, and the cluster's state. The state is None if the cluster didn't
-    answer.
+    Returns the result of the reconcile pass, and the cluster's state. The state is None if
+    the cluster didn't answer.
     """
     if managed.statuses.get(managed.key).get("phase") != "Connected":
         set_condition(status.connecting_condition())

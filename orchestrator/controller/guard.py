@@ -1,4 +1,4 @@
-"""Checks before each playbook that the pass is not cancelled and the Lease is still held."""
+"""Checks before each playbook that the reconcile pass is not cancelled and we hold the Lease."""
 
 from collections.abc import Callable, Mapping
 from contextlib import AbstractContextManager
@@ -17,46 +17,51 @@ from orchestrator.stores import StatusSink
 
 
 class ClusterAnsible(Ansible, Protocol):
-    """What the operator needs from Ansible: to run playbooks, and to ask Ceph for its state."""
+    """The interface through which the operator runs playbooks and asks Ceph for its state."""
 
     def at_work(self) -> AbstractContextManager[None]:
-        """Return a context for one pass.
+        """Return a context manager for one reconcile pass.
 
-        The steps of the pass share pods, which are removed at its end.
+        The steps of the pass share their pods. The pods are removed when the pass ends.
         """
 
     def glance(self, canceled: Callable[[], bool]) -> Outcome:
-        """Read the state of everything except disks.
+        """Read the state of the cluster without scanning any disks.
 
-        This starts no Job and may run during a pass.
+        This starts no Job, so it may run at the same time as a reconcile pass.
         """
 
     def beside(self, variables: Variables, canceled: Callable[[], bool]) -> Outcome:
-        """Run a playbook that needs no disks. It may run during a pass.
+        """Run a playbook that needs no disks. It may run at the same time as a reconcile pass.
 
         The outcome has no reports about hosts.
         """
 
     def use_secrets(self, names: frozenset[str]) -> None:
-        """Also read these Secrets for all later facts and runs. Child resources name them."""
+        """Set the names of the Secrets that child resources refer to.
+
+        From now on, these Secrets are also read to gather facts and to run playbooks.
+        """
 
     def health(self) -> Mapping[str, Any] | None:
         """Ask Ceph for its state. Returns None if there is no cluster yet.
 
-        The result has the form of `cluster` in the module `ceph_host_info`. The request has a time
-        limit, starts no Job and may run during a pass. Raises StoreError, OSError or ValueError if
-        Ceph doesn't answer.
+        The result has the same format as `cluster` in the result of `ceph_host_info`. The
+        request has a timeout. It starts no Job, so it may run during a reconcile pass.
+        Raises StoreError, OSError or ValueError if Ceph doesn't answer.
         """
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Guarded:
-    """Runs Ansible, but checks before each run whether the pass may go on.
+    """Runs Ansible, but checks before each run that the reconcile pass may continue.
+
+    It has three callbacks:
 
     - `may`: raises CanceledError if the pass was cancelled
-    - `sure`: is called before a run that changes something; raises CanceledError if the Lease can't
-      be confirmed
-    - `told`: is called with the outcome of each run
+    - `sure`: raises CanceledError if the Lease can't be confirmed. It is called before each
+      run that changes something.
+    - `told`: receives the outcome of each run
     """
 
     inner: ClusterAnsible
@@ -77,7 +82,7 @@ class Guarded:
         return self._report_outcome(self.inner.apply(variables, check=check))
 
     def release(self, variables: Variables) -> Outcome:
-        """Release the lock. This is allowed even after the pass was cancelled."""
+        """Release the cluster lock. This is allowed even after the reconcile pass was cancelled."""
         return self.inner.release(variables)
 
     def _report_outcome(self, outcome: Outcome) -> Outcome:
@@ -99,7 +104,7 @@ class Beside:
     rights: Rights = field(default_factory=Rights)
 
     def facts(self) -> Facts:
-        """Ask the API server and Ceph for the present state."""
+        """Return the current facts from the API server and from Ceph."""
         self.rights.check()
         seen = self.inner.glance(self.rights.canceled)
         return answers.build_facts(self.inner.members(), seen)
@@ -116,9 +121,9 @@ class Beside:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class UntilCanceled:
-    """A StatusSink that writes the status only while the pass isn't cancelled.
+    """A StatusSink that stops writing the status when the reconcile pass is cancelled.
 
-    After a cancel, the next pass writes the status.
+    The next pass then writes the status.
     """
 
     inner: StatusSink

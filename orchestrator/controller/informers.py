@@ -1,13 +1,13 @@
 """Watches one kind of object in the API server, and reports additions, changes and deletions.
 
 This module uses the informer of the kubernetes client, and adds three things:
-- It waits longer and longer while the server doesn't answer.
-- It lists all objects again if the watch keeps failing. A server whose etcd was restored may refuse
-  old versions without the usual error 410.
-- It tells objects apart by uid. So an object that was deleted and made again under the same name
-  counts as a deletion and an addition.
+- It retries with a growing backoff while the server doesn't answer.
+- It lists all objects again if the watch keeps failing. After an etcd restore, a server
+  may refuse an old resourceVersion without the usual error 410.
+- It identifies objects by uid. So an object that was deleted and re-created under the
+  same name counts as a deletion and an addition.
 
-If a list fails, no object counts as deleted.
+If a list request fails, no object counts as deleted.
 """
 
 import json
@@ -100,8 +100,8 @@ class Source:
     def read(self, **arguments: Any) -> object:  # noqa: ANN401 - the informer's own arguments
         """Send a request of the informer. Returns a Listing, or a stream for a watch.
 
-        The annotated return type must stay `object`. From it, the client's informer learns that
-        objects are plain dictionaries.
+        Do not change the return annotation `object`. The client's informer reads this
+        annotation and then treats the objects as plain dictionaries.
         """
         watching = bool(arguments.get("watch"))
         if watching and self.failures >= TRIED_BEFORE_LISTING:
@@ -118,7 +118,8 @@ class Source:
             _request_timeout=(CONNECT_SECONDS, self.resync_seconds + LATE_SECONDS),
         )
         if watching:
-            # Bookmarks update the version while nothing changes. The server refuses old versions.
+            # Bookmarks keep our resourceVersion current while nothing changes. The server would
+            # refuse a version that is too old.
             return asked(allow_watch_bookmarks=True)
         found = pages.read_all(lambda **piece: json.loads(asked(**piece).data))
         self.failures = 0
@@ -166,8 +167,8 @@ class Informer:
     def stop(self) -> None:
         """End the watch and its thread.
 
-        The client's informer can't end a stream that is just being opened. So the stream is closed
-        here. If it opens later, `_read` closes it.
+        The client's informer can't close a stream that is still being opened. So this method
+        closes the stream itself. If the stream opens later, `_read` closes it.
         """
         self._stopped.set()
         _shut_down_stream(self._stream)
@@ -261,14 +262,14 @@ def _backoff_seconds(failures: int) -> float:
 
 
 def _shut_down_stream(stream: Any) -> None:  # noqa: ANN401 - a response of urllib3
-    """End the stream. `close` alone would wait until the reader gets some data."""
+    """Shut down a watch stream at once. `close` would block until the reader gets some data."""
     if stream is not None:
         with suppress(OSError, ValueError, RuntimeError):
             stream.shutdown()
 
 
 def _is_missing_or_forbidden(error: Exception) -> bool:
-    """Whether the server lacks this kind, or forbids us to read it."""
+    """Return whether the error means that the kind is not installed or access is forbidden."""
     return isinstance(error, NotServedError) or _http_status(error) in {FORBIDDEN, NOT_FOUND}
 
 

@@ -19,7 +19,7 @@ SHORTEST_SECONDS = 1.0
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Intervals:
-    """Seconds between two checks. None means that the check is off."""
+    """The interval of each health check, in seconds. None means that the check is off."""
 
     status: float | None = STATUS_SECONDS
     mon: float | None = MON_SECONDS

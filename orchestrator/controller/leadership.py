@@ -47,14 +47,14 @@ class Leadership:
             log.info("the operator has ended")
 
     def trouble(self) -> str:
-        """Return what is wrong, for the page /healthz. Empty if the operator works."""
+        """Return an error message for /healthz, or "" if the operator is healthy."""
         renewing, manager = self._renewing, self.manager
         if renewing and not renewing.is_alive() and not self._ended.is_set():
             return "the Lease is neither asked for nor renewed any more"
         return manager.trouble() if manager else ""
 
     def behind(self) -> str:
-        """Return what isn't ready yet, for the page /readyz. Empty if everything is ready.
+        """Return a message for /readyz that says what isn't ready, or "" if all is ready.
 
         An operator that waits for the Lease counts as ready.
         """

@@ -1,11 +1,11 @@
-"""Makes sure that only one of several operators works: the holder of the Lease.
+"""Makes sure that only the operator that holds the Kubernetes Lease does any work.
 
-The rules are those of the kubernetes client (`try_acquire_or_renew`). The client's own loop isn't
-used, because it can't be stopped and can't hand the Lease over.
+We use the election rules of the kubernetes client (`try_acquire_or_renew`). We don't use
+the client's own loop, because it can't be stopped and can't release the Lease.
 
-If this process was suspended for too long, another operator may have taken the Lease. So the holder
-checks the time since its last renewal, and asks the API server before each step that changes
-something.
+If this process was suspended for too long, another operator may have taken the Lease. So
+the holder checks the time since its last renewal. It also asks the API server before
+each step that changes something.
 """
 
 import threading
@@ -40,7 +40,7 @@ LEAST_SECONDS = 5.0
 
 NO_ANSWER = (ApiException, HTTPError, OSError)
 NO_LEASE = (AttributeError, KeyError, TypeError, ValueError)
-"""The client raises one of these errors if the answer of the server isn't a Lease."""
+"""The exceptions that the kubernetes client raises if the server's answer isn't a Lease."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -94,7 +94,7 @@ class Lease:
 
     @property
     def held(self) -> bool:
-        """Whether this operator holds the Lease.
+        """Return whether this operator holds the Lease.
 
         This is true while the last renewal is so recent that no other operator can take the Lease.
         """
@@ -146,10 +146,10 @@ class Lease:
             return False
 
     def _released_record(self, record: Any) -> LeaderElectionRecord:  # noqa: ANN401 - has no types
-        """Return the record of a released Lease. It has no holder.
+        """Return the LeaderElectionRecord for a released Lease, which has no holder.
 
-        The record tells the other operators to wait only one second before they take the Lease, as
-        in client-go.
+        As in client-go, the other operators then wait only one second before they take the
+        Lease.
         """
         return LeaderElectionRecord("", "1", record.acquire_time, record.renew_time)
 

@@ -14,7 +14,7 @@ LEVELS = {
     "WARNING": logging.WARNING,
     "ERROR": logging.ERROR,
 }
-"""The levels of ROOK_LOG_LEVEL. Rook's CRITICAL and TRACE don't exist here."""
+"""The supported values of ROOK_LOG_LEVEL. Rook's levels CRITICAL and TRACE don't exist here."""
 
 TOLD_BY_US = ("kubernetes.informer.informer", "leaderelection")
 """Library loggers that are silenced. They print tracebacks for errors that we already log."""

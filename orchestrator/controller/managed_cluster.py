@@ -1,4 +1,4 @@
-"""What the operator keeps in memory for each CephCluster."""
+"""Holds the operator's in-memory state for each CephCluster."""
 
 import threading
 from collections.abc import Callable, Mapping
@@ -38,7 +38,7 @@ class ManagedCluster:
         return self.source.uid
 
     def edited(self, raw: Raw) -> bool:
-        """Handle an edit of the CephCluster: cancel the running pass if it is now outdated.
+        """Cancel the running reconcile pass if an edit of the CephCluster has made it outdated.
 
         For example, a change of the spec cancels the pass. Returns whether the pass was cancelled.
         """
@@ -49,7 +49,10 @@ class ManagedCluster:
         return outdated
 
     def stop(self, reason: str) -> None:
-        """End all passes and health checks, when the CephCluster is gone or the operator stops."""
+        """Stop all reconcile passes and health checks of this cluster.
+
+        This is called when the CephCluster is gone or the operator stops.
+        """
         self.stopped.set()
         self.rights.end(reason)
         self.beside.rights.end(reason)

@@ -1,6 +1,7 @@
-"""Owns everything that runs while this operator holds the Lease: informers, queue and workers.
+"""Runs the informers, the queue and the workers while this operator holds the Lease.
 
-A manager is started once and stopped once. After SIGHUP or a lost Lease, a new manager is made.
+A Manager is started once and stopped once. After SIGHUP or a lost Lease, a new Manager is
+created.
 """
 
 import threading
@@ -45,11 +46,14 @@ from orchestrator.stores.kubernetes.connection import (
 
 DISCOVERED = "app=rook-discover"
 SETTINGS = "rook-ceph-operator-config"
-"""Rook's ConfigMap with the operator's settings. Its pod gets them as environment variables."""
+"""Rook's ConfigMap with the operator's settings.
+
+The operator's pod gets these settings as environment variables.
+"""
 
 OWNED = (DEPLOYMENT, SECRET, CONFIG_MAP, SERVICE, DISRUPTION_BUDGET, CRON_JOB, ENDPOINT_SLICE)
 NOT_EVERYWHERE = (SERVICE_MONITOR,)
-"""Owned kinds that are optional: their CustomResourceDefinition may not be installed."""
+"""The kinds that the operator creates, but whose CustomResourceDefinition may be missing."""
 
 _CHILD_KINDS = frozenset(kind.name for kind in CHILDREN if kind.is_kept_in_kubernetes)
 
@@ -65,13 +69,14 @@ _PARTS_OF_CLAIMS = tuple(
 )
 
 NODE_SECONDS = 2.0
-"""If a node changes, a pass starts after this time.
+"""The delay between a change of a node and the reconcile pass that it triggers.
 
-A node changes several times while it starts or stops. One pass for all these changes is enough.
+A node changes several times while it starts or stops. One pass for all these changes is
+enough.
 """
 
 LANE_SECONDS = 5.0
-"""How long `Manager.stop` waits for a cancelled pass over child resources, such as pools."""
+"""How long `Manager.stop` waits for the threads that reconcile child resources, such as pools."""
 
 MakeManagedCluster = Callable[[Raw], ManagedCluster]
 
@@ -83,8 +88,8 @@ class ManagerInputs:
     - `namespace`: manage only the CephClusters in this namespace; empty means all
     - `operator_namespace`: the namespace that holds the discovery daemons' reports
     - `settings_changed`: is called when the ConfigMap with the operator's settings changes
-    - `awaited_namespaces`: lists the namespaces of the clusters that must still release deleted
-      objects of a kind
+    - `awaited_namespaces`: returns the namespaces of the clusters that must still remove
+      their finalizer from deleted objects of the given kind
     """
 
     connection: Connection
@@ -104,7 +109,7 @@ class ManagerInputs:
 
 @dataclass(slots=True)
 class Manager:
-    """Starts and stops the informers and the worker, and decides which change needs a pass.
+    """Starts and stops the informers and the worker. Decides which changes trigger a reconcile.
 
     Each informer reports its changes one after the other, but informers run in parallel.
     """
@@ -161,8 +166,8 @@ class Manager:
     def _make_pass(self, managed: ManagedCluster, token: Token) -> Verdict:
         """Run a reconcile pass for one CephCluster.
 
-        If MDS daemons or gateways must be upgraded next, also wake the thread for child
-        resources.
+        If MDS daemons or gateways must be upgraded next, also wake the thread that reconciles
+        child resources.
         """
         found = self.inputs.make_pass(managed, token)
         upgrade = found.result.plan.upgrade if found.result else None
@@ -284,7 +289,7 @@ class Manager:
         self.inputs.metrics.forget(key)
 
     def _queue_other_clusters(self, key: ClusterKey) -> None:
-        """Queue a pass for the other CephClusters in this cluster's namespace.
+        """Queue a reconcile pass for the other CephClusters in this cluster's namespace.
 
         A namespace allows only one CephCluster, so this cluster may have blocked the others.
         """
@@ -298,10 +303,10 @@ class Manager:
             self.queue.wake(key, NODE_SECONDS)
 
     def _on_discovery(self, change: News, raw: Raw) -> None:
-        """Queue a pass for all clusters, because the disks of a node have changed.
+        """Queue a reconcile pass for all clusters, because the disks of a node have changed.
 
-        This does not shorten the backoff after a failure, because the failed pass itself may have
-        changed the disks.
+        This does not shorten the backoff after a failure, because the failed pass itself may
+        have changed the disks.
         """
         del change, raw
         for key in tuple(self.managed_clusters):
@@ -312,9 +317,10 @@ class Manager:
             self.inputs.settings_changed()
 
     def _on_owned(self, change: News, raw: Raw) -> None:
-        """Queue a pass if an owned object, such as a Deployment, was changed or deleted.
+        """Queue a reconcile pass if an object that the operator owns was changed or deleted.
 
-        Added objects are ignored, because the operator has just created them itself.
+        A Deployment is an example of such an object. Added objects are ignored, because the
+        operator has just created them itself.
         """
         if change is News.ADDED:
             return
@@ -344,9 +350,10 @@ class Manager:
             self._release_orphans(key_of(raw).namespace)
 
     def _on_child_anywhere(self, kind: kinds.Kind, change: News, raw: Raw) -> None:
-        """Reconcile the child resources of all clusters.
+        """Reconcile the child resources of all clusters after one such resource has changed.
 
-        The watch has only the resource's metadata, which does not name the cluster.
+        We don't know which cluster the resource belongs to, because the watch returns only its
+        metadata.
         """
         self._wake_all_lanes(change, raw)
         if change is not News.DELETED and is_being_deleted(raw):
@@ -376,7 +383,7 @@ class Manager:
         return intervals(spec.health_check, self.inputs.environment)
 
     def _is_mon_check_paused(self, key: ClusterKey) -> bool:
-        """Whether the health check must ignore missing mons.
+        """Return whether the health check must ignore missing mons.
 
         This is the case if the Deployment of a mon has the label do-not-reconcile.
         """

@@ -7,14 +7,14 @@ from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram, gene
 from orchestrator.model.names import ClusterKey
 
 HEALTH = {"HEALTH_OK": 0, "HEALTH_WARN": 1, "HEALTH_ERR": 2}
-"""The number for each state of health, as in Ceph's own metric ceph_health_status."""
+"""Maps each health state to a number, as Ceph's own metric ceph_health_status does."""
 
 PASS_BUCKETS = (0.5, 1, 2, 5, 10, 30, 60, 120, 300, 600, 1200, 3600)
 CLUSTER = ("namespace", "name")
 
 
 class Metrics:
-    """All metrics of the operator. They keep their values when a new manager is made."""
+    """All metrics of the operator. They keep their values when the Manager is re-created."""
 
     def __init__(self) -> None:
         self.registry = CollectorRegistry()
@@ -56,7 +56,7 @@ class Metrics:
         )
 
     def text(self) -> bytes:
-        """All metrics in the text format of Prometheus."""
+        """Return all metrics in the text format of Prometheus."""
         return generate_latest(self.registry)
 
     def healthy(self, key: ClusterKey, health: str) -> None:

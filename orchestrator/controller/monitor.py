@@ -1,7 +1,7 @@
 """Checks the health of each cluster in its own thread, even during a reconcile pass.
 
-A check writes only `status.ceph`, never the phase. If mons or OSDs are missing, the check starts a
-pass, and the plan decides what to do about them.
+A check writes only `status.ceph`, never the phase. If mons or OSDs are missing, the check
+triggers a reconcile pass. That pass then decides what to do.
 """
 
 import threading
@@ -33,7 +33,7 @@ UNREADABLE = "the mons' answer is not understood"
 
 
 class DataState(NamedTuple):
-    """The state of OSDs and data. A pass is started when this state changes."""
+    """The state of the OSDs and their data. A change of this state triggers a reconcile pass."""
 
     down: frozenset[int] = frozenset()
     whole: bool = True
@@ -98,7 +98,7 @@ class Monitor:
         return max(0.1, min(ends) - self.clock()) if ends else 60.0
 
     def _run_due_checks(self, due: list[str]) -> None:
-        """Ask Ceph once for all checks that are due."""
+        """Run all health checks that are due, with a single request to Ceph."""
         cluster, why = None, ""
         try:
             raw = self.managed.health()
@@ -130,7 +130,7 @@ class Monitor:
         return cluster is None or len(cluster.quorum_names) < len(cluster.mons)
 
     def _wake_on_osd_change(self, cluster: Cluster) -> None:
-        """Start a pass if the state of the OSDs or of the data has changed."""
+        """Trigger a reconcile pass if the state of the OSDs or of their data has changed."""
         found = DataState(
             down=frozenset(int(osd.id) for osd in cluster.osds if not osd.up),
             whole=planning.is_whole(cluster),

@@ -20,7 +20,7 @@ OLDER_SKIP_LABEL = "do_not_reconcile"
 
 CLUSTER_LABEL = "rook_cluster"
 MON_ADDRESS = "network.rook.io/mon-ip"
-"""This annotation of a node gives the address for its mons."""
+"""The node annotation that sets the IP address for the mons on that node."""
 
 Raw = Mapping[str, Any]
 View = Callable[[Raw], Hashable]
@@ -103,7 +103,7 @@ def cluster_view(raw: Raw) -> ClusterView:
 
 
 def must_cancel_pass(before: ClusterView, after: ClusterView) -> bool:
-    """Whether this edit of a CephCluster must cancel the running pass."""
+    """Return whether this edit of a CephCluster must cancel the running reconcile pass."""
     return (
         after.generation != before.generation
         or after.deleting != before.deleting
@@ -157,7 +157,7 @@ def owner_of(raw: Raw) -> ClusterKey | None:
 
 
 def is_owned_by(raw: Raw, kinds: Collection[str]) -> bool:
-    """Whether the object has an owner of one of the given kinds, such as CephFilesystem."""
+    """Return whether the object has an owner of one of the given kinds, such as CephFilesystem."""
     owners = _items(_mapping(raw, "metadata"), "ownerReferences")
     return any(one.get("kind") in kinds for one in owners)
 

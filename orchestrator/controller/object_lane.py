@@ -14,7 +14,10 @@ from orchestrator.stores import StoreError
 FIRST_PAUSE, LONGEST_PAUSE = 2.0, 60.0
 
 ObjectPass = Callable[[ManagedCluster], float | None]
-"""A function that runs one pass. Returns the seconds until the next pass, or None on failure."""
+"""A function that reconciles the child resources once.
+
+It returns the seconds until the next reconcile pass, or None after a failure.
+"""
 
 
 @dataclass(slots=True, kw_only=True)
@@ -37,12 +40,12 @@ class ObjectLane:
         self._thread.start()
 
     def wake(self) -> None:
-        """Start a pass now, or right after the present one."""
+        """Start a reconcile pass now, or right after the running pass ends."""
         self._failures = 0
         self._wanted.set()
 
     def ended(self, seconds: float) -> bool:
-        """Wait for the running pass to end. Returns False if the timeout expires first.
+        """Wait for the running reconcile pass to end. Returns False if the timeout expires.
 
         Call `managed.stop` first, so that no new pass starts.
         """

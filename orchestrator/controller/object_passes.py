@@ -40,7 +40,7 @@ WAITING_SECONDS = 10.0
 """The retry interval for child resources while the CephCluster is not ready, as in Rook."""
 
 NEXT_PART_SECONDS = 1.0
-"""The time between two parts of an upgrade, such as the MDS and the gateways."""
+"""The pause between two stages of an upgrade, such as the MDS stage and the gateway stage."""
 
 USABLE = frozenset({"HEALTH_OK", "HEALTH_WARN"})
 HARMLESS = frozenset(
@@ -54,10 +54,13 @@ HARMLESS = frozenset(
 """Health checks that do not block child resources even if they cause HEALTH_ERR, as in Rook."""
 
 OF_FILESYSTEMS = ("MDS_", "FS_")
-"""Prefixes of health checks about single filesystems, such as MDS_ALL_DOWN. They stop nothing."""
+"""The prefixes of health checks that concern only one filesystem, such as MDS_ALL_DOWN.
+
+These checks do not block the reconciling of child resources.
+"""
 
 Profiles = Mapping[str, Object] | None
-"""All ClientProfiles by their names. None if the server doesn't have this kind."""
+"""All ClientProfiles by name, or None if that kind is not installed in the API server."""
 
 WAITING = State(phase=Phase.PROGRESSING, message="the CephCluster is not ready yet")
 BEGUN = State(phase=Phase.PROGRESSING, message="it is being configured")
@@ -68,15 +71,16 @@ NOT_EXTERNAL = State(
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ObjectPasses:
-    """Reconciles child resources, such as CephBlockPools. It has no state between passes."""
+    """Reconciles child resources, such as CephBlockPools. It stores no state between calls."""
 
     objects: objects.Objects
     tell: Tell
 
     def run(self, managed: ManagedCluster) -> float | None:
-        """Run one pass. Returns the seconds until the next pass, or None after a failure.
+        """Reconcile the child resources once.
 
-        Raises CanceledError, StoreError or OSError; any other exception is a bug.
+        Returns the seconds until the next reconcile pass, or None after a failure. Raises
+        CanceledError, StoreError or OSError. Any other exception is a bug.
         """
         raw = self.objects.connection.get(CEPH_CLUSTER, managed.key.namespace, managed.key.name)
         if raw is None or uid_of(raw) != managed.uid or cluster_view(raw).skipped:
@@ -153,11 +157,12 @@ class ObjectPasses:
         free: Sequence[Found],
         deleted: int,
     ) -> float | None:
-        """Create or update child resources in Ceph, and remove the deleted ones from Ceph.
+        """Create or update child resources in Ceph, and remove the deleted resources from Ceph.
 
-        `deleted` is the number of deleted resources. `free` has the deleted resources that no other
-        resource needs. One playbook run does all work. Then the status of each resource is written.
-        Returns the seconds until the next pass, or None after a failure.
+        `deleted` is the number of deleted resources. `free` lists the deleted resources that no
+        other resource needs. One playbook run does all the work. Then the status of each
+        resource is written. Returns the seconds until the next reconcile pass, or None after a
+        failure.
         """
         valid = [one for one in to_apply if self._validate(one) and self._add_finalizer(one)]
         if not free and not valid:
@@ -208,7 +213,11 @@ class ObjectPasses:
     def _with_fresh_context(
         self, cluster: CephCluster, *groups: Sequence[Found]
     ) -> list[list[Found]]:
-        """Read the resources that have a context again, because the run may have changed it."""
+        """Reload the resources that take data from other Kubernetes objects.
+
+        This data is the resource's `context`, for example the StorageClass of a bucket claim.
+        The playbook run may have changed it.
+        """
         stale = any(one.kind.context for group in groups for one in group)
         found = self.objects.found(cluster) if stale else ()
         fresh = {one.child.uid: one for one in found if one.kind.context}
@@ -331,15 +340,20 @@ class ObjectPasses:
 
 
 def _fresh_or_same(old: Found, fresh: Mapping[str, Found]) -> Found:
-    """Keep the old version if a user deleted the resource during the run, or made it invalid."""
+    """Return the reloaded version of a resource, or else its old version.
+
+    The old version is returned if a user deleted the resource or made it invalid during
+    the playbook run.
+    """
     new = fresh.get(old.child.uid, old)
     return new if new.deleting == old.deleting and (new.deleting or not new.problems) else old
 
 
 def _is_new_work(due: ObjectStep | None, done: ObjectStep) -> bool:
-    """Whether all work that is due now differs from the work of the last run.
+    """Return whether there is a next step that changes only things the last step did not.
 
-    For example, a notification becomes possible after the last run has created its bucket.
+    For example, a bucket notification can be created only after the last step has created
+    its bucket.
     """
     subjects = {one.subject for one in done.changes}
     return due is not None and subjects.isdisjoint(one.subject for one in due.changes)
@@ -355,7 +369,7 @@ def _up_to_date_keys(valid: Sequence[Found], wanted: Objects, facts: Facts) -> f
 
 
 def _plan_step(wanted: Objects, to_remove: Sequence[Found], facts: Facts) -> ObjectStep | None:
-    """Plan all work of this pass as one step. Returns None if there is nothing to do.
+    """Plan all work on child resources as one step. Returns None if there is nothing to do.
 
     If the plan for the CephCluster names no admin host, any node is used as the admin host.
     """
@@ -370,7 +384,7 @@ def _plan_step(wanted: Objects, to_remove: Sequence[Found], facts: Facts) -> Obj
 
 
 def is_ceph_usable(cluster_status: Mapping[str, Any]) -> bool:
-    """Whether Ceph is healthy enough to create pools and other child resources.
+    """Return whether Ceph is healthy enough to create pools and other child resources.
 
     `cluster_status` is the status of the CephCluster.
     """

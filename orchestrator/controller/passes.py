@@ -54,7 +54,10 @@ ANNOUNCED = frozenset(
         "ReadAffinityUnsafe",
     }
 )
-"""Codes of plan notices that become Warning Events. They block nothing, but users must know."""
+"""The codes of the plan notices that are also written as Warning Events.
+
+These notices block nothing, but users must know about them.
+"""
 
 Tell = Callable[[Raw, str, str, str], None]
 """A function that writes an Event. Its arguments are the object, type, reason and message."""
@@ -70,7 +73,10 @@ class Passes:
     patience_seconds: float = 0.0
 
     def run(self, managed: ManagedCluster, token: Token) -> Verdict:
-        """Run one pass. Raises CanceledError or StoreError; any other exception is a bug."""
+        """Run one reconcile pass for a CephCluster.
+
+        Raises CanceledError or StoreError. Any other exception is a bug.
+        """
         raw = managed.source.read()
         if raw is None:
             return Verdict(ending=Ending.GONE)
@@ -122,7 +128,7 @@ class Passes:
     ) -> None:
         """Write the Service, Endpoints and ServiceMonitor for an external cluster's metrics.
 
-        If this fails, an Event says so and the pass goes on.
+        If this fails, the error is reported in an Event and the reconcile pass continues.
         """
         try:
             complete = Metrics(self.connection, raw).keep(cluster, ceph_state)
@@ -135,7 +141,7 @@ class Passes:
     def _write_csi_objects(self, cluster: CephCluster, raw: Object, ceph_state: Cluster) -> None:
         """Write the CephConnection and ClientProfile of an external cluster for CSI drivers.
 
-        If this fails, an Event says so and the pass goes on.
+        If this fails, the error is reported in an Event and the reconcile pass continues.
         """
         specs = {
             CEPH_CONNECTION: external_drivers.ceph_connection_spec(cluster, ceph_state),
@@ -156,7 +162,7 @@ class Passes:
         return tuple(sorted(key_of(one).name for one in found if uid_of(one) != managed.uid))
 
     def _owns_ceph_cluster(self, managed: ManagedCluster) -> bool:
-        """Whether the namespace's Ceph cluster belongs to this CephCluster, or has no owner."""
+        """Return whether the namespace's Ceph cluster belongs to this CephCluster or to none."""
         return owns_ceph_cluster(self.connection, managed.key.namespace, managed.uid)
 
     def _report_invalid_spec(self, managed: ManagedCluster, raw: Object, text: str) -> Verdict:
@@ -252,7 +258,8 @@ class Passes:
     def _write_condition(self, managed: ManagedCluster, condition: Condition) -> None:
         """Write a condition if the status doesn't have it yet.
 
-        A blocked pass is repeated again and again, and would write the same condition each time.
+        A blocked reconcile pass is retried often. Without this check, each retry would write
+        the same condition.
         """
         now = managed.world.now()
         managed.statuses.change(

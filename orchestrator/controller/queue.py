@@ -23,7 +23,7 @@ NUDGE_SECONDS = 1.0
 
 @dataclass(slots=True)
 class WorkQueue:
-    """The queue of clusters that wait for a pass. Thread-safe.
+    """The queue of clusters that wait for a reconcile pass. Thread-safe.
 
     All times are in seconds and are measured with `clock`.
     """
@@ -39,7 +39,7 @@ class WorkQueue:
     _closed: bool = False
 
     def add(self, key: ClusterKey) -> None:
-        """Ask for a pass now, or right after the present one."""
+        """Request a reconcile pass now, or right after the running pass ends."""
         with self._changed:
             if key in self._at_work:
                 self._added.add(key)
@@ -47,7 +47,7 @@ class WorkQueue:
                 self._schedule(key, self.clock())
 
     def nudge(self, key: ClusterKey, seconds: float = NUDGE_SECONDS) -> None:
-        """Request a pass after the given delay. This does not shorten a failure backoff."""
+        """Request a reconcile pass after the given delay, but do not shorten a failure backoff."""
         with self._changed:
             if key in self._at_work:
                 self._nudged.add(key)
@@ -55,7 +55,7 @@ class WorkQueue:
                 self._schedule(key, self.clock() + seconds)
 
     def wake(self, key: ClusterKey, seconds: float) -> None:
-        """Request a pass after the given delay, even during a failure backoff."""
+        """Request a reconcile pass after the given delay, even during a failure backoff."""
         with self._changed:
             if key in self._at_work:
                 self._added.add(key)
@@ -101,7 +101,7 @@ class WorkQueue:
                 self._schedule(key, now + NUDGE_SECONDS)
 
     def forget(self, key: ClusterKey) -> None:
-        """Remove a cluster that is gone."""
+        """Remove a deleted cluster from the queue."""
         with self._changed:
             self._due.pop(key, None)
             for keys in (self._added, self._nudged, self._held):
@@ -114,13 +114,13 @@ class WorkQueue:
             self._changed.notify_all()
 
     def depth(self) -> int:
-        """Return the number of clusters that are due, but whose pass hasn't started."""
+        """Return the number of clusters whose reconcile pass is due but hasn't started."""
         with self._changed:
             now = self.clock()
             return sum(1 for due in self._due.values() if due <= now)
 
     def _schedule(self, key: ClusterKey, due: float) -> None:
-        """Schedule a pass for the given time, unless an earlier pass is already scheduled.
+        """Schedule a reconcile pass for the given time, unless an earlier one is scheduled.
 
         Outdated entries stay in the heap. An entry is valid only if its time matches `self._due`.
         """
@@ -147,14 +147,14 @@ class WorkQueue:
 
 @dataclass(slots=True)
 class Backoff:
-    """The pause after a failure, in seconds. It doubles with each failure, up to a ceiling."""
+    """The pause after a failure, in seconds. It doubles with each failure, up to a maximum."""
 
     first: float = 2.0
     ceiling: float = 300.0
     _failures: dict[ClusterKey, int] = field(default_factory=dict)
 
     def failed(self, key: ClusterKey) -> float:
-        """Count one more failure, and return the pause after it."""
+        """Count one more failure, and return the seconds to wait before the next attempt."""
         count = self._failures.get(key, 0)
         self._failures[key] = count + 1
         return float(min(self.ceiling, self.first * 2 ** min(count, 32)))

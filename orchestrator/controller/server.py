@@ -14,14 +14,14 @@ PLAIN = "text/plain; charset=utf-8"
 READ_SECONDS = 10.0
 
 Trouble = Callable[[], str]
-"""Returns what is wrong, or an empty text."""
+"""A health probe function. It returns an error message, or "" if all is well."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Pages:
-    """The pages of the server.
+    """The pages that the operator's HTTP server serves.
 
-    /healthz and /readyz return status 200 and "ok", or status 503 and what is wrong.
+    /healthz and /readyz return status 200 with "ok", or status 503 with an error message.
     """
 
     metrics: Callable[[], bytes]
@@ -64,9 +64,9 @@ def serve_in_background(address: tuple[str, int], pages: Pages) -> Iterator[int]
 
 
 def _server_class(host: str) -> type[ThreadingHTTPServer]:
-    """Return the class of the server.
+    """Return the HTTP server class for the given listen address.
 
-    Without `host`, the server listens on all addresses of IPv4 and IPv6.
+    If `host` is empty, the server listens on all IPv4 and IPv6 addresses.
     """
     both = not host and socket.has_dualstack_ipv6()
 
@@ -97,6 +97,6 @@ def _handler_class(pages: Pages) -> type[BaseHTTPRequestHandler]:
             self.wfile.write(body)
 
         def log_message(self, format: str, *args: object) -> None:  # noqa: A002
-            """Log nothing: probes come every few seconds."""
+            """Do not log requests, because Kubernetes sends probes every few seconds."""
 
     return Handler

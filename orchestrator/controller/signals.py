@@ -1,4 +1,7 @@
-"""Handles signals: SIGHUP restarts the operator's controllers; SIGTERM and SIGINT end it."""
+"""Handles the operator's signals.
+
+SIGHUP restarts the controllers. SIGTERM and SIGINT stop the operator.
+"""
 
 import signal
 import threading
@@ -10,14 +13,14 @@ from orchestrator.signals import temporary_handler
 
 @dataclass(slots=True)
 class Signals:
-    """Remembers which signals came. The main thread acts on them later."""
+    """Remembers which signals have arrived. The main thread acts on them later."""
 
     woken: threading.Event = field(default_factory=threading.Event)
     ending: bool = False
     reloading: bool = False
 
     def noticed(self) -> AbstractContextManager[None]:
-        """Handle the signals within a block. Afterwards the old handlers are restored."""
+        """Handle SIGTERM, SIGINT and SIGHUP while the block runs, then restore the old handlers."""
         return temporary_handler(
             (signal.SIGTERM, signal.SIGINT, signal.SIGHUP), self._record_signal
         )
@@ -39,7 +42,7 @@ class Signals:
         self.woken.wait(seconds)
 
     def reload_asked(self) -> bool:
-        """Whether SIGHUP came since the last call."""
+        """Return whether SIGHUP has arrived since the last call."""
         asked, self.reloading = self.reloading, False
         if not self.ending:
             self.woken.clear()

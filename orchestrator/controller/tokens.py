@@ -1,16 +1,19 @@
-"""Cancellation tokens. They cancel the pass of one cluster without affecting other clusters."""
+"""Tokens that cancel the reconcile pass of one cluster without affecting other clusters."""
 
 import threading
 from dataclasses import dataclass, field
 
 
 class CanceledError(Exception):
-    """The pass was cancelled. What it has done stays, and the next pass continues from there."""
+    """The reconcile pass was cancelled.
+
+    Its changes are not undone. The next pass continues from that state.
+    """
 
 
 @dataclass(slots=True)
 class Token:
-    """Tells a pass whether it was cancelled, and why. Each pass has its own token."""
+    """Tells a reconcile pass whether it was cancelled, and why. Each pass has its own token."""
 
     _event: threading.Event = field(default_factory=threading.Event)
     reason: str = ""
@@ -20,18 +23,21 @@ class Token:
         return self._event.is_set()
 
     def cancel(self, reason: str) -> None:
-        """Cancel the pass. If it is cancelled twice, the first reason counts."""
+        """Cancel the reconcile pass. A second call does not replace the first reason."""
         if not self._event.is_set():
             self.reason = reason
             self._event.set()
 
     def check(self) -> None:
-        """Raise CanceledError if the pass is cancelled. This is called before each playbook."""
+        """Raise CanceledError if the reconcile pass is cancelled.
+
+        This is called before each playbook.
+        """
         if self._event.is_set():
             raise CanceledError(self.reason)
 
     def sleep(self, seconds: float) -> None:
-        """Sleep, but wake up when the pass is cancelled."""
+        """Sleep for the given seconds, but return early if the reconcile pass is cancelled."""
         self._event.wait(seconds)
 
 
@@ -46,14 +52,17 @@ class Rights:
     ended: str = ""
 
     def begin(self) -> Token:
-        """Make the token for a new pass. It is already cancelled if `end` was called."""
+        """Create the cancellation token for a new reconcile pass.
+
+        If `end` was called before, the new token is already cancelled.
+        """
         self.token = Token()
         if self.ended:
             self.token.cancel(self.ended)
         return self.token
 
     def end(self, reason: str) -> None:
-        """Cancel this pass and all later ones."""
+        """Cancel the current reconcile pass and all future passes."""
         self.ended = reason
         self.token.cancel(reason)
 

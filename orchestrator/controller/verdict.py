@@ -9,7 +9,7 @@ from enum import StrEnum
 from orchestrator.reconcile import Result
 
 RESYNC_SECONDS = 600.0
-"""A converged cluster gets a new pass after this time, even if nothing has changed."""
+"""An up-to-date cluster is reconciled again after this time, even if nothing has changed."""
 
 TRANSIENT_SECONDS = 5.0
 BLOCKED_SECONDS = 60.0
@@ -18,7 +18,7 @@ DEPENDENTS_SECONDS = 10.0
 
 
 class Ending(StrEnum):
-    """How a pass ended. The values are labels of the metric ceph_orchestrator_passes."""
+    """How a reconcile pass ended. The values are labels of the metric ceph_orchestrator_passes."""
 
     CONVERGED = "converged"
     BLOCKED = "blocked"
@@ -48,7 +48,7 @@ class Verdict:
 
 
 def from_result(result: Result) -> Verdict:
-    """Decide from the result of a reconcile when the next pass comes."""
+    """Return a Verdict that says how a reconcile pass ended and when the next pass starts."""
     return replace(_classify_result(result), result=result)
 
 

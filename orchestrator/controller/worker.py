@@ -21,7 +21,10 @@ from orchestrator.model.names import ClusterKey
 from orchestrator.stores import StoreError
 
 STOP_SECONDS = 20.0
-"""The operator waits at most this long for cancelled runs. Kubernetes kills its pod after 30 s."""
+"""How long the operator waits for cancelled runs when it stops.
+
+This must be less than 30 seconds, because Kubernetes then kills the operator's pod.
+"""
 
 BUSY_SECONDS = 2.0
 
@@ -30,16 +33,16 @@ Pass = Callable[[ManagedCluster, Token], Verdict]
 
 @dataclass(slots=True)
 class Turns:
-    """Allows only one pass at a time for each cluster.
+    """Allows only one reconcile pass at a time for each cluster.
 
-    This also holds while an old Manager is still stopping and a new Manager has started.
+    This is true even while an old Manager is still stopping and a new Manager has started.
     """
 
     _at_work: set[ClusterKey] = field(default_factory=set)
     _lock: threading.Lock = field(default_factory=threading.Lock)
 
     def taken(self, key: ClusterKey) -> bool:
-        """Try to reserve a cluster for a pass. Returns False if a pass is already running."""
+        """Try to reserve a cluster for a reconcile pass. Returns False if a pass is running."""
         with self._lock:
             free = key not in self._at_work
             self._at_work.add(key)
@@ -72,7 +75,10 @@ class Worker:
         return self._dispatcher is not None and self._dispatcher.is_alive()
 
     def stop(self, seconds: float = STOP_SECONDS) -> bool:
-        """Start no more passes, and wait for the present ones. Returns whether all have ended."""
+        """Start no new reconcile passes, and wait for the running passes to end.
+
+        Returns whether all passes ended before the timeout.
+        """
         self.queue.close()
         end = time.monotonic() + seconds
         threads = [one for one in (self._dispatcher, *tuple(self._passes)) if one]

@@ -18,11 +18,14 @@ PAUSE_SECONDS = 0.3
 
 
 class ApiError(OSError):
-    """The API server refused a request or didn't answer. The text is one line."""
+    """The API server refused a request or didn't answer. The message has one line."""
 
 
 class Api:
-    """Reads and writes objects of one namespace as dictionaries. A missing object is None."""
+    """Reads and writes the Kubernetes objects of one namespace, as dictionaries.
+
+    Reading a missing object returns None.
+    """
 
     def __init__(self, client: DynamicClient, namespace: str) -> None:
         self._client, self._namespace = client, namespace
@@ -76,9 +79,9 @@ class Api:
         self._delete_if_exists(f"{self._namespace_path('/api/v1')}/configmaps/{name}", {})
 
     def put_config_map(self, body: Object) -> None:
-        """Create a ConfigMap, or replace the old one with the same name.
+        """Create a ConfigMap, or replace the existing ConfigMap with the same name.
 
-        Only the operator writes these ConfigMaps, so no change by somebody else gets lost.
+        Replacing is safe, because only the operator writes these ConfigMaps.
         """
         home, name = f"{self._namespace_path('/api/v1')}/configmaps", body["metadata"]["name"]
         try:

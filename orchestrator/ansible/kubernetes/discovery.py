@@ -1,4 +1,4 @@
-"""Decides from a discovery daemon's report whether to rescan a node's disks.
+"""Decides whether to scan a node's disks again, based on the discovery daemon's report.
 
 An added or wiped disk triggers a scan. A removed or newly used disk does not. As in Rook,
 the report only triggers scans. It never decides which disks are used.
@@ -25,7 +25,7 @@ class Discovered:
     devices: Mapping[str, bool] = field(default_factory=dict)
 
     def news(self, before: "Discovered") -> bool:
-        """Whether a device was added or wiped since the previous report."""
+        """Return whether a device was added or wiped since the previous report."""
         return any(
             name not in before.devices or (empty and not before.devices[name])
             for name, empty in self.devices.items()

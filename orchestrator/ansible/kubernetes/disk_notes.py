@@ -42,7 +42,7 @@ class Basis:
     discovered: Discovered = field(default_factory=Discovered)
 
     def stale(self, now: "Basis") -> bool:
-        """Whether the node's state has changed so that its disks must be scanned again."""
+        """Return whether the node has changed in a way that requires a new disk scan."""
         return self.signature != now.signature or now.discovered.news(self.discovered)
 
 
@@ -85,10 +85,11 @@ def possible_osd_nodes(
 ) -> list[Host]:
     """Return the nodes that may have OSDs on their disks, now or later.
 
-    If Ceph has not answered (`asked=False`), the result is empty, because OSDs need a mon quorum.
+    If Ceph has not answered (`asked=False`), the result is empty, because OSDs need a mon
+    quorum.
 
-    During cluster deletion, only the cleanup policy matters. If it wipes the disks, all nodes are
-    returned that the cluster may have used. Otherwise the result is empty.
+    During cluster deletion, only the cleanup policy matters. If the policy wipes the disks,
+    the result has every node that the cluster may have used. Otherwise the result is empty.
     """
     deleting = "deletionTimestamp" in cluster["metadata"]
     spec = _spec(cluster)
@@ -106,7 +107,11 @@ def possible_osd_nodes(
 
 
 def _may_be_used(node: Host, cluster: Raw) -> bool:
-    """False for a node whose taints keep the cluster away, such as one of the control plane."""
+    """Return whether the cluster may have used this node.
+
+    This is true if the node has a mon or an OSD, or if the cluster tolerates the node's
+    taints. For example, it is usually false for a control plane node.
+    """
     of_scan = jobs.tolerations(cluster["spec"], jobs.LAST_SCAN)
     allowed = [Toleration.model_validate(one) for one in of_scan]
     has_data = node.daemons_of(DaemonType.MON) or node.daemons_of(DaemonType.OSD)

@@ -12,10 +12,13 @@ from typing import Any
 from orchestrator.model.names import HostName
 
 SELECTION = ("useAllDevices", "deviceFilter", "devicePathFilter")
-"""The fields of `storage` and `storage.nodes` that select disks, besides `devices`, `config`."""
+"""The fields of `storage` and `storage.nodes` that select disks.
+
+The fields `devices` and `config` also select disks, but they are handled separately.
+"""
 
 OF_CEPH = frozenset({"crushRoot", "deviceClass", "initialWeight", "primaryAffinity"})
-"""Keys of `config` that are settings in Ceph and have nothing to do with the disk."""
+"""The keys of the storage `config` that only change settings in Ceph, not the disk itself."""
 
 Raw = Mapping[str, Any]
 
@@ -35,7 +38,7 @@ def fields_for_node(spec: Raw, node: HostName) -> dict[str, Any]:
 
 
 def _matches_node(entry: Raw, node: HostName) -> bool:
-    """Whether an entry of `storage.nodes` matches the node's name.
+    """Return whether an entry of `storage.nodes` matches the node's name.
 
     Upper and lower case don't matter, and a short name matches its full name.
     """

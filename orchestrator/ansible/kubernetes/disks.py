@@ -1,4 +1,4 @@
-"""Gives access to the disks of nodes through Jobs, and caches disk scans in ConfigMaps."""
+"""Starts Kubernetes Jobs to access the disks of nodes, and caches disk scans in ConfigMaps."""
 
 import json
 import time
@@ -17,7 +17,7 @@ from orchestrator.model.operator_settings import OperatorSettings
 
 NOTES = "ceph-orchestrator-devices-{}"
 NOTED = ("devices", "osds_lvm", "unfinished")
-"""The parts of a node's report that can only be found on the node itself."""
+"""The fields of a node's report that only a disk scan on the node itself can provide."""
 
 START_SECONDS = 180.0
 IMAGE_SECONDS = 900.0
@@ -77,7 +77,7 @@ class Disks:
     ) -> Iterator[dict[HostName, str]]:
         """Start pods for a disk scan on the given nodes, and yield the pod name for each node.
 
-        The pods are deleted afterwards. Exception: inside a `staying()` block, they keep running
+        The pods are deleted afterwards. Inside a `staying()` block, however, they keep running
         for the next step.
         """
         pods = dict[HostName, str]()
@@ -198,7 +198,7 @@ class Disks:
             time.sleep(PAUSE_SECONDS)
 
     def _is_any_node_ready(self, names: set[HostName]) -> bool:
-        """Whether at least one of the nodes is Ready, so that its pod may still start."""
+        """Return whether at least one of the nodes is Ready, so that its pod may still start."""
         found = nodes.read(self._api().nodes(), self._settings)
         ready = {one.member.name for one in found if not one.trouble}
         return not ready.isdisjoint(names)
@@ -265,7 +265,10 @@ _APP = "ceph-orchestrator-devices"
 
 
 def _is_of_node(raw: Raw) -> bool:
-    """Jobs for claims have the same label `app`, but they work alone and end by themselves."""
+    """Return whether a Job or pod works on the disks of a node, and not on a PVC.
+
+    Jobs for PVCs have the same label `app`, but they run independently and end by themselves.
+    """
     return "ceph.rook.io/pvc" not in (raw["metadata"].get("labels") or {})
 
 
@@ -308,7 +311,10 @@ def _is_starting(pod: Raw) -> bool:
 
 
 def _is_running(pod: Raw) -> bool:
-    """Whether tasks can run in the pod: its container runs, and it isn't being deleted."""
+    """Return whether the pod's container is running and the pod isn't being deleted.
+
+    Ansible tasks can run only in such a pod.
+    """
     states = (pod.get("status") or {}).get("containerStatuses") or ()
     going = "deletionTimestamp" in pod["metadata"]
     return not going and any((one.get("state") or {}).get("running") for one in states)

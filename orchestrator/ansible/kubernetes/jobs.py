@@ -1,7 +1,7 @@
-"""Makes the Job whose pod gives access to a node's disks.
+"""Builds the Job whose pod gives access to a node's disks.
 
-The Job has the same names and labels as in Rook. The pod only waits. Ansible's tasks run
-in the pod as on a host, and afterwards the Job is deleted.
+The Job has the same names and labels as in Rook. The pod only sleeps. Ansible runs its
+tasks in the pod as it would on a host. Afterwards the Job is deleted.
 
 This module does no I/O.
 """
@@ -18,12 +18,12 @@ from orchestrator.model.operator_settings import HOSTNAME
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Purpose:
-    """What a Job is for.
+    """Describes one type of Job, such as the Job that prepares OSDs.
 
-    - `template`: the name of the Job, with `{}` in place of the node
+    - `template`: the name of the Job, with `{}` in place of the node name
     - `key`: the name of the Job in sections of the manifest such as `resources`
-    - `beside`: kinds of daemons whose tolerations the Job gets too
-    - `looks_for_mons`: the first container searches the node for data of mons
+    - `beside`: the Job also gets the tolerations of these daemon types
+    - `looks_for_mons`: if True, the first container searches the node for mon data
     """
 
     template: str
@@ -34,7 +34,10 @@ class Purpose:
 
 
 _MONS_AND_OSDS = ("all", "mon", "arbiter", "osd")
-"""`arbiter` is the placement of the tiebreaker mon in a stretch cluster."""
+"""The keys of `spec.placement` that apply to mons and OSDs.
+
+`arbiter` is the key for the tiebreaker mon of a stretch cluster.
+"""
 
 PREPARE = Purpose(
     template="rook-ceph-osd-prepare-{}",
@@ -55,14 +58,17 @@ CLEANUP = Purpose(
     beside=_MONS_AND_OSDS,
 )
 LAST_SCAN = replace(PREPARE, beside=(*CLEANUP.beside, CLEANUP.key))
-"""The disk scan before a cleanup. It must run wherever the cleanup can."""
+"""The Job that scans a node's disks before the cleanup Job runs.
+
+It must be able to run on every node on which the cleanup Job can run.
+"""
 
 APPS = ",".join(one.labels["app"] for one in (PREPARE, CLEANUP))
 DEADLINE_SECONDS = 1800
-"""Kubernetes ends the pod after this time, in case the operator was killed."""
+"""Kubernetes ends the Job's pod after this time, so that no pod stays if the operator is killed."""
 
 OVERWRITE_SECONDS = 30 * 24 * 3600
-"""The deadline of a pod that overwrites whole disks. One pass over a large disk takes days."""
+"""The deadline of a pod that overwrites whole disks. Overwriting a large disk once takes days."""
 
 WAITING = (
     "install -d -o ceph -g ceph -m 0770 /run/ceph; "
@@ -178,7 +184,7 @@ def _pod(metadata: Mapping[str, Any], spec: Mapping[str, Any], purpose: Purpose)
 
 
 def data_dir(spec: Mapping[str, Any]) -> str:
-    """Return the folder on the nodes in which the cluster has its data."""
+    """Return the directory on the nodes that holds the cluster's data (`dataDirHostPath`)."""
     return str(spec.get("dataDirHostPath") or "/var/lib/rook").rstrip("/")
 
 

@@ -18,14 +18,17 @@ from orchestrator.ansible import content
 
 MODULE = "ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.view"
 GRACE_SECONDS = 45.0
-"""Time for the API server and for the start of the process, on top of Ceph's time limits."""
+"""The extra time that the subprocess gets in addition to the timeouts of Ceph.
+
+It covers the start of the process and the requests to the API server.
+"""
 
 PAUSE_SECONDS = 0.3
 """How often to check for cancellation while the subprocess runs."""
 
 
 class LookError(OSError):
-    """The state of the cluster couldn't be read. The text says why."""
+    """The state of the cluster couldn't be read. The message says why."""
 
 
 class Looker:
@@ -83,7 +86,10 @@ class Looker:
 def _wait_for_output(
     process: "subprocess.Popen[str]", seconds: float, canceled: Callable[[], bool]
 ) -> tuple[str, str]:
-    """Wait for the process and return its output. Raises LookError after a timeout or a cancel."""
+    """Wait for the process and return its output.
+
+    Raises LookError if the timeout expires or the run is cancelled.
+    """
     until = time.monotonic() + seconds
     while True:
         try:

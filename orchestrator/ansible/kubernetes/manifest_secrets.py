@@ -1,7 +1,7 @@
-"""Reads the Secrets that a manifest names, for the variable `ceph_secrets` of the roles.
+"""Reads the Secrets that a manifest refers to. The roles get them in the variable `ceph_secrets`.
 
-The values are written only to the private inventory of a run. Facts have only digests of the
-values.
+The secret values are written only to the private inventory of a run. The facts contain
+only hashes of the values.
 """
 
 import base64
@@ -25,7 +25,7 @@ def names(spec: Raw) -> tuple[str, ...]:
 
 
 def read(spec: Raw, secret: Callable[[str], Raw | None], more: Iterable[str] = ()) -> Values:
-    """Read the values of the Secrets that a spec names, and of those in `more`.
+    """Read the Secrets that the spec refers to, and also the Secrets listed in `more`.
 
     Missing Secrets and values that aren't text are left out.
     """
@@ -49,9 +49,9 @@ def _decode_text(raw: object) -> str | None:
 
 
 def digests(values: Values) -> Values:
-    """Return a digest of each value, so that values can be compared and stay secret.
+    """Return a hash of each secret value, so that values can be compared without showing them.
 
-    The Ansible filter `digests` makes the same digests.
+    The Ansible filter `digests` computes the same hashes.
     """
     return {
         name: {

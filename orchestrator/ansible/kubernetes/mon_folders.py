@@ -18,7 +18,8 @@ from typing import Any
 STEP = "look-for-mons"
 PLACE = "/rook-data"
 
-# A store is large because of its .sst files. Ceph never changes them, so links are enough.
+# The script copies each mon store, but only links its large .sst files. This is safe, because Ceph
+# never changes these files.
 SCRIPT = """exec 2>/dev/null
 ls /rook-data >/dev/null || exit 0
 exec >/dev/termination-log
@@ -84,8 +85,8 @@ def from_other_clusters(
 ) -> list[dict[str, str]]:
     """Return the mon data directories that belong to other clusters.
 
-    The Secret holds the fsid and the mon key of our own cluster. A directory with this fsid or this
-    key is left out, because it remains from an interrupted attempt to create our own cluster.
+    `secret` holds the fsid and the mon key of our own cluster. A directory with this fsid or
+    this key is not returned. It was left by an interrupted attempt to create our own cluster.
     """
     fsid, key = _own_fsid_and_key_digest(secret)
     return [

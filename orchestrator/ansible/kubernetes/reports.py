@@ -14,10 +14,10 @@ from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Failure, Outcome
 
 LOOK = "facts.yml"
-"""The playbook name in the Outcome of gathering facts, even if Ansible did not run."""
+"""The playbook name in an Outcome with gathered facts. It is used even if Ansible did not run."""
 
 REACHING = "Reach the disks of the node"
-"""Failures before the first task get this text in place of the task's name."""
+"""The task name that is shown for a failure that happened before the first task."""
 
 Raw = Mapping[str, Any]
 
@@ -117,13 +117,13 @@ def _mark_unreachable(report: Raw, failure: Failure) -> dict[str, Any]:
 
 
 def missing_pod_outcome(playbook: str, names: Iterable[HostName], *, canceled: bool) -> Outcome:
-    """Make an outcome with a failure for each node whose pod didn't start."""
+    """Return an Outcome with a failure for each node whose pod didn't start."""
     text = "no pod came up to look into the disks; see the events of the node's Job"
     failures = tuple(Failure(host=name, task=REACHING, message=text) for name in names)
     return Outcome(ok=False, run="", playbook=playbook, failures=failures, canceled=canceled)
 
 
 def failed_outcome(playbook: str, message: str) -> Outcome:
-    """Make the outcome of a run that failed before it had any result."""
+    """Return the Outcome of a run that failed before it had any result."""
     failure = Failure(host=HostName("localhost"), task="", message=message)
     return Outcome(ok=False, run="", playbook=playbook, failures=(failure,))

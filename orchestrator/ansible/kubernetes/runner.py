@@ -59,16 +59,19 @@ NEED_DISKS: Mapping[str, Purpose] = {
     "wipe.yml": jobs.PREPARE,
     "cleanup.yml": jobs.CLEANUP,
 }
-"""Playbooks that need the disks of nodes, and the kind of Job for each."""
+"""Maps each playbook that needs the disks of nodes to the type of Job that it runs in."""
 
 FORM = "mon.yml"
-"""The playbook that creates the first mons. The disk scan runs in parallel, to save time."""
+"""The playbook that creates the first mons.
+
+To save time, the disks are scanned while this playbook runs.
+"""
 
 IN_PROCESS = "CEPH_ORCHESTRATOR_IN_PROCESS"
 """This environment variable makes local modules run inside Ansible's process, which is faster."""
 
 SECONDS = "CEPH_ORCHESTRATOR_COMMAND_SECONDS"
-"""This variable tells the modules how long a command of Ceph may take."""
+"""The environment variable that gives our Ansible modules the timeout for a Ceph command."""
 
 
 class ClusterRunner:
@@ -191,15 +194,18 @@ class ClusterRunner:
             )
 
     def use_secrets(self, names: frozenset[str]) -> None:
-        """From now on, facts and runs also get these Secrets, which child resources name."""
+        """Set the names of the Secrets that child resources refer to.
+
+        From now on, these Secrets are also read to gather facts and to run playbooks.
+        """
         self._more_secrets = names
 
     def at_work(self) -> AbstractContextManager[None]:
-        """Within this block, steps share the pods that give access to the disks."""
+        """Return a context manager in which all steps share the pods that access the disks."""
         return self._disks.staying()
 
     def _image_error(self) -> str:
-        """Say why the image in the manifest may not be used. Returns "" if it may be used.
+        """Return the reason why the manifest's image must not be used, or "" if there is none.
 
         The image isn't checked while the cluster is being deleted.
         """
@@ -210,7 +216,10 @@ class ClusterRunner:
         return "deletionTimestamp" in self._cluster_object()["metadata"]
 
     def release(self, variables: Variables) -> Outcome:
-        """Do nothing: in Kubernetes, the operator's Lease is the only lock."""
+        """Do nothing, because there is no cluster lock to release in Kubernetes.
+
+        The operator's Lease is the only lock there.
+        """
         return Outcome(ok=True, run="", playbook=variables.playbook)
 
     def health(self) -> Raw | None:
@@ -342,9 +351,9 @@ class ClusterRunner:
         return reports.add_foreign_mons(outcome, names, others)
 
     def _is_secret_lost(self) -> bool:
-        """Whether the mons' Secret is missing although the CephCluster's status has an fsid.
+        """Return whether the mon Secret is missing although the CephCluster's status has an fsid.
 
-        Returns False if the user has agreed to a new cluster with an annotation.
+        Returns False if the user has set the annotation that allows a new cluster.
         """
         raw = self._cluster()
         fsid = ((raw.get("status") or {}).get("ceph") or {}).get("fsid")
@@ -363,7 +372,7 @@ class ClusterRunner:
         restarts: Restarts,
         canceled: Callable[[], bool] | None = None,
     ) -> Raw:
-        """Ask the API server about all nodes that are ready, and ask Ceph for its state."""
+        """Query the API server about each Ready node, and query Ceph for its state."""
         ready = reports.ready_nodes(all_nodes)
         digests = manifest_secrets.digests(self._secrets())
         image = self._images.found() if self._alone() else self._images.presumed()
@@ -438,7 +447,7 @@ class ClusterRunner:
 
     @property
     def _discovery_api(self) -> Api:
-        """The API for the discovery daemon's reports.
+        """Return the API client that reads the discovery daemon's reports.
 
         As in Rook, these reports are in the operator's namespace.
         """

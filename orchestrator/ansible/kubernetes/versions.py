@@ -1,4 +1,4 @@
-"""Finds out which version of Ceph an image holds. Like Rook, it runs a Job once for each image.
+"""Detects the Ceph version in a container image. Like Rook, it runs one Job for each image.
 
 An unsupported image is never deployed, because Ceph can't go back to an older version.
 """
@@ -20,7 +20,7 @@ NEWEST = 20
 SECONDS = 900.0
 PAUSE_SECONDS = 0.5
 PROGRAMS = ("ceph-crash", "ceph-exporter")
-"""Optional programs: not every image has them."""
+"""The optional Ceph programs that some container images lack."""
 
 _VERSION = re.compile(r"ceph version (\d+)\.(\d+)\.(\d+)")
 _TAG = re.compile(r":v?(\d+\.\d+\.\d+)[^/]*$")
@@ -61,7 +61,7 @@ def parse_programs(output: str) -> tuple[str, ...]:
 
 
 def image_error(version_output: str, image: str, *, allow_unsupported: bool) -> str:
-    """Say why an image may not be used. Returns "" if it may be used.
+    """Return the reason why an image must not be used, or "" if there is none.
 
     `version_output` is the output of `ceph --version` in the image.
     """
@@ -88,9 +88,9 @@ def image_error(version_output: str, image: str, *, allow_unsupported: bool) -> 
 
 
 def detection_job(cluster: Raw) -> Object:
-    """Make the Job that asks the image for its version of Ceph.
+    """Build the Job that detects the Ceph version in the image.
 
-    The answer is the termination message of the Job's pod.
+    The Job's pod writes the version to its termination message.
     """
     metadata, spec = cluster["metadata"], cluster.get("spec") or {}
     version = spec.get("cephVersion") or {}
