@@ -1,4 +1,4 @@
-"""`make bench`: measures plain commands ("the floor") and then the orchestrator."""
+"""`make bench`: measures the time of plain commands (the "floor"), then of the orchestrator."""
 
 import dataclasses
 import json
@@ -32,8 +32,9 @@ OUTPUT = Path(".bench/latest.json")
 CLUSTER = Path(__file__).with_name("cluster.yaml")
 
 
-# With plain commands, mons need one election or three, by chance. That makes a difference of ten
-# seconds. With an odd number of rounds, the median is a measured value and no mean of both.
+# With plain commands, the mons need either one or three elections, by chance. The difference is ten
+# seconds. With an odd number of rounds, the median is a measured value and not the mean of the two
+# cases.
 @click.command()
 @click.option("--dir", "folder", default=".lab-bench", show_default=True, help="The lab to use.")
 @click.option("--ceph", default="20", type=click.Choice([str(major) for major in SUITES]))

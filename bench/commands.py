@@ -1,4 +1,4 @@
-"""Runs programs for the benchmark. If one fails, the benchmark ends."""
+"""Runs programs for the benchmark. If a program fails, the benchmark ends."""
 
 import os
 import shlex
@@ -10,8 +10,7 @@ from pathlib import Path
 from lab.proc import LabError
 
 LONGEST_COMMAND, LONGEST_OUTPUT = 200, 4000
-"""An error message shows at most this many characters of the command, and of the end of its output.
-"""
+"""The maximum lengths of the command and of its last output in an error message, in characters."""
 
 
 def run(
@@ -21,9 +20,9 @@ def run(
     cwd: Path | None = None,
     timeout: float,
 ) -> str:
-    """Run a program. Return its output, with standard error. Raise LabError if it fails.
+    """Run a program and return its stdout and stderr. Raise LabError if it fails.
 
-    `environment` is added to that of this process. `timeout` is in seconds.
+    `environment` is added to the environment of this process. `timeout` is in seconds.
     """
     done = subprocess.run(
         words,

@@ -1,4 +1,4 @@
-"""Measures how long a look at the hosts takes, without the time that Ansible needs anyway."""
+"""Measures how long it takes to collect facts from the hosts, without Ansible's own overhead."""
 
 import os
 import sys
@@ -14,7 +14,11 @@ TURNS = 3
 
 
 def seconds(lab: Lab) -> float:
-    """The time of the fastest look, minus the fastest run of a playbook that does nothing."""
+    """Return the seconds that collecting facts adds to a run of Ansible.
+
+    This is the fastest run that collects facts, minus the fastest run of a playbook that
+    does nothing.
+    """
     turns = [(_run(lab, LOOK), _run(lab, NOTHING)) for _ in range(TURNS)]
     return max(0.0, min(look for look, _ in turns) - min(nothing for _, nothing in turns))
 

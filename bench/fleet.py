@@ -1,6 +1,6 @@
-"""Measures the processor time that the workstation needs to look at one more host.
+"""Measures the CPU time that the workstation needs to collect facts from each additional host.
 
-`python -m bench.fleet` runs this measure alone.
+`python -m bench.fleet` runs only this measurement.
 """
 
 import ctypes
@@ -28,7 +28,7 @@ CHANGES_PENDING = 10
 """The exit code of `orchestrator plan` on empty hosts."""
 
 PATIENT = {"ANSIBLE_SSH_ARGS": f"-o ControlPersist=30m {SSH_ARGS}", "ANSIBLE_TIMEOUT": "30"}
-"""The hosts share the processors with the workstation, so a look at all of them is slow."""
+"""Longer SSH timeouts. Collecting facts is slow, because hosts and workstation share the CPUs."""
 
 _PR_SET_CHILD_SUBREAPER = 36
 
@@ -45,7 +45,7 @@ def measure(folder: str, count: int = MANY, rounds: int = ROUNDS) -> dict[str, f
 
 
 def measure_in(lab: Lab, rounds: int) -> dict[str, float]:
-    """Compare plans for a few hosts of the lab with plans for all of them."""
+    """Return the CPU time per host, by comparing plans for a few hosts and for all hosts."""
     count = len(lab.hosts())
     with tempfile.TemporaryDirectory(prefix="bench-fleet-") as state:
         _plans(lab, FEW, 1, state)  # the first run packs the module for all later ones
@@ -54,9 +54,9 @@ def measure_in(lab: Lab, rounds: int) -> dict[str, float]:
 
 
 def for_each_host(few: Sequence[float], many: Sequence[float], added: int) -> dict[str, float]:
-    """Divide the extra time of the larger plans by the hosts that they have more.
+    """Return the CPU time per host: the extra time of the larger plans, divided by `added`.
 
-    The first plan of each list has opened the connections, and the others have used them.
+    The first plan of each list opened the SSH connections. The later plans reused them.
     """
     return {
         "host_connect_cpu_seconds": (many[0] - few[0]) / added,
@@ -65,7 +65,7 @@ def for_each_host(few: Sequence[float], many: Sequence[float], added: int) -> di
 
 
 def _plans(lab: Lab, count: int, plans: int, state: str) -> list[float]:
-    """Return the processor time of each of several plans for the first `count` hosts."""
+    """Run several plans for the first `count` hosts, and return the CPU time of each plan."""
     path, net = lab.dir / "fleet.yml", labs.subnet(lab)
     hosts = {host: network.address(net, host) for host in lab.hosts()[:count]}
     path.write_text(inventory.text(hosts, ""))
@@ -99,9 +99,10 @@ def _plan(hosts: Path, state: str) -> None:
 
 @contextmanager
 def adopting_orphans() -> Iterator[None]:
-    """Make this process the parent of each descendant that outlives its own parent.
+    """Make this process the parent of its orphaned descendants during the block.
 
-    The ssh that keeps a connection open is such a process, and it does all the encryption.
+    The ssh process that keeps a connection open is such an orphan. It does all the
+    encryption, so its CPU time must be counted.
     """
     prctl = ctypes.CDLL(None).prctl
     if prctl(_PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0):

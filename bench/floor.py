@@ -44,7 +44,10 @@ class Hosts:
         return time.monotonic() - start
 
     def check(self) -> None:
-        """Check the cluster. Plain commands and the orchestrator must build the same one."""
+        """Check that the cluster is as expected.
+
+        Plain commands and the orchestrator must build the same cluster.
+        """
         answer = self._on(next(iter(self.addresses)), STATUS)
         status, found = json.loads(answer), len(self.addresses)
         modules = json.dumps(status["mgrmap"]["modules"])

@@ -1,6 +1,6 @@
 """Measures how long `run --watch` needs to replace the mon of a host that has lost power.
 
-`python -m bench.mon_failover` runs this measure alone.
+`python -m bench.mon_failover` runs only this measurement.
 """
 
 import json
@@ -24,7 +24,10 @@ MOST_SECONDS = 600.0
 
 
 def measure(ceph: int = 20) -> dict[str, float]:
-    """Return the seconds beyond the timeout until the new mon votes and the old one is removed."""
+    """Return the seconds that the replacement of a mon takes after the mon timeout.
+
+    The replacement ends when the new mon is in quorum and the old mon is removed.
+    """
     lab = Lab.at(".lab-bench-mons")
     labs.down(lab)
     try:
@@ -40,7 +43,7 @@ def measure(ceph: int = 20) -> dict[str, float]:
 
 @contextmanager
 def _watching(lab: Lab, folder: Path) -> Iterator[None]:
-    """Let a watch build the cluster, and keep it running during the block."""
+    """Build the cluster with `run --watch`, and keep that command running during the block."""
     document = yaml.safe_load(CLUSTER.read_text())
     document["spec"]["healthCheck"] = {"daemonHealth": {"mon": {"timeout": f"{TIMEOUT}s"}}}
     manifest, log = folder / "cluster.yaml", folder / "watch.log"

@@ -1,8 +1,8 @@
-"""Measures a cluster in a real Kubernetes: its creation, and a pass without changes.
+"""Measures the creation of a cluster in a real Kubernetes, and a reconcile without changes.
 
-The cluster is the same as in bench/cluster.yaml, so its creation can be compared with the floor.
-The floor has no containers, so the start of a container is measured separately. The time of a pass
-comes from the operator's metrics.
+The cluster is the same as in bench/cluster.yaml, so its creation can be compared with
+plain commands. Plain commands use no containers, so the start of a container is
+measured separately. The time of a reconcile comes from the operator's metrics.
 """
 
 import json
@@ -50,7 +50,7 @@ def measure() -> dict[str, float]:
 
 
 def _image_start(kubeconfig: Path) -> float:
-    """The time from the creation of a pod with Ceph's image to its end."""
+    """Return the seconds from the creation of a pod with Ceph's image until the pod ends."""
     words = ("run", PROBE, f"--image={operator_image.CEPH}", "--restart=Never")
     began = time.monotonic()
     kubectl.run(kubeconfig, *words, "--image-pull-policy=IfNotPresent", "--command", "--", "true")
@@ -65,9 +65,10 @@ def _phase(kubeconfig: Path) -> str:
 
 
 def _create(kubeconfig: Path) -> dict[str, float]:
-    """Apply the CephCluster, and measure the time until all OSDs are up and until it is Ready.
+    """Apply the CephCluster. Return the seconds until all OSDs are up and until it is Ready.
 
-    It is Ready later, because crash collectors and objects for clients are made after the OSDs.
+    Ready comes later, because the crash collectors and the objects for clients are created
+    after the OSDs.
     """
     manifest = yaml.safe_load(demo.EXAMPLE.read_text())
     storage = manifest["spec"]["storage"]
@@ -112,7 +113,10 @@ def _status(kubeconfig: Path) -> dict[str, Any]:
 
 
 def _noop(kubeconfig: Path) -> float:
-    """The median time of a pass without changes. An annotation starts each pass."""
+    """Return the median time of a reconcile without changes.
+
+    Each reconcile is triggered with an annotation.
+    """
     demo.wait_healthy(kubeconfig)
     return median(_pass(kubeconfig, number) for number in range(1 + ROUNDS))
 
@@ -127,7 +131,7 @@ def _pass(kubeconfig: Path, number: int) -> float:
 
 
 def _passes(kubeconfig: Path) -> tuple[float, float]:
-    """How many passes the operator has made, and how many seconds they took."""
+    """Return the number of reconciles that the operator has run, and their total seconds."""
     within = ("--namespace", demo.NAMESPACE, "--selector", "app=rook-ceph-operator")
     (pod,) = kubectl.get(kubeconfig, "pods", *within)["items"]
     with urllib.request.urlopen(f"http://{pod['status']['podIP']}:8080/metrics") as page:
@@ -135,7 +139,10 @@ def _passes(kubeconfig: Path) -> tuple[float, float]:
 
 
 def parsed(page: str) -> tuple[float, float]:
-    """Return the number of passes of all clusters and their seconds, from Prometheus' text."""
+    """Return the number of reconciles and their total seconds from a Prometheus metrics page.
+
+    The numbers are the sums over all clusters.
+    """
     lines = [line.rpartition(" ") for line in page.splitlines()]
     count, total = (
         sum(float(value) for name, _, value in lines if name.startswith(f"{PASS}_{part}{{"))

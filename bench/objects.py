@@ -1,7 +1,7 @@
-"""Measures pools, clients and users of object stores, against plain commands on the same cluster.
+"""Measures the creation of pools, clients and object store users, compared with plain commands.
 
-The plain commands are those that Ceph's manual gives for one object. They run on a host of the
-cluster, and find nothing to compare.
+The plain commands are the commands from Ceph's manual for one object. They run on a
+host of the same cluster. They do not compare the desired state with the current state.
 """
 
 import tempfile
@@ -37,18 +37,18 @@ radosgw-admin user create --uid={name} --display-name={name} \
   --rgw-realm=bench --rgw-zonegroup=bench --rgw-zone=bench
 """,
 }
-"""What makes one object of each kind without the orchestrator."""
+"""The commands that create one object of each kind without the orchestrator."""
 
 WAIT_FOR_REST = """
 until before=$(ceph osd stat | grep -o 'e[0-9]*$'); sleep 10
   ceph osd stat | grep -q "$before$" && ceph pg stat | grep -q 'pgs: [0-9]* active+clean;'
 do :; done
 """
-"""Ends when all placement groups are clean and the OSD map has not changed for ten seconds."""
+"""A script that waits until all PGs are clean and the OSD map is unchanged for ten seconds."""
 
 
 def measure(hosts: Hosts) -> dict[str, float]:
-    """Build a cluster with an object store. Return the seconds of all that is made on it.
+    """Build a cluster with an object store. Return the seconds to create objects in it.
 
     Plain commands and the orchestrator take turns, so that a busy machine slows both down.
     """
@@ -67,7 +67,7 @@ def measure(hosts: Hosts) -> dict[str, float]:
 
 
 def ratios(seconds: Mapping[str, float]) -> dict[str, float]:
-    """Return what the report shows of the measured seconds."""
+    """Compute the numbers for the report from the measured seconds."""
     return {
         **{f"{kind}_ratio": seconds[kind] / seconds[f"plain_{kind}"] for kind in KINDS},
         "clients_50_ratio": seconds["few_clients"] / seconds["client"],
@@ -101,7 +101,7 @@ class _Site:
         return orchestrator.seconds("run", manifest, self.hosts.lab, str(self.folder))
 
     def unchanged_run(self) -> float:
-        """Return the seconds of a run without work, once Ceph has finished making new pools."""
+        """Wait until Ceph has created the pools. Return the seconds of a run without changes."""
         self.hosts.plain(WAIT_FOR_REST)
         return median(self.run() for _ in range(TURNS))
 

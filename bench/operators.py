@@ -1,8 +1,9 @@
-"""Measures a real operator with a real API server without nodes.
+"""Measures a real operator with a real API server that has no nodes.
 
-It measures the time from a new CephCluster to its first task, which is the Job that detects the
-version of Ceph. Without nodes this Job never ends, so no playbook follows. It also measures
-processor and memory while the operator has ten CephClusters and nothing to do.
+The first result is the time from the creation of a CephCluster to its first task. That
+task is the Job that detects the Ceph version. Without nodes this Job never ends, so no
+playbook follows. The other results are the CPU and memory use of an idle operator with
+ten CephClusters.
 """
 
 import json
@@ -42,7 +43,7 @@ SPEC = {
 
 
 def measure() -> dict[str, float]:
-    """Return the seconds to the first task, percent of a processor core, and megabytes."""
+    """Return the seconds until the first task, the CPU use in percent, and the memory in MB."""
     with tempfile.TemporaryDirectory(prefix="bench-operator-") as name:
         plane = ControlPlane(where=Where(folder=Path(name) / "kubernetes"), bound=True)
         try:
@@ -118,7 +119,7 @@ def _has_first_task(kubeconfig: Path) -> bool:
 
 
 def _cpu_seconds(pid: int) -> float:
-    """The processor time of the process and of its children that have ended."""
+    """Return the CPU time of the process and of its children that have ended."""
     fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
     return sum(map(int, fields[11:15])) / os.sysconf("SC_CLK_TCK")
 

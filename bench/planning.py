@@ -35,7 +35,7 @@ DISK_BYTES = 4 * 10**12
 
 
 def facts() -> Facts:
-    """A large healthy cluster. Each host has one new empty disk."""
+    """Return the facts of a large healthy cluster. Each host has one new empty disk."""
     hosts = {host.name: host for host in map(_host, range(HOSTS))}
     return Facts(hosts=MappingProxyType(hosts), cluster=_cluster())
 
@@ -129,7 +129,7 @@ def _cluster() -> Cluster:
 
 
 def manifest() -> CephCluster:
-    """A manifest with five mons that uses every disk of every host."""
+    """Return a manifest with five mons that uses every disk of every host."""
     return parse_object(
         {
             "apiVersion": "ceph.rook.io/v1",
@@ -146,7 +146,7 @@ def manifest() -> CephCluster:
 
 
 def measure() -> dict[str, float]:
-    """Measure in a separate process, so that its peak memory is only that of the plan."""
+    """Measure one plan in a separate process, so that the peak memory is only the plan's."""
     command = [sys.executable, "-m", "bench.planning"]
     done = subprocess.run(command, capture_output=True, text=True, check=True)
     numbers: dict[str, float] = json.loads(done.stdout)

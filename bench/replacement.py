@@ -1,6 +1,6 @@
 """Measures the replacement of a disk, without the time that its data needs to move.
 
-`python -m bench.replacement` runs this measure alone.
+`python -m bench.replacement` runs only this measurement.
 """
 
 import tempfile
@@ -35,7 +35,10 @@ def measure(hosts: Hosts) -> dict[str, float]:
 
 
 def seconds(hosts: Hosts, manifest: Path, state: str) -> float:
-    """The time from the command until the new OSD is up. The wiped disk serves as the new one."""
+    """Return the seconds from `osd replace` until the new OSD is up.
+
+    The old disk is wiped and used as the new disk.
+    """
     hosts.plain(MOVE_DATA + NOTE_UUID)
     files = ["-f", str(manifest), "-i", str(hosts.lab.inventory)]
     words = [str(orchestrator.PROGRAM), "osd", "replace", "0", "--zap", "--yes", "--wait", *files]

@@ -1,4 +1,4 @@
-"""Computes from the measured seconds whether the orchestrator is fast enough (pure)."""
+"""Decides from the measured seconds whether the orchestrator is fast enough. Does no I/O."""
 
 import dataclasses
 from collections.abc import Callable, Mapping, Sequence
@@ -33,10 +33,10 @@ RATIOS = ("create", "noop", "plan")
 
 @dataclasses.dataclass(frozen=True, slots=True, kw_only=True)
 class Round:
-    """The seconds of one round.
+    """The measured seconds of one round of the benchmark.
 
     `floor` is the time with plain commands. The other fields are times of the orchestrator.
-    `discovery` is the time that a look at the hosts adds to a run.
+    `discovery` is the time that collecting facts from the hosts adds to a run.
     """
 
     floor: float
@@ -47,7 +47,7 @@ class Round:
 
 
 def summary(rounds: Sequence[Round], others: Mapping[str, float]) -> dict[str, float]:
-    """Return the medians, their ratios to the floor, and the other measured numbers."""
+    """Return the medians, their ratios to the time of plain commands, and the other numbers."""
     parts: dict[str, Callable[[Round], float]] = {
         "floor": lambda one: one.floor,
         "create": lambda one: one.create,

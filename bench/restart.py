@@ -1,4 +1,4 @@
-"""Restarts one daemon, and prints the seconds until Ceph has it back. This runs on a host."""
+"""Restarts one daemon and prints the seconds until it has rejoined the cluster. Runs on a host."""
 
 import json
 import subprocess
@@ -15,7 +15,7 @@ def ask(cluster: rados.Rados, prefix: str) -> Any:  # noqa: ANN401 - JSON
 
 
 def membership(cluster: rados.Rados, kind: str, name: str) -> object:
-    """A value that changes when the daemon joins again. None while it is away."""
+    """Return a value that changes when the daemon rejoins the cluster, or None if it is down."""
     if kind == "mon":
         quorum = ask(cluster, "quorum_status")
         return quorum["election_epoch"] if name in quorum["quorum_names"] else None

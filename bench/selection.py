@@ -18,7 +18,7 @@ DISK_BYTES = 4 * 10**12
 
 
 def facts() -> Facts:
-    """Hosts with 50 disks and 10 loop devices each."""
+    """Return the facts of hosts that each have 50 disks and 10 loop devices."""
     hosts = (_host(number) for number in range(HOSTS))
     return Facts(hosts=MappingProxyType({host.name: host for host in hosts}))
 
@@ -47,7 +47,7 @@ def _device(host: int, index: int) -> Device:
 
 
 def spec() -> CephClusterSpec:
-    """A spec with slow rules: short host names, a path filter, selectors and a limit."""
+    """Return a spec with slow rules: short host names, a path filter, selectors and a limit."""
     storage = {
         "devicePathFilter": "^/dev/disk/by-id/wwn-.*[02468ace]$",
         "nodes": [{"name": f"store-{number:04}"} for number in range(HOSTS)],
@@ -65,7 +65,7 @@ def spec() -> CephClusterSpec:
 
 
 def seconds() -> float:
-    """The time of the fastest round. The others may be slower because the machine is busy."""
+    """Return the time of the fastest round. A busy machine may slow down the other rounds."""
     seen, wanted = facts(), spec()
     return min(_once(seen, wanted) for _ in range(ROUNDS))
 

@@ -1,7 +1,7 @@
 """Compares an upgrade from Ceph 18 to 20 with plain restarts of the same daemons.
 
-The time of the package manager depends on the mirror, so it is reported apart. To measure only
-this, run `python -m bench.upgrades`.
+The time of the package manager depends on the mirror, so it is reported separately.
+`python -m bench.upgrades` runs only this measurement.
 """
 
 import json
@@ -82,7 +82,7 @@ def _manifest(folder: str, release: int) -> Path:
 
 
 def _install_packages(hosts: floor.Hosts) -> float:
-    """Install the version that the repository has, with the role. Return the seconds."""
+    """Install the repository's version of Ceph with the Ansible role. Return the seconds."""
     playbook = [str(orchestrator.PROGRAM.with_name("ansible-playbook")), f"-i{hosts.lab.inventory}"]
     query = json.dumps({"facts_package_query": {"names": ["ceph-common"], "release": ""}})
     words = [*playbook, "playbooks/facts.yml", "--verbose", "--extra-vars", query]
@@ -112,7 +112,7 @@ def _time_by_playbook(state: Path) -> Iterator[str]:
 
 
 def _plain_restarts(hosts: floor.Hosts) -> Iterator[tuple[str, float]]:
-    """Restart one daemon after the other. Yield its name, and the seconds until it is back."""
+    """Restart the daemons one by one. Yield each name, and the seconds until it is back."""
     script = (HERE / "restart.py").read_text()
     for kind in ("mon", "mgr", "osd"):
         for host in hosts.addresses:

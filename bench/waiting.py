@@ -1,4 +1,4 @@
-"""Waits for the end of what is measured."""
+"""Waits until a measured operation has finished."""
 
 import time
 from collections.abc import Callable

@@ -39,8 +39,8 @@ With code 2 the message names every mistake at once, with file, line, field, val
 
 
 def page(group: click.Group) -> str:
-    """The page about all commands of a group, sorted by name."""
-    # Without the group's own settings, click would create a wrong help option here and keep it.
+    """Return the page that describes all commands of a click group, sorted by name."""
+    # Pass the group's own settings. Otherwise click would create and cache a wrong help option.
     context = click.Context(group, info_name="orchestrator", **group.context_settings)
     found = dict(_leaves(group))
     rows = [
@@ -52,7 +52,7 @@ def page(group: click.Group) -> str:
 
 
 def _leaves(group: click.Group, prefix: str = "") -> Iterator[tuple[str, click.Command]]:
-    """All commands by their full names, such as `osd remove`."""
+    """Yield each command with its full name, such as `osd remove`."""
     for name, command in sorted(group.commands.items()):
         if isinstance(command, click.Group):
             yield from _leaves(command, f"{prefix}{name} ")
@@ -97,7 +97,7 @@ def _line(text: str | None) -> str:
 
 
 def _hint(option: click.Option, context: click.Context) -> str:
-    """The text in square brackets that `--help` adds to an option, such as its default."""
+    """Return the text in square brackets that `--help` adds to an option, such as its default."""
     record = option.get_help_record(context)
     text = record[1] if record else ""
     written = " ".join((option.help or "").split())

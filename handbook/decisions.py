@@ -15,7 +15,10 @@ TITLE = re.compile(r"# (\d+)\. (.+)")
 
 
 def page(folder: Path) -> str:
-    """The list of the decisions in a folder. Raises ValueError if a page has no correct title."""
+    """Return the page that lists the decisions in a folder.
+
+    Raise ValueError if a decision has no valid title.
+    """
     return HEAD + "".join(_row(path) for path in sorted(folder.glob("[0-9]*.md")))
 
 

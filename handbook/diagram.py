@@ -109,7 +109,7 @@ def _centre(at: tuple[float, float]) -> Point:
 
 
 def _edge(inside: Point, towards: Point) -> Point:
-    """The point where the line from `inside` to `towards` leaves the box around `inside`."""
+    """Return the point where the line from `inside` to `towards` leaves the box at `inside`."""
     (x, y), (x2, y2) = inside, towards
     dx, dy = x2 - x, y2 - y
     scale = min(_reach(BOX[0], dx), _reach(BOX[1], dy))

@@ -1,4 +1,8 @@
-"""The texts that `kubectl explain` shows: each field's description, default and lack of effect."""
+"""Builds the texts for `kubectl explain`.
+
+Each text has the description and the default of a field, and a note if the field has no
+effect.
+"""
 
 from collections.abc import Iterator
 
@@ -10,11 +14,11 @@ from orchestrator.model.spec.base import Section
 
 NOT_ACTED_ON = "This release does not act on it."
 _UNSET = frozenset({"", "required", "false", "0", "0.0"})
-"""Defaults that are not worth a sentence."""
+"""Default values that the texts do not mention."""
 
 
 def texts(kind: Kind) -> dict[str, str]:
-    """The text for each field of a kind, by its path, such as `spec.mon.count`."""
+    """Return the text for each field of a kind, by field path, such as `spec.mon.count`."""
     status = fields_and_sections(kind.status, "status") if kind.status else ()
     return {
         "spec": f"The desired state of the {kind.name}.",

@@ -41,12 +41,15 @@ class Field:
 
 
 def fields(model: type[Section]) -> Iterator[Field]:
-    """All fields of a section and of its subsections, in the order of the model."""
+    """Yield all fields of a section and of its subsections, in the order of the model."""
     return (one for one in fields_and_sections(model) if not one.is_section)
 
 
 def fields_and_sections(model: type[Section], parent: str = "") -> Iterator[Field]:
-    """Like `fields`, with each subsection before its fields. A type of Kubernetes is one field."""
+    """Yield all fields of a section, and also each subsection before its fields.
+
+    A Kubernetes type counts as one field.
+    """
     for name, info in model.model_fields.items():
         alias = info.alias or name
         path = f"{parent}.{alias}".lstrip(".")
@@ -83,13 +86,13 @@ def _effect(platform: Platform, path: str, pattern: str) -> Effect:
 
 
 def _keys(before: str, acted_on: frozenset[str]) -> tuple[str, ...]:
-    """The keys of a map that have an effect."""
+    """Return the keys of a map that have an effect."""
     found = {one.removeprefix(before) for one in acted_on if one.startswith(before)}
     return tuple(sorted({key.partition(".")[0] for key in found}))
 
 
 def _inside(path: str, annotation: Any) -> tuple[str, Any]:  # noqa: ANN401 - any annotation
-    """The path and the type of what is inside lists, maps and optional types."""
+    """Unwrap lists, maps and optional types. Return the path and the type of the inner value."""
     origin, arguments = get_origin(annotation), get_args(annotation)
     if origin is Annotated:
         return _inside(path, arguments[0])
@@ -113,7 +116,7 @@ def _default(info: FieldInfo) -> str:
 
 
 def _text(value: object) -> str:
-    """Write a value as in YAML. An empty or missing value gives ""."""
+    """Format a value as in YAML. Return "" for an empty or missing value."""
     if isinstance(value, bool):
         return str(value).lower()
     return (

@@ -32,7 +32,7 @@ BLOCKS = " In Kubernetes a cluster is not deleted while it has one."
 
 
 def pages() -> dict[str, str]:
-    """All these pages, by their name in docs/."""
+    """Return the page of each kind, by its file name in docs/."""
     return {f"{FOLDER}/{kind.name}.md": _page(kind) for kind in CHILDREN}
 
 

@@ -69,7 +69,7 @@ Kubernetes [refuses a CephCluster](operator.md#rules-for-a-cephcluster) with the
 
 
 def page() -> str:
-    """The whole page. It has a section for each field directly below `spec`."""
+    """Return the whole page. It has a section for each field directly below `spec`."""
     found = groupby(fields(CephClusterSpec), key=lambda one: _top(one.path))
     sections = "\n".join(_section(top, tuple(group)) for top, group in found)
     rules = "".join(f"| `{one.path}` | {one.message} |\n" for one in validations.BY_KIND[KIND])

@@ -1,6 +1,7 @@
-"""Adds the pages of all kinds to the site's navigation: a new kind needs no line in mkdocs.yml.
+"""Adds the pages of all kinds to the site's navigation.
 
-MkDocs calls `on_config` before it builds the site.
+So a new kind needs no line in mkdocs.yml. MkDocs calls `on_config` before it builds the
+site.
 """
 
 from pathlib import Path

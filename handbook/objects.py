@@ -20,7 +20,7 @@ DEFINED = tuple(one for kind in READ for one in (kind, *kind.companions))
 
 
 def made() -> dict[str, str]:
-    """The text of each file, by its path relative to deploy/."""
+    """Return the text of each generated file, by its path relative to deploy/."""
     return {
         **{f"crds/{kind.crd}.yaml": crd.text(kind, explain.texts(kind)) for kind in DEFINED},
         "kustomization.yaml": _kustomization(),
@@ -31,14 +31,17 @@ def made() -> dict[str, str]:
 
 
 def _kustomization() -> str:
-    """kustomization.yaml with each file that only some kinds need. It allows no patterns."""
+    """Return kustomization.yaml with the list of the files that depend on the kinds.
+
+    Kustomize allows no wildcards, so each file must be listed.
+    """
     listed = "".join(f"  - crds/{kind.crd}.yaml\n" for kind in DEFINED)
     listed += "  - rbac/tenants.yaml\n"
     return LISTED.sub(listed, (DEPLOY / "kustomization.yaml").read_text(encoding="utf-8"))
 
 
 def _patch_without_rules() -> str:
-    """A JSON patch that removes the CEL rules from the CRD of CephCluster."""
+    """Return a JSON patch that removes the CEL rules from the CRD of CephCluster."""
     spec = "/spec/versions/0/schema/openAPIV3Schema/properties/spec"
     paths = sorted({one.path.replace(".", "/properties/") for one in validations.BY_KIND[KIND]})
     return crd.HEAD + "".join(
@@ -48,7 +51,7 @@ def _patch_without_rules() -> str:
 
 
 def _rights() -> str:
-    """rbac/operator.yaml with the rights for all kinds of the table."""
+    """Return rbac/operator.yaml with the RBAC rules for all kinds."""
     named = [kind for kind in KINDS if kind.blocks_deletion and kind not in CHILDREN]
     made = [kind for kind in CHILDREN if kind.is_kept_in_kubernetes]
     rules = (
@@ -68,7 +71,7 @@ def _rights() -> str:
 
 
 def _rights_in_all_namespaces() -> str:
-    """rbac/tenants.yaml with the rights for the kinds that may be in any namespace."""
+    """Return rbac/tenants.yaml with the RBAC rules for the kinds that may be in any namespace."""
     anywhere = [kind for kind in CHILDREN if kind.is_kept_in_kubernetes and kind.cluster_namespace]
     return _with_rules("tenants.yaml", _rules_to_keep(anywhere))
 
@@ -87,7 +90,7 @@ def _with_rules(name: str, rules: Iterable[str]) -> str:
 
 
 def _rule(reason: str, kinds: Iterable[Kind], verbs: str, part: str = "") -> Iterator[str]:
-    """A rule for each API group of the kinds."""
+    """Yield the YAML text of one RBAC rule for each API group of the kinds."""
     found = sorted(kinds, key=lambda kind: (kind.group, kind.resource))
     for group, members in groupby(found, key=lambda kind: kind.group):
         yield f"  # {reason}\n  - apiGroups: [{group}]\n    resources:\n"

@@ -1,6 +1,7 @@
 """Makes the picture of a terminal in the README from a real run: `make picture`.
 
-The commands run in an emulated terminal. rich draws what it shows at the end.
+The commands run in an emulated terminal. The library `rich` then draws the final
+screen.
 """
 
 import fcntl
@@ -31,7 +32,7 @@ COMMANDS = (
     ("orchestrator", "run", *LAB),
     ("orchestrator", "status"),
 )
-# Without this, the reader's browser would download a font from another site.
+# Remove the web fonts. Otherwise the reader's browser would download them from another site.
 SVG = re.sub(r"@font-face \{\{.*?\}\}", "", CONSOLE_SVG_FORMAT, flags=re.DOTALL).replace(
     "Fira Code, monospace", "ui-monospace, 'DejaVu Sans Mono', monospace"
 )
@@ -50,7 +51,7 @@ def main() -> None:
 
 
 def picture(console: Console) -> str:
-    """The printed text as SVG. It needs no other files."""
+    """Return the printed text as an SVG image that needs no other files."""
     return console.export_svg(title="three empty hosts", code_format=SVG, unique_id="run")
 
 
@@ -72,7 +73,10 @@ def shown(command: Sequence[str]) -> list[Text]:
 
 
 def _read(terminal: int) -> bytes:
-    """Read the next piece of output. Empty if the command has ended: Linux then gives an error."""
+    """Read the next piece of output. Return b"" if the command has ended.
+
+    Linux reports the end of the command as an error.
+    """
     try:
         return os.read(terminal, 65536)
     except OSError:
@@ -90,7 +94,7 @@ def _line(cells: Mapping[int, Any]) -> Text:
 
 
 def _colour(name: str) -> str:
-    """Translate a colour of pyte for rich."""
+    """Convert a colour name from the library `pyte` to a colour for the library `rich`."""
     return f"#{name}" if re.fullmatch("[0-9a-f]{6}", name) else name.replace("brown", "yellow")
 
 

@@ -28,7 +28,7 @@ class Command:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Block:
-    """A block of commands. `run` is the text of its comment, or empty."""
+    """A block of commands in the documentation. `run` is the text of its `run:` comment, or ""."""
 
     page: str
     line: int
@@ -37,7 +37,7 @@ class Block:
 
 
 def blocks(path: Path) -> Iterator[Block]:
-    """All blocks of commands in a page."""
+    """Yield all blocks of commands in a page."""
     kind, start, mark, inside = "", 0, "", [""]
     for number, raw in enumerate(path.read_text(encoding="utf-8").splitlines(), start=1):
         line = raw.strip()
@@ -70,7 +70,7 @@ def _commands(kind: str, lines: list[str]) -> Iterator[Command]:
 
 
 def missing(command: Command, output: str) -> str:
-    """The first documented line that is missing in the real output. Empty if none is."""
+    """Return the first documented line that the real output lacks, or "" if it lacks none."""
     lines = iter([" ".join(line.split()) for line in output.splitlines()])
     for wanted in (" ".join(line.split()) for line in command.prints):
         parts = [re.escape(part) for part in wanted.split(ANYTHING)]

@@ -4,11 +4,11 @@ from collections.abc import Mapping
 from typing import Any
 
 WIDEST = 2**31 - 1
-"""A limit beyond this is not shown, because it is only the limit of the number's type."""
+"""Limits beyond this value are not shown. They are only the limits of the numeric type."""
 
 
 def words(schema: Mapping[str, Any]) -> str:
-    """The type in words, such as `integer, 0 to 9`, `list of string` or the name of a model."""
+    """Describe a type in words, such as `integer, 0 to 9`, `list of string` or a model name."""
     if "enum" in schema:
         return _named(schema)
     choices = [one for one in schema.get("anyOf", ()) if one.get("type") != "null"]

@@ -21,7 +21,10 @@ def _folder(context: click.Context, _parameter: click.Parameter, value: str | No
 
 
 def command(**settings: Any) -> Callable[[Callable[..., None]], click.Command]:  # noqa: ANN401
-    """Make a function a command of this program. It gets the lab as its first argument."""
+    """Return a decorator that registers a function as a command of this program.
+
+    The function gets the lab as its first argument.
+    """
 
     def declare(function: Callable[..., None]) -> click.Command:
         where = click.option(
@@ -132,8 +135,8 @@ cli.add_command(kubernetes)
 def _options(lab: Lab, asked: Mapping[str, Any]) -> Options:
     """Return the options for the lab.
 
-    An option that the user gives now comes first. Otherwise the value from the lab's creation
-    stays. A new lab gets the defaults.
+    An option from the command line has priority. Other options keep the values that the lab
+    was created with. A new lab uses the defaults.
     """
     made = lab.options() or Options()
     given = {name: value for name, value in asked.items() if value is not None}

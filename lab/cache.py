@@ -14,7 +14,7 @@ def folder(name: str) -> Path:
 
 @contextmanager
 def one_at_a_time(path: Path, part: str = "") -> Iterator[None]:
-    """Let only one process at a time fill the folder, or one named part of it."""
+    """Lock a cache folder, or a named part of it, so that only one process fills it."""
     path.mkdir(parents=True, exist_ok=True)
     with (path / f"{part}.lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)

@@ -30,7 +30,7 @@ def letters(lab: Lab, host: str) -> str:
 
 
 def ensure(lab: Lab, host: str, count: int, size: str) -> None:
-    """Make the missing files. Existing ones keep their content."""
+    """Create the missing image files for the host's disks. Existing files keep their content."""
     lab.disks.mkdir(parents=True, exist_ok=True)
     for letter in settings.disk_letters(count):
         if not image(lab, host, letter).exists():
@@ -61,7 +61,7 @@ def attached(lab: Lab) -> list[Loop]:
 
 
 def parse(listed: str) -> list[Loop]:
-    """Read the output of `losetup --json`. It is empty if there is no loop device."""
+    """Parse the output of `losetup --json`. The output is empty if there is no loop device."""
     devices = json.loads(listed)["loopdevices"] if listed.strip() else []
     return [
         Loop(

@@ -1,8 +1,9 @@
 """Hosts with their own kernel ("guests"), for tests with LVM, encryption and multipath.
 
-These need the device-mapper. This machine's kernel may lack it, and all hosts would share it. So a
-guest runs User-mode Linux, a kernel that is an ordinary process. It is the first process of the
-host's container and takes over its network address. So the lab can treat it like any other host.
+These tests need the device-mapper. This machine's kernel may lack it, and all hosts
+would share it. So a guest runs User-mode Linux, a kernel that is an ordinary process.
+That kernel is the first process of the host's container and takes over the container's
+network address. So the lab can treat a guest like any other host.
 """
 
 import hashlib
@@ -33,7 +34,7 @@ def folder(suite: str = SUITE) -> Path:
 
 
 def ensure(suite: str = SUITE) -> str:
-    """Make that folder if it is missing. Return the image for the containers of guests."""
+    """Build the kernel and system disk for guests if missing. Return their container image."""
     with cache.one_at_a_time(folder().parent):
         for one in (SUITE, suite):
             if not folder(one).exists():
@@ -57,7 +58,8 @@ def disk_names(lab: Lab, host: str) -> dict[str, str]:
 def words(lab: Lab, host: str, image: str) -> Iterator[str]:
     """Yield the options of podman that only guests need."""
     system = folder((lab.options() or Options()).suite)
-    # In podman's own group, all containers together get as much processor time as one process.
+    # Leave podman's default cgroup. There, all containers together get only as much CPU time as one
+    # process.
     yield from ("--cgroup-parent", "/", "--cpu-shares", str(CPU_SHARES))
     yield from ("--tmpfs", "/run:exec", "--volume", f"{system}:/guest:ro")
     yield from ("--volume", f"{lab.disks}:{DISKS}", "--pull", "never", image, f"{SCRIPTS}/guest.sh")
@@ -66,7 +68,7 @@ def words(lab: Lab, host: str, image: str) -> Iterator[str]:
 
 
 def ready(lab: Lab, name: str, address: str) -> subprocess.CompletedProcess[str]:
-    """Ask the guest over ssh whether it is up. Podman can't run commands in it."""
+    """Check over ssh whether the guest has booted. Podman cannot run commands in a guest."""
     if keys.answers(address):
         done = proc.attempt([*keys.ssh_command(lab, address), f"{SCRIPTS}/ready.sh"])
         if done.returncode != NO_CONNECTION:

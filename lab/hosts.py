@@ -29,7 +29,7 @@ def states(lab: Lab) -> dict[str, str]:
 
 
 def boot(lab: Lab, wanted: Iterable[str], image: str, net: IPv4Network) -> list[str]:
-    """Start all hosts that don't run, at the same time. Return their names."""
+    """Start in parallel all hosts that are not running. Return their names."""
     now = states(lab)
     down = [host for host in wanted if now.get(host) != "running"]
     if not down:
@@ -66,9 +66,10 @@ def kill(lab: Lab, host: str) -> None:
 
 
 def vanish(lab: Lab, host: str) -> None:
-    """Switch the host off, and leave its peers waiting on their open connections.
+    """Switch the host off so that its peers keep waiting on their open connections.
 
-    After `kill` alone, the machine's kernel closes the host's connections. A real host cannot.
+    With `kill` alone, this machine's kernel would close the host's connections. A real host
+    that loses power does not close them.
     """
     for interface in ("eth0", "eth1") if _has_cluster_network(lab) else ("eth0",):
         podman.run("exec", lab.container(host), "ip", "link", "set", interface, "down")
@@ -76,7 +77,7 @@ def vanish(lab: Lab, host: str) -> None:
 
 
 def rescan_disks(lab: Lab, host: str) -> None:
-    """Show a running host the disks that were added after its start."""
+    """Make the disks that were added after the host's start visible in the running host."""
     disks.show(lab.host_dir(host), disks.attach(lab, host))
     if states(lab).get(host) == "running":
         script = f"{INSIDE}/disks.sh && udevadm control --reload && {TRIGGER} && udevadm settle"
@@ -115,7 +116,7 @@ def _address6(lab: Lab, host: str) -> tuple[str, ...]:
 
 
 def _boot(lab: Lab, host: str, image: str, net: IPv4Network, *, exists: bool) -> None:
-    """Start the host's container. If that fails, make a new one with the same disks."""
+    """Start the host's container. If that fails, create a new container with the same disks."""
     address, name = network.address(net, host), lab.container(host)
     ask = partial(guests.ready, lab) if _is_guest(lab) else _ready
     if exists and podman.attempt("start", name).returncode == 0:
@@ -149,7 +150,7 @@ def _ready(name: str, _address: str) -> subprocess.CompletedProcess[str]:
 
 
 def _trouble(name: str, address: str, ask: Ask = _ready) -> str:
-    """Wait until the host is up. Return "" then, or else the reason why it isn't."""
+    """Wait until the host is up. Return "" on success, or else the reason for the failure."""
     deadline = time.monotonic() + BOOT_SECONDS
     while time.monotonic() < deadline:
         done = ask(name, address)

@@ -44,7 +44,7 @@ EXTRA = {
 
 @dataclasses.dataclass(frozen=True, slots=True, kw_only=True)
 class Recipe:
-    """Everything that decides about an image. A different `hash` means a different image."""
+    """All inputs for building an image. A different `hash` means a different image."""
 
     suite: str
     packages: tuple[str, ...]
@@ -158,12 +158,13 @@ def remove_all() -> None:
 
 
 def remove_outdated() -> None:
-    """Remove images of recipes that have changed, unless a host still runs from one."""
+    """Remove the images of outdated recipes, except images that a host still uses."""
     recipes = _all_recipes()
     current = {recipe.image for recipe in recipes}
     for repository in {recipe.repository for recipe in recipes}:
         names = podman.run("images", "--format", "{{.Repository}}:{{.Tag}}", repository).split()
-        # Podman also lists other names of an image. These aren't ours, so they stay.
+        # Podman also lists the other names of an image. The lab did not create those names, so it
+        # does not remove them.
         for name in {name for name in names if name.startswith(f"{repository}:")} - current:
             podman.attempt("rmi", name)
 

@@ -39,13 +39,13 @@ database_path={folder}/keys.db
 
 @dataclass(frozen=True, slots=True)
 class Vault:
-    """A Vault in memory. Its certificate has the name `localhost`; `authority` has signed it."""
+    """An in-memory Vault server. Its certificate is for `localhost` and signed by `authority`."""
 
     url: str
     authority: str
 
     def ask(self, path: str, body: object = None) -> dict[str, Any]:
-        """Read a path as root, or write `body` to it."""
+        """Read a Vault path with the root token. If `body` is given, write it to the path."""
         context = ssl.create_default_context(cadata=self.authority)
         context.check_hostname = False
         data = None if body is None else json.dumps(body).encode()
@@ -55,7 +55,7 @@ class Vault:
             return dict(json.loads(answer.read() or "{}"))
 
     def add_engine(self, path: str, version: int) -> str:
-        """Add a key-value engine and a policy with its name. Return a token with that policy."""
+        """Add a key-value engine and a policy of the same name. Return a token with that policy."""
         self.ask(f"sys/mounts/{path}", {"type": "kv", "options": {"version": str(version)}})
         policy = f'path "{path}/*" {{ capabilities = ["create", "read", "update"] }}'
         self.ask(f"sys/policies/acl/{path}", {"policy": policy})
@@ -126,7 +126,7 @@ def _free_port(host: str) -> int:
 
 
 def _vault_program() -> Path:
-    """Return the Vault of this machine. Without one, download it once."""
+    """Return the path of the `vault` program. If it is not installed, download it once."""
     if own := shutil.which("vault"):
         return Path(own)
     prefix = cache.folder("vault") / VAULT_VERSION

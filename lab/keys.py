@@ -1,4 +1,4 @@
-"""Makes all SSH keys of the lab, also those of hosts. So ssh knows each host from the start."""
+"""Creates all SSH keys of the lab, including host keys, so ssh knows each host in advance."""
 
 import shutil
 import socket
@@ -24,7 +24,7 @@ def ensure_user_key(lab: Lab) -> None:
 
 
 def ensure_host_key(lab: Lab, host: str) -> None:
-    """Make a host's own key, if it is missing, and copy the key that may log in there."""
+    """Create the SSH host key if it is missing, and give the host the public key for logins."""
     folder = lab.host_dir(host)
     folder.mkdir(parents=True, exist_ok=True)
     _ensure(folder / "ssh_host_ed25519_key", host)
@@ -61,7 +61,7 @@ def close_connections(lab: Lab) -> None:
 
 
 def answers(address: str) -> bool:
-    """Whether an SSH server answers at the address."""
+    """Return whether an SSH server answers at the address."""
     try:
         with socket.create_connection((address, 22), timeout=2) as connection:
             return connection.recv(4) == b"SSH-"

@@ -42,7 +42,10 @@ def _ensure_image(options: Options) -> str:
 
 
 def _refuse_deep(lab: Lab) -> None:
-    """Refuse a folder with a long path: ssh makes sockets there, whose paths have 107 bytes."""
+    """Raise LabError if the path of the lab's folder is too long.
+
+    ssh creates sockets in that folder, and the path of a socket can have at most 107 bytes.
+    """
     longest = 107 - len("/0123456789.0123456789abcdef")  # the longest name that ssh gives a socket
     if len(os.fsencode(lab.control_sockets)) > longest:
         raise LabError(
@@ -81,14 +84,17 @@ def add_disk(lab: Lab, host: str, size: str | None) -> str:
 
 
 def wanted_hosts(there: list[str], count: int | None) -> list[str]:
-    """Return the names of all wanted hosts. Raise LabError if that is fewer than there are."""
+    """Return the names of all hosts that the lab should have.
+
+    Raise LabError if `count` is lower than the number of existing hosts.
+    """
     if count is not None and count < len(there):
         raise LabError(f"the lab has {len(there)} hosts, {count} asked for: `lab down` first")
     return [settings.host_name(index + 1) for index in range(count or len(there) or DEFAULT_HOSTS)]
 
 
 def refusal(lab: Lab, made: Options, asked: Options) -> str:
-    """Say which options have changed since the lab was made, and what to do."""
+    """Return an error message that lists the changed options of the lab and says what to do."""
     pairs = zip(dataclasses.asdict(made).items(), dataclasses.asdict(asked).values(), strict=True)
     changes = [
         f"--{name.replace('_', '-')} is {old}, {new} asked for"

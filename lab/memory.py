@@ -1,7 +1,8 @@
-"""Removes the orchestrator's state of clusters whose hosts are removed.
+"""Removes the orchestrator's stored state of a cluster when the cluster's hosts are removed.
 
-The orchestrator remembers the clusters that it made. If one is missing, it refuses to create a new
-one in its place. After `lab down`, the old cluster is gone on purpose.
+The orchestrator remembers the clusters that it created. If such a cluster is missing,
+the orchestrator refuses to create a new cluster in its place. After `lab down`, the old
+cluster is gone on purpose.
 """
 
 import json

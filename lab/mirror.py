@@ -20,7 +20,10 @@ def _of_apt() -> str:
 
 
 def parse(listed: str) -> str:
-    """Return the first archive of Debian itself, not one of security updates or other packages."""
+    """Return the URL of the first main Debian archive in apt's list.
+
+    Skip archives of security updates and of other packages.
+    """
     for line in listed.splitlines():
         origin, label, uri = line.split("|", 2)
         if origin == label == "Debian":

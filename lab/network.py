@@ -16,7 +16,10 @@ INTERFACES = Path("/sys/class/net")
 
 
 def second(lab: Lab) -> Lab:
-    """Return what the functions here take in place of `lab` to work on its cluster network."""
+    """Return a Lab object that stands for the lab's second network, the cluster network.
+
+    Pass it to the functions of this module to work on that network.
+    """
     return Lab(lab.dir / "cluster-network")
 
 
@@ -44,7 +47,7 @@ def remove(lab: Lab) -> None:
 
 
 def address6(lab: Lab, host: str) -> str:
-    """Return the host's IPv6 address. It ends like the IPv4 address."""
+    """Return the host's IPv6 address. It ends with the same number as its IPv4 address."""
     return f"{_prefix6(lab)}::{FIRST_HOST - 1 + number(host)}"
 
 
@@ -64,7 +67,7 @@ def address(network: IPv4Network, host: str) -> str:
 
 
 def candidates(lab_id: str) -> Iterator[IPv4Network]:
-    """Yield the subnets to try. Each lab has its own order, so that two seldom want the same."""
+    """Yield the subnets to try. Each lab has its own order, so two labs rarely pick the same."""
     first = int(lab_id.removeprefix("lab"), 16)
     for step in range(4096):
         second, third = divmod((first + step) % 4096, 256)

@@ -1,4 +1,4 @@
-"""Runs podman with the lab's settings, not with those of the machine."""
+"""Runs podman with the lab's own settings instead of the machine's settings."""
 
 import json
 import os
@@ -33,7 +33,7 @@ def listed(*arguments: str) -> list[dict[str, Any]]:
 
 
 def limits() -> list[str]:
-    """Return podman's options for limits. A host can't have higher limits than this process has."""
+    """Return podman's options for resource limits. A host cannot exceed this process's limits."""
     kinds = {"nofile": resource.RLIMIT_NOFILE, "nproc": resource.RLIMIT_NPROC}
     hard = {name: resource.getrlimit(kind)[1] for name, kind in kinds.items()}
     given = {

@@ -1,4 +1,4 @@
-"""The folder of a lab, the names that follow from it, and the options that it was made with."""
+"""The folder of a lab, the names derived from that folder, and the lab's options."""
 
 import contextlib
 import dataclasses
@@ -83,7 +83,7 @@ class Lab:
         (self.dir / "lab.json").write_text(json.dumps(dataclasses.asdict(options)) + "\n")
 
     def hosts(self) -> list[str]:
-        """Return all hosts of the lab, also those that don't run."""
+        """Return the names of all hosts of the lab, including stopped hosts."""
         return sorted((path.name for path in (self.dir / "hosts").glob("ceph-*")), key=number)
 
     def forget(self) -> None:

@@ -8,7 +8,7 @@ ROOT = Path(__file__).resolve().parents[1]
 
 
 def register() -> None:
-    """Let Python find the collection. Ansible has its own search path."""
+    """Make the collection importable in Python. Ansible uses its own search path."""
     _package("ansible_collections")
     _package("ansible_collections.ceph_orchestrator")
     _package("ansible_collections.ceph_orchestrator.ceph", str(ROOT))

@@ -11,14 +11,14 @@ _YAML_BLOCK = re.compile(r"^```yaml\n(.*?)^```", re.DOTALL | re.MULTILINE)
 
 
 def manifests(page: str) -> list[dict[str, Any]]:
-    """All whole manifests in the YAML blocks of a page in docs/, in their order."""
+    """Return all complete manifests in the YAML blocks of a page in docs/, in order."""
     blocks = _YAML_BLOCK.findall((ROOT / "docs" / page).read_text(encoding="utf-8"))
     documents = (one for block in blocks for one in yaml.safe_load_all(block))
     return [one for one in documents if isinstance(one, dict) and "kind" in one]
 
 
 def with_single_copies(value: Any) -> Any:
-    """A copy of manifests in which each pool has one copy, for a cluster with one OSD."""
+    """Return the manifests with each pool set to one replica, for a cluster with one OSD."""
     if isinstance(value, list):
         return [with_single_copies(one) for one in value]
     if not isinstance(value, dict):

@@ -12,7 +12,10 @@ END = "\x01"
 
 
 def run(blocks: list[Block], folder: Path, **environment: str) -> None:
-    """Run all commands in one shell that begins in `folder`; each must print what is shown."""
+    """Run all commands in one shell that starts in `folder`.
+
+    Each command must print the output that the documentation shows.
+    """
     commands = [one for block in blocks for one in block.commands]
     assert commands
     script = "\n".join(f"{one.text}\nprintf '{END}%d{END}\\n' $?" for one in commands)
@@ -42,6 +45,6 @@ def path() -> str:
 
 
 def allowed(command: Command) -> set[int]:
-    """A plan with changes has an exit code of its own."""
+    """Return the allowed exit codes of a command. A plan with changes exits with 10."""
     plans = re.match(r"orchestrator (plan|release .*--check)", command.text)
     return {0, 10} if plans else {0}

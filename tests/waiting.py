@@ -17,9 +17,9 @@ def eventually(
     tell: Callable[[T], object] = repr,
     pause: float = 0.03,
 ) -> T:
-    """Call `look` until its answer is `good`, and return it. After the deadline, fail.
+    """Call `look` until `good` accepts its result, and return that result.
 
-    `tell` turns the last answer into the text of the failure.
+    Fail after `seconds`. `tell` turns the last result into the failure message.
     """
     end = time.monotonic() + seconds
     while not good(found := look()):

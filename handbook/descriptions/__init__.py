@@ -1,8 +1,8 @@
 """The descriptions of fields, for `kubectl explain` and for the pages of the manual.
 
-The YAML files in this folder have one text for each field, below the name of the model that
-declares it. A text says what the field means. Whether the field has an effect is not written there,
-but taken from the tables that the warnings use.
+The YAML files in this folder have one text for each field, below the name of the model
+that declares the field. The text says what the field means. It does not say whether the
+field has an effect. That information comes from the same tables as the warnings.
 """
 
 from functools import cache
@@ -14,7 +14,10 @@ from pydantic import BaseModel
 
 @cache
 def by_model() -> dict[str, dict[str, str]]:
-    """All descriptions, by the model's name below `orchestrator` and the field's name in YAML."""
+    """Return all descriptions, by model name and then by the field's name in YAML.
+
+    A model name is the model's import path without `orchestrator.`.
+    """
     return {
         model: texts
         for path in sorted(Path(__file__).parent.glob("*.yaml"))
@@ -23,7 +26,7 @@ def by_model() -> dict[str, dict[str, str]]:
 
 
 def describe(model: type[BaseModel], field: str) -> str:
-    """The description of a field, which the model may inherit. Empty if there is none."""
+    """Return the description of a field, also of an inherited field. Return "" if it has none."""
     for owner in model.__mro__:
         name = f"{owner.__module__}.{owner.__name__}".removeprefix("orchestrator.")
         if text := by_model().get(name, {}).get(field):

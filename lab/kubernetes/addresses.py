@@ -1,4 +1,7 @@
-"""The addresses of pods and Services. No two clusters share any: this machine has routes to all."""
+"""The addresses of pods and Services.
+
+Each cluster has its own addresses, because this machine has routes to all clusters.
+"""
 
 from ipaddress import IPv4Network
 

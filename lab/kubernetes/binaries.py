@@ -44,7 +44,7 @@ def folder() -> Path:
 
 
 def path(name: str) -> Path:
-    """Return the path of a program. If it is missing, raise LabError with the remedy."""
+    """Return the path of a program. If it is missing, raise LabError that says how to get it."""
     found = folder() / name
     if not found.exists():
         raise LabError(f"{name} {version()} is not here; `make kubernetes` fetches it")
@@ -76,7 +76,10 @@ def install_command(micromamba: str, prefix: Path) -> list[str]:
 
 
 def _fetch(wanted: Path) -> None:
-    """Download to a temporary folder, then move it. So the cache never has half a download."""
+    """Download the programs to a temporary folder, then move them into the cache.
+
+    So the cache never contains an incomplete download.
+    """
     with tempfile.TemporaryDirectory(prefix="fetch-", dir=wanted.parent) as name:
         scratch, out = Path(name), Path(name) / "out"
         out.mkdir()
@@ -102,7 +105,7 @@ def _install(micromamba: str, scratch: Path, out: Path) -> None:
 
 
 def _compile_pause(out: Path) -> None:
-    """Compile `pause`, the first process of every pod. No package has it."""
+    """Compile `pause`, the first process of every pod. No package provides this program."""
     proc.run(["gcc", "-Os", "-static", "-o", str(out / "pause"), str(FILES / "pause.c")])
 
 

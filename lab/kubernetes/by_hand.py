@@ -97,7 +97,10 @@ def _reach_disks(made: Cluster, cluster: dict[str, Any]) -> None:
 
 
 def pod(cluster: dict[str, Any], node: str) -> dict[str, Any]:
-    """Return the pod for a node. It is like that of the operator's Job, but restarts if it ends."""
+    """Return the pod that gives access to a node's disks.
+
+    It is like the pod of the operator's Job, but it restarts when it ends.
+    """
     job = jobs.job(cluster, node)
     metadata = {
         "name": kube_names.job_name(jobs.PREPARE.template, node),

@@ -35,7 +35,7 @@ class Pair:
 
 
 def ensure_authority(folder: Path) -> Pair:
-    """Return the certificate that signs all others. Make it if it is missing."""
+    """Return the CA certificate, which signs all other certificates. Create it if missing."""
     pair = _pair(folder, "ca")
     if not pair.certificate.exists():
         key = _new_key(pair.key)
@@ -107,7 +107,10 @@ def _builder(
     key: ec.EllipticCurvePrivateKey,
     signer: ec.EllipticCurvePublicKey,
 ) -> x509.CertificateBuilder:
-    """Return the common part of all certificates. Python 3.14 needs both key identifiers."""
+    """Return a builder with the fields that all certificates share.
+
+    Python 3.14 requires both the subject and the authority key identifier.
+    """
     now = dt.datetime.now(dt.UTC)
     return (
         x509.CertificateBuilder()

@@ -1,4 +1,4 @@
-"""Starts and removes a whole Kubernetes. Each step can be repeated: it does what is missing."""
+"""Starts and removes a whole Kubernetes. A repeated step does only the missing work."""
 
 import os
 import shutil
@@ -19,7 +19,7 @@ READY_SECONDS = 120
 
 @dataclass(frozen=True, slots=True)
 class Cluster:
-    """A control plane and nodes. Their files are in the folder of a lab, beside its hosts."""
+    """A control plane and its nodes. Their files are in a lab's folder, next to the lab's hosts."""
 
     folder: Path
 
@@ -55,7 +55,10 @@ class Cluster:
 
 
 def up(cluster: Cluster, count: int | None, options: Options) -> list[str]:
-    """Start what doesn't run, and wait until all is ready. Return the nodes that were started."""
+    """Start the parts of the cluster that are not running, and wait until all are ready.
+
+    Return the nodes that were started.
+    """
     if os.geteuid() != 0:
         raise LabError("run this as root: nodes need their own disks and network")
     binaries.ensure()
@@ -79,7 +82,7 @@ def up(cluster: Cluster, count: int | None, options: Options) -> list[str]:
 
 
 def down(cluster: Cluster) -> None:
-    """Remove everything that was made. This also works if a part is already gone."""
+    """Remove the cluster and everything made for it. This also works if a part is already gone."""
     lab = cluster.lab
     if not lab.dir.exists():
         return
@@ -93,7 +96,7 @@ def down(cluster: Cluster) -> None:
 
 
 def start(cluster: Cluster, node: str) -> None:
-    """Start a node that was killed. It has its old disks and files."""
+    """Start a node that was killed. The node keeps its old disks and files."""
     known(cluster, node)
     nodes.boot(cluster.lab, [node], images.ensure_recipe(images.node_recipe()), cluster.subnet())
     _wait_ready(cluster, [node])

@@ -64,8 +64,8 @@ def _endpoint(where: Where) -> list[str]:
     """Return options for the address at which pods find the API server."""
     if where.reached_at:
         return [f"--advertise-address={where.reached_at}"]
-    # Without nodes there are no pods. An address is needed all the same, and a loopback address is
-    # refused. This one is reserved for documentation (RFC 5737).
+    # Without nodes there are no pods. The API server still needs an address, and it refuses a
+    # loopback address. 192.0.2.1 is reserved for documentation (RFC 5737).
     return ["--advertise-address=192.0.2.1", "--endpoint-reconciler-type=none"]
 
 
@@ -98,9 +98,10 @@ def _scheduler(where: Where) -> list[str]:
 
 
 def _no_plain_port() -> list[str]:
-    """Close the port without encryption, which these two programs had until Kubernetes 1.23.
+    """Return the option that closes the unencrypted port of controller manager and scheduler.
 
-    It has the same number in every control plane, so two of them would collide.
+    Both programs had such a port until Kubernetes 1.23. The port numbers are the same in
+    every control plane, so two control planes would collide.
     """
     minor = int(binaries.version().split(".")[1])
     return ["--port=0"] if minor <= LAST_WITH_PLAIN_PORT else []

@@ -43,12 +43,16 @@ class Daemon:
         self.folder.mkdir(parents=True, exist_ok=True)
         words = [*(("setpriv", "--pdeathsig", "KILL") if bound else ()), *map(str, command)]
         values = {"GOGC": "400", **os.environ}  # Go then uses more memory and less processor time
-        # Not subprocess: Popen warns if its object is deleted while the program is still running.
+        # Do not use subprocess here. Popen warns if its object is deleted while the program is
+        # still running.
         pid = os.posix_spawnp(words[0], words, values, file_actions=self._files(), setsid=True)
         self._file.write_text(f"{pid} {_started(pid)}\n")
 
     def pid(self) -> int | None:
-        """Return the pid if the program runs. None if its pid now belongs to another program."""
+        """Return the pid of the running program.
+
+        Return None if the program has ended, also if another program now has its pid.
+        """
         try:
             pid, started = self._file.read_text().split()
         except (FileNotFoundError, ValueError):
@@ -56,7 +60,7 @@ class Daemon:
         return int(pid) if started != GONE and _started(int(pid)) == started else None
 
     def stop(self, how: signal.Signals = signal.SIGTERM) -> None:
-        """End the program and wait for that. If it ignores the signal, kill it."""
+        """Send a signal and wait until the program ends. If it ignores the signal, kill it."""
         pid = self.pid()
         if pid is not None:
             os.kill(pid, how)
@@ -66,7 +70,7 @@ class Daemon:
         self._file.unlink(missing_ok=True)
 
     def last_words(self) -> str:
-        """Return the end of its log. Empty if it was never started."""
+        """Return the end of the program's log, or "" if the program was never started."""
         return self.log.read_text(errors="replace")[-2000:] if self.log.exists() else ""
 
     def complaint(self, what: str) -> LabError:
@@ -109,7 +113,10 @@ def _started(pid: int) -> str:
 
 
 def _inherited() -> list[int]:
-    """Return open files that we have inherited, such as a lock. The program must not keep them."""
+    """Return the file descriptors that this process has inherited, such as a lock.
+
+    A started program must not keep them open.
+    """
     numbers = [int(path.name) for path in Path("/dev/fd").iterdir()]
     return [number for number in numbers if number > LAST_STANDARD and _is_inheritable(number)]
 

@@ -1,4 +1,7 @@
-"""Builds the example cluster with the operator, in the lab's Kubernetes or that of KUBECONFIG."""
+"""Builds the example cluster with the operator.
+
+It uses the lab's Kubernetes, or the Kubernetes that KUBECONFIG points to.
+"""
 
 import os
 import time
@@ -23,7 +26,7 @@ PAUSE = 2.0
 
 
 def given() -> Path | None:
-    """Return the file in KUBECONFIG, or None. If it is set, that cluster is used, not the lab's."""
+    """Return the path in KUBECONFIG, or None. If set, it replaces the lab's Kubernetes."""
     path = os.environ.get("KUBECONFIG")
     return Path(path) if path else None
 
@@ -46,7 +49,7 @@ def prepare(made: Cluster, nodes: int | None = None) -> Path:
 
 
 def build(kubeconfig: Path, tell: Callable[[str], None] = print) -> str:
-    """Apply the example and wait until Ceph is healthy. Return kubectl's output about it."""
+    """Apply the example, wait until Ceph is healthy, and return the output of `kubectl get`."""
     kubectl.run(kubeconfig, "apply", "--filename", str(EXAMPLE))
     wait_healthy(kubeconfig, tell)
     return kubectl.run(kubeconfig, "--namespace", NAMESPACE, "get", "cephcluster")

@@ -1,6 +1,7 @@
-"""A further node with its own kernel, for pods that need the device-mapper.
+"""An extra node with its own kernel, for pods that need the device-mapper.
 
-It is slow, so a taint keeps other pods away. Its disks are local PersistentVolumes.
+The node is slow, so a taint keeps other pods away. Its disks are local
+PersistentVolumes.
 """
 
 from collections.abc import Iterator
@@ -18,7 +19,7 @@ READY_SECONDS = 600
 
 
 def add(cluster: Cluster, storage_class: str, disks: int) -> None:
-    """Start the node with so many blank volumes, and wait until it is ready."""
+    """Start the node with `disks` blank volumes, and wait until it is ready."""
     lab, net = cluster.lab, cluster.subnet()
     image = guests.ensure()
     _make_system(_system(cluster))
@@ -39,7 +40,7 @@ def add(cluster: Cluster, storage_class: str, disks: int) -> None:
 
 
 def start(cluster: Cluster) -> None:
-    """Switch the node on again after `hosts.kill`. Its disks get the sizes of their files."""
+    """Start the node again after `hosts.kill`. Each disk gets the current size of its file."""
     podman.run("start", cluster.lab.container(NAME))
 
 

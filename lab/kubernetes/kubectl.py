@@ -17,7 +17,7 @@ def run(kubeconfig: Path, *words: str, stdin: str | None = None, timeout: float 
 
 
 def get(kubeconfig: Path, *words: str) -> dict[str, Any]:
-    """Return an object or a list of them."""
+    """Run `kubectl get`, and return the object or the list of objects."""
     found: dict[str, Any] = json.loads(run(kubeconfig, "get", *words, "--output", "json"))
     return found
 

@@ -22,7 +22,7 @@ STATE = ("containerd", "kubelet")
 
 
 def known(lab: Lab) -> list[str]:
-    """Return all nodes, also those that don't run."""
+    """Return the names of all nodes, including stopped nodes."""
     return sorted((path.name for path in (lab.dir / "hosts").glob("node-*")), key=settings.number)
 
 
@@ -72,13 +72,13 @@ def cni(subnet: IPv4Network) -> str:
 
 
 def routes(node: str, names: Sequence[str], net: IPv4Network) -> str:
-    """Return a line for each other node, with the subnet of its pods and its address."""
+    """Return the routes to the other nodes. Each line has a node's pod subnet and its address."""
     others = (name for name in names if name != node)
     return "".join(f"{pods(name, net)} {network.address(net, name)}\n" for name in others)
 
 
 def boot(lab: Lab, names: Sequence[str], image: str, net: IPv4Network) -> list[str]:
-    """Start all nodes that don't run, at the same time. Return their names."""
+    """Start in parallel all nodes that are not running. Return their names."""
     now = hosts.states(lab)
     down = [node for node in names if now.get(node) != "running"]
     if down:
@@ -111,7 +111,10 @@ def create_command(lab: Lab, node: str, image: str, net: IPv4Network) -> list[st
 
 
 def route(names: Sequence[str], net: IPv4Network) -> None:
-    """Add routes from this machine to pods and Services. They vanish with the nodes' bridge."""
+    """Add routes from this machine to the pods and Services.
+
+    The routes disappear when the bridge of the nodes is removed.
+    """
     ways = {pods(node, net): network.address(net, node) for node in names}
     ways[addresses.services(net)] = network.address(net, names[0])
     for subnet, node in ways.items():

@@ -55,13 +55,13 @@ def ensure() -> tuple[str, str]:
 
 
 def ensure_older_ceph() -> str:
-    """Return the name of an image with an older release of Ceph, from which to upgrade."""
+    """Return the name of an image with an older Ceph release, for upgrade tests."""
     podman.run("tag", images.ensure(settings.SUITES[OLDER_RELEASE]), OLDER_CEPH)
     return OLDER_CEPH
 
 
 def collections_wheel() -> Path:
-    """Return the wheel with Ansible's collections that is in the last image."""
+    """Return the wheel with Ansible's collections that the latest operator image contains."""
     found = cache.folder("wheels").glob("*/ansible-*.whl")
     newest = max(found, key=lambda path: path.stat().st_mtime, default=None)
     if newest is None:
@@ -104,7 +104,7 @@ def _build_wheel(folder: Path) -> Path:
 
 
 def _ensure_wheels(wheel: Path, python: str) -> Path:
-    """Return a folder with the wheel's dependencies. Download them if pyproject.toml is new."""
+    """Return a folder with the wheel's dependencies. Download them if pyproject.toml changed."""
     recipe = (ROOT / "pyproject.toml").read_text() + python + " ".join((*BESIDE, *PLATFORMS))
     folder = cache.folder("wheels")
     wanted = folder / hashlib.sha256(recipe.encode()).hexdigest()[:12]

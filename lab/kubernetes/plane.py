@@ -1,4 +1,4 @@
-"""Runs a control plane: etcd and the API server, or also controller manager and scheduler."""
+"""Runs a control plane: etcd, the API server, and optionally controller manager and scheduler."""
 
 import shutil
 import signal
@@ -71,7 +71,7 @@ class ControlPlane:
         return Daemon(self.where.folder / "daemons", name)
 
     def wait(self, seconds: float = READY_SECONDS) -> None:
-        """Wait until the API server answers. If it can't, raise LabError with the end of a log."""
+        """Wait until the API server answers. On failure, raise LabError with the end of a log."""
         deadline = time.monotonic() + seconds
         while time.monotonic() < deadline:
             self._check_alive()

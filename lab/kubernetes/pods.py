@@ -14,7 +14,7 @@ PAUSE = "localhost/ceph-orchestrator-lab-pause:3"  # containerd.toml names it to
 
 
 def load(lab: Lab, names: Sequence[str], *images: str) -> list[str]:
-    """Copy images to the nodes that lack one of them, and return the names of these nodes."""
+    """Copy the images to each node that lacks any of them. Return the names of these nodes."""
     wanted = {
         image: podman.run("image", "inspect", "--format", "{{.Id}}", image) for image in images
     }
@@ -36,7 +36,7 @@ def ensure_pause() -> str:
 
 
 def loaded(lab: Lab, node: str) -> dict[str, str]:
-    """Return the images that were copied to the node: their names, with podman's ids."""
+    """Return the images that were copied to the node, as a map from name to podman's id."""
     try:
         given: dict[str, str] = json.loads(_record(lab, node).read_text())
     except FileNotFoundError:

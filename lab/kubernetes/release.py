@@ -1,4 +1,4 @@
-"""Downloads the programs from the official release of Kubernetes. Used without micromamba."""
+"""Downloads the programs from the official Kubernetes release, if micromamba is not installed."""
 
 import hashlib
 import platform
@@ -38,7 +38,7 @@ def unpack(version: str, names: Collection[str], out: Path) -> None:
 
 
 def address(version: str) -> str:
-    """Return the address of the release for this machine's processor."""
+    """Return the download URL of the release for this machine's CPU architecture."""
     processor = PROCESSORS.get(platform.machine(), platform.machine())
     return f"{SITE}/v{version}/kubernetes-server-linux-{processor}.tar.gz"
 

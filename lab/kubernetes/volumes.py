@@ -1,6 +1,7 @@
 """Static local PersistentVolumes: folders for mons, and loop devices for OSDs.
 
-They are not among the disks of a node, so only a pod with their claim finds them.
+A node does not list these volumes as its disks. Only a pod with the right claim sees
+them.
 """
 
 import json
@@ -16,8 +17,8 @@ SIZE = "10Gi"
 FOLDERS = "/var/lib/kubelet/lab-volumes"
 _MARK = "volume"
 
-# The kubelet holds each block volume with a new loop device, and looks for that in /sys/block. Pods
-# have their own view of /sys/block, and still see only the disks of their node.
+# The kubelet attaches a new loop device to each block volume, and looks for that device in
+# /sys/block. Pods have their own view of /sys/block, and still see only the disks of their node.
 _ALLOW_LOOP_DEVICES = """! mountpoint --quiet /sys/block || umount /sys/block
 for n in $(seq 0 255); do [ -e /dev/loop$n ] || mknod -m 0660 /dev/loop$n b 7 $n; done"""
 _ONLY_OWN_DISKS = "mountpoint --quiet /sys/block || mount --bind /lab/block /sys/block"
@@ -54,7 +55,7 @@ def grow(lab: Lab, volume: str, size: str) -> None:
 
 
 def remove_all(lab: Lab, kubeconfig: Path, nodes: list[str]) -> None:
-    """Remove the volumes with their data. Their claims must be gone."""
+    """Remove the volumes and their data. Their claims must already be deleted."""
     kubectl.run(kubeconfig, "delete", "persistentvolumes,storageclasses", f"--selector=lab={_MARK}")
     release(lab)
     for file in lab.disks.glob(f"{_prefix(lab)}*.img"):
@@ -67,7 +68,10 @@ def remove_all(lab: Lab, kubeconfig: Path, nodes: list[str]) -> None:
 
 
 def release(lab: Lab) -> None:
-    """Detach the loop devices with which kubelets hold volumes. They would outlive the nodes."""
+    """Detach the loop devices that the kubelets have attached to block volumes.
+
+    Otherwise these devices would remain after the nodes are removed.
+    """
     if not any(lab.disks.glob(f"{_prefix(lab)}*.img")):
         return
     listed = proc.run(["losetup", "--list", "--json", "--output", "NAME,BACK-FILE"])

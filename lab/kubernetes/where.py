@@ -30,7 +30,10 @@ class Where:
 
     @property
     def loopback(self) -> str:
-        """Return a loopback address that no other control plane uses, so that many can run."""
+        """Return a loopback address that is unique to this control plane.
+
+        So many control planes can run at the same time.
+        """
         digest = hashlib.sha256(str(self.folder.absolute()).encode()).digest()
         return f"127.{1 + digest[0] % 254}.{digest[1]}.{1 + digest[2] % 254}"
 
@@ -41,7 +44,7 @@ class Where:
 
     @property
     def service(self) -> str:
-        """Return the address of the API server's Service, which is always the first one."""
+        """Return the address of the API server's Service: the first Service address."""
         return str(self.services[1])
 
     @property

@@ -1,4 +1,4 @@
-"""Bucket claims, and an application that reaches its bucket with only the seven variables."""
+"""Bucket claims, and an application that uses only a claim's seven environment variables."""
 
 import shlex
 from collections.abc import Callable, Mapping
@@ -40,7 +40,7 @@ def variables(text: str) -> dict[str, str]:
 
 
 def refusal(request: Callable[..., object], **arguments: Any) -> str:
-    """The code with which the gateway refuses the request."""
+    """Send a request that the gateway must refuse, and return the S3 error code."""
     with pytest.raises(ClientError) as caught:
         request(**arguments)
     return str(caught.value.response["Error"]["Code"])

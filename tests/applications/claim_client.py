@@ -1,6 +1,7 @@
-"""An application that knows only the seven variables of a bucket claim.
+"""An application that knows only the seven environment variables of a bucket claim.
 
-`claim_client.py KEY [TEXT]` writes TEXT into the object KEY, if it is given, and prints the object.
+`claim_client.py KEY [TEXT]` prints the object KEY. If TEXT is given, the program first
+writes TEXT into the object.
 """
 
 import os

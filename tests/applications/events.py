@@ -22,14 +22,14 @@ server = http.server.HTTPServer(("", {PORT}), Handler)
 print("listening", flush=True)
 server.serve_forever()
 """
-"""This program prints each event before it answers."""
+"""A web server that prints each event before it answers the request."""
 
 IN_URI, IN_SECRET = "pass-in-the-uri", "pass-in-a-secret"
 LOGIN = {"user": "producer", "password": IN_SECRET}
 
 
 def of_guide(address: str) -> dict[str, Any]:
-    """The guide's manifests by name, with the test's own server as their endpoints."""
+    """Return the manifests of the guide by name, with the test's server as their endpoint."""
     store, storage_class = guides.manifests("buckets.md")[:2]
     every = (store, storage_class, *guides.manifests("notifications.md"))
     found = {one["metadata"]["name"]: one for one in every}

@@ -1,4 +1,4 @@
-"""The manifests of docs/mirroring.md, and an application that writes to what they mirror."""
+"""The manifests of docs/mirroring.md, and an application that writes to the mirrored data."""
 
 import json
 import shlex
@@ -63,7 +63,7 @@ def until(condition: Callable[[], object]) -> None:
 
 
 class Shell(Protocol):
-    """A place with Ceph's commands and the admin's key."""
+    """A shell on a machine that has Ceph's commands and the admin key."""
 
     def ssh(self, *words: str) -> str: ...
 
@@ -75,7 +75,10 @@ def set_client_options(cluster: Shell, options: Mapping[str, str]) -> None:
 
 @dataclass(frozen=True, slots=True)
 class Data:
-    """The image and the directory in one cluster. A write returns when Ceph has acknowledged it."""
+    """The test's RBD image and CephFS directory in one cluster.
+
+    A write returns when Ceph has acknowledged it.
+    """
 
     cluster: Shell
 

@@ -1,6 +1,6 @@
-"""Puts one object: `put_object.py URL BUCKET KEY`. The keys of the user are in the environment.
+"""Uploads one S3 object: `put_object.py URL BUCKET KEY`. The user's keys are in the environment.
 
-It is a program of its own, so that it can run in the network of a node, where Services are.
+This is a separate program, so that it can run in a node's network and reach Services.
 """
 
 import sys

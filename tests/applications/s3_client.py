@@ -1,8 +1,11 @@
-"""An application that keeps objects in a store, with Amazon's own library.
+"""An application that stores objects in an object store, with Amazon's S3 library.
 
-It is a program of its own, so that it can run in the network of a node, where Services are:
-`s3_client.py URL BUCKET write` puts objects until it gets a line, and then reads all of them.
-`s3_client.py URL BUCKET empty` deletes them with their bucket. The keys are in the environment.
+This is a separate program, so that it can run in a node's network and reach Services.
+The user's keys are in the environment.
+
+`s3_client.py URL BUCKET write` uploads objects until a line arrives on stdin, and then
+reads all objects back. `s3_client.py URL BUCKET empty` deletes the objects and the
+bucket.
 """
 
 import select

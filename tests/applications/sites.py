@@ -1,4 +1,4 @@
-"""The manifests of the guide for several sites, and an S3 client for one user at one site."""
+"""The manifests of the multisite guide, and an S3 client for one user at one site."""
 
 from collections.abc import Callable
 from typing import Any
@@ -18,7 +18,7 @@ QUICK = {
     "rgw_md_log_max_shards": "2",
     "rgw_meta_sync_poll_interval": "1",
 }
-"""With Ceph's defaults, a change takes up to 20 seconds to the other zone."""
+"""Options for a faster sync. By default, a change takes up to 20 s to reach the other zone."""
 
 
 def first_site() -> list[dict[str, Any]]:
@@ -32,7 +32,7 @@ def second_site(master_url: str) -> list[dict[str, Any]]:
 
 
 def account(store: str) -> list[dict[str, Any]]:
-    """The account and its user from the guide for object stores."""
+    """Return the manifests of the account and its user from the object store guide."""
     found = guides.manifests("object-stores.md")[2:4]
     for one in found:
         one["spec"]["store"] = store

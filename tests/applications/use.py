@@ -1,4 +1,4 @@
-"""What applications do with the resources of `resources.yaml`, on hosts and in Kubernetes."""
+"""Uses the resources of `resources.yaml` as applications do, on hosts and in Kubernetes."""
 
 import json
 import subprocess
@@ -22,7 +22,7 @@ Shell = Callable[[str], str]
 
 
 def write_and_read_an_image(shell: Shell, rbd: str) -> None:
-    """`rbd` is the command with the user's name and key."""
+    """Write an RBD image and read it back. `rbd` is the command with the user's name and key."""
     sums = shell(
         f"""set -e; seq 200000 | sha256sum
         seq 200000 | {rbd} import --no-progress - images/blue/disk
@@ -35,7 +35,7 @@ def write_and_read_an_image(shell: Shell, rbd: str) -> None:
 
 
 def active_mds(shell: Shell) -> dict[str, Any]:
-    """The MDS that serves the filesystem now; empty if there is none."""
+    """Return the active MDS of the filesystem, or an empty dict if no MDS is active."""
     daemons = json.loads(shell("ceph fs get files --format json"))["mdsmap"]["info"].values()
     return next((one for one in daemons if one["state"] == "up:active"), {})
 
@@ -46,7 +46,7 @@ def files(shell: Shell, *words: str) -> str:
 
 
 def write_files_while_the_mds_dies(shell: Shell, kill: Callable[[str], object]) -> str:
-    """Return the number of files that Ceph has acknowledged."""
+    """Kill the active MDS while a client writes. Return the number of acknowledged files."""
     with ThreadPoolExecutor() as pool:
         writer = pool.submit(files, shell, "write", MARK)
         try:
@@ -63,7 +63,7 @@ def write_files_while_the_mds_dies(shell: Shell, kill: Callable[[str], object]) 
 
 @dataclass(frozen=True)
 class S3:
-    """Runs `s3_client.py` for the bucket `photos`. `within` is a command that starts it."""
+    """Runs `s3_client.py` for the bucket `photos`. `within` is a prefix for its command line."""
 
     url: str
     keys: Mapping[str, str]
@@ -88,7 +88,7 @@ class S3:
 
 
 def leftovers(shell: Shell) -> list[str]:
-    """Pools, CRUSH rules, filesystems, users and options that still tell of the resources."""
+    """Return the leftovers of the resources: pools, CRUSH rules, filesystems, users, options."""
     listed = shell(
         """set -e; ceph osd pool ls; ceph osd crush rule ls; ceph fs ls --format json
         ceph auth ls | grep '^[a-z]'; ceph config get mgr mgr/prometheus/rbd_stats_pools"""

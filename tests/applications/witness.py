@@ -1,6 +1,7 @@
-"""A client that writes and checks all the time, while a test disturbs the cluster.
+"""A client that continuously writes and verifies data while a test disturbs the cluster.
 
-It has a user of its own, and it runs detached, so it survives new keys and a restart of sshd.
+The client has its own Ceph user and runs detached. So it survives key rotations and a
+restart of sshd.
 """
 
 import json
@@ -21,7 +22,10 @@ PATIENCE_SECONDS = 300
 
 @dataclass
 class Witness:
-    """The last three fields get their values when the client has ended."""
+    """A client that writes and verifies data during a test.
+
+    `acknowledged`, `lost` and `longest_pause` are set when the client has ended.
+    """
 
     shell: Shell
     folder: str

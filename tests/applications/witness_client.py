@@ -1,6 +1,7 @@
-"""Writes and checks RADOS objects until the file `stop` exists, then writes `result`.
+"""Writes and checks RADOS objects until the file `stop` exists, then writes the file `result`.
 
-It runs on a host of the cluster, in a folder of its own. Arguments: pool, prefix of the objects.
+It runs on a host of the cluster, in its own folder. Its arguments are the pool and the
+prefix of the object names.
 """
 
 import hashlib

@@ -8,13 +8,13 @@ import pytest
 ROOT = Path(__file__).resolve().parents[2]
 
 ROOKS = ROOT.parent / "shared" / "reference" / "rook-examples"
-"""Rook's own manifests, which are no part of the project: they are read from beside it."""
+"""The folder with Rook's own manifests. It is next to this repository and not part of it."""
 
 ROOKS_CRD = ROOKS / "cephclusters-crd.yaml"
 
 
 def rooks_files_are_here() -> bool:
-    """Whether Rook's files are there. In an environment that must have them, fail if not."""
+    """Return whether Rook's files are present. In CI, raise an error if they are missing."""
     if ROOKS_CRD.is_file():
         return True
     if os.environ.get("CI"):

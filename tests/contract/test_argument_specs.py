@@ -12,7 +12,7 @@ from tests.contract.paths import ROOT
 
 ROLES = ROOT / "roles"
 NAMES = sorted(role.name for role in ROLES.iterdir())
-# What Ansible itself, or the caller's inventory, brings along.
+# Variables that come from Ansible itself or from the caller's inventory.
 GIVEN = {"ceph_orchestrator", "ceph_targets"}
 
 
@@ -21,7 +21,10 @@ def read(path: Path) -> Any:
 
 
 def options(role: str) -> Mapping[str, Mapping[str, Any]]:
-    """The options of all entry points. If several have the same option, its texts are equal."""
+    """Return the options of all entry points of a role.
+
+    An option that several entry points share must have the same texts in each.
+    """
     specs = read(ROLES / role / "meta" / "argument_specs.yml")["argument_specs"]
     found: dict[str, Mapping[str, Any]] = {}
     for entry in specs.values():

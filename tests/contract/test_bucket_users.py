@@ -1,4 +1,4 @@
-"""The workstation and the hosts know the users of bucket claims by the same prefixes."""
+"""The workstation and the hosts use the same name prefixes for the users of bucket claims."""
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.buckets import policies
 

@@ -1,4 +1,4 @@
-"""An inventory of ceph-ansible can stay as it is: no role reads its variables by accident."""
+"""No role reads a variable of ceph-ansible by accident, so its inventories need no changes."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -13,7 +13,7 @@ CONDITIONS = {"when", "that", "until", "failed_when", "changed_when"}
 
 
 def names(value: object, key: str = "") -> Iterator[str]:
-    """The variables in all templates and conditions of a YAML document."""
+    """Yield the names of the variables in all templates and conditions of a YAML document."""
     if isinstance(value, dict):
         yield from (name for own, one in value.items() for name in names(one, own))
     elif isinstance(value, list):

@@ -24,7 +24,7 @@ def objects(texts: Iterable[str]) -> Objects:
 
 
 def plain() -> Objects:
-    """The objects of deploy/ without the namespace: Helm creates that with an option."""
+    """Return the objects of deploy/ except the Namespace, which Helm creates with an option."""
     listed = yaml.safe_load((ROOT / "deploy" / "kustomization.yaml").read_text())["resources"]
     found = objects((ROOT / "deploy" / name).read_text() for name in listed)
     del found["Namespace", "rook-ceph"]

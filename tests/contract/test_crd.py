@@ -32,7 +32,10 @@ def part(raw: Mapping[str, Any], name: str) -> dict[str, Mapping[str, Any]]:
 
 @pytest.fixture
 def rooks(kind: Kind) -> Mapping[str, Any]:
-    """Rook's definition of a kind; that of the CephCluster is always there with Rook's files."""
+    """Return Rook's CRD for a kind. Skip the test if the file is missing.
+
+    The CRD of CephCluster is always among Rook's files, so its test is not skipped.
+    """
     path = ROOKS / f"{kind.resource}-crd.yaml"
     if kind is not CEPH_CLUSTER and not path.is_file():
         pytest.skip(f"{path} is not here")

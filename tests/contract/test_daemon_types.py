@@ -1,4 +1,4 @@
-"""Workstation, hosts and roles know the same types of daemons, by the same names."""
+"""The workstation, the hosts and the roles use the same names for the types of daemons."""
 
 from typing import Any
 

@@ -14,7 +14,7 @@ MODULE = ROOT / "plugins" / "modules" / "ceph_host_info.py"
 
 
 def documented(result: str) -> dict[str, Any]:
-    """One documented result, built from the samples of its fields."""
+    """Return one documented result of the module, built from the samples of its fields."""
     for node in ast.parse(MODULE.read_text()).body:
         if isinstance(node, ast.Assign) and getattr(node.targets[0], "id", "") == "RETURN":
             entry = yaml.safe_load(ast.literal_eval(node.value))[result]

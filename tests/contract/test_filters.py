@@ -14,7 +14,7 @@ FOLDER = ROOT / "plugins" / "filter"
 
 
 def filters() -> dict[str, Any]:
-    """The collection's filters by name."""
+    """Return the collection's filters by name."""
     spec = importlib.util.spec_from_file_location("collection_filters", FOLDER / "ceph.py")
     assert spec
     assert spec.loader

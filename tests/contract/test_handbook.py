@@ -128,7 +128,7 @@ def test_words_of_the_diagram_fit_into_their_boxes() -> None:
 
 
 class Loads(HTMLParser):
-    """Collects what a browser would download for a page."""
+    """An HTML parser that collects the files that a browser would download for a page."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -144,7 +144,7 @@ class Loads(HTMLParser):
 
 @pytest.fixture(scope="module")
 def site(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The whole site, built as strictly as `make docs` does."""
+    """Build the whole site in strict mode, as `make docs` does, and return its folder."""
     folder = tmp_path_factory.mktemp("site")
     command = [sys.executable, "-m", "mkdocs", "build", "--strict", "--site-dir", str(folder)]
     done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)

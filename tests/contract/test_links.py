@@ -1,4 +1,7 @@
-"""Symbolic links in the repository are real links. Some tools replace them by files with a path."""
+"""Symbolic links in the repository must be real links.
+
+Some tools replace a link with a text file that contains the target path.
+"""
 
 import pytest
 

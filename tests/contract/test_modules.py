@@ -31,7 +31,7 @@ def constant(path: str, name: str) -> Any:
 
 
 def documented(name: str, part: str) -> dict[str, Any]:
-    """The documentation of a module, merged with its fragments as Ansible does it."""
+    """Return the documentation of a module, merged with its fragments as Ansible does."""
     text = constant(f"modules/{name}.py", "DOCUMENTATION")
     entries = dict(text.get(part, {}))
     for fragment in text.get("extends_documentation_fragment", []):
@@ -41,7 +41,7 @@ def documented(name: str, part: str) -> dict[str, Any]:
 
 
 def fragment_text(name: str) -> Any:
-    """The fragment COLLECTION.FILE, or COLLECTION.FILE.PART."""
+    """Return the documentation fragment named COLLECTION.FILE or COLLECTION.FILE.PART."""
     file, *parts = name.split(".")[2:]
     fragment = importlib.import_module(f"{PLUGINS}.doc_fragments.{file}").ModuleDocFragment
     return yaml.safe_load(getattr(fragment, "".join(parts).upper() or "DOCUMENTATION"))

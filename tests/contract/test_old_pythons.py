@@ -19,7 +19,7 @@ PYTHONS = {
 
 
 def unions_at_run_time(text: str) -> list[int]:
-    """Lines that call isinstance with `A | B`. That needs Python 3.10."""
+    """Return the lines that call isinstance with `A | B`. Such a call needs Python 3.10."""
     return [
         node.lineno
         for node in ast.walk(ast.parse(text))

@@ -27,7 +27,7 @@ def test_every_disk_is_on_one_line_with_its_reason():
 
 
 def lines():
-    """The text of each line of the picture. rich writes no-break spaces."""
+    """Return the text of each line of the picture, with no-break spaces turned into spaces."""
     found = {}
     for one in ET.parse(picture.FILE).iter("{http://www.w3.org/2000/svg}text"):  # noqa: S314 - ours
         text = (one.text or "").replace("\xa0", " ")

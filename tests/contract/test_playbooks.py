@@ -1,4 +1,4 @@
-"""Each playbook for a step holds the lock while it works, and ends with a look at the hosts."""
+"""Each playbook for a step holds the lock while it works, and collects facts at its end."""
 
 from pathlib import Path
 from typing import Any

@@ -1,4 +1,4 @@
-"""The operator's rights are those that the sources use: neither fewer nor more."""
+"""The operator has exactly the RBAC permissions that its code uses."""
 
 import itertools
 from collections.abc import Iterator
@@ -16,7 +16,7 @@ WATCHED = (CEPH_CLUSTER, NODE, *OWNED, *NOT_EVERYWHERE, *CHILD_KINDS)
 
 
 def rights() -> Iterator[tuple[str, str, frozenset[str]]]:
-    """API group, resource and verbs of each rule of the operator."""
+    """Yield the API group, the resource and the verbs of each RBAC rule of the operator."""
     for found in yaml.safe_load_all(RBAC.read_text()):
         for rule in found.get("rules") or ():
             (group,) = rule["apiGroups"]

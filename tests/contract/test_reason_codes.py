@@ -21,7 +21,10 @@ def of_source() -> set[str]:
 
 
 def of_file(path: Path) -> Iterator[str]:
-    """The codes in a source file: arguments, defaults, assigned values, first items of pairs."""
+    """Yield the reason codes in a source file.
+
+    A code can be an argument, a default, an assigned value or the first item of a pair.
+    """
     planned = path.is_relative_to(SOURCES / "planning")
     for node in ast.walk(ast.parse(path.read_text())):
         match node:
@@ -78,7 +81,7 @@ def test_operations_names_every_reason_of_the_condition_up_to_date() -> None:
 
 
 def told_in_conditions_and_events():
-    """The reasons in conditions and events."""
+    """Yield the reason codes that appear in conditions and events."""
     for name in ("status.py", "condition_times.py", "controller/passes.py"):
         text = (SOURCES / name).read_text()
         yield from re.findall(r'reason="(\w+)"', text)

@@ -1,4 +1,4 @@
-"""The table of the fault matrix hides no case that has failed or did not run."""
+"""The results table of the fault tests also shows the cases that failed or did not run."""
 
 import re
 from pathlib import Path

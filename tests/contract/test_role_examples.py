@@ -24,14 +24,14 @@ HOST = {"localhost": {"ansible_connection": "local"}}
 
 
 def example(role: str) -> list[dict[str, Any]]:
-    """The plays in the README. A single task is put into a play for all hosts."""
+    """Return the plays in a role's README. A single task is wrapped in a play for all hosts."""
     (text,) = FENCE.findall((ROLES / role / "README.md").read_text())
     found: list[dict[str, Any]] = yaml.safe_load(text)
     return [one if "hosts" in one else {"hosts": "all", "tasks": [one]} for one in found]
 
 
 def given(role: str) -> Iterator[Mapping[str, Any]]:
-    """The variables with which the example uses its role."""
+    """Yield the variables that the README example passes to its role."""
     for play in example(role):
         for one in play.get("roles", ()):
             if one["role"] == PREFIX + role:
@@ -66,7 +66,7 @@ def test_a_wrong_example_would_be_seen() -> None:
 
 
 def played(folder: Path, plays: list[dict[str, Any]]) -> subprocess.CompletedProcess[str]:
-    """Plays of which nothing is run but Ansible's own look at what each role is given."""
+    """Run the plays so that Ansible only validates the arguments of each role."""
     (folder / "examples.yml").write_text(yaml.safe_dump(plays))
     (folder / "hosts.yml").write_text(yaml.safe_dump({name: {"hosts": HOST} for name in GROUPS}))
     words = ("--tags", "none", "-i", str(folder / "hosts.yml"), str(folder / "examples.yml"))
@@ -80,7 +80,11 @@ def played(folder: Path, plays: list[dict[str, Any]]) -> subprocess.CompletedPro
 
 
 def test_ansible_takes_all_of_them(tmp_path: Path) -> None:
-    """Beside a role's name it refuses what `vars` may have: options of the roles below it."""
+    """Ansible's argument validation must accept the examples of all roles.
+
+    An example may set options of nested roles in `vars`. Ansible refuses these options if
+    they stand directly next to the role's name.
+    """
     plays = [play for role in NAMES for play in example(role)]
     done = played(tmp_path, plays)
     assert done.returncode == 0, done.stdout + done.stderr

@@ -1,4 +1,7 @@
-"""Rook's example manifests of other kinds than CephCluster, and objects that Rook has stored."""
+"""Tests with Rook's example manifests for kinds other than CephCluster.
+
+The tests also use objects that Rook has stored.
+"""
 
 import pytest
 import yaml
@@ -20,7 +23,7 @@ CLUSTER = {
 
 
 def objects(path):
-    """The objects of a file that are of a kind beside the CephCluster which is read."""
+    """Return the objects in a file that have a supported kind other than CephCluster."""
     found = yaml.load_all(path.read_text(), Loader=yaml.CSafeLoader)
     known = {kind.name for kind in CHILDREN}
     return [one for one in found if one and one["kind"] in known]

@@ -18,7 +18,7 @@ from tests.contract.paths import ROOKS, ROOKS_CRD, beside_rooks
 
 INT32 = 2**31
 
-# Texts to try for a pattern of the CRD, in this order.
+# These sample values are tried in order until one matches a pattern in the CRD.
 SAMPLES = ("a", "1", "daily", "/var/lib/rook", "192.0.2.0/24", "", "aes")
 
 
@@ -27,7 +27,7 @@ pytestmark = beside_rooks
 
 @dataclass(frozen=True)
 class Leaf:
-    """One field of the CRD: its path, `*` for any key and `[]` for any element."""
+    """One field of the CRD. In its path, `*` means any key and `[]` means any list element."""
 
     path: tuple[str, ...]
     schema: Mapping[str, Any]
@@ -88,7 +88,7 @@ def sample(schema: Mapping[str, Any], name: str = "") -> object:
 
 
 def text_sample(schema: Mapping[str, Any], name: str) -> str:
-    # Rook's Go types parse these further than the CRD does.
+    # Rook's Go types check these fields more strictly than the CRD does.
     if name in {"interval", "timeout"}:
         return "10s"
     pattern = re.compile(schema.get("pattern", ""))
@@ -115,7 +115,7 @@ def check(leaf: Leaf, value: object) -> validation.Checked[CephClusterSpec]:
 
 
 def model_paths(annotation: object, path: tuple[str, ...] = ()) -> Iterator[tuple[str, ...]]:
-    """Walk the models as the CRD is walked."""
+    """Yield the path of each field of the models, in the same form as the paths of the CRD."""
     bare = fields._unwrap_type(annotation)
     if fields._is_model(bare):
         for name, child in fields._fields(bare):

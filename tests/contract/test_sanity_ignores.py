@@ -13,7 +13,10 @@ PROGRAM = "a program that the role puts on the hosts"
 
 
 def wanted() -> set[str]:
-    """Ansible's own modules are under the GPL, and only they may be programs."""
+    """Return the expected lines of the ignore file for `ansible-test sanity`.
+
+    Ansible expects modules to be under the GPL, and allows a shebang line only in modules.
+    """
     modules = (path.name for path in (ROOT / "plugins" / "modules").glob("*.py"))
     programs = (one for one in ROOT.glob("roles/*/files/*.py") if one.read_text().startswith("#!"))
     return {

@@ -53,7 +53,10 @@ def test_commands_that_need_no_hosts_work(block: Block, tmp_path: Path) -> None:
     "command", [one for one in COMMANDS if one.text.startswith("orchestrator ")], ids=str
 )
 def test_options_of_the_orchestrator_exist(command: Command) -> None:
-    """Also of those commands that are shown for a reader's own hosts."""
+    """Every option in a documented command must exist.
+
+    This includes the commands that are meant for the reader's own hosts.
+    """
     words = shlex.split(command.text.partition(" | ")[0])[1:]
     verb = next((word for word in words if not word.startswith("-")), "")
     parser: click.Command = cli.commands[verb] if verb else cli

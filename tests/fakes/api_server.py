@@ -33,9 +33,10 @@ class Question:
 
 
 class Server:
-    """Has objects by kind and name. `questions` are all requests in their order.
+    """A fake API server that stores objects by kind and name.
 
-    If `expired` is set, the server refuses the next piece of a list.
+    `questions` lists all requests in order. If `expired` is set, the server refuses the
+    next page of a list.
     """
 
     def __init__(self, objects: Iterable[Object] = ()) -> None:
@@ -49,7 +50,7 @@ class Server:
             self.put(one)
 
     def put(self, body: Object) -> Object:
-        """Keep an object as the server does, with a version that no other has."""
+        """Store an object with a new, unique resourceVersion, as a real API server does."""
         self._version += 1
         kept = copy.deepcopy(body)
         kept["metadata"] |= {"resourceVersion": str(self._version)}
@@ -65,7 +66,7 @@ class Server:
         return [(one.verb, one.kind, one.name) for one in self.questions if one.verb in verbs]
 
     def request(self, verb: str, path: str, **given: Any) -> SimpleNamespace:
-        """List custom resources of a kind that is `served`."""
+        """List the custom resources of a kind. The kind must be in `served`."""
         self.questions.append(Question(verb, path, given=given))
         plural = path.rpartition("/")[2]
         kinds = [kind for kind in self.served if f"{kind.lower()}s" == plural]
@@ -85,7 +86,7 @@ class Server:
 
 @dataclass(frozen=True)
 class Resource:
-    """One kind of object, as the dynamic client has it."""
+    """A fake of the dynamic Kubernetes client's resource for one kind."""
 
     server: Server
     kind: str
@@ -148,7 +149,7 @@ def _answer(body: Object) -> SimpleNamespace:
 
 
 def connect(monkeypatch: pytest.MonkeyPatch, *objects: Object) -> Server:
-    """Have the modules speak to a server with these objects."""
+    """Make the modules use a fake API server that has these objects. Return the server."""
     server = Server(objects)
     monkeypatch.setattr(kubernetes_api, "_client", lambda: server)
     return server

@@ -37,7 +37,7 @@ def new_claim(**spec: Any) -> Object:
 
 
 def bound_by_rook() -> dict[str, Object]:
-    """The five objects of a bound claim, by their kinds."""
+    """Return the five objects of a bucket claim that Rook has bound, by kind."""
     config = {"maxObjects": "1000", "bucketMaxSize": "1G"}
     claim = new_claim(
         bucketName="old1", objectBucketName="obc-shop-photos", additionalConfig=config
@@ -67,7 +67,7 @@ def bound_by_rook() -> dict[str, Object]:
 
 
 class Server:
-    """Stands in for a Connection. It has at most one object of each kind."""
+    """A fake Connection to the API server. It stores at most one object of each kind."""
 
     def __init__(self, objects: dict[str, Object], forbidden: tuple[str, ...] = ()) -> None:
         self.objects, self.forbidden = objects, forbidden

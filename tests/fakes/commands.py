@@ -24,7 +24,7 @@ spec:
 
 
 class Runner:
-    """Takes the place of the one that starts Ansible; class attributes are what a test sets."""
+    """A fake of the runner that starts Ansible. Tests set its class attributes."""
 
     machines = room()
     interrupt = ""
@@ -52,7 +52,7 @@ class Runner:
         return self.machines.release(variables)
 
     def credentials(self, _host, asked):
-        """A key for each user; its text says whose it is."""
+        """Return a fake key for each user. The key contains the user's name."""
         users = asked["credentials_users"]
         outcome = Outcome(ok=True, run="8", playbook="credentials.yml")
         return outcome, {user: {"key": f"key-of-{user}"} for user in users}

@@ -9,13 +9,13 @@ from orchestrator.model.names import OsdId
 from tests.fakes import facts
 
 Places = Mapping[str, Mapping[int, str]]
-"""Inventory name → the OSDs whose disks are there, each with its bucket; "" is not in the map."""
+"""The OSDs of each inventory host, each with its CRUSH bucket. "" means not in the CRUSH map."""
 
 
 def host(
     name: str, osds: Mapping[int, str], *, running: bool = True, conf: Any = None, **said: Any
 ) -> Host:
-    """A host whose machine has the short name, as most have."""
+    """Return a host with these OSDs. Its hostname is the short form of `name`, as is usual."""
     short = name.split(".", maxsplit=1)[0]
     bare = facts.host(name, hostname=short, addresses=(), **said)
     state = "active" if running else "failed"
@@ -39,7 +39,7 @@ def _conf(sections: Mapping[str, Mapping[str, str]]) -> Conf:
 
 
 def room(*hosts: Host, places: Places, up: bool = True, **more: Any) -> Facts:
-    """A cluster with these hosts, in which the OSDs of `places` are where it says."""
+    """Return the facts of a cluster with these hosts. `places` gives each OSD's CRUSH bucket."""
     known = {osd: bucket for own in places.values() for osd, bucket in own.items()}
     osds = tuple(
         Osd(id=OsdId(osd), uuid=facts.uuid(osd), up=up, in_=True, host=bucket)

@@ -2,7 +2,7 @@
 
 
 def entry(kind, name, **values):
-    """A daemon of which nothing special is wanted."""
+    """Return the description of a daemon with no special settings."""
     return {
         "type": kind,
         "id": name,

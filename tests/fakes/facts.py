@@ -54,7 +54,7 @@ def uuid(number: int) -> str:
 
 
 def disk(name: str, **values: Any) -> Device:
-    """A blank disk of 10 GiB."""
+    """Return a blank disk of 10 GiB."""
     plain = {
         "name": name,
         "path": f"/dev/{name}",
@@ -72,7 +72,10 @@ def osd_disk(name: str, number: int, fsid: Fsid = OURS) -> Device:
 
 
 def host(name: str, **values: Any) -> Host:
-    """A host with Ceph's packages and nothing else; its address ends like its letter."""
+    """Return a host that has only Ceph's packages.
+
+    The last letter of its name gives the last number of its address.
+    """
     number = ord(name[-1]) - ord("a") + 1
     plain = {"name": HostName(name), "hostname": name, "binaries": PROGRAMS}
     return Host(**{**plain, "addresses": (f"192.0.2.{number}/24",), **values})
@@ -107,12 +110,12 @@ def hosts(*given: Host) -> dict[HostName, Host]:
 
 
 def empty(*names: str) -> Facts:
-    """Hosts that never had a cluster."""
+    """Return the facts of hosts that never had a cluster."""
     return Facts(hosts=MappingProxyType(hosts(*(host(name) for name in names))))
 
 
 def view(**values: Any) -> Cluster:
-    """Ceph's own view of the healthy cluster."""
+    """Return the state of the healthy cluster as Ceph reports it."""
     plain = {
         "fsid": OURS,
         "quorum_names": ("a", "b", "c"),
@@ -134,7 +137,10 @@ def view(**values: Any) -> Cluster:
 
 
 def healthy() -> Facts:
-    """Three mons, two mgrs and three OSDs that need nothing for `spec(mgr={"count": 2})`."""
+    """Return the facts of a healthy cluster with three mons, two mgrs and three OSDs.
+
+    With `spec(mgr={"count": 2})`, this cluster needs no changes.
+    """
     found = []
     for number, name in enumerate(("store-a", "store-b", "store-c")):
         bare = host(name, conf=Conf(present=True, fsid=OURS, mon_host=MON_HOST))
@@ -145,12 +151,12 @@ def healthy() -> Facts:
 
 
 def changed(facts: Facts, *given: Host, **values: Any) -> Facts:
-    """Facts with these hosts added. They replace hosts of the same name."""
+    """Return the facts with these hosts added. A new host replaces a host of the same name."""
     return replace(facts, hosts=MappingProxyType({**facts.hosts, **hosts(*given)}), **values)
 
 
 def with_daemon(facts: Facts, name: str, kind: DaemonType, **values: Any) -> Facts:
-    """Facts in which the daemons of one kind on one host have other values."""
+    """Return the facts with new values for the daemons of one type on one host."""
     found = facts.hosts[HostName(name)]
     daemons = (replace(one, **values) if one.type is kind else one for one in found.daemons)
     return changed(facts, replace(found, daemons=tuple(daemons)))

@@ -28,7 +28,7 @@ def untouched(**view: Any) -> Facts:
 
 
 def adopted(**view: Any) -> Facts:
-    """The same cluster after its first run."""
+    """Return the facts of the foreign cluster after the orchestrator's first run adopted it."""
     record = {INTENT: as_found.build_record(untouched().cluster)}
     seen = replace(facts.healthy(), cluster=untouched(intents=record, **view).cluster)
     return on_hosts(seen, "abc", adoption=HostAdoption(recorded=True))
@@ -39,7 +39,10 @@ def on_hosts(seen: Facts, letters: str, **values: Any) -> Facts:
 
 
 def with_line(seen: Facts, letters: str, section: str, name: str, value: str) -> Facts:
-    """These hosts have one line in ceph.conf, and their OSDs run with it."""
+    """Return the facts with one line in the ceph.conf of these hosts.
+
+    The OSDs of these hosts already run with that setting.
+    """
     conf = replace(seen.hosts["store-a"].conf, sections={section: {name: value}})
     return on_hosts(running_with(seen, letters, name, value), letters, conf=conf)
 

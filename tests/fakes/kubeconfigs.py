@@ -1,4 +1,4 @@
-"""A kubeconfig that leads to a port at which nobody answers."""
+"""A kubeconfig that points to a port where no server answers."""
 
 CONFIG = """\
 apiVersion: v1

@@ -4,7 +4,7 @@ from typing import Any
 
 
 def node(name: str, **fields: Any) -> dict[str, Any]:
-    """One device as lsblk prints it."""
+    """Return one device as lsblk prints it."""
     plain = {
         "name": name,
         "kname": name,

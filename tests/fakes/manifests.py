@@ -25,7 +25,7 @@ def refusals(text, **choice):
 
 
 def whole(spec):
-    """Give the object of the Kubernetes API with this spec."""
+    """Return a complete CephCluster object with this spec."""
     return {
         "apiVersion": "ceph.rook.io/v1",
         "kind": "CephCluster",

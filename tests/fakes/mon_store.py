@@ -10,7 +10,11 @@ Key = tuple[str, str]
 
 @dataclass(slots=True)
 class Store:
-    """`secrets` are the inventory's; `started` are options as modules read them at their start."""
+    """The simulated configuration database of the mons.
+
+    `secrets` holds the secrets from the inventory. `started` holds the options that each
+    mgr module read when it started.
+    """
 
     config: dict[Key, str] = field(default_factory=dict)
     owned: dict[Key, str] = field(default_factory=dict)

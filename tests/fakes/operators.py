@@ -1,7 +1,8 @@
 """Simulated hosts for tests of the operator with a real API server.
 
-Like the real roles, this creates Rook's Secret and ConfigMap of the mons. A test can stop it in the
-middle of a playbook. It can be cancelled like the real runner.
+Like the real roles, the simulated runner creates Rook's Secret and ConfigMap for the
+mons. A test can pause the runner in the middle of a playbook, and can cancel it like
+the real runner.
 """
 
 import base64
@@ -35,7 +36,7 @@ def _secret(fsid: str) -> dict[str, Any]:
 
 @dataclass
 class Scripted:
-    """One cluster's hosts. While `held` is set, or `gate` exists, each playbook waits."""
+    """The simulated hosts of one cluster. Playbooks wait while `held` is set or `gate` exists."""
 
     source: OneCluster
     callbacks: Callbacks
@@ -92,7 +93,7 @@ class Scripted:
         return self.machines.view() if self.machines.quorum() else self.answer
 
     def _cut_off(self) -> bool:
-        """Whether the run was cancelled while it was held up."""
+        """Wait while the test pauses the run. Return whether the run was cancelled."""
         self.busy.set()
         if self.gate.exists():
             self.gate.with_name("busy").touch()
@@ -124,7 +125,7 @@ class Scripted:
 
 @dataclass(slots=True)
 class Runners:
-    """All runners by the uid of their CephCluster. They stay when the operator restarts."""
+    """All runners, by the uid of their CephCluster. They survive a restart of the operator."""
 
     made: dict[str, Scripted] = field(default_factory=dict)
     prepare: Callable[[Scripted], None] = lambda _runner: None

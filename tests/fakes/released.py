@@ -12,9 +12,9 @@ _HELD: dict[str, Any] = json.loads(Path(__file__).with_suffix(".json").read_text
 
 CLUSTER: dict[str, Any] = _HELD["cluster"]
 DAEMONS: list[dict[str, Any]] = _HELD["daemons"]
-"""What the roles said of the mon, the mgr and the OSD."""
+"""The descriptions of the mon, the mgr and the OSD, as the roles of that release gave them."""
 
 
 def deployments() -> list[dict[str, Any]]:
-    """The Deployments, with the annotation of that release."""
+    """Return the Deployments of the earlier release, with their last-applied annotation."""
     return [kubernetes_drift.with_last_applied(one) for one in _HELD["deployments"]]

@@ -1,4 +1,4 @@
-"""Artifacts and record of a run as the real ones are, with as many hosts as a test asks."""
+"""Realistic artifacts and records of a run, for any number of hosts."""
 
 import json
 from datetime import UTC, datetime, timedelta
@@ -34,7 +34,7 @@ def result(
     role: str = "mon",
     **res: Any,
 ) -> dict[str, Any]:
-    """An event of ansible-runner's, `after` so many seconds of the run's begin."""
+    """Return an ansible-runner event for a task that starts `after` seconds into the run."""
     start = BEGIN + timedelta(seconds=after)
     data = {
         "host": host,
@@ -68,7 +68,10 @@ def change(subject: str = "mon.a", host: str | None = "store-1", reason: str = "
 
 
 def full(names: list[str], word: str = "plain") -> Record:
-    """A failed record that shows something in every section; `word` stands in every text."""
+    """Return the record of a failed run that fills every section of the report.
+
+    Every text in the record contains `word`.
+    """
     place = HostName(names[0])
     return record(
         ended=(BEGIN + timedelta(seconds=60)).isoformat(timespec="milliseconds"),
@@ -103,7 +106,10 @@ def full(names: list[str], word: str = "plain") -> Record:
 
 
 def events(names: list[str], word: str = "plain", tasks: int = 8) -> list[dict[str, Any]]:
-    """Events of several tasks on all hosts. The third one changes something, the last one fails."""
+    """Return the events of several tasks on all hosts.
+
+    The third task changes something, and the last task fails.
+    """
     found = []
     for number in range(tasks):
         for place, name in enumerate(names):

@@ -1,4 +1,4 @@
-"""Facts of a cluster with requests for OSDs and hosts, and its plan as short texts."""
+"""Facts of a cluster with requests to retire OSDs and hosts, and its plan as short texts."""
 
 from dataclasses import replace
 
@@ -14,7 +14,7 @@ SPEC = {"mgr": {"count": 2}, "storage": {"useAllNodes": True, "useAllDevices": T
 
 
 def cluster(copies=2):
-    """Three hosts with one OSD each. The tests take out osd.2 or its host store-c."""
+    """Return three hosts with one OSD each. The tests take out osd.2 or its host store-c."""
     found = facts.healthy()
     return in_ceph(
         found,

@@ -4,7 +4,7 @@ from orchestrator.ansible.kubernetes.runner import ClusterRunner
 
 
 def cluster_runner(tmp_path, cluster=dict, *, canceled=False, **more):
-    """Its artifacts are below `tmp_path`; `cluster` gives the CephCluster."""
+    """Return a ClusterRunner with artifacts in `tmp_path`. `cluster` returns the CephCluster."""
     return ClusterRunner(
         cluster=cluster,
         dynamic=lambda: None,

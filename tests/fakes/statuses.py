@@ -1,4 +1,4 @@
-"""Common parts of tests of the status: a cluster that answers, and its status."""
+"""Helpers for the status tests: a reachable cluster and its status."""
 
 from dataclasses import replace
 from datetime import UTC, datetime

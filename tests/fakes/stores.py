@@ -1,4 +1,4 @@
-"""Stores in memory."""
+"""Fake stores that keep their data in memory."""
 
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime

@@ -1,1 +1,1 @@
-"""Faults for the hosts of a lab and for the orchestrator, and the table of their results."""
+"""Injects faults into lab hosts and into the orchestrator, and writes the table of results."""

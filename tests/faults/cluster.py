@@ -1,4 +1,4 @@
-"""The cluster of the fault matrix, and what every case of the matrix checks."""
+"""The cluster for the fault tests, and the checks that all fault tests share."""
 
 import re
 from collections.abc import Iterator
@@ -15,7 +15,7 @@ from tests.faults import results
 from tests.waiting import eventually
 
 LAB = ("--hosts", "4", "--disks", "1")
-"""Three hosts for mons and for copies of the data, and one that can take over."""
+"""The lab has three hosts for the mons and the data replicas, and one spare host."""
 
 PATIENCE_SECONDS = 400
 
@@ -29,7 +29,10 @@ OPTIONS = {
 
 
 def manifest(site: Site, *kinds: str, mon_timeout: str = "1h", disks: int = 1) -> Path:
-    """Three mons, one mgr, an OSD on each host, and a resource of each of these kinds."""
+    """Write the manifest for the fault tests, and return its path.
+
+    It has three mons, one mgr, an OSD on each host, and one resource of each of `kinds`.
+    """
     cluster = yaml.safe_load(site.manifest.read_text())
     spec = cluster["spec"]
     spec["mgr"] = {"count": 1}
@@ -43,13 +46,20 @@ def manifest(site: Site, *kinds: str, mon_timeout: str = "1h", disks: int = 1) -
 
 
 def shell(site: Site) -> use.Shell:
-    """Clients run on the first host. No case turns it off or cuts it off."""
+    """Return a shell on the first host, where the clients run.
+
+    No fault test switches this host off or disconnects it.
+    """
     return partial(site.ssh, "ceph-1")
 
 
 @contextmanager
 def case(site: Site, name: str, wanted: Path) -> Iterator[results.Result]:
-    """A client writes during the block. Then one run must lead to HEALTH_OK, with nothing lost."""
+    """Run one fault test, with a client that writes during the block.
+
+    After the block, one run of the orchestrator must reach HEALTH_OK, and no data may be
+    lost.
+    """
     with results.recorded(name) as result:
         with witness.writing(shell(site)) as client:
             yield result
@@ -59,7 +69,7 @@ def case(site: Site, name: str, wanted: Path) -> Iterator[results.Result]:
 
 
 def codes(text: str) -> list[str]:
-    """The reason codes and health checks in the last words of a run."""
+    """Return the reason codes and health checks in the final output of a run."""
     return sorted(set(re.findall(r"^(?:blocked|note|health): (\w+):", text, re.MULTILINE)))
 
 

@@ -1,4 +1,4 @@
-"""Faults of one lab host. Each lasts for a `with` block, and touches nothing outside that host."""
+"""Faults of one lab host. Each fault lasts for a `with` block and affects only that host."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -10,7 +10,10 @@ from tests.faults.cluster import until_ceph_warns
 
 
 def kill_daemon(site: Site, host: str, unit: str) -> None:
-    """Send SIGKILL to the daemon of a unit. Fail if none runs. `unit` may be a pattern."""
+    """Send SIGKILL to the daemon of a systemd unit. `unit` may be a pattern.
+
+    Fail if the daemon is not running.
+    """
     site.ssh(
         host,
         f"""set -e; pid=$(systemctl show --property MainPID --value '{unit}')
@@ -32,7 +35,7 @@ def power_cut(site: Site, *names: str) -> Iterator[None]:
 
 @contextmanager
 def partition(site: Site, host: str) -> Iterator[None]:
-    """The host reaches no other host. The workstation still reaches all."""
+    """Disconnect the host from all other hosts. The workstation still reaches every host."""
     lab = Lab.at(site.folder)
     others = " ".join(network.address(labs.subnet(lab), one) for one in lab.hosts() if one != host)
     routes = f"for peer in {others}; do ip route {{}} blackhole $peer; done"
@@ -43,7 +46,10 @@ def partition(site: Site, host: str) -> Iterator[None]:
 
 @contextmanager
 def slow_link(site: Site, host: str) -> Iterator[None]:
-    """The host sends 256 kbit/s. Packets wait for up to half a second, and are dropped then."""
+    """Limit the host's outgoing traffic to 256 kbit/s.
+
+    A packet that has to wait longer than half a second is dropped.
+    """
     limit = "tc qdisc add dev eth0 root tbf rate 256kbit burst 4kb latency 500ms"
     with _changed(site, host, limit, "tc qdisc delete dev eth0 root"):
         yield
@@ -52,7 +58,7 @@ def slow_link(site: Site, host: str) -> Iterator[None]:
 
 @contextmanager
 def full_disk(site: Site, host: str) -> Iterator[None]:
-    """The mon's data moves to a small file system in memory, which fills up under the mon."""
+    """Move the mon's data to a small in-memory file system, and fill it while the mon runs."""
     stop = """data=$(echo /var/lib/ceph/mon/ceph-*); unit=ceph-mon@${data##*-}
         systemctl stop $unit"""
     move = "cp -a $data /tmp/mon; rm -r $data/*; {}; cp -a /tmp/mon/. $data; rm -r /tmp/mon"
@@ -70,7 +76,10 @@ def full_disk(site: Site, host: str) -> Iterator[None]:
 
 @contextmanager
 def clock_ahead(site: Site, host: str) -> Iterator[None]:
-    """The mon and the OSDs are 3 s ahead. Lab hosts share one clock, so libfaketime does that."""
+    """Set the clock of the host's mon and OSDs 3 seconds ahead.
+
+    All lab hosts share one clock, so this uses libfaketime.
+    """
     restart = "systemctl reset-failed; systemctl restart 'ceph-mon@*' 'ceph-osd@*'"
     ahead = f"""apt-get update -qq; apt-get install -qq libfaketime
         cp /etc/default/ceph /tmp/default

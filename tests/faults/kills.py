@@ -1,8 +1,9 @@
-"""Kills the orchestrator again and again during one piece of work, each time a little further on.
+"""Kills the orchestrator repeatedly during one operation, each time at a later point.
 
-A kill point is a task of Ansible that has ended on its first host, or a wait. The kill comes a
-moment later, so it also hits the same task on slower hosts, or the next task. No point is used
-twice. So the work advances, and a slow machine is killed at the same points as a fast one.
+A kill point is a wait, or the moment when an Ansible task ends on its first host. The
+kill comes a moment later, so it also hits the same task on slower hosts, or the next
+task. No point is used twice. So the operation makes progress, and the kill points are
+the same on slow and fast machines.
 """
 
 import json
@@ -23,7 +24,11 @@ LOCK = "Hold the lock"
 
 @dataclass(slots=True)
 class Killer:
-    """Kills at most `most` commands, at one of `every` new points. `points` names the kills."""
+    """Runs commands of the orchestrator and kills them at kill points.
+
+    It kills at every n-th new point, where n is `every`, and at most `most` times. `points`
+    lists the points where it has killed.
+    """
 
     site: Site
     most: int
@@ -69,10 +74,10 @@ class Killer:
 
 
 def kill_points(lines: Iterable[str]) -> Iterator[str]:
-    """Name the points in the JSON output of a command.
+    """Yield the names of the kill points in the JSON output of a command.
 
-    A task that changes something is a new point in each step. The lock, and tasks that only read,
-    are the same point in all steps.
+    A task that changes something counts as a new point in each step. The lock and read-only
+    tasks count as the same point in all steps.
     """
     step = previous = ""
     for event in (json.loads(line) for line in lines if line.startswith('{"event"')):

@@ -1,4 +1,4 @@
-"""Keeps the result of each case of the fault matrix, for the table in docs/reliability.md."""
+"""Stores the result of each fault test, for the table in docs/reliability.md."""
 
 import json
 from collections.abc import Iterator
@@ -14,7 +14,11 @@ FOLDER = ROOT / ".cache" / "reliability"
 
 @dataclass(slots=True, kw_only=True)
 class Result:
-    """`told` is what the orchestrator said during the fault. `kills` names the kill points."""
+    """The result of one fault test.
+
+    `told` is what the orchestrator reported during the fault. `kills` lists the kill
+    points.
+    """
 
     passed: bool = False
     told: list[str] = field(default_factory=list)
@@ -25,7 +29,7 @@ class Result:
     health: str = ""
 
     def measure(self, site: Site, witness: Witness) -> None:
-        """Note the numbers of a witness that has ended, and Ceph's health now."""
+        """Store the counters of the finished test client, and Ceph's current health."""
         self.acknowledged, self.lost = witness.acknowledged, len(witness.lost)
         self.longest_pause = witness.longest_pause
         health = site.ceph("health")

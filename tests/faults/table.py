@@ -30,7 +30,7 @@ CASES = {
 
 
 def table(results: Mapping[str, Result]) -> str:
-    """Every case has a row, also if it has failed or did not run."""
+    """Return the results table. Every case has a row, even if it failed or did not run."""
     rows = [COLUMNS, ("---",) * len(COLUMNS)]
     rows += [(title, *_cells(results.get(name))) for name, title in CASES.items()]
     lines = "".join(f"| {' | '.join(row)} |\n" for row in rows)

@@ -1,8 +1,8 @@
-"""Whole plans as text: a manifest and the facts of its hosts, and the plan that follows.
+"""Compares the plan for a manifest and the facts of its hosts with stored text files.
 
-Each folder is a case with the plan, the variables for Ansible and the status. `UPDATE_GOLDEN=1
-pytest tests/golden` writes the new results. Read the difference as an admin would before you commit
-it.
+Each folder is one case. It has the expected plan, Ansible variables and status.
+`UPDATE_GOLDEN=1 pytest tests/golden` writes the new results. Before you commit them,
+read the diff as an admin would.
 """
 
 import os
@@ -34,7 +34,7 @@ NEW_FSID = Fsid("77777777-0000-4000-8000-000000000000")
 
 
 def observed(raw):
-    """The outcome of a run that only looked at these hosts."""
+    """Return the outcome of a run that only collected facts from these hosts."""
     failures = tuple(
         Failure(host=name, task="", message=text, unreachable=True)
         for name, text in raw.get("unreachable", {}).items()
@@ -59,9 +59,9 @@ def _member(raw):
 
 
 def runs(plan, facts):
-    """The variables of every step.
+    """Return the Ansible variables of every step.
 
-    Later steps are written as if the first ones had changed nothing.
+    All steps use the same facts, as if the earlier steps had changed nothing.
     """
     found = [variables.for_step(step, facts, step.fsid or NEW_FSID) for step in plan.steps]
     return [
@@ -75,7 +75,7 @@ def runs(plan, facts):
 
 
 def _plan_text(cluster, plan, facts):
-    """The plan as text. If the manifest has a placement, the reason for each host is included."""
+    """Return the plan as text. If the manifest has a placement, add the reason for each host."""
     text = plan_text(cluster.key, plan)
     if not cluster.spec.placement:
         return text

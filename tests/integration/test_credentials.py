@@ -1,4 +1,4 @@
-"""The real Ansible reads a key on this machine from a fake of librados, and leaves it nowhere."""
+"""The real Ansible reads a key from a fake librados, and must leave no copy of the key behind."""
 
 import sys
 from pathlib import Path
@@ -37,7 +37,7 @@ TALKATIVE = {
 
 @pytest.fixture
 def place(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """A folder with everything that the run may write to."""
+    """Return a folder that contains every path that the run may write to."""
     for name in ("private", "python"):
         (tmp_path / name).mkdir()
     (tmp_path / "python" / "rados.py").write_text(RADOS)

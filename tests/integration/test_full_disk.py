@@ -1,4 +1,7 @@
-"""If the workstation's disk is full, there is one message with the file's name, no traceback."""
+"""If the workstation's disk is full, the user gets one message with the file name.
+
+No traceback is printed.
+"""
 
 import subprocess
 import sys
@@ -25,7 +28,7 @@ all:
 
 @pytest.fixture
 def disk(tmp_path: Path) -> Iterator[Path]:
-    """A small file system."""
+    """Mount a small file system for the test, and yield its path."""
     place = tmp_path / "disk"
     place.mkdir()
     subprocess.run(["mount", "-t", "tmpfs", "-o", "size=512k", "tmpfs", place], check=True)

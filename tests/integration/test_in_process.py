@@ -1,4 +1,4 @@
-"""A module gives the same result in Ansible's own process as in a separate one."""
+"""A module gives the same result in Ansible's own process as in a separate process."""
 
 import json
 import sys

@@ -1,4 +1,4 @@
-"""The clients in the pods of encrypted OSDs, with a real Vault and a real KMIP server."""
+"""Tests the key store clients of encrypted OSD pods with a real Vault and a real KMIP server."""
 
 import base64
 

@@ -1,7 +1,7 @@
-"""The report as a real browser shows it: on a desk, on a phone, in the dark and on paper.
+"""Tests the report in a real browser: on a desktop, on a phone, in dark mode and in print.
 
-A page beside the report shows it in a frame of a phone's width and writes down what it measures;
-Chromium prints that page's document and ends.
+A helper page shows the report in a frame as wide as a phone, and writes its
+measurements into its own document. Chromium prints that document and exits.
 """
 
 import html
@@ -84,7 +84,7 @@ MEASURES = """\
 
 @pytest.fixture(scope="module")
 def browser(tmp_path_factory: pytest.TempPathFactory) -> Any:
-    """Runs Chromium on a file and gives what it printed."""
+    """Return a function that runs Chromium on a file and returns its output."""
     program = shutil.which("chromium")
     assert program, "chromium is missing; `make test-fast` installs it"
     profile = tmp_path_factory.mktemp("profile")
@@ -105,7 +105,7 @@ def browser(tmp_path_factory: pytest.TempPathFactory) -> Any:
 
 @pytest.fixture(scope="module")
 def measured(browser: Any, tmp_path_factory: pytest.TempPathFactory) -> dict[str, Any]:
-    """One look with light and one with dark colours, each at several widths."""
+    """Return measurements of the report in light and dark mode, each at several widths."""
     home = tmp_path_factory.mktemp("report")
     written(home, "plain", NAMES, "plain")
     hostile = [f"{NAMES[0]}{reports.HOSTILE}", NAMES[1]]
@@ -154,7 +154,8 @@ def test_tables_become_blocks_on_a_phone(measured: dict[str, Any]) -> None:
     assert measured["desk"]["label"] in {"none", "normal"}
     assert measured["phone"]["stacked"] == "grid"
     assert measured["phone"]["label"] == '"Host"'
-    # Each part of a cell would be a cell of its grid; only one goes beside the label.
+    # On a phone, each table cell is a CSS grid with room for one item next to the label. So a table
+    # cell must have only one child.
     assert measured["phone"]["split"] == []
 
 

@@ -1,4 +1,7 @@
-"""Real ansible-runner and Ansible on this machine under three names; nothing is changed here."""
+"""Runs the real ansible-runner and Ansible against this machine, under three host names.
+
+The tests change nothing on this machine.
+"""
 
 import json
 import os
@@ -333,7 +336,7 @@ def test_no_variable_of_a_run_is_a_template(
 
 
 def gone_within(seconds: float, word: str) -> bool:
-    """Whether no process has `word` in its command line any more, after so many seconds at most."""
+    """Return whether all processes with `word` in their command line end within `seconds`."""
     deadline = time.monotonic() + seconds
     while time.monotonic() < deadline:
         if not any(word in command_line(path) for path in Path("/proc").glob("[0-9]*/cmdline")):

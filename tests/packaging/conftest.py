@@ -14,7 +14,7 @@ from orchestrator.ansible.content import COLLECTION
 
 ROOT = Path(__file__).resolve().parents[2]
 BIN = Path(sys.executable).parent
-# Parts of others, which do nothing without what only a planner gives.
+# These playbooks are parts of other playbooks. They do nothing without variables from the planner.
 PARTS = {"services", "unlock", "version"}
 BOOKS = sorted({path.stem for path in (ROOT / "playbooks").glob("*.yml")} - PARTS)
 HIDDEN = ("PYTHONPATH", "VIRTUAL_ENV", "ANSIBLE_CONFIG", "ANSIBLE_COLLECTIONS_PATH")
@@ -27,7 +27,7 @@ def call(
     code: int | None = 0,
     timeout: float = 300,
 ) -> subprocess.CompletedProcess[str]:
-    """Run a command with nothing of this clone in its environment."""
+    """Run a command without the environment variables that point to this clone."""
     outside = {name: value for name, value in os.environ.items() if name not in HIDDEN}
     done = subprocess.run(
         [str(word) for word in words],
@@ -69,7 +69,7 @@ def environment(directory: Path) -> Environment:
 
 @pytest.fixture(scope="session")
 def wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The wheel, made from the source distribution, as `python -m build` does."""
+    """Build the wheel from the source distribution, as `python -m build` does."""
     out = tmp_path_factory.mktemp("dist")
     call(sys.executable, "-m", "build", "--no-isolation", "--outdir", out, ROOT, cwd=ROOT)
     (found,) = out.glob("*.whl")
@@ -78,7 +78,7 @@ def wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture(scope="session")
 def artifact(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The collection's artifact."""
+    """Build the collection's tarball and return its path."""
     out = tmp_path_factory.mktemp("artifact")
     call(BIN / "ansible-galaxy", "collection", "build", "--output-path", out, cwd=ROOT)
     (found,) = out.glob("*.tar.gz")
@@ -87,7 +87,7 @@ def artifact(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture(scope="session")
 def collections(artifact: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A collections path with the installed artifact and nothing else."""
+    """Return a collections path that contains only the installed collection."""
     path = tmp_path_factory.mktemp("collections")
     install = ("collection", "install", "--offline", "-p", path, artifact)
     call(BIN / "ansible-galaxy", *install, cwd=path)
@@ -108,7 +108,7 @@ all:
 
 @pytest.fixture(scope="session")
 def here(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """An inventory of this machine alone."""
+    """Return an inventory that contains only this machine."""
     path = tmp_path_factory.mktemp("inventory") / "hosts.yml"
     path.write_text(HERE)
     return path

@@ -1,7 +1,8 @@
-"""The collection's artifact without the Python package: what is in it, and which Ansible runs it.
+"""Tests the collection's tarball without the Python package.
 
-The oldest ansible-core runs here; the newest needs a newer Python than the oldest can have, so it
-runs on a lab host (test_newest.py).
+The tests check its content and which Ansible versions can run it. The oldest
+ansible-core runs on this machine. The newest ansible-core needs a newer Python than the
+oldest supports, so it runs on a lab host (test_newest.py).
 """
 
 import json
@@ -29,7 +30,7 @@ def members(artifact: Path) -> list[str]:
 
 
 def documents(collections: Path, kind: str) -> dict[str, Any]:
-    """Everything of one kind, as ansible-doc shows it."""
+    """Return the documentation of all plugins of one type, as ansible-doc shows it."""
     env = {"ANSIBLE_COLLECTIONS_PATH": str(collections)}
     doc = (BIN / "ansible-doc", "-t", kind, "-j")
     listing = call(*doc, "-l", "ceph_orchestrator.ceph", cwd=collections, env=env).stdout
@@ -81,7 +82,7 @@ def test_ansible_doc_shows_every_role(collections: Path) -> None:
 
 
 def with_core(version: str, directory: Path) -> Environment:
-    """ansible-core of this version alone, with what the collection asks for besides."""
+    """Return an environment with only this ansible-core and the collection's requirements."""
     found = environment(directory)
     found.install(f"ansible-core=={version}")
     return found

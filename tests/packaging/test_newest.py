@@ -1,4 +1,7 @@
-"""The newest ansible-core, on a lab host: it needs a newer Python than the oldest one takes."""
+"""Tests the collection with the newest ansible-core, on a lab host.
+
+That version needs a newer Python than the oldest ansible-core supports.
+"""
 
 import json
 import re
@@ -17,7 +20,7 @@ LIMITS = ("--ulimit", "nofile=1024:1024", "--ulimit", "nproc=1024:1024")
 
 
 class Newest:
-    """ansible-core as `python3 -m ansible` of a lab host without a network."""
+    """Runs ansible-core as `python3 -m ansible` on a lab host that has no network."""
 
     def __init__(self, image: str, core: Path, mounts: tuple[Path, ...]) -> None:
         seen = (word for path in (core, *mounts) for word in ("-v", f"{path}:{path}:ro"))

@@ -1,7 +1,8 @@
-"""`ansible-test sanity` on the collection as users get it.
+"""Runs `ansible-test sanity` on the collection as users get it.
 
-Its tests bring requirements of their own, so this is the one place that needs their index of
-packages; pip itself comes from this Python, as nothing can be had from Ansible's own server.
+The sanity tests install their own requirements, so only this file needs a package index
+for them. pip itself comes from the running Python, because Ansible's download server
+cannot be reached.
 """
 
 import os
@@ -25,13 +26,14 @@ subprocess.run([sys.executable, "-m", "ensurepip"], check=True)
 wanted = [word for word in sys.argv[1:] if not word.startswith("--no-")]
 subprocess.run([sys.executable, "-m", "pip", "install", *wanted], check=True)
 """
-# These need PowerShell and shellcheck; there is no script of either in the collection.
+# These sanity tests need PowerShell and shellcheck. The collection has no PowerShell or shell
+# scripts.
 WITHOUT_SUBJECT = ("pslint", "shellcheck")
 
 
 @pytest.fixture
 def tree(collections: Path, tmp_path: Path) -> Path:
-    """A copy of the installed collection, which the tests may write to."""
+    """Return a copy of the installed collection, which the tests may write to."""
     found = tmp_path / "tree"
     shutil.copytree(collections, found)
     return found.joinpath("ansible_collections", *COLLECTION)
@@ -39,7 +41,10 @@ def tree(collections: Path, tmp_path: Path) -> Path:
 
 @pytest.fixture
 def home(tmp_path: Path) -> Path:
-    """Where ansible-test finds the script that it would fetch to get its version of pip."""
+    """Return a home folder whose cache has the script that ansible-test uses to install pip.
+
+    Without this script, ansible-test would try to download it.
+    """
     (package,) = (BIN.parent / "lib").glob("python3*/site-packages/ansible_test")
     source = (package / "_internal" / "python_requirements.py").read_text()
     (version,) = re.findall(r"\bpip='([\d.]+)'", source)

@@ -25,7 +25,7 @@ spec:
 
 @pytest.fixture(scope="module")
 def installed(wheel: Path, tmp_path_factory: pytest.TempPathFactory) -> Environment:
-    """The wheel with what it asks for, in an environment that had nothing."""
+    """Install the wheel and its dependencies into an empty environment, and return it."""
     found = environment(tmp_path_factory.mktemp("wheel"))
     found.install(wheel)
     (found.home / "cluster.yaml").write_text(MANIFEST)
@@ -64,7 +64,11 @@ def test_it_knows_its_version(installed: Environment) -> None:
 
 
 def test_it_looks_at_hosts_with_its_own_playbooks(installed: Environment, here: Path) -> None:
-    """This machine is no Ceph host, or shows the disks of a lab: only a look at it can tell."""
+    """The installed wheel must collect facts with its own playbooks.
+
+    The plan either reports that this machine is not a Ceph host, or shows the disks of a
+    lab. Both results are possible only if facts were collected.
+    """
     words = ("-f", "cluster.yaml", "-i", here, "-o", "json")
     done = installed.run("orchestrator", "plan", *words, code=None)
     assert done.returncode in {3, 10}, done.stderr

@@ -1,4 +1,4 @@
-"""From any start and after any interruption, passes end in an empty plan, and no data is lost."""
+"""From any start and after any interruption, reconciles end in an empty plan and lose no data."""
 
 from typing import TYPE_CHECKING
 
@@ -18,7 +18,7 @@ ROOMS = st.tuples(st.integers(1, 6), st.integers(0, 3))
 
 
 def settled(the_world: World) -> Result:
-    """Repeats passes as an admin would, also after failures, up to a limit."""
+    """Repeat the reconcile after each failure, as an admin would, up to a limit."""
     key = the_world.specs.cluster.key  # type: ignore[attr-defined]
     for _ in range(20):
         result = converge(key, the_world, PATIENCE)

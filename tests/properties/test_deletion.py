@@ -1,4 +1,4 @@
-"""A deletion that is interrupted anywhere continues to its end, and removes nothing of others."""
+"""An interrupted deletion always continues to its end, and removes nothing of other clusters."""
 
 import copy
 from dataclasses import replace
@@ -19,9 +19,10 @@ SPEC = {"mon": {"count": 3}, "mgr": {"count": 2}}
 
 
 def made() -> tuple[Machines, World]:
-    """A cluster. One of its hosts also has a disk and a stopped OSD of another cluster.
+    """Build a simulated cluster with some leftovers.
 
-    A mon was removed from another host before, and a daemon has crashed.
+    One host also has a disk and a stopped OSD of another cluster. A mon was removed from
+    another host earlier, and a daemon has crashed.
     """
     machines = room(4, 2)
     the_world = world(cluster(**SPEC), machines)

@@ -1,4 +1,4 @@
-"""The mons keep their majority, whatever count is wanted and whichever hosts fail or come back."""
+"""The mons keep their majority for any mon count, no matter which hosts fail or come back."""
 
 from dataclasses import dataclass
 from datetime import timedelta
@@ -22,7 +22,7 @@ NAMES = st.sampled_from([f"store-{number}" for number in range(1, HOSTS + 1)])
 
 @dataclass
 class Room:
-    """Six hosts, the present manifest, and the passes that an admin would start."""
+    """Six simulated hosts and the current manifest. It runs reconciles as an admin would."""
 
     machines: Machines
     world: World
@@ -45,7 +45,7 @@ class Room:
         raise AssertionError(f"twenty runs did not converge: {result.plan}")
 
     def steady(self) -> bool:
-        """Whether all mons are in quorum, so that one of their hosts may fail without harm."""
+        """Return whether all mons are in quorum, so that one mon host can fail without harm."""
         return len(self.machines.quorum()) == len(self.machines.members_in_map) > 2
 
 
@@ -98,7 +98,7 @@ def test_no_sequence_of_counts_failures_and_interruptions_loses_the_majority(
 
 
 def assert_all_is_well_in_the_end(found: Room) -> None:
-    """With all hosts back, exactly the wanted mons exist, and no leftovers of others."""
+    """Bring all hosts back, and check that exactly the desired mons exist, with no leftovers."""
     machines = found.machines
     machines.cut_after = None
     for machine in machines.machines.values():

@@ -1,4 +1,4 @@
-"""If any part of Ceph's output is odd, the rest is still read, and nothing crashes."""
+"""If a part of Ceph's output is malformed, the rest is still read, and nothing crashes."""
 
 import copy
 import json
@@ -32,7 +32,7 @@ JSON = st.recursive(
 
 
 def places(document: Any, path: tuple[Any, ...] = ()) -> list[tuple[Any, ...]]:
-    """The path of every value in a document, from the whole document to its leaves."""
+    """Return the path of every value in a document, from the root to the leaves."""
     found = [path]
     if isinstance(document, dict):
         items: Any = document.items()
@@ -44,7 +44,7 @@ def places(document: Any, path: tuple[Any, ...] = ()) -> list[tuple[Any, ...]]:
 
 
 def put(document: Any, path: tuple[Any, ...], value: Any) -> Any:
-    """The document with another value at that path."""
+    """Return a copy of the document with `value` at `path`."""
     if not path:
         return value
     changed = copy.deepcopy(document)

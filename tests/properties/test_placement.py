@@ -1,6 +1,6 @@
-"""Selectors, taints and choices, compared with simple models of the documented rules.
+"""Compares selectors, taints and the choice of hosts with simple models of the documented rules.
 
-The models state the documentation in other words and do not use the tested code.
+The models follow the documentation and do not use the tested code.
 """
 
 import ipaddress
@@ -36,7 +36,7 @@ def number(text):
 
 
 def met(one, found):
-    """The operators in the words of Kubernetes' API reference."""
+    """Return whether the labels meet a selector requirement, by the Kubernetes API reference."""
     value = found.get(one.key)
     limit = number(one.values[0]) if len(one.values) == 1 else None
     ours = number(value) if value is not None else None
@@ -170,7 +170,7 @@ own = st.fixed_dictionaries(
 
 
 def on_networks(given_hosts):
-    """Hosts that may have a bridge of containers, a service address and an extra address."""
+    """Build hosts that may have a container bridge, a service address and an extra address."""
     for at, one in enumerate(given_hosts, start=1):
         lasting = [network.format(at) for network in sorted(one["networks"])]
         added = [network.format(100 + at) for network in one["networks"] if one["added"]]
@@ -217,7 +217,11 @@ RIGHT = frozenset({"mons", "mgrs", "osds"})
     st.booleans(),
 )
 def test_running_daemons_stay_wherever_new_ones_would_go(groups, reached, grouped):
-    """Only a group of our own name, the required affinity and NoExecute move a daemon."""
+    """Running daemons must stay on their hosts, even if new daemons would go elsewhere.
+
+    Only an inventory group with one of the orchestrator's own group names, a required
+    affinity or a NoExecute taint moves a daemon.
+    """
     seen = facts.healthy()
     hosts = [
         replace(

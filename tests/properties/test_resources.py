@@ -1,4 +1,4 @@
-"""Resource limits that are added, changed and removed: in the end the last manifest counts."""
+"""After resource limits are added, changed and removed, the limits of the last manifest apply."""
 
 from hypothesis import given, settings
 from hypothesis import strategies as st

@@ -116,7 +116,7 @@ def test_after_preparing_the_same_manifest_selects_nothing_more(
 
 
 def prepared(found: tuple[Decision, ...]) -> list[Device]:
-    """The devices as ceph-volume leaves them after the preparation."""
+    """Return the devices as they are after ceph-volume has prepared them."""
     after: list[Device] = []
     number = 0
     for one in found:

@@ -38,7 +38,7 @@ DEVICES = st.one_of(
 
 @st.composite
 def manifests(draw: st.DrawFn) -> dict[str, Any]:
-    """Two whole specs. Any number of parts differ between them."""
+    """Generate a complete random spec. Two such specs can differ in any number of parts."""
     modules = draw(MODULES)
     return {
         "mon": {"count": draw(st.sampled_from([1, 3]))},

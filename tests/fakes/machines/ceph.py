@@ -32,12 +32,12 @@ class Ceph:
     """Hosts whose tasks fail."""
 
     deadly: bool = False
-    """No OSD that starts now stays up, as with a limit of memory that is too small."""
+    """If true, every OSD that starts crashes, as it would with a memory limit that is too low."""
 
     caps: dict[str, dict[str, str]] = field(default_factory=dict)
     clients: set[str] = field(default_factory=set)
     inside: dict[str, str] = field(default_factory=dict)
-    """Why pools can't be removed, by name."""
+    """The reason why a pool cannot be removed, by pool name."""
 
     dashboard: dict[str, Any] = field(default_factory=lambda: dict(NO_DASHBOARD))
 
@@ -50,12 +50,12 @@ class Ceph:
     restarted: list[tuple[int, ...]] = field(default_factory=list)
 
     grudging: set[str] = field(default_factory=set)
-    """Mons that will keep out whoever gets other addresses, until they start again."""
+    """The mons that, until they restart, reject any peer whose addresses change."""
 
     kept_out_by: dict[str, set[str]] = field(default_factory=dict)
     map_changed: float = 0.0
     restarted_mons: list[tuple[str, float]] = field(default_factory=list)
-    """Each with the moment of the map's change since which it has run."""
+    """The restarted mons, each with the time of the last monmap change before its restart."""
 
     def time(self) -> float:
         return self.clock
@@ -84,12 +84,18 @@ class Ceph:
         return present if members and 2 * len(present) > len(members) else []
 
     def _is_member(self, machine: Machine, unit: Unit) -> bool:
-        """Whether the mon's address is in the map. An old store may have the same name only."""
+        """Return whether the mon's address is in the monmap.
+
+        The name is not enough, because an old mon store may have the name of a current mon.
+        """
         addrs = self.members_in_map.get(unit.id)
         return addrs is None or endpoints.parse_ip_and_ports([addrs])[0] == machine.address
 
     def settle(self) -> None:
-        """Form a quorum if a majority of mons can reach each other. Their map then has an epoch."""
+        """Form a quorum if a majority of the mons can reach each other.
+
+        The monmap then has an epoch.
+        """
         names = self.quorum()
         if names != self.quorum_seen:
             self.quorum_seen, self.quorum_at = names, self.clock
@@ -109,7 +115,7 @@ class Ceph:
         ]
 
     def speaker(self, names: Collection[str]) -> str:
-        """The host that reports Ceph's view: the leader's, or else that of another mon."""
+        """Return the host that reports Ceph's state: the host of the leader, or of another mon."""
         quorum = self.quorum()
         seen = {
             unit.id: machine.name
@@ -126,7 +132,7 @@ class Ceph:
         return ""
 
     def _probing(self) -> set[str]:
-        """The mons that their peers keep out. If they prevent a quorum, these are all mons."""
+        """Return the mons that their peers reject. If this prevents a quorum, return all mons."""
         out = {name for name, peers in self.kept_out_by.items() if peers}
         return out if self.quorum() or not out else set(self.members_in_map)
 
@@ -186,7 +192,7 @@ class Ceph:
         return {**found, "owned": {**found["owned"], "clients": sorted(self.clients)}}
 
     def _ok_to_stop(self) -> dict[str, Any]:
-        """Ask for one OSD after the other until the first may stop, as `ceph_host_info` does."""
+        """Simulate `ok-to-stop` for each OSD until one may stop, as `ceph_host_info` does."""
         waiting = self.asked.get("facts_restarting_osds", ())
         answers: list[dict[str, Any]] = []
         for osd in waiting:
@@ -200,7 +206,7 @@ class Ceph:
         return {"ok_to_stop": answers} if waiting else {}
 
     def keep_pool(self, wanted: dict[str, Any]) -> None:
-        """What the module `ceph_pool` leaves behind."""
+        """Create or update a pool, as the module `ceph_pool` does."""
         name = wanted["name"]
         new = {"id": len(self.pools) + 1, "name": name, "rule": name, "owner": wanted["owner"]}
         found = self.pools.setdefault(name, new)
@@ -211,7 +217,7 @@ class Ceph:
         found |= {key: wanted[key] for key in ("max_bytes", "max_objects") if key in wanted}
 
     def keep_filesystem(self, wanted: dict[str, Any]) -> None:
-        """What the module `ceph_filesystem` leaves behind."""
+        """Create or update a filesystem, as the module `ceph_filesystem` does."""
         assert {wanted["metadata_pool"], *wanted["data_pools"]} <= set(self.pools)
         running = [unit.id for _, unit in self.units("mds") if unit.active == "active"]
         active = running[: wanted["max_mds"]]

@@ -51,7 +51,7 @@ def enable(ceph: Ceph) -> None:
 
 
 def join(ceph: Ceph, mon: dict[str, Any]) -> None:
-    """Add a mon to the map of a running cluster. A real mon does so when it starts."""
+    """Add a mon to the monmap of a running cluster. A real mon adds itself when it starts."""
     if ceph.members_in_map and mon["id"] not in ceph.members_in_map:
         assert ceph.quorum(), "a mon can join only a quorum"
         addrs = mon["addrs"]

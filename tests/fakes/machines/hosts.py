@@ -47,7 +47,7 @@ class Unit:
     monmap: list[dict[str, Any]] = field(default_factory=list)
     started: float = 0.0
     store: str = ""
-    """How a mon's store is that Ceph does not open: refused or broken."""
+    """Why Ceph does not open this mon's store: "refused" or "broken"."""
 
     def report(self) -> dict[str, Any]:
         if self.store:
@@ -100,7 +100,7 @@ class Machine:
         }
 
     def daemon(self, kind: str, name: str, fsid: str) -> Unit:
-        """The daemon with this name. It is created if it is missing."""
+        """Return the daemon with this name. Create it if it is missing."""
         return self.units.setdefault(f"{kind}.{name}", Unit(kind, name, fsid))
 
     def stop(self, key: str) -> None:

@@ -46,7 +46,7 @@ def operations(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
 
 
 def _creation(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
-    """The plays of `site.yml`. Each gets the variables of its own role."""
+    """Yield the operations of `site.yml`. Each play gets the variables of its own role."""
     for kind, more in (("mon", ("config_",)), ("mgr", ()), ("osd", ())):
         assert kind == "mon" or ceph.quorum(), f"{kind}s are made without a quorum"
         hosts = {
@@ -215,7 +215,7 @@ def _host(ceph: Ceph, machine: Machine, variables: Variables, fsid: str) -> Iter
 
 
 def _left(machine: Machine, disk: Disk, own: Mapping[str, Any]) -> bool:
-    """Whether an OSD has an outdated description but must not be restarted now."""
+    """Return whether an OSD has an outdated description but must not be restarted now."""
     unit = machine.units.get(f"osd.{disk.osd['id']}") if disk.osd else None
     if unit is None or unit.active != "active" or not unit.record:
         return False
@@ -225,6 +225,9 @@ def _left(machine: Machine, disk: Disk, own: Mapping[str, Any]) -> bool:
 
 
 def _osd_record(own: Mapping[str, Any]) -> str:
-    """The description of an OSD. Simulated disks have no device class with its own resources."""
+    """Return the description of an OSD.
+
+    Simulated disks have no device class with its own resource settings.
+    """
     classes = own.get("osd_resources")
     return str(classes[""]["record"] if classes else own["osd_record"])

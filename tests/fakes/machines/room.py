@@ -1,4 +1,4 @@
-"""All simulated hosts with their Ceph. It takes the place of Ansible in a reconcile pass."""
+"""All simulated hosts with their Ceph cluster. They replace Ansible during a reconcile."""
 
 from dataclasses import dataclass, field
 from typing import Any
@@ -13,7 +13,7 @@ from tests.fakes.machines.ceph import Ceph
 
 
 class CutError(Exception):
-    """The simulated run is interrupted here."""
+    """Raised to interrupt a simulated run."""
 
 
 @dataclass(slots=True)

@@ -30,7 +30,7 @@ def site(connection: Connection, tmp_path: Path) -> Site:
 
 @pytest.fixture(scope="session", autouse=True)
 def _logs() -> Iterator[None]:
-    """As the operator logs; pytest's own handlers are put back at the end."""
+    """Set up logging as the operator does. Restore pytest's own handlers at the end."""
     root = logging.getLogger()
     before, level = list(root.handlers), root.level
     logs.set_up("INFO")

@@ -1,7 +1,7 @@
-"""Adds the kinds of the CSI drivers' operator to an API server, with the fields that we use.
+"""Adds the CRDs of the Ceph CSI operator to an API server, with only the fields that we use.
 
-The server drops fields that aren't defined, so a test notices a wrong name. As in the real kinds,
-the namespace in RADOS can't change.
+The server drops undefined fields, so a test notices a wrong field name. As in the real
+CRDs, the RADOS namespace cannot be changed.
 """
 
 from typing import Any
@@ -67,14 +67,14 @@ def definition(kind: Kind, spec: dict[str, Any]) -> Object:
 
 
 def serve(connection: Connection) -> None:
-    """Add the kinds, and wait until the server knows them."""
+    """Create the CRDs of the CSI operator, and wait until the API server serves them."""
     for kind, spec in SPECS.items():
         made(connection, CRD, definition(kind, spec))
     eventually(lambda: set(SPECS) <= set(connection.served(CLIENT_PROFILE.api_version)))
 
 
 def remove(connection: Connection) -> None:
-    """Remove the kinds, because other tests share the server."""
+    """Delete the CRDs of the CSI operator, because other tests share the API server."""
     for kind, spec in SPECS.items():
         connection.delete(CRD, "", definition(kind, spec)["metadata"]["name"])
     eventually(lambda: not connection.served(CLIENT_PROFILE.api_version))

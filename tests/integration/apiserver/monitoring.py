@@ -66,7 +66,7 @@ DEFINITION = {
 
 
 def serve(kubeconfig: Path) -> None:
-    """Add the kind, and wait until the server knows it."""
+    """Create the ServiceMonitor CRD, and wait until the API server serves it."""
     connection = connect(kubeconfig)
     made(connection, CRD, DEFINITION)
     eventually(lambda: SERVICE_MONITOR in connection.served(SERVICE_MONITOR.api_version))

@@ -16,7 +16,7 @@ from tests.integration.apiserver.site import BRISK
 
 
 def main(home: Path, kubeconfig: Path, namespace: str) -> None:
-    """Serve until SIGTERM; the port is chosen by the system."""
+    """Run the operator until SIGTERM. The operating system chooses its port."""
 
     def prepare(runner: Scripted) -> None:
         runner.gate = home / "hold"

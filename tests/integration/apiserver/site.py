@@ -46,7 +46,7 @@ def with_crd(connection: Connection) -> None:
 
 
 def made(connection: Connection, kind: Kind, body: dict[str, Any]) -> Object:
-    """Create the object, or give the one that is there."""
+    """Create the object and return it. If it already exists, return the existing object."""
     try:
         return connection.create(kind, body)
     except ConflictError:
@@ -56,7 +56,7 @@ def made(connection: Connection, kind: Kind, body: dict[str, Any]) -> Object:
 
 @dataclass(slots=True)
 class Site:
-    """One namespace, `rook-ceph-…`, and what a test does in it."""
+    """One test namespace, `rook-ceph-…`, with helper methods for tests."""
 
     connection: Connection
     namespace: str
@@ -89,7 +89,7 @@ class Site:
 
     @contextmanager
     def managed(self, **more: Any) -> Iterator[Manager]:
-        """A manager at work that holds the Lease, stopped at the end."""
+        """Run a manager that holds the Lease during the block, and stop it afterwards."""
         lease = self.lease("the test")
         eventually(lease.confirm)
         inputs = operator.manager_inputs(
@@ -147,12 +147,12 @@ class Site:
         ]
 
     def runner(self, name: str = "c1", namespace: str = "") -> Scripted:
-        """The runner of a CephCluster, once the operator has made it."""
+        """Wait until the operator has created the runner of a CephCluster, and return it."""
         uid = self.get(name, namespace)["metadata"]["uid"]
         return eventually(lambda: self.runners.made.get(uid))  # type: ignore[return-value]
 
     def passes(self, result: str = "", name: str = "c1", namespace: str = "") -> int:
-        """Passes that have ended, by their result."""
+        """Return the number of reconciles that have ended with this result."""
         return int(
             sum(
                 sample.value

@@ -1,4 +1,7 @@
-"""CSI drivers reach a cluster and its parts, and forget what is deleted."""
+"""CSI drivers get the settings to reach a cluster and its parts.
+
+When the cluster or a part is deleted, its settings are removed.
+"""
 
 import json
 from collections.abc import Iterator
@@ -41,7 +44,7 @@ MONS = ["192.0.2.1:6789", "192.0.2.2:6789"]
 TENANT = Kind("ceph.rook.io/v1", "CephBlockPoolRadosNamespace")
 STORE = Kind(TENANT.api_version, "CephObjectStore")
 CLEANING = "csi.ceph.com/cleanup"
-"""The finalizer that the drivers' operator sets."""
+"""The finalizer that the CSI operator sets."""
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -58,7 +61,7 @@ def profiles(site: Site) -> ClientProfiles:
 
 @pytest.fixture
 def keep(site: Site, control_plane: ControlPlane, monkeypatch: pytest.MonkeyPatch) -> Any:
-    """Keep the objects of the whole cluster, as the role does."""
+    """Return a function that writes the CSI objects of the whole cluster, as the role does."""
     monkeypatch.setenv("K8S_AUTH_KUBECONFIG", str(control_plane.kubeconfig))
 
     def kept(mons: list[str] = MONS, **spec: Any) -> list[str]:

@@ -1,4 +1,8 @@
-"""CephClients in a real API server: made, and removed with the last that describes a user."""
+"""Tests CephClients with a real API server.
+
+The operator creates the Ceph user. It removes the user when the last CephClient that
+describes the user is deleted.
+"""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""What a real API server and kubectl make of the CRDs: their rules and their descriptions."""
+"""Tests the validation rules and descriptions of the CRDs with a real API server and kubectl."""
 
 import json
 import re
@@ -54,7 +54,7 @@ def manifest(spec: Spec, kind: Kind = CEPH_CLUSTER, **metadata: Any) -> Spec:
 
 @pytest.fixture(autouse=True)
 def _no_cluster_is_left(site: Site) -> Iterator[None]:
-    """Operators of other tests watch all namespaces."""
+    """Delete the CephCluster after each test. Operators of other tests watch all namespaces."""
     yield
     site.delete()
 
@@ -137,7 +137,11 @@ def test_edits_are_accepted(site: Site, edits: list[Spec]):
     MINOR < 33, reason="this server ignores the rules, or applies them to any write"
 )
 def test_a_stored_cluster_that_breaks_the_rules_can_be_edited_and_deleted(site: Site):
-    """The CRD gets another group here, so that other tests keep theirs."""
+    """A stored CephCluster that breaks the CRD's rules can still be edited and deleted.
+
+    This test uses a CRD in another API group, so that the CRD of the other tests stays
+    unchanged.
+    """
     api, kind = site.connection, Kind("stored.example.com/v1", "CephCluster")
     current = json.dumps(crd(DEFINED)).replace("ceph.rook.io", "stored.example.com")
     earlier = json.loads(current)

@@ -1,4 +1,4 @@
-"""The deletion of a CephCluster: what blocks it, what it removes, and that it always ends."""
+"""Tests what blocks the deletion of a CephCluster, what it removes, and that it always ends."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -22,7 +22,10 @@ STORE = Kind("ceph.rook.io/v1", "CephObjectStore")
 
 
 def a_crd(kind: str) -> dict[str, Any]:
-    """As little as the API server takes: some child kinds are there, the others are not."""
+    """Return the smallest CRD for a kind that the API server accepts.
+
+    With it, the API server knows some of the child kinds, but not the others.
+    """
     plural = f"{kind.lower()}s"
     schema = {"type": "object", "x-kubernetes-preserve-unknown-fields": True}
     version = {"name": "v1", "served": True, "storage": True}

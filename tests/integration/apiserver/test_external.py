@@ -1,4 +1,4 @@
-"""An external cluster: it is connected and its health is shown, but nothing is changed in it."""
+"""The operator connects to an external cluster and shows its health, but never changes it."""
 
 from typing import Any
 
@@ -19,7 +19,7 @@ ANSWER = {
 
 
 def imported(site: Site) -> None:
-    """What Rook's import script makes."""
+    """Create the objects that Rook's import script creates."""
     secret: dict[str, Any] = {"stringData": {"fsid": FSID, "ceph-username": "client.healthchecker"}}
     bodies: tuple[tuple[Kind, str, dict[str, Any]], ...] = (
         (SECRET, "rook-ceph-mon", secret),
@@ -59,7 +59,7 @@ MONITORED = {"enabled": True, "externalMgrEndpoints": [{"ip": "10.9.0.1"}], "int
 
 
 def metrics(site: Site) -> tuple[Any, Any]:
-    """The ports of the Service and the addresses of the Endpoints."""
+    """Return the ports of the external mgr's Service and the addresses of its Endpoints."""
     service = site.connection.get(SERVICE, site.namespace, "rook-ceph-mgr-external")
     found = site.connection.get(ENDPOINTS, site.namespace, "rook-ceph-mgr-external")
     ports = [(one["name"], one["port"]) for one in service["spec"]["ports"]] if service else None

@@ -1,4 +1,4 @@
-"""Only the holder of the Lease works, also after its machine has slept."""
+"""Only the operator that holds the Lease does any work, even after its machine was suspended."""
 
 from dataclasses import dataclass
 

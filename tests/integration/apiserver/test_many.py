@@ -1,4 +1,4 @@
-"""Many clusters, many objects of others, and an API server that restarts."""
+"""Tests the operator with many clusters, many unrelated objects, and an API server restart."""
 
 import gc
 import signal
@@ -17,7 +17,7 @@ TEN = [f"c{number}" for number in range(10)]
 
 @pytest.fixture
 def ten(site: Site) -> list[Site]:
-    """Ten namespaces with one metric and one set of runners."""
+    """Create ten namespaces that share the same metrics and runners."""
     return [
         Site(
             site.connection, f"{site.namespace}-{name}", site.home, site.runners, site.metrics
@@ -71,7 +71,7 @@ def test_a_thousand_objects_of_others_make_no_pass(site: Site) -> None:
         assert site.passes() == before + 1
 
 
-# Python's own ssl forgets to close a socket whose server goes while the two begin to speak.
+# Python's ssl module does not close a socket if the server disappears during the handshake.
 @pytest.mark.filterwarnings("ignore:unclosed <ssl.SSLSocket:ResourceWarning")
 def test_an_api_server_that_was_killed_is_found_again(
     new_control_plane: NewControlPlane, tmp_path: Path

@@ -1,4 +1,7 @@
-"""The controller against a real API server: what wakes a pass, what stops it, what it says."""
+"""Tests the controller with a real API server.
+
+The tests check what triggers a reconcile, what stops it, and what it reports.
+"""
 
 import threading
 from collections.abc import Iterator
@@ -258,7 +261,7 @@ BESIDE: dict[Kind, dict[str, Any]] = {
 
 @pytest.fixture
 def _served(control_plane: ControlPlane, connection: Connection) -> Iterator[None]:
-    """ServiceMonitors, for one test: others are about servers without them."""
+    """Install the ServiceMonitor CRD for one test. Other tests need a server without this CRD."""
     serve(control_plane.kubeconfig)
     yield
     connection.delete(CRD, "", "servicemonitors.monitoring.coreos.com")
@@ -390,7 +393,7 @@ def test_another_object_of_the_same_name_is_another_cluster(site: Site) -> None:
 
 
 def lost(site: Site) -> None:
-    """Take away all objects of the cluster but the CephCluster itself."""
+    """Remove all objects of the cluster except the CephCluster itself."""
     found = site.runner().machines
     for machine in found.machines.values():
         machine.units.clear()

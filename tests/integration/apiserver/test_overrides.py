@@ -1,4 +1,4 @@
-"""Which ConfigMaps of users are told as those of single nodes, by a real API server."""
+"""Tests with a real API server which ConfigMaps count as config overrides for single nodes."""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (

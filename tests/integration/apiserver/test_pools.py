@@ -1,4 +1,4 @@
-"""CephBlockPools in a real API server: made, reported, refused, and removed when deleted."""
+"""Tests with a real API server how CephBlockPools are created, reported, refused and deleted."""
 
 from typing import Any
 

@@ -26,7 +26,7 @@ SECONDS = 30
 
 @dataclass
 class Operator:
-    """One replica; its log is a file of JSON lines."""
+    """One replica of the operator. Its log is a file of JSON lines."""
 
     name: str
     home: Path

@@ -1,4 +1,4 @@
-"""What a module asks the API server beside what it wants to know: on a far server each counts."""
+"""Modules must send few extra requests to the API server. With a distant server, each is slow."""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (

@@ -1,4 +1,4 @@
-"""The rights of deploy/rbac are enough for all that the controller does."""
+"""The permissions in deploy/rbac are enough for everything that the controller does."""
 
 from pathlib import Path
 

@@ -1,4 +1,7 @@
-"""`run`, `plan` and `status` for a cluster in Kubernetes: the operator's rules and its Lease."""
+"""Tests `run`, `plan` and `status` for a cluster in Kubernetes.
+
+These commands follow the operator's rules and respect its Lease.
+"""
 
 import json
 from pathlib import Path
@@ -24,7 +27,7 @@ CREATION = ["facts.yml", "site.yml"]
 def orchestrator(
     site: Site, control_plane: ControlPlane, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ):
-    """The command, with simulated hosts in the place of nodes."""
+    """Return a function that runs `orchestrator`, with simulated hosts instead of nodes."""
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
     monkeypatch.setattr(composition, "runner_for", lambda _settings, _alone: site.runners)
     always = ["--kubeconfig", str(control_plane.kubeconfig), "--namespace", site.namespace]
