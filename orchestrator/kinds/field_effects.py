@@ -26,7 +26,10 @@ _POOL = (
     *_field_paths("replicated.hybridStorage", "primaryDeviceClass", "secondaryDeviceClass"),
 )
 _MIRRORING = ("mirroring.enabled", "mirroring.mode")
-"""For pools that cannot be mirrored. If mirroring is enabled, the plan has a notice for it."""
+"""The mirroring fields of pools that cannot be mirrored.
+
+If the manifest enables mirroring for such a pool, the plan shows a notice.
+"""
 _SCHEDULE = _field_paths("mirroring.snapshotSchedules[]", "interval", "path", "startTime")
 _MIRRORED = ("mirroring.enabled", "mirroring.peers.secretNames", *_SCHEDULE)
 _MIRROR_CHECK = _field_paths("statusCheck.mirror", "disabled", "interval")

@@ -30,17 +30,17 @@ def edit_errors(kind: Kind, raw: Raw) -> Iterator[str]:
 
 
 def with_original_values(kind: Kind, raw: Raw) -> Raw:
-    """The object with the original values of its immutable fields.
+    """Return the object with the original values of its immutable fields.
 
-    A deletion needs these values. The edited values could refer to something else in Ceph, which
-    must not be removed.
+    A deletion must use the original values. The edited values could name something else in
+    Ceph, which must not be removed.
     """
     original = {name: value or None for name, value in _values_before_edit(kind, raw).items()}
     return {**raw, "spec": {**(raw.get("spec") or {}), **original}} if original else raw
 
 
 def _values_before_edit(kind: Kind, raw: Raw) -> dict[str, str]:
-    """The original values of the fields that were edited."""
+    """Return the original values of the fields that were edited."""
     current = _current_values(kind, raw)
     return {
         name: value for name, value in _recorded_values(kind, raw).items() if value != current[name]

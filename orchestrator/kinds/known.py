@@ -1,26 +1,31 @@
-"""Reads pools and our records from the facts, also before the cluster exists.
+"""Reads pools, and the records that we store in the mons, from the gathered facts.
 
-The results are empty if Ceph did not answer. A planner must check that case first.
+The functions also work before the cluster exists. Their results are empty if Ceph did
+not answer, so a planner must check that case first.
 """
 
 from orchestrator.model.facts import Cluster, Pool
 
 
 def pools(cluster: Cluster | None) -> dict[str, Pool]:
-    """The pools by name."""
+    """Return the pools by name."""
     return {pool.name: pool for pool in cluster.pools or ()} if cluster else {}
 
 
 def records(kind: str, cluster: Cluster | None) -> dict[str, str]:
-    """Our records of one kind. The names in the result do not have the prefix `<kind>/`."""
+    """Return the records that we stored in the mons for one kind of resource, by name.
+
+    The names do not have the prefix `<kind>/`.
+    """
     prefix, made = f"{kind}/", (cluster.made if cluster else None) or {}
     return {key.removeprefix(prefix): text for key, text in made.items() if key.startswith(prefix)}
 
 
 def valid_text(record: str, pool: Pool | None) -> str | None:
-    """The record without the pool id at its end.
+    """Return the text of a stored record without the pool id at its end.
 
-    None if the record has another id: the pool was deleted, and so was everything in it.
+    Return None if that id is not the id of `pool`. In that case the original pool was
+    deleted, together with everything in it.
     """
     text, _, pool_id = record.rpartition("-")
     return text if pool and pool_id == str(pool.id) else None

@@ -22,12 +22,12 @@ DELETABLE = tuple(kind for kind in CHILDREN if kind.made and kind.remove)
 
 
 def kind_and_ceph_name(child: Child[Any]) -> Identity:
-    """The resource's kind and its name in Ceph."""
+    """Return the resource's kind and its name in Ceph."""
     return child.key.kind, _kind(child).called(child)
 
 
 def label(child: Child[Any]) -> str:
-    """The resource's name for `orchestrator delete`, such as `CephBlockPool/replicapool`."""
+    """Return the resource's name for `orchestrator delete`, such as `CephBlockPool/replicapool`."""
     return "/".join(kind_and_ceph_name(child))
 
 
@@ -36,12 +36,12 @@ def _kind(child: Child[Any]) -> Kind:
 
 
 def created_resources(facts: Facts) -> Children:
-    """The pools and other resources that we created and that still exist in Ceph."""
+    """Return the pools and other resources that we created and that still exist in Ceph."""
     return tuple(child for kind in DELETABLE if kind.made for child in kind.made(facts))
 
 
 def deletable_resources(wanted: Objects, facts: Facts) -> Children:
-    """The resources that a user can name in `orchestrator delete`.
+    """Return the resources that a user can name in `orchestrator delete`.
 
     These are the resources in the manifest and those that we created earlier. Kinds that cannot be
     deleted are left out.
@@ -75,7 +75,7 @@ def _not_in_manifest_notice(child: Child[Any]) -> Reason:
 def plan_deletion(
     to_delete: Sequence[Child[Any]], wanted: Objects, facts: Facts, cluster_plan: Plan
 ) -> Plan:
-    """The plan that deletes the given resources, and nothing else.
+    """Return the plan that deletes the given resources, and nothing else.
 
     `cluster_plan` is the plan for the whole cluster. It says on which host `ceph` commands run.
     """
@@ -101,12 +101,12 @@ def plan_deletion(
 
 
 def sort_for_deletion(resources: Sequence[Child[Any]]) -> list[Child[Any]]:
-    """Sort resources for deletion: each one comes before the resources that it depends on."""
+    """Sort resources so that each resource is deleted before the resources it depends on."""
     return sorted(resources, key=lambda child: _deletion_rank(child.key.kind))
 
 
 def _deletion_rank(name: str) -> int:
-    """A kind's position in the deletion order. Lower numbers are deleted first.
+    """Return a kind's position in the deletion order. Lower numbers are deleted first.
 
     It is 0 if no other kind depends on this kind. Otherwise it is one more than the highest
     position of the dependent kinds.

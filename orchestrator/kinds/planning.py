@@ -66,13 +66,13 @@ def _insert_step(object_step: ObjectStep, steps: tuple[Step, ...]) -> tuple[Step
 
 
 def secret_names(children: Children) -> frozenset[str]:
-    """The Secrets whose values the roles need for these resources."""
+    """Return the names of the Secrets that the Ansible roles must read for these resources."""
     kinds = {kind.name: kind for kind in CHILDREN}
     return frozenset(name for one in children for name in kinds[one.key.kind].secrets(one))
 
 
 def plan_each_kind(wanted: Objects, facts: Facts) -> list[ObjectPlan]:
-    """One plan for each kind that occurs in the manifests, ordered as in the table of kinds."""
+    """Return one plan for each kind in the manifests, in the order of the table of kinds."""
     return [_plan_kind(kind, wanted, facts) for kind in CHILDREN if wanted.of(kind.name)]
 
 

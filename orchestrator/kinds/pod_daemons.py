@@ -29,11 +29,11 @@ _OF_PODS = frozenset(
         "startupProbe",
     }
 )
-"""The fields about pods that a section of a manifest can have, with Rook's names."""
+"""The pod settings that a section of a manifest can have. The field names are Rook's."""
 
 
 def ansible_host(facts: Facts) -> HostName:
-    """The node to use as the Ansible host for the roles that create MDS and RGW pods.
+    """Return the node to use as the Ansible host for the roles that create MDS and RGW pods.
 
     The pods need not run on this node: Kubernetes schedules them.
     """
@@ -68,7 +68,7 @@ def describe_daemon(kind: DaemonType, daemon_id: str, **own: Any) -> dict[str, A
 
 
 def existing_daemons(kind: DaemonType, facts: Facts) -> Mapping[str, tuple[Host, Daemon]]:
-    """All daemons of this type, by id."""
+    """Return all daemons of this type, by id."""
     return {one.id: (host, one) for host, one in facts.daemons(kind)}
 
 

@@ -15,9 +15,9 @@ from orchestrator.model.objects import Child, Objects
 
 REALM, GROUP, ZONE = "CephObjectRealm", "CephObjectZoneGroup", "CephObjectZone"
 STORE = "ZoneStore"
-"""The kind of record that says which zone a store serves."""
+"""The type of the records in the mons that say which zone an object store serves."""
 ROOT = ".rgw.root"
-"""All stores share this pool. It holds the realms and zones."""
+"""The pool that holds the realms and zones. All object stores share this pool."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,12 +34,14 @@ class Site:
 
 @dataclass(frozen=True, slots=True)
 class Record:
-    """What we stored about a realm, a zone group, a zone, or a store in a zone.
+    """The record that the mons store for a realm, a zone group, a zone, or a store in a zone.
 
-    - A realm has one word: a hash of its settings.
-    - A zone group has a hash and its realm.
-    - A zone has a hash, its realm, its zone group, and a hash of its endpoints.
-    - A store has its realm, its zone group and its zone.
+    The parts of the record (`words`) depend on the kind:
+
+    - Realm: a hash of its settings.
+    - Zone group: a hash and its realm.
+    - Zone: a hash, its realm, its zone group, and a hash of its endpoints.
+    - Store: its realm, its zone group and its zone.
     """
 
     words: tuple[str, ...]
@@ -55,7 +57,10 @@ class Record:
 
 
 def records(kind: str, cluster: Cluster | None) -> dict[str, Record]:
-    """Our records of one kind, by name. They do not count after `.rgw.root` was deleted."""
+    """Return the records that the mons store for one kind of resource, by name.
+
+    Ignore records that were written before the pool `.rgw.root` was deleted.
+    """
     root, found = known.pools(cluster).get(ROOT), {}
     for name, stored in known.records(kind, cluster).items():
         if (text := known.valid_text(stored, root)) is not None:
@@ -65,9 +70,10 @@ def records(kind: str, cluster: Cluster | None) -> dict[str, Record]:
 
 
 def records_in_stores(kind: str, cluster: Cluster | None) -> Iterator[tuple[str, str, bool]]:
-    """Yield (name, text, taken over) for our records of things in object stores, such as users.
+    """Yield the records that the mons store for things in object stores, such as users.
 
-    Each name begins with `<store>/`. A record does not count after its store was deleted.
+    Each result is (name, text, whether we took it over). The name begins with `<store>/`.
+    Records of a deleted store are skipped.
     """
     pools, pool_of = known.pools(cluster), cache(partial(meta_pool, cluster=cluster))
     for name, stored in known.records(kind, cluster).items():
@@ -82,9 +88,10 @@ def find(kind: str, name: str, wanted: Objects) -> Child[Any] | None:
 
 
 def of_zone(zone: str, cluster: Cluster | None, wanted: Objects | None = None) -> Site | None:
-    """The zone with its realm and zone group.
+    """Return the names of a zone, its realm and its zone group.
 
-    They come from our record. If the zone is not finished, the manifest is preferred.
+    The names come from the zone's record in the mons. While the zone's creation or change
+    is unfinished, the names in the manifest are preferred.
     """
     record = records(ZONE, cluster).get(zone)
     recorded = Site(record.words[1], record.words[2], zone) if record else None
@@ -96,7 +103,7 @@ def of_zone(zone: str, cluster: Cluster | None, wanted: Objects | None = None) -
 
 
 def of_store(store: str, cluster: Cluster | None, wanted: Objects | None = None) -> Site | None:
-    """The zone that a store serves. None for a store that has a zone of its own."""
+    """Return the zone that a store serves. None for a store that has a zone of its own."""
     if record := records(STORE, cluster).get(store):
         return of_zone(record.words[-1], cluster, wanted) or Site(*record.words)
     child = find("CephObjectStore", store, wanted) if wanted else None
@@ -104,15 +111,17 @@ def of_store(store: str, cluster: Cluster | None, wanted: Objects | None = None)
 
 
 def meta_pool(store: str, cluster: Cluster | None) -> str:
-    """The pool whose deletion makes our records of the store's users and topics invalid.
+    """Return the name of the pool that shows whether the store's users and topics still exist.
 
-    A CephObjectZone may use any pools. So for a store in such a zone, this is `.rgw.root`.
+    If this pool is deleted, our records of these users and topics become invalid. The pool
+    is normally `<store>.rgw.meta`. For a store in a CephObjectZone it is `.rgw.root`,
+    because such a zone may use any pools.
     """
     return ROOT if of_store(store, cluster) else f"{store}.rgw.meta"
 
 
 def kind_with_name(name: str, cluster: Cluster | None, wanted: Objects | None = None) -> str:
-    """The kind of the realm, zone group or zone that has this name. Empty if there is none."""
+    """Return the kind of the realm, zone group or zone with this name, or "" if none exists."""
     for kind in (ZONE, GROUP, REALM):
         if name in records(kind, cluster) or (wanted and find(kind, name, wanted)):
             return kind

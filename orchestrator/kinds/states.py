@@ -19,7 +19,7 @@ from orchestrator.model.outcome import Failure
 from orchestrator.model.plan import Change, Reason
 
 NOT_EMPTY = "is not empty"
-"""A failure message contains this text if a role refused to remove something that has data."""
+"""The text in a failure message if an Ansible role refused to remove something with data."""
 
 READY = "Ready"
 DEPENDENTS = "DeletionIsBlocked"
@@ -107,12 +107,12 @@ def up_to_date_keys(
 
 
 def ready_state(kind: Kind, child: Child[Any], facts: Facts) -> State:
-    """The `Ready` state, for a resource that matches its manifest."""
+    """Return the `Ready` state, for a resource that matches its manifest."""
     return State(phase=Phase.READY, fields=status_fields(kind, child, facts))
 
 
 def status_fields(kind: Kind, child: Child[Any], facts: Facts) -> Mapping[str, Any]:
-    """The kind-specific status fields of a resource, plus the `clusterID` for StorageClasses."""
+    """Return the kind-specific status fields, plus the `clusterID` for StorageClasses."""
     own = kind.reported(child, facts)
     if kind.profile is None:
         return own
@@ -123,7 +123,7 @@ def status_fields(kind: Kind, child: Child[Any], facts: Facts) -> Mapping[str, A
 def state_after_removal(
     kind: Kind, child: Child[Any], facts: Facts, failures: Sequence[Failure]
 ) -> State | None:
-    """The state of a deleted resource after a run. None if its removal is complete."""
+    """Return the state of a deleted resource after a run. None if its removal is complete."""
     if kind.remove is None:
         raise AssertionError(f"{kind.name} is never removed from Ceph")
     found = kind.remove(child, facts)
@@ -140,7 +140,7 @@ def state_after_removal(
 
 
 def deleting_state(kind: Kind, child: Child[Any]) -> State:
-    """The state of a deleted resource that has no dependents."""
+    """Return the state of a deleted resource that has no dependents."""
     text = f"{_resource_label(kind, child)} can be deleted safely"
     held = (DEPENDENTS, False, "ObjectHasNoDependents", text)
     return State(phase=Phase.DELETING, message=LEAVING, held=(held,))
@@ -153,7 +153,7 @@ def _resource_label(kind: Kind, child: Child[Any]) -> str:
 def blocked_by_dependents_state(
     kind: Kind, child: Child[Any], dependents: Mapping[str, Sequence[str]]
 ) -> State:
-    """The state of a resource whose deletion is blocked by dependent resources.
+    """Return the state of a resource whose deletion is blocked by dependent resources.
 
     `dependents` maps the plural name of a kind to the names of its dependent resources.
     """
@@ -171,7 +171,7 @@ def _join_messages(reasons: Iterable[Reason]) -> str:
 
 
 def _explain_pending_changes(changes: Sequence[Change], failures: Sequence[Failure]) -> str:
-    """A message that explains why planned changes are still not applied after a run.
+    """Return a message that explains why planned changes are still not applied after a run.
 
     The message lists the failures that are about these changes. If there are none, it lists all
     failures of the run. If nothing failed, it lists the changes themselves.

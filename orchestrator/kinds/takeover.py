@@ -13,13 +13,13 @@ from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 
 ANNOTATION, CONSENT = "ceph-orchestrator/take-over", "yes-change-its-settings"
 TAKEN = "taken-"
-"""The prefix of a record in `Cluster.made` if somebody else created the resource."""
+"""The prefix of a record in `Cluster.made` that marks a resource that we took over."""
 NEW = "new"
-"""A record has this word in place of the settings' hash until the creation is complete."""
+"""The word that replaces the settings hash in a stored record while a creation is unfinished."""
 
 
 def is_allowed(child: Child[Any]) -> bool:
-    """Whether the resource's annotation allows a takeover that changes settings."""
+    """Return whether the resource's annotation allows a takeover that changes settings."""
     return child.annotations.get(ANNOTATION) == CONSENT
 
 
@@ -42,7 +42,7 @@ def if_exists_message(child: Child[Any]) -> str:
 
 
 def stored_record(key: str, cluster: Cluster | None) -> str:
-    """The record that we stored in the mons when we created or took over a resource.
+    """Return the record that we stored in the mons when we created or took over a resource.
 
     `key` names the resource, such as `CephClient/client.app`. The result is empty if there is no
     record.
@@ -51,12 +51,12 @@ def stored_record(key: str, cluster: Cluster | None) -> str:
 
 
 def was_taken_over(key: str, cluster: Cluster | None) -> bool:
-    """Whether somebody else created the resource and we took it over."""
+    """Return whether somebody else created the resource and we took it over."""
     return stored_record(key, cluster).startswith(TAKEN)
 
 
 def announcement(subject: str) -> Change:
-    """The line of the plan that announces a takeover."""
+    """Return the line of the plan that announces a takeover."""
     reason = "somebody else created it; it is taken over, and follows the manifest from now on"
     return Change(action=Action.UPDATE, subject=subject, reason=reason)
 
@@ -64,10 +64,10 @@ def announcement(subject: str) -> Change:
 def refuse_if_different(
     subject: str, fixable: Iterable[Change], unfixable: Iterable[Reason] = ()
 ) -> tuple[Reason, ...]:
-    """The reason to refuse a takeover. Empty if the existing resource matches the manifest.
+    """Return a reason to refuse the takeover if the existing resource differs from the manifest.
 
-    `fixable` has the differences that a run would fix. `unfixable` has the differences that would
-    remain.
+    `fixable` has the differences that a run would fix. `unfixable` has the differences that
+    would remain.
     """
     found = [
         *(f"{one.subject}: {one.reason}" for one in fixable),
@@ -82,9 +82,9 @@ def refuse_if_different(
 
 
 def skip_deletion_plan(cluster: Cluster, reason_if_unknown: Reason) -> ObjectPlan:
-    """A plan that deletes nothing, for a Ceph resource that we neither created nor took over.
+    """Return a plan that deletes nothing, for a resource that we did not create or take over.
 
-    If our ownership records could not be read from the mons, the resource may still be ours. The
-    plan is then blocked, and `reason_if_unknown` is the reason that it shows.
+    If the ownership records could not be read from the mons, we may still own the resource.
+    The plan is then blocked with the reason `reason_if_unknown`.
     """
     return ObjectPlan(blocked=(reason_if_unknown,) if cluster.made is None else ())

@@ -45,7 +45,7 @@ class Work:
 
 
 def owned_secrets(child: Child[Any], facts: Facts) -> tuple[UserSecret, ...]:
-    """The Secrets that the resource owns."""
+    """Return the Secrets that the resource owns."""
     every = (one for host in facts.hosts.values() for one in host.user_secrets)
     return tuple(one for one in every if child.uid and one.owner == child.uid)
 
@@ -77,7 +77,7 @@ def plan_secret(child: Child[Any], wanted: Wanted, facts: Facts, *, renewed: boo
 
 
 def plan_removal(child: Child[Any], facts: Facts, *, only: str = "") -> Work:
-    """Plan to remove all Secrets of the resource, or `only` the one with this name."""
+    """Plan to remove the resource's Secrets. If `only` is set, remove only that Secret."""
     names = (one.name for one in owned_secrets(child, facts))
     return _plan_secret_removals(child, [name for name in names if only in {"", name}])
 
@@ -98,10 +98,10 @@ def _owner(child: Child[Any]) -> dict[str, str]:
 
 
 def _is_up_to_date(existing: UserSecret, wanted: Wanted) -> bool:
-    """Whether the Secret has the wanted values.
+    """Return whether the existing Secret has the desired values.
 
-    If the digest of a key is unknown, check instead that nobody changed the Secret since we wrote
-    it.
+    If the digest of a key is unknown, check instead that nobody changed the Secret since we
+    wrote it.
     """
     digests = {name: wanted.digests.get(key, "") for name, key in wanted.keys.items()}
     values = {**wanted.texts, **digests}

@@ -1,4 +1,4 @@
-"""Plans the Deployments of COSI drivers and NVMe-oF gateways. Only Kubernetes has them."""
+"""Plans the Deployments of COSI drivers and NVMe-oF gateways. Both exist only in Kubernetes."""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
@@ -19,9 +19,10 @@ Entry = Mapping[str, Any]
 def plan_each(
     children: Children, facts: Facts, plan_one: Callable[[Child[Any]], ObjectPlan], instead: str
 ) -> ObjectPlan:
-    """Join the plans of all resources.
+    """Plan each resource with `plan_one`, and merge the plans.
 
-    On hosts nothing is planned. Each resource gets a notice that ends with the text `instead`.
+    On hosts, nothing is planned. There, each resource gets a notice that ends with the text
+    in `instead`.
     """
     staying = [one for one in children if not one.deleting]
     if not facts.in_kubernetes:
@@ -50,7 +51,10 @@ def label(child: Child[Any]) -> str:
 
 
 def describe(child: Child[Any], name: str, settings: Entry, depends_on: object = None) -> Entry:
-    """Describe a workload. `depends_on` has the cluster's settings that affect the pod."""
+    """Describe a workload as input for the Ansible module `ceph_kubernetes_workload`.
+
+    `depends_on` has the cluster's settings that affect the pod.
+    """
     owner = pod_daemons.describe_owner(child, child.spec, 0)
     entry = {"name": name, "object": owner, "settings": dict(settings)}
     return {**entry, "record": config_hash(**entry, cluster=depends_on)}
@@ -66,7 +70,10 @@ def existing(child: Child[Any], facts: Facts) -> dict[str, Workload]:
 def plan(
     child: Child[Any], wanted: Sequence[Entry], facts: Facts, *, may_restart: bool = True
 ) -> ObjectPlan:
-    """Plan the wanted workloads, and remove all others. The plan waits until the pods are ready."""
+    """Plan the workloads in `wanted`, and the removal of the resource's other workloads.
+
+    The plan waits until the pods are ready.
+    """
     there = existing(child, facts)
     due = list(_due(child, wanted, there, may_restart=may_restart))
     surplus = there.keys() - {one["name"] for one in wanted}

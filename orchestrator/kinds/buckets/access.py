@@ -1,4 +1,4 @@
-"""How applications reach the bucket of a claim, for `orchestrator credentials`."""
+"""Tells `orchestrator credentials` how applications reach the bucket of a claim."""
 
 from orchestrator.kinds.buckets import bindings, delivery
 from orchestrator.kinds.buckets.bindings import Claim

@@ -57,7 +57,10 @@ KEYS = tuple(_CONVERTERS)
 
 
 def convert(key: str, text: str) -> int | str:
-    """The value for the Ansible module. Raises ValueError with the reason."""
+    """Convert one value of `additionalConfig` into input for the Ansible module.
+
+    Raise ValueError with the reason if the value is invalid.
+    """
     try:
         return _CONVERTERS[key](text)
     except json.JSONDecodeError as error:
@@ -67,9 +70,9 @@ def convert(key: str, text: str) -> int | str:
 
 
 def converted(config: Mapping[str, str]) -> dict[str, int | str]:
-    """The quotas, the policy and the lifecycle, as input for the Ansible module.
+    """Return the quotas, the policy and the lifecycle as input for the Ansible module.
 
-    An invalid value is left out. It can only come from a claim that Rook has bound.
+    Invalid values are left out. Only a claim that Rook has bound can have invalid values.
     """
     found = {}
     for key in digests(config):
@@ -79,5 +82,8 @@ def converted(config: Mapping[str, str]) -> dict[str, int | str]:
 
 
 def digests(config: Mapping[str, str]) -> dict[str, str]:
-    """A short digest of each value that may change. The claim's record stores these digests."""
+    """Return a short digest of each value in `additionalConfig` that may change.
+
+    The mons store these digests with the claim's binding.
+    """
     return {key: config_hash(text=config[key]) for key in (*OF_USER, *OF_BUCKET) if key in config}

@@ -1,7 +1,8 @@
-"""Tells which bucket and which user a claim has, or will get.
+"""Finds the binding of an ObjectBucketClaim: the bucket and the user that it has or will get.
 
-The mons have a record of each claim that we have worked on. A claim that Rook has bound has only
-its ObjectBucket. Once one of the two exists, the StorageClass is no longer needed.
+The mons store a record for each claim that we have worked on. A claim that Rook has
+bound has no record, only an ObjectBucket. When the record or the ObjectBucket exists,
+the StorageClass is no longer needed.
 """
 
 from collections.abc import Iterator, Mapping
@@ -17,10 +18,13 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child
 
 RETAINED = "RetainedBucket"
-"""The kind of the record that a bucket gets if it stays after its claim is deleted."""
+"""The record type for a bucket that still exists after its claim was deleted."""
 
 _ROOKS_USERS = ("obc-", "ceph-user-")
-"""The prefixes of the users that Rook creates for claims. Old releases use the second one."""
+"""The name prefixes of the users that Rook creates for claims.
+
+Old releases of Rook use the second prefix.
+"""
 
 Claim = Child[ClaimSpec]
 
@@ -62,13 +66,16 @@ def context_of(claim: Claim) -> Context:
 
 
 def bound(claim: Claim, facts: Facts) -> Binding | None:
-    """The claim's binding, if its bucket exists."""
+    """Return the claim's binding (bucket and user), or None if the bucket is not created yet."""
     found = existing(claim, facts)
     return found if found and found.ready else None
 
 
 def existing(claim: Claim, facts: Facts) -> Binding | None:
-    """The claim's binding, from its record or its ObjectBucket. It may be unfinished."""
+    """Return the claim's binding (bucket and user) from the mons or from its ObjectBucket.
+
+    The creation of the bucket and the user may be unfinished.
+    """
     context = context_of(claim)
     found = recorded(claim, facts)
     if context.object_bucket is None:
@@ -79,10 +86,10 @@ def existing(claim: Claim, facts: Facts) -> Binding | None:
 
 
 def recorded(claim: Claim, facts: Facts) -> Binding | None:
-    """The claim's record.
+    """Return the binding (bucket and user) that the mons store for the claim.
 
-    In Kubernetes, a deleted claim with the same name may have left a record. That record counts
-    only if the new claim names the same bucket.
+    In Kubernetes, the stored binding may belong to a deleted claim with the same name. In
+    that case, return it only if the new claim names the same bucket.
     """
     found = _read(f"{names.KIND}/{names.qualified(claim)}", facts)
     if found is None or not facts.in_kubernetes:
@@ -91,7 +98,7 @@ def recorded(claim: Claim, facts: Facts) -> Binding | None:
 
 
 def all_recorded(facts: Facts) -> Iterator[tuple[str, str, Binding]]:
-    """Yield namespace, name and binding of each claim that has a record."""
+    """Yield (namespace, name, binding) for each claim whose binding is stored in the mons."""
     for key, text in known.records(names.KIND, facts.cluster).items():
         if found := _parse(text):
             namespace, _, name = key.partition("/")
@@ -99,7 +106,7 @@ def all_recorded(facts: Facts) -> Iterator[tuple[str, str, Binding]]:
 
 
 def new(claim: Claim, asked: BucketClass, facts: Facts) -> Binding:
-    """The binding for a claim that has none."""
+    """Choose the bucket and the user for a claim that is not bound yet."""
     owner = claim.spec.additional_config.get(additional_config.OWNER, "")
     generated = names.generated_bucket_name(claim, claim.spec.generate_bucket_name)
     bucket = asked.bucket or claim.spec.bucket_name or generated
@@ -118,7 +125,10 @@ def new(claim: Claim, asked: BucketClass, facts: Facts) -> Binding:
 
 
 def retained(claim: Claim, store: str, bucket: str, facts: Facts) -> Binding | None:
-    """The last binding of a bucket that a claim in the same namespace has left behind."""
+    """Return the last binding of a bucket that was retained after its claim was deleted.
+
+    The deleted claim must have been in the same namespace as `claim`.
+    """
     return _read(f"{RETAINED}/{claim.key.namespace}/{store}/{bucket}", facts)
 
 
@@ -134,11 +144,14 @@ def _parse(text: str) -> Binding | None:
 
 
 def _of_object_bucket(found: ObjectBucket, asked: BucketClass | None) -> Binding:
-    """The binding that an ObjectBucket describes.
+    """Return the binding (bucket and user) that an ObjectBucket describes.
 
-    Rook does not record whether the bucket was granted, so we look at the StorageClass. If the
-    class is gone, a bucket of `bucketOwner` counts as granted, because that user may have other
-    buckets. For other users we need no guess: the module deletes only a bucket that they own.
+    Rook does not store whether the claim only got access to an existing bucket ("granted").
+    So we read that from the StorageClass.
+
+    If the StorageClass is gone and `bucketOwner` names the user, we assume "granted",
+    because that user may have other buckets. For any other user we do not need to guess,
+    because the Ansible module deletes a bucket only if that user owns it.
     """
     user = found.state["cephUser"]
     own_user = user.startswith(_ROOKS_USERS) and not found.state.get(additional_config.OWNER)

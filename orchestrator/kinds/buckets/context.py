@@ -1,7 +1,8 @@
-"""Reads the objects around a claim: its StorageClass, ObjectBucket, Secret and ConfigMap.
+"""Reads the StorageClass, ObjectBucket, Secret and ConfigMap of an ObjectBucketClaim.
 
-A tenant can write the claim, its Secret and its ConfigMap. So these never decide which bucket or
-user a bound claim has. Only an admin can write the StorageClass and the ObjectBucket.
+A tenant can edit the claim, its Secret and its ConfigMap. So these three objects never
+decide which bucket or user a bound claim has. Only an admin can edit the StorageClass
+and the ObjectBucket.
 """
 
 import hashlib
@@ -16,7 +17,7 @@ from orchestrator.model.operator_settings import OperatorSettings
 
 KEYS = ("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY")
 DIGEST = "ceph-orchestrator/digest"
-"""This annotation of a Secret shows whether somebody has edited the keys. Rook writes none."""
+"""The annotation of a Secret that lets us detect edited keys. Rook does not write it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -38,7 +39,7 @@ class BucketClass:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ObjectBucket:
-    """What an ObjectBucket says. `state` is its `additionalState`."""
+    """The fields that we read from an ObjectBucket. `state` is its `additionalState`."""
 
     bucket: str
     storage_class: str
@@ -71,7 +72,10 @@ class Context:
 
 
 def cluster_namespace(claim: Raw, around: Surroundings) -> str:
-    """The namespace of the claim's object store. Empty if the claim is for another provisioner."""
+    """Return the namespace of the claim's object store.
+
+    Return "" if the claim is for another provisioner.
+    """
     if not around.settings.serves_claims:
         return ""
     found = _named_object_bucket(claim, around)
@@ -112,9 +116,10 @@ def is_owned(raw: Raw, claim: Raw) -> bool:
 
 
 def is_bound_to(object_bucket: Raw, claim: Raw) -> bool:
-    """Whether the ObjectBucket belongs to the claim.
+    """Return whether the ObjectBucket belongs to the claim.
 
-    A claim from a backup has a new uid, but it still names its bucket.
+    A claim that was restored from a backup has a new uid. We recognize such a claim by its
+    bucket name.
     """
     reference, meta = texts_at(object_bucket, "spec", "claimRef"), texts_at(claim, "metadata")
     same = {name for name in ("namespace", "name", "uid") if reference.get(name) == meta.get(name)}
@@ -148,7 +153,10 @@ def _storage_class(claim: Raw, around: Surroundings) -> BucketClass | None:
 
 
 def _scalar(raw: Raw, *path: str) -> str:
-    """In a file, a value such as `2024` is a number. It must not count as missing."""
+    """Return the value at `path` as a string, or "" if the value is missing.
+
+    Numbers are converted too, because YAML reads a value such as `2024` as a number.
+    """
     found = value_at(raw, *path)
     return "" if found is None else str(found)
 
@@ -168,7 +176,7 @@ def _object_bucket(raw: Raw) -> ObjectBucket:
 
 
 def _data(raw: Raw | None) -> dict[str, str]:
-    """The data of a Secret or ConfigMap. Empty if the object is being deleted."""
+    """Return the data of a Secret or ConfigMap. Empty if the object is being deleted."""
     return {} if text_at(raw, "metadata", "deletionTimestamp") else texts_at(raw, "data")
 
 

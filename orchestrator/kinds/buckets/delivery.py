@@ -1,7 +1,7 @@
 """Plans how applications get the address, the name and the keys of a claim's bucket.
 
-These are seven variables. In Kubernetes they are in a Secret and a ConfigMap. On hosts they are in
-a file.
+Applications get these values as seven variables. In Kubernetes, a Secret and a
+ConfigMap hold the variables. On hosts, a file holds them.
 """
 
 import re
@@ -22,10 +22,10 @@ FOLDER = "/etc/ceph/buckets"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Delivery:
-    """The plan for the variables of one claim.
+    """The plan that gives applications the address, name and keys of one claim's bucket.
 
-    `objects` is the input for Kubernetes. In `files`, True means that the host gets the file, and
-    False means that the host loses it.
+    `objects` is the input for Kubernetes. In `files`, True means that the file is written
+    on the host, and False means that the file is removed from the host.
     """
 
     changes: tuple[Change, ...] = ()
@@ -35,7 +35,7 @@ class Delivery:
 
 
 def variables(binding: Binding) -> dict[str, str]:
-    """The five variables that are not secret."""
+    """Return the five `BUCKET_*` variables for applications. These variables are not secret."""
     return {
         "BUCKET_HOST": binding.host,
         "BUCKET_NAME": binding.bucket,
@@ -46,7 +46,10 @@ def variables(binding: Binding) -> dict[str, str]:
 
 
 def plan(claim: Claim, binding: Binding, facts: Facts, *, due: bool) -> Delivery:
-    """`due` is true if this run changes the bucket, the user or the endpoint."""
+    """Plan the Secret and ConfigMap of a claim in Kubernetes, or its file on hosts.
+
+    `due` is true if this run changes the bucket, the user or the endpoint.
+    """
     if facts.in_kubernetes:
         return _plan_objects(claim, binding, facts, due=due)
     return _plan_files(claim, binding, facts, due=due)
@@ -139,7 +142,10 @@ def _plan_files(claim: Claim, binding: Binding, facts: Facts, *, due: bool) -> D
 
 
 def _file_hosts(claim: Claim, facts: Facts) -> tuple[HostName, ...]:
-    """The hosts that get the file. The default is the mons' hosts, which have the admin's key."""
+    """Return the hosts that get the file with the bucket's address and keys.
+
+    The default is the mon hosts, which already have the admin key.
+    """
     if HOSTS in claim.annotations:
         words = re.split(r"[,\s]+", claim.annotations[HOSTS])
         return tuple(HostName(word) for word in dict.fromkeys(words) if word)

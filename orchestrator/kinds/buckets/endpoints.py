@@ -12,9 +12,11 @@ Endpoint = tuple[str, str]
 
 
 def choose(store: Child[ObjectStoreSpec], present: Endpoint, facts: Facts) -> Endpoint:
-    """Keep the present endpoint if it still leads to the store: applications have read it.
+    """Return the host and port at which applications reach the claim's bucket.
 
-    For a new store on hosts, host and port are empty. The Ansible module then finds a gateway.
+    Keep the `present` endpoint if it still leads to the store, because applications have
+    already read it. For a new store on hosts, host and port are empty. The Ansible module
+    then finds a gateway.
     """
     known = list(_endpoints(store, facts))
     short = present[0].removesuffix(".cluster.local"), present[1]

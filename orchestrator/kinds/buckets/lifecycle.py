@@ -1,7 +1,8 @@
-"""Converts the JSON of `bucketLifecycle` to the XML that a gateway takes.
+"""Converts the JSON in `bucketLifecycle` to the XML that an RGW gateway accepts.
 
-A gateway skips what it does not expect. If it skips a filter, the rule deletes all objects. So we
-refuse each field that is unknown, in the wrong place, or of the wrong type.
+A gateway ignores fields that it does not expect. If the gateway ignores a filter, the
+lifecycle rule deletes all objects. So we refuse each field that is unknown, is in the
+wrong place, or has the wrong type.
 """
 
 from collections.abc import Iterator
@@ -10,7 +11,7 @@ from xml.etree import ElementTree as ET
 _ROOT = "LifecycleConfiguration"
 
 _LISTS = ("Rules", "Tags", "Transitions", "NoncurrentVersionTransitions")
-"""In XML, each element of such a list has the list's name without the last letter."""
+"""The JSON fields that are lists. In XML, each item has the list's name without the last letter."""
 
 _CONDITIONS = ("ObjectSizeGreaterThan", "ObjectSizeLessThan", "Prefix", "Tag", "Tags")
 
@@ -40,7 +41,7 @@ _FIELDS = {
 
 
 def as_xml(document: object) -> str:
-    """Raises ValueError with the reason."""
+    """Convert a lifecycle document to XML. Raise ValueError with the reason if it is invalid."""
     root = _element(_ROOT, document)
     if root.find("Rule") is None:
         raise ValueError("it has no Rules")
@@ -50,7 +51,11 @@ def as_xml(document: object) -> str:
 
 
 def _check_filter(rule: ET.Element) -> None:
-    """A rule has three places for conditions, and S3 allows only one of them."""
+    """Raise ValueError if a lifecycle rule has conditions in more than one place.
+
+    The three possible places are `Prefix`, `Filter` and `Filter.And`. S3 allows a rule to
+    use only one place.
+    """
     found = rule.find("Filter")
     if found is not None and rule.findtext("Prefix"):
         raise ValueError("a rule with Filter must have its Prefix inside Filter")

@@ -24,7 +24,7 @@ def qualified(claim: Child[Any]) -> str:
 
 
 def subject(claim: Child[Any]) -> str:
-    """How plans and messages name the claim. The Ansible modules use the same words."""
+    """Return the claim's name for plans and messages. The Ansible modules use the same name."""
     return f"bucket claim {qualified(claim)}"
 
 
@@ -33,7 +33,7 @@ def user_name(claim: Child[Any]) -> str:
 
 
 def generated_bucket_name(claim: Child[Any], prefix: str) -> str:
-    """The prefix and a UUID.
+    """Return a bucket name that consists of the prefix and a UUID.
 
     The UUID is computed from the claim, so a second attempt never creates a second bucket.
     """
@@ -42,5 +42,5 @@ def generated_bucket_name(claim: Child[Any], prefix: str) -> str:
 
 
 def _uid(claim: Child[Any]) -> str:
-    """The claim's uid. A claim in a file has none, so we compute one from its name."""
+    """Return the claim's uid. If the claim comes from a file, compute a uid from its name."""
     return claim.uid or str(uuid.uuid5(_SEED, qualified(claim)))

@@ -54,9 +54,9 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 
 
 def expected(wanted: Objects, facts: Facts) -> dict[ObjectKey, Binding]:
-    """The binding of each claim that has its bucket, or that gets it in this run.
+    """Return the binding (bucket and user) of each claim that has a bucket after this run.
 
-    The run may still refuse a new binding, because its bucket may belong to somebody else.
+    The run may still refuse a new binding, because the bucket may belong to somebody else.
     """
     found = {one.key: bindings.bound(one, facts) for one in wanted.of(names.KIND)}
     planned = {one.claim.key: one.binding for one in _plan_claims(wanted, facts) if one.binding}
@@ -114,7 +114,7 @@ def _plan_claim(
 
 
 def _updated(claim: Claim, binding: Binding, store: Store | None, facts: Facts) -> Binding:
-    """The binding with the current endpoint and reclaim policy.
+    """Return the binding with the current endpoint and reclaim policy.
 
     On hosts there is no ObjectBucket, so the reclaim policy comes from the StorageClass.
     """
@@ -193,7 +193,7 @@ def _name_is_taken(claim: Claim, kind: str) -> str:
 
 
 def _edited_fields(claim: Claim, before: Binding) -> Iterator[tuple[str, str]]:
-    """Yield each field that no longer fits the binding, with its right value."""
+    """Yield (field, original value) for each field that was edited after the claim was bound."""
     spec, asked = claim.spec, claim.context.storage_class
     if spec.storage_class_name != before.storage_class:
         yield "storageClassName", before.storage_class

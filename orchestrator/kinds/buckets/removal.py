@@ -1,4 +1,7 @@
-"""Plans the removal of a deleted ObjectBucketClaim: either its bucket, or only its access."""
+"""Plans the removal of a deleted ObjectBucketClaim.
+
+The plan either deletes the bucket, or only removes the claim's access to the bucket.
+"""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -15,7 +18,11 @@ from orchestrator.model.plan import Action, Change, ObjectPlan
 
 
 def plan(claim: Claim, facts: Facts) -> ObjectPlan:
-    """The work is done when the record is gone, and the ObjectBucket has the phase Released."""
+    """Return the plan that cleans up after a deleted ObjectBucketClaim.
+
+    The plan is empty when the mons no longer store the claim's binding and the ObjectBucket
+    has the phase Released.
+    """
     if facts.cluster is None or facts.cluster.made is None:
         return ObjectPlan(blocked=(planning.UNKNOWN,))
     found = claim.context.object_bucket
@@ -39,7 +46,10 @@ def plan(claim: Claim, facts: Facts) -> ObjectPlan:
 
 
 def _file_says_retain(claim: Claim, facts: Facts) -> bool:
-    """Whether the file says Retain now. The user may have written that after the last run."""
+    """Return whether the StorageClass in the manifest file has the reclaim policy Retain.
+
+    The user may have changed the policy after the last run. Always False in Kubernetes.
+    """
     asked = claim.context.storage_class
     return not facts.in_kubernetes and bool(asked) and asked.reclaim_policy != "Delete"
 
@@ -70,7 +80,10 @@ def created_claims(facts: Facts) -> Iterator[Claim]:
 
 
 def store_of(claim: Claim, _field: str) -> str:
-    """The name of the object store that cannot be deleted while the claim exists."""
+    """Return the name of the claim's object store.
+
+    That store cannot be deleted while the claim exists.
+    """
     context: Context = claim.context
     told = context.object_bucket.state.get("objectStoreName") if context.object_bucket else ""
     return told or (context.storage_class.store if context.storage_class else "")

@@ -19,7 +19,11 @@ _LONGEST_NAME = 253
 
 
 def check(claim: Child[ClaimSpec]) -> Iterator[Finding]:
-    """Check only what is new. Rook may have bound the claim under less strict rules."""
+    """Yield the mistakes in a new claim, or in the changed settings of a bound claim.
+
+    Settings that are already applied are not checked, because Rook may have bound the claim
+    under less strict rules.
+    """
     context: Context = claim.context
     if context.object_bucket is None:
         yield from _check_new(claim, context)

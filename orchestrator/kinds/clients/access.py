@@ -1,4 +1,4 @@
-"""How applications reach the cluster: with the Ceph user that a CephClient describes."""
+"""Builds the connection details for applications, with the Ceph user of a CephClient."""
 
 import re
 from typing import Any
@@ -12,7 +12,7 @@ KIND = "CephClient"
 
 
 def ceph_user_name(child: Child[ClientSpec]) -> str:
-    """The user's name in Ceph."""
+    """Return the name of the CephClient's user in Ceph, such as `client.app`."""
     return f"client.{child.spec.name or child.key.name}"
 
 
@@ -25,8 +25,9 @@ def client_access(child: Child[ClientSpec], wanted: Objects, facts: Facts) -> Ac
 def pool_access(child: Child[Any], wanted: Objects, facts: Facts) -> Access:
     """Return the connection details for a pool.
 
-    They use the first CephClient whose caps name this pool. If there is none, the result only
-    says which CephClient to add. The application never gets the key of an unrelated user.
+    The details use the first CephClient whose caps name this pool. If there is no such
+    CephClient, the result only says which CephClient to add. The application never gets the
+    key of an unrelated user.
     """
     del facts
     pool = child.spec.name or child.key.name

@@ -77,7 +77,7 @@ def _not_written_reason(name: HostName, path: str, facts: Facts) -> Reason:
 def _changes(
     host: Host, path: str, entity: str, existing_user: AuthEntity | None
 ) -> Iterator[Change]:
-    """The change that writes the keyring on a host.
+    """Yield the change that writes the keyring on a host.
 
     There is no change if the file already has the same key as Ceph.
     """

@@ -41,7 +41,7 @@ class _Client:
 
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
-    """The plan for all CephClients. In a new cluster, it creates all their Ceph users."""
+    """Return the plan for all CephClients. In a new cluster, the plan creates all Ceph users."""
     clients = [child for child in wanted.of(access.KIND) if not child.deleting]
     if facts.cluster is not None and not facts.cluster.auth:
         return ObjectPlan(blocked=(UNKNOWN,))
@@ -68,10 +68,10 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 
 
 def is_managed(user: AuthEntity, cluster: Cluster) -> bool:
-    """Whether we created the user or took it over.
+    """Return whether we created the Ceph user or took it over.
 
-    A takeover is recorded with the digest of the user's key. If somebody creates a new user with
-    the same name, that user does not count as taken over.
+    When we take over a user, we store the digest of its key. So if somebody later creates a
+    new user with the same name, the new user does not count as taken over.
     """
     record = takeover.stored_record(f"{access.KIND}/{user.entity}", cluster)
     return user.entity in cluster.owned.clients or record == f"{takeover.TAKEN}{user.key_digest}"
@@ -86,7 +86,7 @@ def _variables(changed_clients: list[_Client]) -> dict[str, Any]:
 def _refusal_text(
     client: Child[ClientSpec], name_counts: Counter[str], cluster: Cluster | None
 ) -> str:
-    """The reason to refuse and skip the CephClient. Empty if it is valid."""
+    """Return the reason to refuse and skip the CephClient, or "" if the CephClient is valid."""
     entity, cipher = access.ceph_user_name(client), client.spec.security.cephx.key_type
     if message := rules.name_error(entity.removeprefix("client.")):
         return f"its name {message}"

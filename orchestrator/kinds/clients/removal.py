@@ -12,7 +12,7 @@ from orchestrator.model.plan import Action, Change, ObjectPlan
 
 
 def plan(child: Child[ClientSpec], facts: Facts) -> ObjectPlan:
-    """The plan that removes the Ceph user of a CephClient, and its keyring files.
+    """Return the plan that removes the Ceph user of a CephClient, and its keyring files.
 
     The plan is empty if the name is invalid or reserved, such as `client.admin`. We never created
     that user, and the cluster itself may need it.

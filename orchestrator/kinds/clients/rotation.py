@@ -26,10 +26,10 @@ class Rotation:
 
 
 def plan(client: Child[ClientSpec], facts: Facts, *, managed: bool) -> Rotation:
-    """Plan a key rotation if the manifest's `keyGeneration` is above the current one.
+    """Plan a key rotation if the manifest's `keyGeneration` is above the current generation.
 
     `managed` is false if this run creates the Ceph user or takes it over. In that case the
-    key is not rotated. We only record the manifest's `keyGeneration` for the key.
+    key is not rotated. We only store the manifest's `keyGeneration` for the key.
     """
     entity, wanted = (
         access.ceph_user_name(client),

@@ -25,7 +25,7 @@ _NAME = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.@+:-]*")
 
 
 def name_error(name: str) -> str:
-    """Why a CephClient must not have this name in Ceph. Empty if the name is allowed."""
+    """Return why this Ceph user name is not allowed for a CephClient, or "" if it is allowed."""
     if not _NAME.fullmatch(name):
         return "must begin with a letter, a digit or _, and may only have these and . @ + : -"
     if _RESERVED.fullmatch(name) or name in _OURS:

@@ -49,7 +49,7 @@ def ignored_annotation_notices(client: Child[ClientSpec]) -> Iterator[Reason]:
 
 
 def status_fields(client: Child[ClientSpec], facts: Facts) -> Mapping[str, Any]:
-    """The fields of the status that only CephClients have."""
+    """Return the fields of the status that only CephClients have."""
     name = secret_name(client)
     there = any(one.name == name for one in user_secrets.owned_secrets(client, facts))
     key = rotation.record(client, facts)

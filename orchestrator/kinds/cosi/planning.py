@@ -12,7 +12,7 @@ KIND = "CephCOSIDriver"
 IMAGE = "quay.io/ceph/cosi:v0.1.4"
 SIDECAR_IMAGE = "gcr.io/k8s-staging-sig-storage/objectstorage-sidecar:v0.2.2"
 _LONGEST_NAME = 63
-"""The name becomes the value of a label."""
+"""The maximum length of a driver's name. The name is used as a Kubernetes label value."""
 
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
@@ -46,7 +46,10 @@ def _without_driver(child: Child[CosiDriverSpec], facts: Facts, why: str) -> Obj
 
 
 def _problem(child: Child[CosiDriverSpec], wanted: Objects, facts: Facts) -> str:
-    """Why this driver cannot run, or "". Only one may run, because all have one name in COSI."""
+    """Return the reason why this driver cannot run, or "" if it can run.
+
+    Only one driver may run, because all drivers use the same name in COSI.
+    """
     if len(child.key.name) > _LONGEST_NAME:
         return f"its name has more than {_LONGEST_NAME} characters; shorten it"
     every = (*wanted.of(KIND), *(one for one in wanted.peers if one.key.kind == KIND))

@@ -13,7 +13,7 @@ from orchestrator.model.plan import Action, Change, ObjectPlan
 
 
 def plan(child: Child[GroupSpec], facts: Facts) -> ObjectPlan:
-    """The plan that removes the subvolume group.
+    """Return the plan that removes the subvolume group.
 
     The Ansible role refuses to remove a group that has subvolumes. The plan is empty if the
     filesystem no longer exists.

@@ -21,7 +21,7 @@ KIND = "CephFilesystemSubVolumeGroup"
 CSI = "csi"
 """The group that is created together with each filesystem."""
 SPREAD = (("distributed", 1),)
-"""Without `pinning`, Rook spreads the directories evenly over the active MDS."""
+"""The default for `pinning`. As in Rook, it spreads directories evenly over the active MDS."""
 UNKNOWN = Reason(
     code="SubVolumeGroupsUnknown",
     message="Ceph did not tell which groups for subvolumes we have made, so none is changed",
@@ -30,7 +30,7 @@ UNKNOWN = Reason(
 
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
-    """The plan for all CephFilesystemSubVolumeGroups."""
+    """Return the plan for all CephFilesystemSubVolumeGroups."""
     children = [child for child in wanted.of(KIND) if not child.deleting]
     if facts.cluster and None in (facts.cluster.made, facts.cluster.filesystems):
         return ObjectPlan(blocked=(UNKNOWN,) if children else ())
@@ -85,7 +85,7 @@ def record_key(child: Child[GroupSpec]) -> str:
 
 
 def client_profile(child: Child[GroupSpec]) -> ClientProfile:
-    """The ClientProfile with which CSI drivers access the subvolume group."""
+    """Return the ClientProfile with which CSI drivers access the subvolume group."""
     spec = child.spec
     return client_profiles.for_subvolume_group(
         child.key.namespace,
@@ -97,7 +97,7 @@ def client_profile(child: Child[GroupSpec]) -> ClientProfile:
 
 
 def status_fields(child: Child[GroupSpec], facts: Facts) -> Mapping[str, Any]:
-    """The status fields that are specific to a CephFilesystemSubVolumeGroup."""
+    """Return the status fields that are specific to a CephFilesystemSubVolumeGroup."""
     del facts
     way, value = (child.spec.pinning.chosen or SPREAD)[0]
     return {"info": {"pinning": f"{way}={value:g}"}}
@@ -151,7 +151,7 @@ def _quota_bytes(spec: GroupSpec) -> int:
 
 
 def _entry_with_takeover(child: Child[GroupSpec], facts: Facts) -> dict[str, Any]:
-    """The input for the module `ceph_subvolume_group`, including the takeover options.
+    """Return the input for the module `ceph_subvolume_group`, including the takeover options.
 
     These options say what the module does if the group exists already.
     """
@@ -166,7 +166,7 @@ def _entry_with_takeover(child: Child[GroupSpec], facts: Facts) -> dict[str, Any
 
 
 def module_input(child: Child[GroupSpec]) -> dict[str, Any]:
-    """The subvolume group as input for the Ansible module `ceph_subvolume_group`."""
+    """Return the subvolume group as input for the Ansible module `ceph_subvolume_group`."""
     spec = child.spec
     way, value = (spec.pinning.chosen or SPREAD)[0]
     given = {

@@ -42,12 +42,15 @@ class Work:
 
 
 def daemon_names(work: Collection[Work]) -> str:
-    """The names of the MDS daemons in these planned changes, separated by commas."""
+    """Return the names of the MDS daemons in these planned changes, separated by commas."""
     return ", ".join(one.change.subject for one in work)
 
 
 def belongs_to_filesystem(filesystem: str, daemon_id: str) -> bool:
-    """Whether an MDS belongs to the filesystem. For example, `files-a` belongs to `files`."""
+    """Return whether an MDS belongs to the filesystem.
+
+    For example, `files-a` belongs to `files`.
+    """
     name, _, letter = daemon_id.rpartition("-")
     return name == filesystem and letter.isascii() and letter.isalpha() and letter.islower()
 
@@ -61,7 +64,11 @@ class Daemons:
     cluster: CephClusterSpec
     facts: Facts
     adopted: tuple[str, ...] = ()
-    """The ids of MDS that somebody else has named. They count first, and keep their options."""
+    """The ids of the adopted MDS daemons, which somebody else set up and named.
+
+    These daemons are the first to count towards the required number of MDS. Their options
+    are not changed.
+    """
 
     @cached_property
     def wanted(self) -> tuple[str, ...]:
@@ -127,7 +134,7 @@ class Daemons:
 
     @cached_property
     def lacking(self) -> int:
-        """How many of the wanted MDS have no host."""
+        """The number of required MDS daemons for which no host was found."""
         return len(self.wanted) - len({*self.present, *self.new, *self.unseen} & set(self.wanted))
 
     @property
@@ -153,7 +160,7 @@ class Daemons:
         return f"{reason}, each with a standby" if server.active_standby else reason
 
     def work(self) -> Iterator[Work]:
-        """The MDS daemons to create or repair in the next step.
+        """Yield the MDS daemons to create or repair in the next step.
 
         All new and stopped daemons come first, in one step. After that, each step restarts one
         running daemon. If a restarted daemon is still down, the remaining restarts wait.
@@ -243,7 +250,7 @@ class Daemons:
                 yield Work(change=change, host=host.name, daemon={"id": daemon_id})
 
     def settings(self) -> Iterator[tuple[str, str, str]]:
-        """Yield (section, name, value) for each Ceph option that the wanted MDS daemons need."""
+        """Yield (section, name, value) for each Ceph option that the filesystem's MDS need."""
         cache = self._cache_limit_bytes()
         for daemon_id in self.wanted:
             section = DaemonType.MDS.about.entity(daemon_id)

@@ -16,10 +16,10 @@ from orchestrator.planning.upgrades import turns
 
 @dataclass(frozen=True, kw_only=True)
 class PodDaemons(Daemons):
-    """Compares the existing MDS pods of a CephFilesystem with the wanted MDS pods.
+    """Compares the existing MDS pods of a CephFilesystem with its manifest.
 
-    `active` has the ids of the active MDS daemons. They restart last, so that the filesystem fails
-    over only once.
+    `active` has the ids of the active MDS daemons. These daemons restart last, so that the
+    filesystem fails over only once.
     """
 
     child: Child[FilesystemSpec]
@@ -37,7 +37,9 @@ class PodDaemons(Daemons):
         return held or turns.is_image_ahead(self.facts)
 
     def work(self) -> Iterator[Work]:
-        """The MDS Deployments to write. `ceph_kubernetes_daemon` rolls them out one at a time.
+        """Yield the MDS Deployments to write.
+
+        `ceph_kubernetes_daemon` rolls them out one at a time.
 
         If a daemon is still down after an earlier update, the running daemons are not restarted.
         """

@@ -17,7 +17,10 @@ from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 from orchestrator.planning.mgrs import modules as mgr_modules
 
 DIRECTORIES = "ceph-orchestrator/mirrored-directories"
-"""This annotation lists the directories to mirror. A new field would be invalid for Rook."""
+"""The annotation that lists the directories to mirror.
+
+We use an annotation because a new field would make the manifest invalid for Rook.
+"""
 
 Filesystem = Child[FilesystemSpec]
 
@@ -27,7 +30,10 @@ def target_of(child: Filesystem) -> Target:
 
 
 def plan(child: Filesystem, wanted: Objects, facts: Facts) -> ObjectPlan:
-    """The plan for a filesystem that exists after this run."""
+    """Return the plan that turns mirroring on or off for a filesystem.
+
+    The filesystem must exist already, or this run must create it.
+    """
     section, target = child.spec.mirroring, target_of(child)
     if section and section.enabled:
         return _turn_on(child, section, wanted, facts)

@@ -25,7 +25,10 @@ from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 KIND = "CephFilesystem"
 APPLICATION = "cephfs"
 SINGLE_MDS = {"max_mds": 1, "standby_replay": False}
-"""A filesystem's settings while its MDS are upgraded. Active MDS must not differ in version."""
+"""The settings of a filesystem while its MDS daemons are upgraded.
+
+Only one MDS stays active, because all active MDS daemons must have the same version.
+"""
 
 UNKNOWN = Reason(
     code="FilesystemsUnknown",
@@ -35,7 +38,7 @@ UNKNOWN = Reason(
 
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
-    """The plan for all CephFilesystems."""
+    """Return the plan for all CephFilesystems."""
     children = [child for child in wanted.of(KIND) if not child.deleting]
     if facts.cluster is not None and facts.cluster.filesystems is None:
         return ObjectPlan(blocked=(UNKNOWN,))
@@ -59,7 +62,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 
 
 def usable_filesystem_names(wanted: Objects, facts: Facts) -> frozenset[str]:
-    """The names of filesystems that exist already, or will exist after this run."""
+    """Return the names of filesystems that exist already, or will exist after this run."""
     there = facts.cluster.filesystems or () if facts.cluster else ()
     found = (_Judged(child, wanted, facts) for child in wanted.of(KIND) if not child.deleting)
     new = (one.name for one in found if not one.held)
@@ -67,7 +70,7 @@ def usable_filesystem_names(wanted: Objects, facts: Facts) -> frozenset[str]:
 
 
 def is_managed(filesystem: Filesystem, cluster: Cluster) -> bool:
-    """Whether we created the filesystem or took it over.
+    """Return whether we created the filesystem or took it over.
 
     This checks the owner tag of its metadata pool, and the takeover record in the mons.
     """
@@ -77,7 +80,7 @@ def is_managed(filesystem: Filesystem, cluster: Cluster) -> bool:
 
 
 def was_created_by_others(name: str, cluster: Cluster | None) -> bool:
-    """Whether the filesystem exists and somebody else created its metadata pool."""
+    """Return whether the filesystem exists and somebody else created its metadata pool."""
     if cluster is None:
         return False
     own = {pool.name for pool in owners.created_pools(KIND, name, cluster)}
@@ -140,7 +143,7 @@ class _Judged:
         return pools.plan_pools(self.renamed.made(self.pools), cluster)
 
     def _takeover_refusal(self) -> tuple[Reason, ...]:
-        """The reason to refuse the takeover of a filesystem that somebody else created.
+        """Return the reason to refuse the takeover of a filesystem that somebody else created.
 
         Empty if the filesystem matches the manifest. `standbys_wanted` is not compared, because it
         only controls a health warning and has no field in the manifest.
@@ -253,8 +256,8 @@ class _Judged:
     def reduced(self) -> dict[str, Any]:
         """The temporary filesystem settings for an MDS upgrade: one active MDS, no standby-replay.
 
-        Empty if there is no upgrade, or if the filesystem already has these settings. The wanted
-        settings return in a later run, when all its MDS have the new version.
+        Empty if there is no upgrade, or if the filesystem already has these settings. A later
+        run restores the manifest's settings, when all MDS daemons have the new version.
         """
         found = self.found
         several = found and (max(found.max_mds, found.ranks) > 1 or found.standby_replay)
@@ -284,9 +287,10 @@ def _metadata_pool_notices(
 
 
 def wanted_pools(name: str, spec: FilesystemSpec, *, take_over: bool = False) -> list[WantedPool]:
-    """The filesystem's pools from the manifest: the metadata pool, then the data pools.
+    """Return the filesystem's pools from the manifest, with the metadata pool first.
 
-    The list is empty if the manifest describes no pools. Then the filesystem must exist already.
+    The list is empty if the manifest describes no pools. Then the filesystem must exist
+    already.
     """
     if not spec.data_pools:
         return []
@@ -312,7 +316,7 @@ def _pool_name(name: str, spec: FilesystemSpec, pool: NamedPool, default_suffix:
 
 
 def _roles(filesystems: list[_Judged]) -> dict[str, dict[str, Any]]:
-    """The Ansible roles to run, in order, with their variables.
+    """Return the Ansible roles to run, in order, with their variables.
 
     Pools and MDS daemons come first, then the filesystem. Surplus MDS daemons are removed last.
     """
@@ -339,7 +343,7 @@ def _roles(filesystems: list[_Judged]) -> dict[str, dict[str, Any]]:
 
 
 def _mds_pods_variable(filesystems: list[_Judged]) -> dict[str, Any]:
-    """The role variable that lists the MDS pods. Empty on hosts.
+    """Return the role variable that lists the MDS pods. Empty on hosts.
 
     If a filesystem does not become active, the role gets the cause from these pods.
     """
@@ -353,7 +357,7 @@ def _pool_entries(filesystem: _Judged) -> list[dict[str, Any]]:
 
 
 def _removal_variables(filesystems: list[_Judged]) -> dict[str, Any]:
-    """The role variables that remove the Ceph users and options of surplus MDS daemons."""
+    """Return the role variables that remove the Ceph users and options of surplus MDS daemons."""
     users = [work.change.subject for one in filesystems for work in one.surplus]
     settings = [setting for one in filesystems for setting in one.mds.left_settings(users)]
     found = {"mds_removed_users": users, "mds_removed_settings": settings}

@@ -47,7 +47,10 @@ class Renamed:
         self._unmade = {*self.new, *(names[:1] if other_metadata else ())}
 
     def made(self, wanted: Sequence[WantedPool]) -> list[WantedPool]:
-        """The manifest's pools to create or update. Pools that seem to be renamed are skipped."""
+        """Return the manifest's pools to create or update.
+
+        Pools that seem to be renamed are skipped.
+        """
         return [pool for pool in wanted if pool.name not in self._unmade]
 
     @property

@@ -130,7 +130,7 @@ def _pools(filesystem: Filesystem | None) -> tuple[str, ...]:
 
 
 def _mds_leftovers(name: str, facts: Facts, cluster: Cluster) -> dict[str, list[Any]]:
-    """The MDS ids, Ceph users and Ceph options that still exist for a filesystem."""
+    """Return the MDS ids, Ceph users and Ceph options that still exist for a filesystem."""
     prefix = DaemonType.MDS.about.entity("")
     ids = [
         {"id": one.id}

@@ -33,7 +33,7 @@ def _check_pools(spec: FilesystemSpec) -> Iterator[Finding]:
 
 
 def _check_replicated_pools(spec: FilesystemSpec) -> Iterator[Finding]:
-    """Refuses erasure coding for the metadata pool and for the first data pool.
+    """Refuse erasure coding for the metadata pool and for the first data pool.
 
     Ceph stores metadata, and the inode of each file, only in replicated pools.
     """
@@ -66,7 +66,7 @@ def check_against_cluster(spec: FilesystemSpec, cluster: CephClusterSpec) -> Ite
 
 
 def _warn_unnamed_pools(spec: FilesystemSpec) -> Iterator[Finding]:
-    """Warns about unnamed data pools, if there are several data pools.
+    """Warn about unnamed data pools, if there are several data pools.
 
     An unnamed pool is named after its list index, such as `data1`. Its name therefore changes if
     the user removes an earlier entry.

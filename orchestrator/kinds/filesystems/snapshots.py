@@ -8,7 +8,7 @@ from typing import Any
 from orchestrator.kinds.filesystems.spec import FilesystemMirroring
 
 _ANY_DAY = date(2024, 1, 1)
-"""Ceph needs a date in a start time. If the manifest has only a time, we add this Monday."""
+"""The date (a Monday) that we add if a start time has no date. Ceph requires a date."""
 
 
 def normal_path(path: str) -> str:
@@ -25,7 +25,10 @@ def schedules(section: FilesystemMirroring) -> list[dict[str, str]]:
 
 
 def retention(section: FilesystemMirroring) -> list[dict[str, Any]]:
-    """One rule for each path and period. Ceph has no retention for a path without a schedule."""
+    """Return one snapshot retention rule for each path and period.
+
+    Paths without a snapshot schedule are left out, because Ceph has no retention for them.
+    """
     paths = {one["path"] for one in schedules(section)}
     counts = {
         (normal_path(one.path), period): count

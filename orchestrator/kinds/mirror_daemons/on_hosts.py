@@ -1,7 +1,7 @@
-"""Decides on which hosts the mirroring daemons of one type run, and which need a repair.
+"""Decides on which hosts the mirror daemons of one type run, and which daemons need a repair.
 
-Two daemons may use the same key at the same time. So a daemon that must leave its host first starts
-on another host with the same id.
+Two daemons may use the same key at the same time. So when a daemon must leave its host,
+we first start a daemon with the same id on another host.
 """
 
 from collections.abc import Iterator
@@ -23,11 +23,11 @@ from orchestrator.planning.placement import host_choice, host_rules
 from orchestrator.planning.placement.host_rules import Rules
 
 Work = tuple[Change, str]
-"""A change, and the id of its daemon."""
+"""A planned change to one mirror daemon, and the id of that daemon."""
 
 
 def daemon_ids(kind: DaemonType, count: int) -> tuple[str, ...]:
-    """The ids that Rook uses: `fs-mirror`, or letters for rbd-mirror."""
+    """Return the daemon ids as in Rook: `fs-mirror` for CephFS, or letters for rbd-mirror."""
     if kind is DaemonType.FS_MIRROR:
         return (str(kind),)
     return tuple(map(names.daemon_letter, range(count)))
@@ -39,7 +39,10 @@ def managed_daemons(kind: DaemonType, facts: Facts) -> tuple[tuple[Host, Daemon]
 
 @dataclass(frozen=True, kw_only=True)
 class HostDaemons:
-    """Compares the daemons on the hosts with the manifest. A host gets at most one of them."""
+    """Compares the mirror daemons on the hosts with the manifest.
+
+    A host runs at most one daemon of this type.
+    """
 
     kind: DaemonType
     spec: MirrorSpec
@@ -52,7 +55,11 @@ class HostDaemons:
 
     @cached_property
     def _present(self) -> tuple[tuple[Host, Daemon], ...]:
-        """Our daemons, and those of others that have a wanted id. We take these over."""
+        """The existing daemons that we manage, each with its host.
+
+        If somebody else set up a daemon with an id that the manifest needs, we take over that
+        daemon. So it is included too.
+        """
         found = self.facts.daemons(self.kind)
         return tuple((host, one) for host, one in found if one.record or one.id in self.wanted)
 
@@ -73,7 +80,7 @@ class HostDaemons:
 
     @cached_property
     def _unseen(self) -> frozenset[str]:
-        """The ids that have a key in Ceph, and whose daemon may be on an unreachable host."""
+        """The ids of daemons that have a key in Ceph and may be on an unreachable host."""
         silent = (one.name for one in self.facts.hosts.values() if not one.reachable)
         if all(retirement.is_drained(self.facts, name) for name in silent):
             return frozenset()
@@ -99,7 +106,10 @@ class HostDaemons:
 
     @cached_property
     def to_run(self) -> tuple[Work, ...]:
-        """First all new and stopped daemons start. After that, one daemon restarts in each step."""
+        """The daemons to start or restart in the next step.
+
+        All new and stopped daemons start first. After that, each step restarts one daemon.
+        """
         reason = f"{len(self.wanted)} wanted, {len(self._staying)} exist"
         new = [
             (self._change(Action.CREATE, daemon_id, host, reason), daemon_id)
@@ -129,7 +139,10 @@ class HostDaemons:
 
     @cached_property
     def to_remove(self) -> tuple[Work, ...]:
-        """The daemons that are not needed. They stay while another daemon must still start."""
+        """The daemons to remove because they are no longer needed.
+
+        Empty while another daemon must still start.
+        """
         found = []
         for host, one in () if self.to_run else self._present:
             if one.id not in self.wanted:
@@ -155,7 +168,7 @@ class HostDaemons:
         return config_hash(type=str(self.kind), id=daemon_id, **limits)
 
     def entry(self, daemon_id: str) -> dict[str, Any]:
-        """One daemon as input for the role `mirror_daemons`."""
+        """Return one daemon as input for the role `mirror_daemons`."""
         own = {"id": daemon_id, "record": self._record(daemon_id)}
         return {**own, "resources": self._limits.limits} if self._limits.limits else own
 

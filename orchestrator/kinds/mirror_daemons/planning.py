@@ -19,7 +19,10 @@ KINDS = {DaemonType.RBD_MIRROR: "CephRBDMirror", DaemonType.FS_MIRROR: "CephFile
 
 
 def plan(kind: DaemonType, wanted: Objects, facts: Facts) -> ObjectPlan:
-    """The plan for the resource of this kind. A cluster has one, so further ones are refused."""
+    """Return the plan for the cluster's CephRBDMirror or CephFilesystemMirror.
+
+    A cluster can have only one resource of each kind. Additional resources are refused.
+    """
     children = [one for one in wanted.of(KINDS[kind]) if not one.deleting]
     peers = (one for one in wanted.peers if one.key.kind == KINDS[kind])
     first = min((one.key.name for one in (*children, *peers)), default="")
@@ -83,7 +86,10 @@ def _run(
 
 
 def _remove(kind: DaemonType, work: Sequence[Work], unused_ids: Iterable[str]) -> ObjectPlan:
-    """Remove daemons from their hosts, and the Ceph users of `unused_ids`."""
+    """Return the plan that removes daemons from their hosts.
+
+    The plan also removes the Ceph users of the daemons in `unused_ids`.
+    """
     users = sorted(map(kind.about.entity, unused_ids))
     entries = [(one.host, {"type": str(kind), "id": daemon_id}) for one, daemon_id in work]
     return ObjectPlan(
@@ -104,7 +110,10 @@ def _by_host(
 
 
 def plan_removal(kind: DaemonType, child: Child[MirrorSpec], facts: Facts) -> ObjectPlan:
-    """Remove the daemons and their keys. Pools and filesystems keep their settings."""
+    """Return the plan that removes the mirror daemons and their keys.
+
+    Pools and filesystems keep their mirroring settings.
+    """
     reason = f"{child.key.kind} {child.key.name} is deleted; this cluster stops mirroring"
     work = [
         (Change(action=Action.REMOVE, subject=one.name, host=host.name, reason=reason), one.id)
@@ -114,7 +123,10 @@ def plan_removal(kind: DaemonType, child: Child[MirrorSpec], facts: Facts) -> Ob
 
 
 def created(kind: DaemonType, facts: Facts) -> Iterator[Child[MirrorSpec]]:
-    """Yield the resource if daemons of ours exist. It is named after their program."""
+    """Yield a CephRBDMirror or CephFilesystemMirror if we manage daemons of that type.
+
+    The resource has the name of the daemons' program, such as `rbd-mirror`.
+    """
     if count := len(on_hosts.managed_daemons(kind, facts)):
         spec = RbdMirrorSpec(count=count) if kind is DaemonType.RBD_MIRROR else MirrorSpec()
         yield Child(key=ObjectKey(KINDS[kind], facts.namespace, kind.about.program), spec=spec)

@@ -1,4 +1,4 @@
 """Plans the section `mirroring` of pools, RADOS namespaces and filesystems.
 
-This folder does not import those kinds. They call it.
+The planners of those resources call this package. This package does not import them.
 """

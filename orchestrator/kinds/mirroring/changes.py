@@ -1,4 +1,4 @@
-"""Compares the mirroring in a manifest with our record of it, and with what Ceph says."""
+"""Compares the mirroring settings in a manifest with the stored settings and with Ceph's state."""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import replace
@@ -32,11 +32,18 @@ _ITEMS: Mapping[str, tuple[Callable[[Any], str], str]] = {
         "it no longer keeps any snapshot",
     ),
 }
-"""For each list of an entry: the name of an item in the plan, and what its removal means."""
+"""The texts that the plan shows for each list in the mirroring settings, such as `schedules`.
+
+Each value is a pair: a function that names one item, and the effect of removing an
+item.
+"""
 
 
 def turn_on(target: Target, entry: Entry, facts: Facts) -> ObjectPlan:
-    """Plan the mirroring that `entry` describes. It is an input for the module `ceph_mirroring`."""
+    """Return the plan that turns on or updates mirroring.
+
+    `entry` has the mirroring settings, as input for the Ansible module `ceph_mirroring`.
+    """
     if facts.cluster and facts.cluster.intents is None:
         return ObjectPlan(blocked=(UNKNOWN,))
     if _interrupts(target.record(facts), entry) and (refusal := _images_refusal(target, facts)):
@@ -53,7 +60,10 @@ def turn_on(target: Target, entry: Entry, facts: Facts) -> ObjectPlan:
 
 
 def turn_off(target: Target, facts: Facts, *, asked: bool) -> ObjectPlan:
-    """Plan for a manifest without mirroring. `asked` means that it says `enabled: false`."""
+    """Return the plan for a resource whose manifest does not enable mirroring.
+
+    `asked` is true if the manifest explicitly says `enabled: false`.
+    """
     record = target.record(facts)
     if not record:
         return ObjectPlan()
@@ -71,13 +81,19 @@ def turn_off(target: Target, facts: Facts, *, asked: bool) -> ObjectPlan:
 
 
 def after_deletion(target: Target, facts: Facts) -> dict[str, dict[str, Any]]:
-    """The role that removes our record, if the same run deletes the pool or namespace."""
+    """Return the Ansible role and variables that delete the stored mirroring settings.
+
+    Use this when the same run deletes the pool or the RADOS namespace.
+    """
     entry = {"name": target.key, "state": "deleted"}
     return {ROLE: {VARIABLE: [entry]}} if target.record(facts) else {}
 
 
 def join(plans: Iterable[ObjectPlan]) -> ObjectPlan:
-    """Join plans into one. Only the first may have `hosts`, or other roles than `mirroring`."""
+    """Merge several plans into one plan.
+
+    Only the first plan may have `hosts`, or Ansible roles other than `mirroring`.
+    """
     first, *others = every = list(plans)
     variables: dict[str, Any] = {}
     for name, value in chain.from_iterable(one.roles.get(ROLE, {}).items() for one in every):
@@ -97,7 +113,7 @@ def _run(target: Target, entry: Entry, changes: tuple[Change, ...]) -> ObjectPla
 
 
 def _interrupts(record: Entry, entry: Entry) -> bool:
-    """Whether Ceph must stop mirroring the images for this change."""
+    """Return whether Ceph must stop mirroring the images for this change."""
     if record.get("mode") in {None, "init-only"} or "mode" not in entry:
         return False
     return bool(

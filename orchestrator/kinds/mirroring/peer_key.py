@@ -1,4 +1,7 @@
-"""Plans the key in the token of all pools: `spec.security.cephx.rbdMirrorPeer`."""
+"""Plans the key of the RBD mirror peer user (`spec.security.cephx.rbdMirrorPeer`).
+
+The peer tokens of all pools contain this key.
+"""
 
 from orchestrator.kinds.mirroring.changes import ROLE
 from orchestrator.model import key_generations
@@ -10,7 +13,10 @@ from orchestrator.planning.keys import releases
 
 
 def plan(wanted: Objects, facts: Facts, *, needed: bool) -> ObjectPlan:
-    """Plan a rotation. `needed` means that this run mirrors a pool, which may create the user."""
+    """Plan the key rotation of the RBD mirror peer user.
+
+    `needed` is true if this run sets up mirroring for a pool, which may create that user.
+    """
     policy, cluster = wanted.cluster.spec.security.cephx.rbd_mirror_peer, facts.cluster
     generation = key_generations.wanted_generation(policy)
     typed = {"mirroring_peer_key_type": policy.key_type or ""}

@@ -1,4 +1,7 @@
-"""Finds the peers that a manifest names. Their tokens are in Secrets; plans know only digests."""
+"""Finds the mirroring peers that a manifest names.
+
+The tokens of the peers are in Secrets. A plan contains only digests of the tokens.
+"""
 
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
@@ -13,30 +16,36 @@ DAEMON_KIND = "CephRBDMirror"
 
 
 def secret_names(child: Child[Any]) -> tuple[str, ...]:
-    """The Secrets that a CephBlockPool or CephFilesystem names."""
+    """Return the names of the peer Secrets in a CephBlockPool or CephFilesystem."""
     section = child.spec.mirroring
     named = section.peers.secret_names if section and section.enabled and section.peers else ()
     return tuple(dict.fromkeys(named))
 
 
 def daemon_secrets(child: Child[Any]) -> tuple[str, ...]:
-    """The Secrets that a CephRBDMirror names. Each of them says to which pool it belongs."""
+    """Return the names of the peer Secrets in a CephRBDMirror.
+
+    Each Secret names the pool to which it belongs.
+    """
     return tuple(child.spec.peers.secret_names) if child.spec.peers else ()
 
 
 def entries(names: Iterable[str], facts: Facts, *, kept: bool = False) -> list[dict[str, Any]]:
-    """The peers for the module `ceph_mirroring`. The digest is empty if the token is missing."""
+    """Return the peers as input for the Ansible module `ceph_mirroring`.
+
+    A peer's digest is empty if its token is missing.
+    """
     return [{"secret": name, "digest": _digest(name, facts), "kept": kept} for name in names]
 
 
 def from_daemons(pool: str, wanted: Objects, facts: Facts) -> list[str]:
-    """The Secrets for this pool that CephRBDMirrors name."""
+    """Return the names of this pool's peer Secrets that are listed in CephRBDMirrors."""
     named = (name for child in wanted.of(DAEMON_KIND) for name in daemon_secrets(child))
     return [name for name in dict.fromkeys(named) if _is_for_pool(name, pool, facts)]
 
 
 def daemon_reasons(child: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]:
-    """Say which Secrets of a CephRBDMirror no pool imports."""
+    """Yield a reason for each peer Secret of a CephRBDMirror that no pool imports."""
     pools = [
         one.spec.name or one.key.name
         for one in wanted.of("CephBlockPool")
@@ -56,7 +65,10 @@ def daemon_reasons(child: Child[Any], wanted: Objects, facts: Facts) -> Iterator
 def missing_tokens(
     target: Target, peers: Iterable[Mapping[str, Any]], facts: Facts
 ) -> Iterator[Reason]:
-    """A peer that Ceph has already imported does not need its Secret any more."""
+    """Yield a reason for each peer whose token is missing.
+
+    Skip peers that Ceph has already imported, because they no longer need their Secret.
+    """
     imported = {one["secret"] for one in target.record(facts).get("peers", ())}
     working = imported - set(target.state(facts).lost_peers)
     for one in peers:

@@ -1,4 +1,4 @@
-"""Turns what Ceph says about a mirroring into Rook's fields of the status, and into notices."""
+"""Converts Ceph's mirroring status into Rook's status fields and into notices."""
 
 from collections.abc import Iterator, Mapping
 from typing import Any
@@ -21,7 +21,7 @@ def poll_seconds(check: DaemonCheck = _USUAL) -> float | None:
 
 
 def of_images(target: Target, facts: Facts) -> dict[str, Any]:
-    """The fields of a pool or RADOS namespace."""
+    """Return the mirroring status fields of a pool or RADOS namespace."""
     state = target.state(facts)
     info = _only(state.info, "mode", "site_name")
     names = ("uuid", "direction", "site_name", "client_name", "mirror_uuid")
@@ -58,7 +58,7 @@ def of_filesystem(target: Target, facts: Facts) -> dict[str, Any]:
 
 
 def notices(target: Target, facts: Facts) -> Iterator[Reason]:
-    """Say why no data arrives, although everything is set up."""
+    """Yield a notice if mirroring is set up, but no mirror daemon runs or some images fail."""
     state, peers = target.state(facts), target.record(facts).get("peers")
     kind = "CephRBDMirror" if target.kind == POOL else "CephFilesystemMirror"
     if peers and not state.error and not _has_daemon(target, state, facts):
@@ -90,7 +90,10 @@ def _peer(peer: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _checked(target: Target, facts: Facts, **fields: Mapping[str, Any]) -> dict[str, Any]:
-    """Add the time to each field. If Ceph did not answer, a field has only the reason."""
+    """Return the given status fields, each with the time of the last check.
+
+    If Ceph did not answer, each field has the error message instead of its values.
+    """
     if not target.record(facts):
         return {}
     state = target.state(facts)

@@ -27,13 +27,16 @@ class Target:
         return f"mirroring of {within}{self.kind} {self.name}"
 
     def record(self, facts: Facts) -> Mapping[str, Any]:
-        """What we have set up. A record for an earlier pool of the same name does not count."""
+        """Return the stored mirroring settings of this pool, RADOS namespace or filesystem.
+
+        Ignore settings that were stored for an earlier pool or filesystem with the same name.
+        """
         intents = facts.cluster.intents if facts.cluster else None
         found = (intents or {}).get(f"mirroring/{self.key}", {})
         return found if found and found.get("id") == self.parent_id(facts) else {}
 
     def parent_id(self, facts: Facts) -> int | None:
-        """The id of the pool or filesystem. None if it does not exist."""
+        """Return the id of the pool or filesystem. None if it does not exist."""
         if facts.cluster is None:
             return None
         listed = facts.cluster.pools if self.kind == POOL else facts.cluster.filesystems

@@ -1,4 +1,8 @@
-"""Hands out this cluster's tokens: in Rook's Secrets, or by `orchestrator credentials`."""
+"""Provides the peer tokens that other clusters need to mirror with this cluster.
+
+Users get the tokens from the same Secrets as in Rook, or from `orchestrator
+credentials`.
+"""
 
 from typing import Any
 
@@ -30,7 +34,10 @@ def cluster_as_owner(wanted: Objects) -> Child[None]:
 
 
 def plan_secret(child: Child[Any], target: Target, facts: Facts, *, renewed: bool) -> ObjectPlan:
-    """Plan the Secret with the token of `target`. `renewed` means that this run changes the key."""
+    """Plan the Secret that holds the peer token of `target`.
+
+    `renewed` is true if this run changes the key in the token.
+    """
     if not facts.in_kubernetes:
         return ObjectPlan()
     source = f"{target.key}/token"
@@ -67,7 +74,7 @@ def access(child: Child[Any], target: Target, facts: Facts) -> Access:
 
 
 def _request(target: Target, child: Child[Any]) -> dict[str, str]:
-    """Which token the module `ceph_credentials_info` must build."""
+    """Return the options that tell the module `ceph_credentials_info` which token to build."""
     return (
         {"namespace": child.key.namespace} if target.kind == POOL else {"filesystem": target.name}
     )

@@ -1,4 +1,4 @@
-"""Lists the fields of a CephNFS that have an effect. A warning names all others."""
+"""Lists the fields of a CephNFS that have an effect. Setting any other field causes a warning."""
 
 from orchestrator.model.manifest.support import FieldEffects
 

@@ -1,6 +1,7 @@
 """Plans the exports of a CephNFS.
 
-The mons have a record of each export that came from a manifest. Other exports are never touched.
+The mons store a record for each export that came from a manifest. We never change other
+exports.
 """
 
 from collections.abc import Collection, Iterator, Mapping
@@ -27,7 +28,7 @@ class Work:
 
 
 def records(name: str, facts: Facts) -> dict[str, str]:
-    """The record of each export of a CephNFS, by pseudo path."""
+    """Return the record that the mons store for each export of a CephNFS, by pseudo path."""
     found = known.records(f"{RECORDS}/{name}", facts.cluster)
     return {f"/{path}": text for path, text in found.items()}
 
@@ -50,7 +51,7 @@ def to_write(child: Child[NfsSpec], facts: Facts, filesystems: Collection[str]) 
 
 
 def to_remove(name: str, kept: Collection[Export], facts: Facts) -> Iterator[Work]:
-    """The exports that came from the manifest, and are no longer in it."""
+    """Yield a change for each export that was removed from the manifest."""
     for path, record in records(name, facts).items():
         if path not in {one.pseudo_path for one in kept}:
             action, reason = Action.REMOVE, "it is no longer wanted; its files stay"

@@ -60,7 +60,7 @@ class HostServers:
 
     @cached_property
     def new(self) -> Mapping[str, Host]:
-        """Map the id of each new server to its host. Each id has the first free letter."""
+        """Map the id of each new server to its host. A new id uses the first free letter."""
         hosts = host_choice.choose(
             self.spec.server.active - len(self._staying),
             [host for host in self._free_hosts if NFS.about.program in host.binaries],
@@ -80,7 +80,10 @@ class HostServers:
 
     @cached_property
     def work(self) -> tuple[Work, ...]:
-        """New and stopped servers start together. After that, one server restarts in each step."""
+        """The servers to start or restart in the next step.
+
+        New and stopped servers start together. After that, each step restarts one server.
+        """
         repairs = list(self._repairs())
         starts = (*self._creations(), *(work for repair, work in repairs if not repair.restarts))
         restarts = [] if self._is_one_down else [one for repair, one in repairs if repair.restarts]
@@ -93,7 +96,7 @@ class HostServers:
 
     @cached_property
     def surplus(self) -> tuple[Work, ...]:
-        """The servers to remove. They stay until all others run."""
+        """The servers to remove. Empty while another server must still start or restart."""
         reason = f"CephNFS {self.name} wants {self.spec.server.active}"
         found = (self.present[one] for one in (() if self.work else self._extra))
         return tuple(

@@ -1,4 +1,7 @@
-"""Plans the work for CephNFSes: the pool `.nfs`, the objects in it, exports, and then servers."""
+"""Plans the work for CephNFS resources.
+
+The order is: the pool `.nfs`, the RADOS objects in that pool, the exports, the servers.
+"""
 
 import re
 from collections.abc import Collection, Iterable, Iterator, Sequence
@@ -26,7 +29,7 @@ UNKNOWN = Reason(
     transient=True,
 )
 _NAME = re.compile(r"[a-z0-9][-a-z0-9]{0,45}")
-"""The name of a CephNFS must match this, because it becomes a part of the name of a Service."""
+"""The pattern for the name of a CephNFS. The name becomes part of a Service name."""
 
 
 def is_unknown(facts: Facts) -> bool:
@@ -39,7 +42,7 @@ def is_unknown(facts: Facts) -> bool:
 
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
-    """The plan for all CephNFSes."""
+    """Return the plan for all CephNFS resources."""
     if is_unknown(facts):
         return ObjectPlan(blocked=(UNKNOWN,))
     pool = shared_pool.plan(wanted, facts)
@@ -94,7 +97,7 @@ def _is_module_forbidden(wanted: Objects) -> bool:
 
 
 def _module_changes(wanted: Objects, facts: Facts) -> Iterator[Change]:
-    """Turn on the mgr module that has the commands `ceph nfs export`, if it is off."""
+    """Yield the change that turns on the mgr module for `ceph nfs export`, if it is off."""
     known = facts.cluster.mgr_modules if facts.cluster else None
     off = known and MODULE in known.available and MODULE not in (*known.enabled, *known.always_on)
     if off and not _is_module_forbidden(wanted):
@@ -103,7 +106,11 @@ def _module_changes(wanted: Objects, facts: Facts) -> Iterator[Change]:
 
 
 def _compare(children: Sequence[Child[NfsSpec]], wanted: Objects, facts: Facts) -> Iterator["_Nfs"]:
-    """Compare each CephNFS with the cluster. Two servers on one host need different ports."""
+    """Compare each CephNFS with its current state in the cluster.
+
+    Two servers on one host need different ports. So a new server avoids the hosts on which
+    its port is in use.
+    """
     filesystems = usable_filesystem_names(wanted, facts)
     used = {
         (one.spec.server.port, host.name)

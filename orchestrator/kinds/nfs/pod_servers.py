@@ -58,7 +58,10 @@ class PodServers:
 
     @cached_property
     def work(self) -> tuple[Work, ...]:
-        """The Deployments to write. No running server restarts while we wait for another server."""
+        """The Deployments that must be written.
+
+        While one NFS server is not ready, the running servers are not restarted.
+        """
         protected = set(self.present) - set(self._down) if self._awaited else set()
         due = (one for one in self._changes if one.server["id"] not in protected)
         return tuple(sorted(due, key=lambda one: one.server["id"] not in self._down))

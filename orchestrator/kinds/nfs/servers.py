@@ -1,6 +1,6 @@
-"""What the servers of a CephNFS have in common on hosts and in Kubernetes.
+"""Code for the servers of a CephNFS that is used both on hosts and in Kubernetes.
 
-A server's id is the name of its CephNFS, a dot and a letter: `shares.a`.
+A server's id is the name of its CephNFS, a dot and a letter, such as `shares.a`.
 """
 
 import re
@@ -32,14 +32,14 @@ def belongs_to(name: str, server_id: str) -> bool:
 
 
 def existing(name: str, facts: Facts) -> dict[str, tuple[Host, Daemon]]:
-    """The servers of a CephNFS by id, in the order a, b … z, aa."""
+    """Return the servers of a CephNFS by id, in the order a, b … z, aa."""
     found = (pair for pair in facts.daemons(NFS) if belongs_to(name, pair[1].id))
     ordered = sorted(found, key=lambda pair: (len(pair[1].id), pair[1].id))
     return {one.id: (host, one) for host, one in ordered}
 
 
 def with_keys(name: str, facts: Facts) -> list[str]:
-    """The ids of the servers that have a user in Ceph."""
+    """Return the ids of the servers that have a user in Ceph."""
     prefix = NFS.about.entity("")
     users = (one.entity for one in (facts.cluster.auth if facts.cluster else ()))
     ids = (one.removeprefix(prefix) for one in users if one.startswith(prefix))
@@ -47,13 +47,13 @@ def with_keys(name: str, facts: Facts) -> list[str]:
 
 
 def recorded(name: str, facts: Facts) -> list[str]:
-    """The ids of the servers that have a user in Ceph, and that we have set up."""
+    """Return the ids of the servers that have a user in Ceph, and that we have set up."""
     made = known.records("NfsServer", facts.cluster)
     return [one for one in with_keys(name, facts) if one in made]
 
 
 def unseen(name: str, facts: Facts) -> list[str]:
-    """The ids of servers that may be on a host that does not answer."""
+    """Return the ids of servers that may be on a host that does not answer."""
     if facts.in_kubernetes or all(host.reachable for host in facts.hosts.values()):
         return []
     present = existing(name, facts)
@@ -61,7 +61,7 @@ def unseen(name: str, facts: Facts) -> list[str]:
 
 
 def settings(name: str, spec: NfsSpec) -> dict[str, Any]:
-    """The settings that a server reads only when it starts."""
+    """Return the settings that an NFS server reads only when it starts."""
     level = spec.server.log_level or "NIV_INFO"
     own = {"port": spec.server.port, "log_level": level, "principal": spec.principal}
     return {"cluster": name, **own}

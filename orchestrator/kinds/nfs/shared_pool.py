@@ -16,7 +16,11 @@ def existing(facts: Facts) -> Pool | None:
 
 
 def record(settings_hash: str, facts: Facts) -> str:
-    """The record of an object in the pool. It ends with the pool's id, so it fits no new pool."""
+    """Return the text to store in the mons for an object in the pool `.nfs`.
+
+    The text is the hash of the settings, followed by the pool's id. So the text becomes
+    invalid if the pool is deleted and created again.
+    """
     pool = existing(facts)
     return f"{settings_hash}-{pool.id if pool else 'none'}"
 

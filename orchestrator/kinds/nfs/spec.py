@@ -12,7 +12,10 @@ from orchestrator.model.spec.kube import KubeObject, Placement, Resources
 USUAL_PORT = 2049
 _LEVELS = "NULL|FATAL|MAJ|CRIT|WARN|EVENT|INFO|DEBUG|MID_DEBUG|M_DBG|FULL_DEBUG|F_DBG"
 _PART = r"""/[^\x00-\x20\x7f/"'\\,;={}#%]+"""
-"""A part of a path. It excludes the characters that would break the configuration of Ganesha."""
+"""The pattern for one part of a path.
+
+It excludes the characters that would break the configuration of Ganesha.
+"""
 
 _PATH_REMEDY = (
     "begin it with /, do not end it with /, and use no space, quote, backslash or any of ,;={}#%"

@@ -20,10 +20,10 @@ def _cluster_of_topic(raw: Raw | None, _around: Surroundings) -> str:
 
 
 def _cluster_of_notification(raw: Raw, around: Surroundings) -> str:
-    """The namespace of the cluster that has the notification's topic.
+    """Return the namespace of the cluster that has the notification's topic.
 
-    A new notification without a topic goes to the cluster in `rook-ceph`, which reports the
-    mistake.
+    If a new notification has no topic, return `rook-ceph`. The cluster in that namespace
+    then reports the mistake.
     """
     namespace, name = text_at(raw, "metadata", "namespace"), text_at(raw, "spec", "topic")
     found = _cluster_of_topic(around.get(records.TOPIC, namespace, name), around)

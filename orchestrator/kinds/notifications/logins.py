@@ -1,4 +1,7 @@
-"""Finds the user and the password that a topic takes from Secrets. Plans know only digests."""
+"""Finds the user name and the password that a CephBucketTopic reads from Secrets.
+
+A plan contains only digests of these values.
+"""
 
 import hashlib
 from collections.abc import Iterator, Mapping
@@ -24,7 +27,7 @@ class Seen:
 
 
 def read_context(raw: Raw, around: Surroundings) -> Mapping[str, Seen]:
-    """In Kubernetes, read the Secrets from the topic's own namespace."""
+    """Read the topic's login Secrets from the topic's namespace. Empty outside Kubernetes."""
     return dict(_seen(raw, around)) if around.platform is Platform.KUBERNETES else {}
 
 
@@ -43,7 +46,7 @@ def _seen(raw: Raw, around: Surroundings) -> Iterator[tuple[str, Seen]]:
 
 
 def is_secret_name(name: str) -> bool:
-    """Whether the name is safe as a part of a URL of the API server."""
+    """Return whether the name is safe as a part of a URL of the API server."""
     return name[:1].isalnum() and all(one.isalnum() or one in "._-" for one in name)
 
 
@@ -54,7 +57,7 @@ def references(spec: TopicSpec) -> dict[str, SecretValue]:
 
 
 def digests(topic: Child[TopicSpec], facts: Facts) -> dict[str, str]:
-    """A digest for each part of the login whose value exists."""
+    """Return the digests of the topic's user name and password. Missing values are left out."""
     if facts.in_kubernetes:
         return {part: seen.digest for part, seen in (topic.context or {}).items()}
     return {

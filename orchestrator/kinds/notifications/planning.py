@@ -38,9 +38,10 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 
 
 def _without_waiting(found: ObjectPlan) -> ObjectPlan:
-    """Turn each reason to wait into a notice.
+    """Return the plan with each temporary blocking reason changed into a notice.
 
-    On hosts, the same `run` creates the topic and the bucket, or reports why it cannot.
+    On hosts, a notification does not need to wait. The same `run` command creates the topic
+    and the bucket, or reports why it cannot create them.
     """
     return replace(
         found,
@@ -51,7 +52,7 @@ def _without_waiting(found: ObjectPlan) -> ObjectPlan:
 
 @dataclass(frozen=True, kw_only=True)
 class _Notification:
-    """Compares one notification with the records of its buckets."""
+    """Compares one CephBucketNotification with the notifications that we set up on buckets."""
 
     child: Child[NotificationSpec]
     known: Sequence[Record]
@@ -83,7 +84,7 @@ class _Notification:
 
     @cached_property
     def _ready_topic(self) -> Record | None:
-        """The topic's record, if Ceph has the topic as its manifest describes it."""
+        """The stored record of the topic. None unless the topic in Ceph matches its manifest."""
         if self._topic is None:
             return None
         found = topics.recorded(self._topic, list(records.read(TOPIC, self.facts)))
@@ -142,9 +143,10 @@ class _Notification:
             yield work.writing(self.child, before, after, entry, f"events go to topic {topic.name}")
 
     def removals(self) -> Iterator[Work]:
-        """Yield the notifications that buckets must lose.
+        """Yield a removal for each bucket that must no longer have this notification.
 
-        If a claim has a record but no valid manifest, its bucket keeps its notifications.
+        A bucket keeps its notifications if its claim is still stored in the mons but has no
+        valid manifest.
         """
         joined, described = self._buckets(self._joined), self._buckets(self._claims)
         claimed = {(one.store, one.bucket) for _, _, one in bindings.all_recorded(self.facts)}

@@ -1,7 +1,7 @@
-"""Reads our records of topics and notifications from the facts.
+"""Reads the records that we store for topics and notifications from the gathered facts.
 
-They are in the metadata pool of their store. So a record does not count after that pool was
-deleted.
+Topics and notifications are in the metadata pool of their object store. So a record is
+ignored after that pool was deleted.
 """
 
 from collections.abc import Iterator
@@ -50,7 +50,7 @@ class Record:
         return f"topic {self.namespace}/{self.name} of object store {self.store}"
 
     def module_input(self, facts: Facts, wanted: Objects | None = None) -> dict[str, Any]:
-        """The options of `ceph_bucket_notification` that select this topic or notification."""
+        """Return the `ceph_bucket_notification` options that select this topic or notification."""
         return {
             "name": self.name,
             "namespace": self.namespace,

@@ -16,9 +16,10 @@ _NO_EVENTS = "the bucket no longer sends these events"
 
 
 def plan_topic(topic: topics.Topic, facts: Facts) -> ObjectPlan:
-    """Remove the topic and our notifications that use it.
+    """Return the plan that removes a topic, and our notifications that use the topic.
 
-    Before Ceph 19, a notification keeps sending events after its topic is deleted.
+    The notifications must go too. Before Ceph 19, a notification keeps sending events after
+    its topic is deleted.
     """
     if facts.cluster is None or records.are_unknown(facts):
         return ObjectPlan(blocked=(records.UNKNOWN,))
@@ -61,9 +62,10 @@ def created_topics(facts: Facts) -> Iterator[topics.Topic]:
 
 
 def created_notifications(facts: Facts) -> Iterator[Child[NotificationSpec]]:
-    """Yield each notification that has a record, even if we only took it over.
+    """Yield each notification that we created or took over.
 
-    Its deletion loses no data. The removal of a claim's label has the same effect.
+    Notifications that we took over are included, because deleting a notification loses no
+    data. Removing the label from a claim has the same effect.
     """
     found = {(one.namespace, one.name): one.topic for one in records.read(NOTIFICATION, facts)}
     for (namespace, name), topic in found.items():

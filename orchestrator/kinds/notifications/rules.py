@@ -1,6 +1,6 @@
 """Finds topics and notifications that Ceph would refuse, or that would never send an event.
 
-A finding never has the URI of an endpoint, because that may have a password.
+The messages never show the URI of an endpoint, because the URI may contain a password.
 """
 
 import re
@@ -45,7 +45,10 @@ def _split(uri: str) -> SplitResult | None:
 
 
 def _check_exchange(spec: TopicSpec) -> Iterator[Finding]:
-    """Refuse `&` and `=`, because Ceph uses them to separate the attributes of a topic."""
+    """Refuse `&` and `=` in the name of an AMQP exchange.
+
+    Ceph uses these characters to separate the attributes of a topic.
+    """
     if spec.endpoint.amqp and set("&=") & set(spec.endpoint.amqp.exchange):
         yield Finding(("endpoint", "amqp", "exchange"), "must not have & or =", "rename it")
 
@@ -74,7 +77,11 @@ def _check_repeated_filters(spec: NotificationSpec) -> Iterator[Finding]:
 
 
 def _check_regex(spec: NotificationSpec) -> Iterator[Finding]:
-    """The gateway does not check a pattern. It compiles the pattern when an object arrives."""
+    """Report each `regex` key filter that is not a valid ECMAScript pattern.
+
+    The gateway does not check a pattern in advance. It compiles the pattern only when an
+    object arrives.
+    """
     for index, one in enumerate(spec.filter.key_filters):
         if one.name == "regex" and not _is_ecmascript(one.value):
             path = ("filter", "keyFilters", index, "value")

@@ -92,7 +92,10 @@ def _flag(value: object) -> str:
 
 
 def _public_address(spec: TopicSpec) -> str:
-    """The URI without login and path. The path of a web hook is often a secret too."""
+    """Return the endpoint's URI without login and path.
+
+    The path is removed because the path of a web hook is often a secret too.
+    """
     (target,) = spec.endpoint.targets.values()
     parts = urlsplit(target.uri)
     return f"{parts.scheme}://{parts.netloc.rpartition('@')[2]}"

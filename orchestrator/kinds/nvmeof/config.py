@@ -1,4 +1,4 @@
-"""The text of nvmeof.conf for one gateway. The defaults are those that Rook writes."""
+"""Builds the text of nvmeof.conf for one gateway. The defaults are the same as in Rook."""
 
 from orchestrator.kinds.nvmeof.spec import NvmeofGatewaySpec
 
@@ -47,7 +47,7 @@ def text(gateway: str, spec: NvmeofGatewaySpec) -> str:
     merged: Sections = {}
     for layer in (_FIXED, own, spec.nvmeof_config):
         for section, options in layer.items():
-            # The gateway ignores the case of a name, and refuses a name that comes twice.
+            # The gateway treats option names as case-insensitive, and refuses duplicate names.
             merged.setdefault(section, {}).update({key.lower(): options[key] for key in options})
     return "\n".join(
         f"[{section}]\n" + "".join(f"{key} = {options[key]}\n" for key in sorted(options))

@@ -76,7 +76,10 @@ def _settings(child: Child[NvmeofGatewaySpec], index: int) -> dict[str, Any]:
 
 
 def _liveness_probe(spec: NvmeofGatewaySpec) -> dict[str, Any] | None:
-    """The fields that differ from the default probe. None if there is no probe."""
+    """Return the fields of the liveness probe that differ from the default probe.
+
+    Return None if there is no probe.
+    """
     given = spec.liveness_probe
     if given is None or given.disabled:
         return None

@@ -25,7 +25,7 @@ from orchestrator.model.objects import Child
 
 
 def _referred_name(child: Child[Any], field: str) -> object:
-    """The name in a field such as `store`, or in a section such as `zone`."""
+    """Return the name in a field such as `store`, or in a section such as `zone`."""
     value = child.spec.model_dump(by_alias=True)[field]
     return value.get("name") if isinstance(value, dict) else value
 

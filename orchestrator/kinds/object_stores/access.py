@@ -1,4 +1,4 @@
-"""How applications reach an object store: with the keys of one of its users."""
+"""Builds the connection details for an object store, with the keys of one of its users."""
 
 from orchestrator.kinds.object_stores import (
     accounts,
@@ -24,7 +24,7 @@ def user_access(child: Child[ObjectStoreUserSpec], wanted: Objects, facts: Facts
 
 
 def account_access(child: accounts.Account, wanted: Objects, facts: Facts) -> Access:
-    """How applications use an account: with the keys of its root user."""
+    """Return the connection details for an account, with the keys of its root user."""
     record = accounts.records(facts.cluster).get(accounts.qualified_name(child))
     if child.spec.root_user.skip_create:
         return Access(problem="it has no root user; remove rootUser.skipCreate")
@@ -47,7 +47,7 @@ def _access(name: str, store: str, wanted: Objects, facts: Facts) -> Access:
 
 
 def _endpoint(store: str, spec: ObjectStoreSpec, facts: Facts) -> str:
-    """The store's URL: its `advertiseEndpoint`, or else the address of a running gateway."""
+    """Return the store's URL: its `advertiseEndpoint`, or else the address of a running gateway."""
     if told := addresses.advertised(spec):
         return told
     for found in found_gateways.find_gateways(facts):

@@ -7,7 +7,7 @@ from pydantic import Field
 from orchestrator.model.spec.base import Int64, Section, matching
 
 IAM_NAME = r"[\w+=,.@-]+"
-"""The form of a display name in an account. It is strict, because policies use these names."""
+"""The pattern for display names in an account. It is strict, because policies use these names."""
 _NAME = matching(
     "[a-zA-Z0-9 ._-]+", "has a forbidden character", "use letters, digits, spaces and . _ -"
 )

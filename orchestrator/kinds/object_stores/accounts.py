@@ -33,7 +33,10 @@ def qualified_name(account: Account) -> str:
 
 
 def records(cluster: Cluster | None) -> dict[str, Record]:
-    """Our records by `<store>/<name>`. Their words are a hash, the id, and the root user's id."""
+    """Return the records that the mons store for accounts, by `<store>/<name>`.
+
+    Each record has three parts: a hash, the account's id, and the root user's id.
+    """
     return {
         name: Record(tuple(text.split("/")), taken=taken)
         for name, text, taken in sites.records_in_stores(KIND, cluster)
@@ -41,7 +44,10 @@ def records(cluster: Cluster | None) -> dict[str, Record]:
 
 
 def ids(account: Account, facts: Facts) -> tuple[str, str]:
-    """The ids of an account and of its root user. In Kubernetes, we choose them as Rook does."""
+    """Return the id of an account and the id of its root user.
+
+    In Kubernetes, we choose the ids in the same way as Rook.
+    """
     if record := records(facts.cluster).get(qualified_name(account)):
         return record.words[1], record.words[2]
     if facts.in_kubernetes and account.uid:
@@ -53,7 +59,7 @@ def ids(account: Account, facts: Facts) -> tuple[str, str]:
 
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
-    """The plan for all CephObjectStoreAccounts."""
+    """Return the plan for all CephObjectStoreAccounts."""
     usable = planning.usability_by_store(wanted, facts)
     children = [one for one in wanted.of(KIND) if not one.deleting]
     blocked = {one.key: tuple(blocking_reasons(one, usable, facts)) for one in children}
@@ -162,7 +168,10 @@ def status_fields(account: Account, facts: Facts) -> Mapping[str, Any]:
 
 
 def plan_removal(account: Account, facts: Facts) -> ObjectPlan:
-    """The plan that removes an account. The role refuses if the account has buckets or users."""
+    """Return the plan that removes an account.
+
+    The role refuses if the account has buckets or users.
+    """
     cluster, store = facts.cluster, account.spec.store
     if cluster is None or cluster.made is None or cluster.pools is None:
         return ObjectPlan(blocked=(UNKNOWN,))

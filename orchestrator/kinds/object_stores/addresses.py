@@ -6,7 +6,7 @@ from orchestrator.model.facts import Host
 
 
 def advertised(spec: ObjectStoreSpec) -> str:
-    """The URL in `advertiseEndpoint`. Empty if the store has none."""
+    """Return the URL in `advertiseEndpoint`. Empty if the store has none."""
     told = spec.hosting and spec.hosting.advertise_endpoint
     return f"http{'s' if told.use_tls else ''}://{told.dns_name}:{told.port}" if told else ""
 

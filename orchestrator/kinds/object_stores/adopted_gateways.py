@@ -57,9 +57,9 @@ class AdoptedGateways(Gateways):
     def _conf_options(self) -> dict[str, str]:
         """The ceph.conf options for new gateways of an adopted store.
 
-        Realm and zone group are included only if the manifest sets them. Our default for both is
-        the store's name, which would be wrong here. An adopted zone usually has no realm, or it
-        uses other names.
+        Realm and zone group are included only if the manifest sets them. Our default for both
+        is the store's name, which would be wrong here. An adopted zone usually has no realm, or
+        it uses other names.
         """
         usual = super()._conf_options.items()
         given = options.given_options(self.spec)

@@ -67,11 +67,13 @@ def find_gateways(facts: Facts) -> list[FoundGateway]:
 
 
 def realm_input(store: str, facts: Facts, wanted: Objects | None = None) -> dict[str, str]:
-    """The store's realm, zone group and zone, as input for Ansible modules.
+    """Return the store's realm, zone group and zone, as input for Ansible modules.
 
-    The result is empty if all three have the store's name. A store with `spec.zone` has all three
-    keys. An adopted store has `realm` and `zonegroup`. With `wanted`, the result is also right for
-    a store that this run creates.
+    - If all three have the store's name, the result is empty.
+    - For a store with `spec.zone`, the result has all three keys.
+    - For an adopted store, the result has `realm` and `zonegroup`.
+
+    Pass `wanted` (the manifests) if this run may still have to create the store.
     """
     if site := sites.of_store(store, facts.cluster, wanted):
         return site.as_input
@@ -82,7 +84,7 @@ def realm_input(store: str, facts: Facts, wanted: Objects | None = None) -> dict
 
 
 def is_realm_unknown(store: Child[Any], facts: Facts) -> bool:
-    """Whether the store is adopted, and no gateway is found that could tell its realm."""
+    """Return whether the store is adopted and has no gateway from which to read its realm."""
     return bool(adoption.daemon_ids(store.annotations)) and not realm_input(store.key.name, facts)
 
 

@@ -35,10 +35,10 @@ class Work:
 
 @dataclass(frozen=True, kw_only=True)
 class Gateways:
-    """Compares the existing gateways of an object store with the wanted gateways.
+    """Compares the existing gateways of an object store with its manifest.
 
-    A host has at most one gateway of each store. `busy` has the hosts where another store uses the
-    same port.
+    A host has at most one gateway of each store. `busy` has the hosts where another store
+    uses the same port.
     """
 
     store: str
@@ -129,7 +129,7 @@ class Gateways:
 
     @property
     def all_seen(self) -> bool:
-        """False if a gateway may be on a host that does not answer."""
+        """Whether all gateways were found. False if a gateway may be on an unreachable host."""
         return not self._unreachable_ids
 
     @property
@@ -219,7 +219,7 @@ class Gateways:
         )
 
     def entry(self, name: str) -> dict[str, Any]:
-        """One gateway as input for the Ansible role `rgw`."""
+        """Return one gateway as input for the Ansible role `rgw`."""
         limits = self._limits.limits
         settings = self._conf_options
         own: dict[str, Any] = {"id": name, "record": self.record(name), "settings": settings}
@@ -228,7 +228,7 @@ class Gateways:
         return {**own, "resources": limits} if limits else own
 
     def removed(self, name: str) -> dict[str, Any]:
-        """The input for the Ansible role `rgw` to remove one gateway.
+        """Return the input for the Ansible role `rgw` to remove one gateway.
 
         `settings` in the result has the gateway's options in ceph.conf.
         """
@@ -267,7 +267,7 @@ class Gateways:
 
 
 def belongs_to_store(store: str, gateway_id: str) -> bool:
-    """Whether the gateway with this id belongs to the object store.
+    """Return whether the gateway with this id belongs to the object store.
 
     The id of a gateway is the name of its store, a dot, and one or two letters.
     """

@@ -17,7 +17,7 @@ RGW = DaemonType.RGW
 
 
 def plan(child: Child[ObjectStoreSpec], facts: Facts, cluster: Cluster) -> ObjectPlan:
-    """The plan that removes the store, its gateways, and the pools that we created for it."""
+    """Return the plan that removes the store, its gateways, and the pools we created for it."""
     store, spec = child.key.name, child.spec
     site = served_site(child, cluster)
     if not site and sites.kind_with_name(store, cluster):
@@ -48,7 +48,7 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts, cluster: Cluster) -> Objec
 
 
 def served_site(child: Child[ObjectStoreSpec], cluster: Cluster) -> sites.Site | None:
-    """The CephObjectZone that the store serves. None if the store has its own zone.
+    """Return the CephObjectZone that the store serves. None if the store has its own zone.
 
     A CephObjectZone and its pools stay when the store is deleted.
     """
@@ -59,7 +59,7 @@ def served_site(child: Child[ObjectStoreSpec], cluster: Cluster) -> sites.Site |
 
 
 def _gateway_ids_with_keys(store: str, cluster: Cluster) -> Iterator[str]:
-    """The ids of gateways that have a key in Ceph."""
+    """Yield the ids of gateways that have a key in Ceph."""
     prefix = RGW.about.entity("")
     for one in cluster.auth:
         name = one.entity.removeprefix(prefix)
@@ -74,7 +74,10 @@ def _gateway_removals(store: str, running: dict[str, HostName]) -> Iterator[Chan
 
 
 def created_stores(facts: Facts) -> Iterator[Child[ObjectStoreSpec]]:
-    """Yield each CephObjectStore that we created. Our records and the pools' tags show them."""
+    """Yield each CephObjectStore that we created.
+
+    We find these stores by the records in the mons and by the owner tags of the pools.
+    """
     if facts.cluster is None:
         return
     in_zones = sites.records(sites.STORE, facts.cluster)

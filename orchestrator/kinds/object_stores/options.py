@@ -26,17 +26,17 @@ _RECORDED = {
 
 
 def custom_frontends(spec: ObjectStoreSpec) -> str:
-    """The value that the manifest sets for the option `rgw_frontends`, or ""."""
+    """Return the value that the manifest sets for the option `rgw_frontends`, or ""."""
     return given_options(spec).get(FRONTENDS, "")
 
 
 def given_options(spec: ObjectStoreSpec) -> dict[str, str]:
-    """The options in `rgwConfig` and `rgwCommandFlags`."""
+    """Return the options in `rgwConfig` and `rgwCommandFlags`."""
     return _normalize_names({**spec.gateway.rgw_config, **spec.gateway.rgw_command_flags})
 
 
 def http_port(spec: ObjectStoreSpec) -> int:
-    """The port at which gateways on hosts serve HTTP."""
+    """Return the port at which gateways on hosts serve HTTP."""
     found = re.search(r"\b(?:port=|endpoint=\S+:)(\d+)(?!\S)", custom_frontends(spec))
     return int(found[1]) if found else spec.gateway.port
 
@@ -44,7 +44,7 @@ def http_port(spec: ObjectStoreSpec) -> int:
 def ceph_conf_options(
     store: str, spec: ObjectStoreSpec, site: Site | None = None
 ) -> dict[str, str]:
-    """The ceph.conf options for gateways on hosts. The manifest overrides our defaults."""
+    """Return the ceph.conf options for gateways on hosts. The manifest overrides our defaults."""
     frontends = {FRONTENDS: f"beast port={spec.gateway.port}"}
     return {
         **frontends,
@@ -58,7 +58,7 @@ def ceph_conf_options(
 def command_line_options(
     store: ObjectKey, spec: ObjectStoreSpec, site: Site | None = None
 ) -> dict[str, str]:
-    """The options that gateways in Kubernetes get as command-line arguments."""
+    """Return the options that gateways in Kubernetes get as command-line arguments."""
     names = list(_dns_names(spec))
     if names:
         names.append(service_dns_name(store))
@@ -72,23 +72,26 @@ def command_line_options(
 
 
 def mon_config_options(spec: ObjectStoreSpec) -> dict[str, str]:
-    """The options that gateways in Kubernetes read from the mon config database."""
+    """Return the options that gateways in Kubernetes read from the mon config database."""
     return {**_RECORDED, **dict(_swift_options(spec)), **_normalize_names(spec.gateway.rgw_config)}
 
 
 def service_dns_name(store: ObjectKey) -> str:
-    """The DNS name of the store's Service inside Kubernetes."""
+    """Return the DNS name of the store's Service inside Kubernetes."""
     return f"rook-ceph-rgw-{store.name}.{store.namespace}.svc"
 
 
 def certificate_secret_name(spec: ObjectStoreSpec) -> str:
-    """The name of the Secret with the gateways' certificate."""
+    """Return the name of the Secret with the gateways' certificate."""
     gateway = spec.gateway
     return gateway.ssl_certificate_ref or gateway.service.annotations.get(SERVING_CERTIFICATE, "")
 
 
 def health_probe_path(spec: ObjectStoreSpec) -> str:
-    """The URL path for health probes, which needs no authentication. Empty if there is none."""
+    """Return a URL path for health probes that needs no authentication.
+
+    Return "" if the gateway has no such path.
+    """
     served = spec.protocols.enable_apis
     if not served or "s3" in served:
         return "/"
@@ -111,7 +114,10 @@ def _zone_and_api_options(
 
 
 def _sync_options(spec: ObjectStoreSpec) -> dict[str, str]:
-    """A gateway reads this option only when it starts."""
+    """Return the option that turns off multisite sync, if the manifest disables sync.
+
+    A gateway reads this option only when it starts.
+    """
     return {"rgw_run_sync_thread": "false"} if spec.gateway.disable_multisite_sync_traffic else {}
 
 

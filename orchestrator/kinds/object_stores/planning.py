@@ -34,7 +34,7 @@ ROLE = "object_stores"
 
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
-    """The plan for all CephObjectStores."""
+    """Return the plan for all CephObjectStores."""
     found = list(_compare_stores(wanted, facts))
     due = [one for one in found if one.changes and not one.blocked]
     return ObjectPlan(
@@ -53,7 +53,10 @@ def usability_by_store(wanted: Objects, facts: Facts) -> Mapping[str, bool]:
 
 
 def zone_endpoints(zone: str, wanted: Objects, facts: Facts) -> list[str]:
-    """The URLs of the gateways that sync this zone after the run. Empty if they are not known."""
+    """Return the URLs of the gateways that will sync this zone after the run.
+
+    The list is empty if the URLs are not known.
+    """
     found = [
         one.endpoints
         for one in _compare_stores(wanted, facts)
@@ -63,7 +66,7 @@ def zone_endpoints(zone: str, wanted: Objects, facts: Facts) -> list[str]:
 
 
 def _compare_stores(wanted: Objects, facts: Facts) -> Iterator["_Store"]:
-    """Compares each CephObjectStore with its current state in the cluster.
+    """Compare each CephObjectStore with its current state in the cluster.
 
     Two gateways on one host need different ports. So each comparison also gets the hosts on which
     other stores use the same port.
@@ -207,16 +210,16 @@ class _Store:
 
 
 def manifest_pool_names(store: str, spec: ObjectStoreSpec) -> list[str]:
-    """The names of the store's pools in the manifest, without the shared pool `.rgw.root`."""
+    """Return the names of the store's pools in the manifest, without the shared `.rgw.root`."""
     return [pool.name for pool in zone_pools.wanted_pools(KIND, store, spec)]
 
 
 def _adopted_pools(
     own: Iterator[WantedPool], spec: ObjectStoreSpec, facts: Facts
 ) -> Iterator[WantedPool]:
-    """Yield only those pools of an adopted store that already exist.
+    """Yield the pools of an adopted store that already exist.
 
-    They get only the settings in the manifest, without our default for `pg_num_min`.
+    These pools get only the settings in the manifest, without our default for `pg_num_min`.
     """
     there = known.pools(facts.cluster)
     for pool in own:
@@ -225,7 +228,7 @@ def _adopted_pools(
 
 
 def _roles(stores: list[_Store]) -> Mapping[str, Mapping[str, Any]]:
-    """The Ansible roles to run, in order, with their variables.
+    """Return the Ansible roles to run, in order, with their variables.
 
     The pools come first, because `radosgw-admin` would create missing pools with its own settings.
     """

@@ -24,7 +24,7 @@ RGW = DaemonType.RGW
 
 
 def daemon_id(store: str) -> str:
-    """The Ceph id of a store's gateways, as in Rook: `my-store` becomes `my.store.a`."""
+    """Return the Ceph id of a store's gateways, as in Rook: `my-store` becomes `my.store.a`."""
     return f"{store.replace('-', '.')}.a"
 
 
@@ -90,7 +90,7 @@ class PodGateways:
         )
 
     def entry(self, name: str) -> dict[str, Any]:
-        """The gateways as input for the Ansible role `rgw`."""
+        """Return the gateways as input for the Ansible role `rgw`."""
         owner = pod_daemons.describe_owner(self.child, self.spec.gateway, self.count - 1)
         probes = self.spec.health_check.model_dump(mode="json", by_alias=True, exclude_unset=True)
         pods = {
@@ -102,7 +102,7 @@ class PodGateways:
         return pod_daemons.describe_daemon(RGW, name, settings=settings, object=pods)
 
     def _gateway_settings(self) -> dict[str, Any]:
-        """The settings from which the Deployment and the Service of the gateways are built."""
+        """Return the settings for the Deployment and the Service of the gateways."""
         gateway = self.spec.gateway
         service = gateway.service.model_dump(mode="json", by_alias=True, exclude_unset=True)
         return {

@@ -18,7 +18,7 @@ from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 
 
 def plan(child: Child[ObjectStoreSpec], facts: Facts) -> ObjectPlan:
-    """The plan that removes a deleted CephObjectStore.
+    """Return the plan that removes a deleted CephObjectStore.
 
     The Ansible role refuses to remove a store that has buckets. A pool is not removed if the
     manifest does not describe it, because that pool existed before the store.
@@ -71,7 +71,7 @@ def _removal(child: Child[ObjectStoreSpec], what: dict[str, Any], cluster: Clust
 
 
 def _pools_to_delete(store: str, manifest_pools: list[str], cluster: Cluster) -> list[str]:
-    """The names of the pools to delete together with an object store.
+    """Return the names of the pools to delete together with an object store.
 
     `manifest_pools` has the store's pools from the manifest. A pool that no longer exists is
     included, because its CRUSH rule may remain. A pool that the store does not own is never
@@ -90,9 +90,10 @@ def _pools_to_delete(store: str, manifest_pools: list[str], cluster: Cluster) ->
 
 
 def _unsupported_store_reason(store: str) -> Reason:
-    """The reason not to delete a store with `spec.sharedPools`, or in a zone without our record.
+    """Return the reason why we refuse to delete a store that only Rook could have created.
 
-    Only Rook creates such stores. We cannot check whether they still have buckets.
+    Such a store has `spec.sharedPools`, or is in a zone for which the mons have no record
+    from us. We cannot check whether such a store still has buckets.
     """
     text = (
         f"object store {store}: it has spec.sharedPools, or a zone that was never Ready here. So "
@@ -103,7 +104,7 @@ def _unsupported_store_reason(store: str) -> Reason:
 
 
 def _has_leftovers(store: str, pools: list[str], cluster: Cluster) -> bool:
-    """Whether the gateways' Ceph user or any of the given pools still exists.
+    """Return whether the gateways' Ceph user or any of the given pools still exists.
 
     The user is deleted last. So if the user exists, the store's removal is unfinished.
     """

@@ -11,7 +11,7 @@ from orchestrator.model.objects import Child
 
 
 def status_fields(child: Child[ObjectStoreSpec], facts: Facts) -> Mapping[str, Any]:
-    """The status fields that are specific to a CephObjectStore.
+    """Return the status fields that are specific to a CephObjectStore.
 
     They are the endpoints, plus `replicas` and `selector` for the scale subresource.
     """
@@ -50,7 +50,7 @@ def _bracket_ipv6(address: str) -> str:
 
 
 def is_external(spec: ObjectStoreSpec) -> bool:
-    """Whether the gateways run outside this cluster. If so, we only report their URLs."""
+    """Return whether the gateways run outside this cluster. If so, we only report their URLs."""
     return bool(spec.gateway.external_rgw_endpoints)
 
 

@@ -28,7 +28,7 @@ def _check_pools(spec: WithPools) -> Iterator[Finding]:
 
 
 def _check_metadata_pool(spec: WithPools) -> Iterator[Finding]:
-    """Refuses erasure coding for metadata.
+    """Refuse erasure coding for metadata.
 
     Metadata includes indexes, which Ceph cannot store in erasure coded pools.
     """

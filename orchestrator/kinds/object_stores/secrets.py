@@ -41,7 +41,7 @@ def plan_secret(
 
 
 def public_values(store: Child[ObjectStoreSpec]) -> dict[str, str]:
-    """The fields of a user's Secret that describe the store. They are not secret."""
+    """Return the non-secret fields of a user's Secret. These fields describe the object store."""
     certificate = options.certificate_secret_name(store.spec)
     return {
         "Endpoint": endpoint(store),
@@ -50,7 +50,10 @@ def public_values(store: Child[ObjectStoreSpec]) -> dict[str, str]:
 
 
 def endpoint(store: Child[ObjectStoreSpec]) -> str:
-    """The store's URL for applications. Prefers `advertiseEndpoint`, then HTTPS, then HTTP."""
+    """Return the store's URL for applications.
+
+    Prefer `advertiseEndpoint`, then HTTPS, then HTTP.
+    """
     plain, secure = reported.endpoints(store)
     told = store.spec.hosting and store.spec.hosting.advertise_endpoint
     ordered = (*plain, *secure) if told and not told.use_tls else (*secure, *plain)
@@ -58,7 +61,7 @@ def endpoint(store: Child[ObjectStoreSpec]) -> str:
 
 
 def status_fields(user: Child[ObjectStoreUserSpec], facts: Facts) -> Mapping[str, Any]:
-    """The fields of the status that only CephObjectStoreUsers have."""
+    """Return the fields of the status that only CephObjectStoreUsers have."""
     name = secret_name(user)
     there = any(one.name == name for one in user_secrets.owned_secrets(user, facts))
     return {"info": {"secretName": name} if there else {}}

@@ -1,7 +1,7 @@
-"""Says where a zone with `sharedPools` keeps its data and metadata. The names are Rook's.
+"""Says where a zone with `sharedPools` stores its data and metadata.
 
-A location is `POOL:NAMESPACE`. The RADOS namespaces begin with the zone's name, so zones can share
-a pool.
+A location has the form `POOL:NAMESPACE`, with the same names as in Rook. Each RADOS
+namespace begins with the zone's name, so several zones can share a pool.
 """
 
 from typing import Any
@@ -40,13 +40,16 @@ def _default_placement(shared: SharedPools) -> PoolPlacement | None:
 
 
 def metadata_pool(shared: SharedPools) -> str:
-    """The shared pool for users, buckets and logs. Empty if the zone needs pools of its own."""
+    """Return the name of the shared pool for users, buckets and logs.
+
+    Return "" if the zone needs its own pools.
+    """
     default = _default_placement(shared)
     return default.metadata_pool_name if default else shared.metadata_pool_name
 
 
 def pool_names(shared: SharedPools) -> list[str]:
-    """All shared pools that the zone uses."""
+    """Return all shared pools that the zone uses."""
     names = [shared.metadata_pool_name, shared.data_pool_name]
     for one in shared.pool_placements:
         names += [one.metadata_pool_name, one.data_pool_name, one.data_non_ec_pool_name]
@@ -55,7 +58,10 @@ def pool_names(shared: SharedPools) -> list[str]:
 
 
 def layout(zone: str, shared: SharedPools) -> dict[str, Any]:
-    """The option `layout` of the Ansible module `ceph_object_zone`. Empty without shared pools."""
+    """Return the option `layout` of the Ansible module `ceph_object_zone`.
+
+    The result is empty without shared pools.
+    """
     placements = {one.name: _placement(zone, one) for one in shared.pool_placements}
     pool, default = metadata_pool(shared), _default_placement(shared)
     if shared.metadata_pool_name:

@@ -33,13 +33,13 @@ def blocking_reasons(store: str, spec: ObjectStoreSpec, *, pods: bool = False) -
 
 
 def shares_pools(spec: ObjectStoreSpec) -> bool:
-    """Whether the store uses `sharedPools` instead of its own pools."""
+    """Return whether the store uses `sharedPools` instead of its own pools."""
     shared = spec.shared_pools
     return bool(shared.metadata_pool_name or shared.data_pool_name or shared.pool_placements)
 
 
 def _impossible_in_pods(store: str, spec: ObjectStoreSpec) -> Iterator[Reason]:
-    """Why Kubernetes could not run or reach the gateways of this store."""
+    """Yield the reasons why Kubernetes could not run or reach the gateways of this store."""
     if "." in store:
         text = f"object store {store}: names of Services cannot have dots; choose a name without"
         yield Reason(code="ObjectStoreImpossible", message=text)

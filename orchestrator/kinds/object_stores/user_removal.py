@@ -12,7 +12,7 @@ from orchestrator.model.plan import Action, Change, ObjectPlan
 
 
 def plan(child: Child[ObjectStoreUserSpec], facts: Facts) -> ObjectPlan:
-    """The plan that removes the user from the object store.
+    """Return the plan that removes the user from the object store.
 
     The Ansible role refuses to remove a user who has buckets. The plan is empty if the store no
     longer exists.

@@ -22,7 +22,7 @@ MOST_BUCKETS = 1000
 """How many buckets a user may have by default, in Ceph and in Rook."""
 NO_LIMIT = -1
 CAP_NAMES = {"bucket": "buckets", "userInfoWithoutKeys": "user-info-without-keys"}
-"""Ceph has other names for these fields of `capabilities`."""
+"""Ceph's names for the fields of `capabilities` that are named differently in Ceph."""
 UNKNOWN = Reason(
     code="ObjectUsersUnknown",
     message="Ceph did not tell which users of object stores there are, so none is made or changed",
@@ -31,7 +31,7 @@ UNKNOWN = Reason(
 
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
-    """The plan for all CephObjectStoreUsers."""
+    """Return the plan for all CephObjectStoreUsers."""
     children = [one for one in wanted.of(KIND) if not one.deleting]
     if facts.cluster is not None and facts.cluster.made is None and children:
         return ObjectPlan(blocked=(UNKNOWN,))
@@ -70,7 +70,10 @@ def _variables(
     objects: Objects,
     facts: Facts,
 ) -> dict[str, Any]:
-    """The variables for the role `object_users`: the users and the Secrets to create or update."""
+    """Return the variables for the Ansible role `object_users`.
+
+    They list the users and the Secrets to create or update.
+    """
     entries = [entry for _, one in secret_changes for entry in one.entries]
     shown = [
         {"name": user.key.name, "store": user.spec.store}
@@ -181,7 +184,7 @@ def _is_namespace_allowed(child: Child[ObjectStoreUserSpec], store: Child[Object
 
 
 def module_input(child: Child[ObjectStoreUserSpec], account_id: str = "") -> dict[str, Any]:
-    """The user as input for the Ansible module `ceph_object_user`."""
+    """Return the user as input for the Ansible module `ceph_object_user`."""
     spec, quotas = child.spec, child.spec.quotas
     caps = spec.capabilities.model_dump(by_alias=True, exclude_none=True)
     size, objects = quotas.max_size, quotas.max_objects

@@ -30,7 +30,10 @@ def secret_name(realm: str) -> str:
 
 
 def given_keys(realm: Child[Any], facts: Facts) -> Mapping[str, str]:
-    """The digests of the keys that the user chose. A Secret that we wrote does not count."""
+    """Return the digests of the realm keys that the user provided in a Secret.
+
+    Ignore a Secret that we wrote ourselves, unless the realm has `spec.pull.endpoint`.
+    """
     name = secret_name(realm.key.name)
     ours = any(one.name == name for one in user_secrets.owned_secrets(realm, facts))
     found = next((one.secrets[name] for one in facts.hosts.values() if name in one.secrets), {})
@@ -91,7 +94,7 @@ def of_zone(zone: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]
 def _moved(child: Child[Any], word: int, parent: str, facts: Facts) -> Iterator[Reason]:
     """Refuse to move a zone group to another realm, or a zone to another zone group.
 
-    `word` is the position of the parent's name in the record.
+    `word` is the index of the parent's name in the record that the mons store for `child`.
     """
     record = sites.records(child.key.kind, facts.cluster).get(child.key.name)
     if record and record.finished and record.words[word] != parent:
@@ -103,7 +106,7 @@ def _moved(child: Child[Any], word: int, parent: str, facts: Facts) -> Iterator[
 
 
 def wait_for(subject: str, kind: str, name: str, wanted: Objects, facts: Facts) -> Iterator[Reason]:
-    """Yield why `subject` must wait for its realm, zone group or zone."""
+    """Yield the reasons why `subject` must wait for its realm, zone group or zone."""
     parent = sites.find(kind, name, wanted)
     if parent is None:
         text = f"{subject}: no manifest describes its {NOUNS[kind]} {name}. Add a {kind}"
@@ -116,7 +119,7 @@ def wait_for(subject: str, kind: str, name: str, wanted: Objects, facts: Facts) 
 
 
 def of_store(store: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]:
-    """Yield why a store cannot serve the zone that it names, or cannot have a zone of its own."""
+    """Yield the reasons why a store cannot use the zone in `spec.zone`, or create its own zone."""
     name, zone, cluster = store.key.name, store.spec.zone.name, facts.cluster
     subject, record = f"object store {name}", sites.records(ZONE, cluster).get(zone)
     if (served := _served_zone(name, facts)) and served != (zone or name):
@@ -133,7 +136,7 @@ def of_store(store: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reaso
 
 
 def _served_zone(store: str, facts: Facts) -> str:
-    """The zone that the store serves now. Empty for a new store."""
+    """Return the zone that the store serves now. Empty for a new store."""
     if site := sites.of_store(store, facts.cluster):
         return site.zone
     own = f"{store}.rgw.meta" in known.pools(facts.cluster)

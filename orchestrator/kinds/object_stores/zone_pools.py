@@ -36,14 +36,17 @@ def pools_in_spec(spec: WithPools) -> Iterator[tuple[str, PoolSpec]]:
 
 
 def pool_names(zone: str) -> list[str]:
-    """The names of the pools that only this zone uses. Ceph expects these names."""
+    """Return the names of the pools that only this zone uses. Ceph expects these names."""
     return [f"{zone}.rgw.{part}" for part in (*METADATA, DATA)]
 
 
 def wanted_pools(
     kind: str, zone: str, spec: WithPools, *, root: bool = False
 ) -> Iterator[WantedPool]:
-    """The pools that a resource describes. With `root`, `.rgw.root` is one of them."""
+    """Yield the pools that a CephObjectZone or CephObjectStore describes.
+
+    If `root` is true, include the pool `.rgw.root`.
+    """
     described = dict(pools_in_spec(spec))
     note = owners.build_tag(kind, zone, stays=spec.preserve_pools_on_delete)
     if metadata := described.get("metadataPool"):
@@ -60,15 +63,15 @@ def metadata_pool(name: str, spec: PoolSpec, owner: str) -> WantedPool:
 
 
 def missing_pools(zone: str, described: list[WantedPool], facts: Facts) -> list[str]:
-    """The pools that a zone needs, and that are neither in Ceph nor in the manifest."""
+    """Return the pools that a zone needs, and that are neither in Ceph nor in the manifest."""
     there = {*known.pools(facts.cluster), *(pool.name for pool in described)}
     return [name for name in pool_names(zone) if name not in there]
 
 
 def has_root(facts: Facts) -> bool:
-    """Whether the shared pool `.rgw.root` exists.
+    """Return whether the shared pool `.rgw.root` exists.
 
-    If it exists, the plan does not change it, because other stores may use it.
+    The plan does not change an existing `.rgw.root`, because other stores may use it.
     """
     cluster = facts.cluster
     return cluster is not None and any(

@@ -83,10 +83,10 @@ def _rule_change(
 
 
 def new_crush_rule_name(spec: PoolSpec, existing: Pool, cluster: Cluster) -> str:
-    """The name of the CRUSH rule to which an existing pool moves. Empty if it keeps its rule.
+    """Return the name of the new CRUSH rule for an existing pool, or "" if the rule stays.
 
-    The rule is named as in Rook. If a different rule already has that name, a number is appended.
-    This happens, for example, after a change of `crushRoot`.
+    The rule is named as in Rook. If a different rule already has that name, a number is
+    appended. This happens, for example, after a change of `crushRoot`.
     """
     can_move = spec.enable_crush_updates and not (existing.erasure_coded or spec.is_erasure_coded)
     if not can_move or _rule_matches_spec(spec, _rule_of(existing, cluster)):
@@ -109,7 +109,7 @@ def _rule_of(pool: Pool, cluster: Cluster | None) -> CrushRule | None:
 
 
 def _rule_matches_spec(spec: PoolSpec, rule: CrushRule | None) -> bool:
-    """Whether a CRUSH rule does what the manifest asks for.
+    """Return whether a CRUSH rule does what the manifest asks for.
 
     Also true if `rule` is None (unknown), so that the pool's rule is not replaced.
     """

@@ -13,7 +13,7 @@ EMIT = "emit"
 
 
 def rule_steps(spec: PoolSpec) -> tuple[str, ...]:
-    """The steps of the pool's rule. Empty if a simple rule is enough."""
+    """Return the steps of the pool's rule. Empty if a simple rule is enough."""
     copies, domain = spec.replicated, spec.failure_domain
     if copies.hybrid_storage:
         first, others = (
@@ -59,7 +59,7 @@ def in_stretch_mode(spec: PoolSpec, cluster: Cluster | None) -> PoolSpec:
 
 
 def rule_name_suffix(spec: PoolSpec) -> str:
-    """The name suffix of a custom CRUSH rule, such as `ssd-hdd`. Empty for a simple rule."""
+    """Return the name suffix of a custom CRUSH rule, such as `ssd-hdd`. Empty for a simple rule."""
     copies = spec.replicated
     if copies.hybrid_storage:
         hybrid = copies.hybrid_storage

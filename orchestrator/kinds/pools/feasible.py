@@ -72,7 +72,10 @@ def _check_failure_domains(name: str, spec: PoolSpec, cluster: Cluster) -> tuple
 
 
 def _required_domain_counts(spec: PoolSpec) -> tuple[int, int]:
-    """How many failure domains the pool needs, as (for full redundancy, minimum for I/O)."""
+    """Return how many failure domains the pool needs.
+
+    The result is a pair: the number for full redundancy, and the minimum for I/O.
+    """
     if spec.is_erasure_coded:
         coded = spec.erasure_coded
         each = coded.crush_osds_per_failure_domain or 1
@@ -84,7 +87,7 @@ def _required_domain_counts(spec: PoolSpec) -> tuple[int, int]:
 
 
 def _usable_domains(spec: PoolSpec, cluster: Cluster) -> frozenset[str]:
-    """The names of the failure domains that have usable OSDs for the pool.
+    """Return the names of the failure domains that have usable OSDs for the pool.
 
     With `replicasPerFailureDomain: N`, a failure domain counts only if it has at least N sub
     failure domains.

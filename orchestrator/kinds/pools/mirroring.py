@@ -26,7 +26,10 @@ def pool_target(child: Pool) -> Target:
 
 
 def namespace_target(child: Namespace) -> Target:
-    """The unnamed namespace is mirrored as a part of its pool."""
+    """Return the mirroring target for a RADOS namespace.
+
+    The target for the unnamed default namespace is the pool itself.
+    """
     name = child.spec.name or child.key.name
     return Target(POOL, child.spec.block_pool_name, "" if name == IMPLICIT else name)
 
@@ -36,7 +39,10 @@ def is_mirrored(child: Pool) -> bool:
 
 
 def plan_pools(children: Sequence[Pool], wanted: Objects, facts: Facts) -> Iterator[ObjectPlan]:
-    """`children` are the pools that exist after this run."""
+    """Yield the mirroring plans for CephBlockPools.
+
+    `children` are the pools that will exist after this run.
+    """
     on = [child for child in children if is_mirrored(child)]
     found = [_turn_on(child, wanted, facts) for child in on]
     key = peer_key.plan(wanted, facts, needed=any(one.changes for one in found))
@@ -93,7 +99,10 @@ def _turn_off(child: Pool, wanted: Objects, facts: Facts) -> ObjectPlan:
 def plan_namespaces(
     children: Sequence[Namespace], wanted: Objects, facts: Facts
 ) -> Iterator[ObjectPlan]:
-    """`children` are the namespaces that exist after this run."""
+    """Yield the mirroring plans for RADOS namespaces.
+
+    `children` are the namespaces that will exist after this run.
+    """
     every = _with_peers(wanted, _NAMESPACES)
     first = {
         namespace_target(one): one
@@ -148,7 +157,10 @@ def _schedules(listed: Iterable[SnapshotSchedule]) -> list[dict[str, str]]:
 
 
 def _with_peers(wanted: Objects, kind: str) -> list[Child[Any]]:
-    """All resources of a kind, also those outside this run. Several may name the same pool."""
+    """Return all resources of a kind, including the resources that this run does not handle.
+
+    Several resources may name the same pool.
+    """
     return [
         one
         for one in (*wanted.children, *wanted.peers)

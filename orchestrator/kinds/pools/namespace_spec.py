@@ -46,7 +46,7 @@ class NamespaceStatus(Section):
 
 
 def _check_name(spec: NamespaceSpec) -> Iterator[Finding]:
-    """Refuses a name with `/` or `@`, because `rbd` uses these characters as separators."""
+    """Refuse a name with `/` or `@`, because `rbd` uses these characters as separators."""
     if spec.name != IMPLICIT and set(spec.name) & set("/@"):
         yield Finding(("name",), "must not have / or @", "use another name", spec.name)
 

@@ -30,7 +30,7 @@ UNKNOWN = Reason(
 
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
-    """The plan for all CephBlockPoolRadosNamespaces."""
+    """Return the plan for all CephBlockPoolRadosNamespaces."""
     children = [child for child in wanted.of(KIND) if not child.deleting]
     if not children:
         return ObjectPlan()
@@ -54,7 +54,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 
 
 def plan_removal(child: Child[NamespaceSpec], facts: Facts) -> ObjectPlan:
-    """The plan that removes the RADOS namespace of a deleted CephBlockPoolRadosNamespace.
+    """Return the plan that removes the RADOS namespace of a deleted CephBlockPoolRadosNamespace.
 
     The Ansible role refuses to remove a namespace that still has images or trash, unless the
     deletion is forced.
@@ -77,7 +77,7 @@ def plan_removal(child: Child[NamespaceSpec], facts: Facts) -> ObjectPlan:
 
 
 def pool_and_namespace(child: Child[NamespaceSpec]) -> tuple[str, str]:
-    """The names of the pool and of the namespace in Ceph."""
+    """Return the names of the pool and of the namespace in Ceph."""
     return child.spec.block_pool_name, child.spec.name or child.key.name
 
 
@@ -97,21 +97,24 @@ def created_namespaces(facts: Facts) -> Iterator[Child[NamespaceSpec]]:
 
 
 def client_profile(child: Child[NamespaceSpec]) -> ClientProfile:
-    """The ClientProfile with which CSI drivers access the RADOS namespace."""
+    """Return the ClientProfile with which CSI drivers access the RADOS namespace."""
     pool, name = pool_and_namespace(child)
     own = child.key.namespace
     return client_profiles.for_rados_namespace(own, pool, name, chosen=child.spec.cluster_id)
 
 
 def _is_named(child: Child[NamespaceSpec]) -> bool:
-    """Whether the RADOS namespace has a name. The unnamed default namespace always exists."""
+    """Return whether the RADOS namespace has a name.
+
+    The unnamed default namespace always exists.
+    """
     return child.spec.name != client_profiles.IMPLICIT
 
 
 def _managed_namespaces(
     cluster: Cluster, *, unfinished: bool = False
 ) -> frozenset[tuple[str, str]]:
-    """The RADOS namespaces that we created or took over, each as (pool, name).
+    """Return the RADOS namespaces that we created or took over, each as (pool, name).
 
     If `unfinished` is true, the result includes namespaces whose creation was interrupted.
     Namespaces of a deleted pool are left out, because they were deleted with it.
@@ -150,7 +153,7 @@ def _blocking_reasons(
 
 
 def _is_pool_blocked(parent: Child[BlockPoolSpec], wanted: Objects, facts: Facts) -> bool:
-    """Whether something blocks the creation of the RADOS namespace's pool."""
+    """Return whether something blocks the creation of the RADOS namespace's pool."""
     return bool(planning.plan_without_mirroring(replace(wanted, children=(parent,)), facts).blocked)
 
 

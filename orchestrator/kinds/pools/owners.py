@@ -1,7 +1,8 @@
 """Owner tags of pools. A tag names the resource that created the pool or took it over.
 
-The tag is stored in the pool's application metadata, so it is deleted with the pool. A new pool has
-no such metadata yet. Until its creation is complete, the tag is in a record of the mons instead.
+The tag is stored in the pool's application metadata, so it is deleted with the pool. A
+new pool has no such metadata yet. So the mons store the tag until the creation of the
+pool is complete.
 """
 
 from collections.abc import Iterator
@@ -35,7 +36,7 @@ def interrupted_creation_tag(pool: Pool, cluster: Cluster) -> str:
 
 
 def current_tag(pool: Pool, cluster: Cluster) -> str:
-    """The pool's owner tag. Empty if the pool has no owner.
+    """Return the pool's owner tag. Empty if the pool has no owner.
 
     Also empty if the pool was created for a CephBlockPool and somebody has renamed it since.
     """
@@ -45,7 +46,7 @@ def current_tag(pool: Pool, cluster: Cluster) -> str:
 
 
 def is_foreign(expected_tag: str, pool: Pool, cluster: Cluster) -> bool:
-    """Whether the pool has no owner, or a different owner than expected.
+    """Return whether the pool has no owner, or a different owner than expected.
 
     `expected_tag` is the expected owner tag.
 
@@ -57,7 +58,7 @@ def is_foreign(expected_tag: str, pool: Pool, cluster: Cluster) -> bool:
 
 
 def next_tag(resource_tag: str, pool: Pool, cluster: Cluster) -> str:
-    """The owner tag that an existing pool should have after this run.
+    """Return the owner tag that an existing pool should have after this run.
 
     `resource_tag` is the tag of the resource that describes the pool. If another resource owns the
     pool, the current tag is kept.
@@ -69,7 +70,7 @@ def next_tag(resource_tag: str, pool: Pool, cluster: Cluster) -> str:
 
 
 def managed_pools(kind: str, name: str, cluster: Cluster) -> tuple[Pool, ...]:
-    """The pools that the given resource created or took over."""
+    """Return the pools that the given resource created or took over."""
     return tuple(
         one
         for one in cluster.pools or ()
@@ -78,26 +79,26 @@ def managed_pools(kind: str, name: str, cluster: Cluster) -> tuple[Pool, ...]:
 
 
 def created_pools(kind: str, name: str, cluster: Cluster) -> tuple[Pool, ...]:
-    """The pools that we created for the given resource. Pools that it took over are left out."""
+    """Return the pools that we created for the resource, without the pools that it took over."""
     return tuple(pool for pool in managed_pools(kind, name, cluster) if not was_taken_over(pool))
 
 
 def was_taken_over(pool: Pool) -> bool:
-    """Whether somebody else created the pool, and a resource took it over."""
+    """Return whether somebody else created the pool, and a resource took it over."""
     return _has_flag(pool.owner, _TAKEN)
 
 
 def is_disposable(pool: Pool, cluster: Cluster) -> bool:
-    """Whether we created the pool, or the pool is empty.
+    """Return whether we created the pool, or the pool is empty.
 
-    In both cases, its owner may delete it without further checks.
+    In both cases, the resource that owns the pool may delete it without further checks.
     """
     filled = cluster.df.get("pools")
     return not was_taken_over(pool) or (filled is not None and pool.name not in filled)
 
 
 def creator_names(kind: str, cluster: Cluster) -> Iterator[str]:
-    """The names of the resources of one kind for which we created at least one pool."""
+    """Yield the names of the resources of one kind for which we created at least one pool."""
     found = (
         _parse_owner(current_tag(pool, cluster))
         for pool in cluster.pools or ()
@@ -107,7 +108,7 @@ def creator_names(kind: str, cluster: Cluster) -> Iterator[str]:
 
 
 def must_preserve(pools: tuple[Pool, ...]) -> bool:
-    """Whether these pools must be preserved when the resource that owns them is deleted."""
+    """Return whether these pools must be preserved when the resource that owns them is deleted."""
     return any(_has_flag(pool.owner, _STAYS) for pool in pools)
 
 

@@ -9,7 +9,7 @@ DEFAULT_PGS = 32
 MOST_PGS = 250
 """Ceph's default for `mon_max_pg_per_osd`."""
 LEAST_OSDS = 3
-"""Ceph calculates as if a smaller cluster had this many OSDs."""
+"""The minimum number of OSDs that Ceph assumes when it checks `mon_max_pg_per_osd`."""
 
 
 class Budget:
@@ -64,7 +64,10 @@ class Budget:
         return _int_or_default(spec.parameters.get("pg_num"), default)
 
     def _initial_pg_num(self, spec: PoolSpec) -> int:
-        """The `pg_num` that Ceph gives a new pool. With the autoscaler, a pool starts with 1."""
+        """Return the `pg_num` that Ceph gives a new pool.
+
+        With the autoscaler, a pool starts with 1.
+        """
         usual = self._options.get("osd_pool_default_pg_autoscale_mode", "on")
         if spec.parameters.get("pg_autoscale_mode", usual) == "on":
             return 1

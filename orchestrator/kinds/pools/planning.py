@@ -50,7 +50,7 @@ class WantedPool:
 
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
-    """The plan for all CephBlockPools."""
+    """Return the plan for all CephBlockPools."""
     stored, cluster = plan_without_mirroring(wanted, facts), facts.cluster
     names = {one["name"] for one in stored.roles.get(ROLE, {}).get(VARIABLE, ())}
     for pool in known.pools(cluster).values():
@@ -67,7 +67,7 @@ def plan_without_mirroring(wanted: Objects, facts: Facts) -> ObjectPlan:
 
 
 def pool_name(child: Child[BlockPoolSpec]) -> str:
-    """The name of the pool in Ceph."""
+    """Return the name of the pool in Ceph."""
     return child.spec.name or child.key.name
 
 
@@ -125,7 +125,7 @@ def _reserve_placement_groups(
 
 
 class _Judged:
-    """Compares a wanted pool with the pool of this name in Ceph, if there is one."""
+    """Compares a pool in a manifest with the pool of the same name in Ceph, if it exists."""
 
     def __init__(self, wanted: WantedPool, existing: Pool | None, cluster: Cluster | None) -> None:
         name, spec = wanted.name, wanted.spec
@@ -184,7 +184,7 @@ def differences(
 
 
 def module_input(wanted: WantedPool, rule: str = "") -> dict[str, Any]:
-    """The pool as input for the Ansible module `ceph_pool`.
+    """Return the pool as input for the Ansible module `ceph_pool`.
 
     Values that are the same as the module's defaults are left out.
     `rule` names the CRUSH rule to which an existing pool moves.

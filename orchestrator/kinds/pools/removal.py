@@ -23,7 +23,7 @@ FORCED = "rook.io/force-deletion"
 
 
 def plan(child: Child[BlockPoolSpec], facts: Facts) -> ObjectPlan:
-    """The plan that removes the pool of a deleted CephBlockPool.
+    """Return the plan that removes the pool of a deleted CephBlockPool.
 
     The Ansible role refuses to remove a pool that still has images, snapshots or trash, unless the
     deletion is forced.
@@ -58,12 +58,15 @@ def plan(child: Child[BlockPoolSpec], facts: Facts) -> ObjectPlan:
 
 
 def is_forced(child: Child[Any], facts: Facts) -> bool:
-    """Whether deleting the resource also deletes its RBD images. False outside Kubernetes."""
+    """Return whether deleting the resource also deletes its RBD images.
+
+    Always False outside Kubernetes.
+    """
     return facts.in_kubernetes and child.annotations.get(FORCED) == "true"
 
 
 def data_loss_message(names: Collection[str], cluster: Cluster) -> str:
-    """A message that says how much data is lost if the given pools are deleted."""
+    """Return a message that says how much data is lost if the given pools are deleted."""
     stored = sum(pool.stored for pool in cluster.pools or () if pool.name in names)
     return f"{wording.format_bytes(stored)} of data are lost" if stored else "it has no data"
 
@@ -80,7 +83,7 @@ def created_block_pools(facts: Facts) -> Iterator[Child[BlockPoolSpec]]:
 
 
 def _has_leftovers(name: str, cluster: Cluster) -> bool:
-    """Whether the pool or its CRUSH rule still exists. The rule is removed last.
+    """Return whether the pool or its CRUSH rule still exists. The rule is removed last.
 
     If another pool uses the rule, the rule stays and does not count.
     """
@@ -92,7 +95,7 @@ def _has_leftovers(name: str, cluster: Cluster) -> bool:
 
 
 def status_fields(child: Child[BlockPoolSpec], facts: Facts) -> Mapping[str, Any]:
-    """The fields of the status that only pools have."""
+    """Return the fields of the status that only pools have."""
     name, spec = planning.pool_name(child), child.spec
     pool = known.pools(facts.cluster).get(name)
     kind = "Erasure Coded" if spec.is_erasure_coded else "Replicated"

@@ -24,7 +24,7 @@ _STRETCH_SIZE = 4
 
 
 def _check_pool_type(spec: PoolSpec) -> Iterator[Finding]:
-    """Requires that a pool is either replicated or erasure coded, but not both."""
+    """Require that a pool is either replicated or erasure coded, but not both."""
     chunks = spec.is_erasure_coded or spec.erasure_coded.algorithm
     copies = spec.is_replicated or spec.replicated.target_size_ratio > 0
     if chunks and copies:
@@ -83,7 +83,7 @@ def _check_replicas_per_domain(spec: PoolSpec) -> Iterator[Finding]:
 
 
 def _check_sub_failure_domain(spec: PoolSpec) -> Iterator[Finding]:
-    """Refuses a `subFailureDomain` that is the same as `failureDomain`.
+    """Refuse a `subFailureDomain` that is the same as `failureDomain`.
 
     Both fields default to `host`. So the check applies only if the manifest sets both fields, or if
     `replicasPerFailureDomain` is above 1.
@@ -135,7 +135,7 @@ def _check_builtin_pool(spec: BlockPoolSpec) -> Iterator[Finding]:
 
 
 def check_against_cluster(spec: PoolSpec, cluster: CephClusterSpec) -> Iterator[Finding]:
-    """In a stretch cluster, refuses a pool unless it has 4 replicas: two in each data zone."""
+    """In a stretch cluster, refuse a pool unless it has 4 replicas (two in each data zone)."""
     if cluster.mon.stretch_cluster is None:
         return
     if spec.is_erasure_coded:
@@ -148,7 +148,7 @@ def check_against_cluster(spec: PoolSpec, cluster: CephClusterSpec) -> Iterator[
 
 
 def _warn_overridden_fields(spec: PoolSpec) -> Iterator[Finding]:
-    """Warns if a newer field overrides an older one, for example `maxSize` and `maxBytes`."""
+    """Warn if a newer field overrides an older one, for example `maxSize` and `maxBytes`."""
     for path, parameter, value in (
         (("compressionMode",), "compression_mode", spec.compression_mode),
         (("replicated", "targetSizeRatio"), "target_size_ratio", spec.replicated.target_size_ratio),
@@ -195,7 +195,10 @@ def warn_rbd_schedules(schedules: Sequence[SnapshotSchedule]) -> Iterator[Findin
 def check_nested(
     pools: Iterable[tuple[Path, PoolSpec]], rules: Sequence[Rule[PoolSpec]]
 ) -> Iterator[Finding]:
-    """Check the pools inside a filesystem or an object store. Each comes with its field's path."""
+    """Check the pools inside a filesystem or an object store.
+
+    `pools` has pairs of a field path and a pool spec.
+    """
     for path, pool in pools:
         for found in (one for rule in rules for one in rule.check(pool)):
             yield replace(found, path=(*path, *found.path))

@@ -17,7 +17,7 @@ _INTERVAL = re.compile("0*[1-9][0-9]*[dhm]?")
 
 
 def _empty_means(default: str) -> AfterValidator:
-    """A validator that replaces an empty string with `default`.
+    """Return a validator that replaces an empty string with `default`.
 
     Rook does the same, because Go cannot distinguish an empty string from a missing field.
     """

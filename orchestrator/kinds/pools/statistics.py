@@ -10,7 +10,7 @@ SECTION, OPTION = "mgr", "mgr/prometheus/rbd_stats_pools"
 
 
 def state_to_set(name: str, spec: PoolSpec, cluster: Cluster | None) -> bool | None:
-    """Whether to turn the pool's RBD statistics on (True) or off (False). None for no change.
+    """Return True to turn the pool's RBD statistics on, False for off, or None for no change.
 
     Always None if the CephCluster sets `rbd_stats_pools` in `cephConfig`.
     """

@@ -16,7 +16,10 @@ from orchestrator.planning.options.records import config_hash
 
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
-    """The plan for all CephObjectZones. The first zone group is the master, so its zones lead."""
+    """Return the plan for all CephObjectZones.
+
+    The zones of the first zone group come first, because that zone group is the master.
+    """
     groups = {one.key.name: index for index, one in enumerate(wanted.of(GROUP))}
     children = [one for one in wanted.of(ZONE) if not one.deleting]
     children.sort(key=lambda one: groups.get(one.spec.zone_group, 0))
@@ -44,9 +47,10 @@ def _plan_zone(zone: Child[ZoneSpec], wanted: Objects, facts: Facts) -> list[Obj
 def _module_input(
     zone: Child[ZoneSpec], site: sites.Site, realm: Child[RealmSpec], wanted: Objects, facts: Facts
 ) -> dict[str, Any]:
-    """The zone as input for the Ansible module `ceph_object_zone`.
+    """Return the zone as input for the Ansible module `ceph_object_zone`.
 
-    While no endpoints are known, the zone keeps those that it has, and so does its record.
+    If no endpoints are known yet, the zone keeps its current endpoints. The hash of the
+    endpoints in the zone's stored record does not change either.
     """
     endpoints = list(zone.spec.custom_endpoints) or stores.zone_endpoints(site.zone, wanted, facts)
     stored = sites.records(ZONE, facts.cluster).get(site.zone)

@@ -21,7 +21,7 @@ ROLE = "zones"
 
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
-    """The plan for all CephObjectRealms, and for the pool that holds them."""
+    """Return the plan for all CephObjectRealms, and for the pool `.rgw.root` that holds them."""
     children = [one for one in wanted.of(REALM) if not one.deleting]
     root = root_pool.plan(wanted, facts)
     found = [_plan_realm(one, wanted, facts) for one in children if not root.blocked]
@@ -46,7 +46,10 @@ def _plan_realm(realm: Child[RealmSpec], wanted: Objects, facts: Facts) -> Objec
 
 
 def keys_input(realm: Child[RealmSpec], facts: Facts) -> dict[str, str]:
-    """The module's option that names the Secret, if the user has chosen the realm's keys."""
+    """Return the module option `keys_from`, which names the Secret with the realm's keys.
+
+    The result is empty if the user has not provided keys.
+    """
     given = zone_obstacles.given_keys(realm, facts)
     return {"keys_from": zone_obstacles.secret_name(realm.key.name)} if given else {}
 
@@ -63,7 +66,7 @@ def _plan_secret(realm: Child[RealmSpec], facts: Facts) -> Work:
 
 
 def plan_groups(wanted: Objects, facts: Facts) -> ObjectPlan:
-    """The plan for all CephObjectZoneGroups."""
+    """Return the plan for all CephObjectZoneGroups."""
     return join([_plan_group(one, wanted, facts) for one in wanted.of(GROUP) if not one.deleting])
 
 
@@ -77,7 +80,11 @@ def _plan_group(group: Child[ZoneGroupSpec], wanted: Objects, facts: Facts) -> O
 
 
 def changes_for(child: Child[Any], record: str, why_new: str, facts: Facts) -> Iterator[Change]:
-    """Yield the change of a realm, zone group or zone, unless we have stored this record for it."""
+    """Yield the change that creates or updates a realm, zone group or zone.
+
+    `record` describes the desired settings. Yield nothing if the mons already store the
+    same record.
+    """
     subject = f"{zone_obstacles.NOUNS[child.key.kind]} {child.key.name}"
     stored = sites.records(child.key.kind, facts.cluster).get(child.key.name)
     if stored is None:
@@ -89,10 +96,11 @@ def changes_for(child: Child[Any], record: str, why_new: str, facts: Facts) -> I
 
 
 def join(plans: Sequence[ObjectPlan]) -> ObjectPlan:
-    """Join the plans of several resources.
+    """Merge the plans of several resources into one plan.
 
-    The role `pools` comes first, also without work. Another kind may add pools to the same run, and
-    `radosgw-admin` would make missing pools with its own settings.
+    The Ansible role `pools` always comes first, even if it has no work here. Another kind
+    may add pools to the same run. These pools must exist before `radosgw-admin` runs,
+    because it would create missing pools with its own settings.
     """
     roles: dict[str, dict[str, list[Any]]] = {pools.ROLE: {}, ROLE: {}}
     changes = tuple(change for one in plans for change in one.changes)
@@ -113,7 +121,10 @@ def _with_entries(variables: Mapping[str, Any]) -> Iterator[tuple[str, Any]]:
 
 
 def access(realm: Child[RealmSpec], _wanted: Objects, facts: Facts) -> Access:
-    """The realm's keys, which another cluster needs to pull it."""
+    """Return the connection details with the realm's keys.
+
+    Another cluster needs these keys to pull the realm.
+    """
     name = realm.key.name
     record = sites.records(REALM, facts.cluster).get(name)
     if not (record and record.finished):

@@ -1,6 +1,7 @@
 """Plans the removal of zones, zone groups and realms from this cluster.
 
-The Ansible role refuses a master zone that has peers, and the pools of a last zone with buckets.
+The Ansible role refuses to remove a master zone while other zones depend on it. The
+role also refuses to delete the pools of the last zone while that zone has buckets.
 """
 
 from collections.abc import Iterator
@@ -19,7 +20,10 @@ from orchestrator.model.plan import Action, Change, ObjectPlan
 
 
 def plan(child: Child[Any], facts: Facts) -> ObjectPlan:
-    """The plan that removes a zone, a zone group or a realm. It is empty without a record."""
+    """Return the plan that removes a zone, a zone group or a realm.
+
+    The plan is empty if the mons have no record that we manage the resource.
+    """
     kind, name, cluster = child.key.kind, child.key.name, facts.cluster
     if cluster is None or cluster.made is None or cluster.pools is None:
         return ObjectPlan(blocked=(zone_obstacles.UNKNOWN,))
@@ -40,9 +44,10 @@ def plan(child: Child[Any], facts: Facts) -> ObjectPlan:
 
 
 def _pools_to_delete(zone: Child[ZoneSpec], cluster: Cluster, *, taken: bool) -> list[str]:
-    """The pools that we created for the zone. With `taken`, also those that it took over.
+    """Return the names of the pools that we created for the zone.
 
-    A pool that is gone already is included, because its CRUSH rule may remain.
+    If `taken` is true, also return the pools that the zone took over. A pool that no longer
+    exists is included, because its CRUSH rule may remain.
     """
     if zone.spec.preserve_pools_on_delete or shared_pools.metadata_pool(zone.spec.shared_pools):
         return []

@@ -15,7 +15,7 @@ _COPIES = 3
 
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
-    """Plan the pool, unless it exists or a CephBlockPool describes it."""
+    """Plan to create `.rgw.root`, unless the pool exists or a CephBlockPool describes it."""
     if zone_pools.has_root(facts) or sites.ROOT in map(pools.pool_name, wanted.of(pools.KIND)):
         return ObjectPlan()
     owner = owners.build_tag(sites.REALM, wanted.of(sites.REALM)[0].key.name)
@@ -24,7 +24,11 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 
 
 def _settings(wanted: Objects, facts: Facts) -> PoolSpec:
-    """The first `metadataPool` of a zone or store. Without one, Ceph's default size."""
+    """Return the settings for the pool `.rgw.root`.
+
+    Use the first `metadataPool` of a zone or store. If no manifest has a `metadataPool`,
+    use Ceph's default pool size.
+    """
     for one in (*wanted.of(sites.ZONE), *wanted.of(stores.KIND)):
         if described := dict(zone_pools.pools_in_spec(one.spec)).get("metadataPool"):
             return described

@@ -1,4 +1,4 @@
-"""Changes the policy of a bucket, and keeps the statements that others need."""
+"""Changes the policy of a bucket, and keeps the statements that other users need."""
 
 from __future__ import annotations
 
@@ -39,11 +39,18 @@ _ALLOWED = (
     "PutObjectTagging",
     "PutObjectVersionAcl",
 )
-"""What a claim may do in a bucket that it does not own. It may not change the settings."""
+"""The S3 actions that a claim may use in a bucket that it does not own.
+
+None of these actions changes the bucket's settings.
+"""
 
 
 def with_grant(policy: Policy, bucket: str, user: str) -> Policy:
-    """Add a grant for the user. An existing grant stays, because Rook's grants allow more."""
+    """Return the policy with an added statement that gives the user access to the bucket.
+
+    If the user already has such a statement, keep it, because Rook's statements allow more
+    actions than ours.
+    """
     if any(_is_grant(one, user) for one in _statements(policy)):
         return policy
     statement = {
@@ -62,9 +69,10 @@ def without_grant(policy: Policy, user: str) -> Policy:
 
 
 def replaced(policy: Policy, text: str, guests: Collection[str] = ()) -> Policy:
-    """Return the policy in `text`, and add the grants that other claims have in `policy`.
+    """Return the new policy from `text`, plus the grants for other claims from the old `policy`.
 
-    `guests` are users of other claims. A user of `bucketOwner` can have any name.
+    `guests` lists the users of the other claims. The list is needed because a user from
+    `bucketOwner` can have any name.
     """
     wanted = json.loads(text) if text else {"Version": "2012-10-17"}
     own = _statements(wanted)

@@ -1,4 +1,4 @@
-"""Gives a claim its user and its bucket, or access to an existing bucket."""
+"""Creates the user and the bucket of a claim, or gives the claim access to an existing bucket."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ _NO_LIMIT = _NO_BUCKETS = -1
 
 
 class Provisioning:
-    """Works on one entry of the option `claims`. Each step can be repeated."""
+    """Sets up one entry of the module option `claims`. Each step is safe to repeat."""
 
     def __init__(self, store: Store, records: Records, entry: Mapping[str, Any]) -> None:
         self._store, self._records, self._entry = store, records, entry
@@ -40,7 +40,7 @@ class Provisioning:
         self._bucket, self._user = self._binding["bucket"], self._binding["user"]
 
     def look(self) -> tuple[User | None, str | None]:
-        """Return the user and the owner of the bucket. Raise HostError to refuse the claim."""
+        """Return the claim's user and the bucket's owner. Raise HostError to refuse the claim."""
         user, owner = self._store.user(self._user), self._store.owner(self._bucket)
         if user is None and not self._binding["own_user"]:
             raise HostError(f"bucketOwner {self._user} is not a user of {self._store.name}")
@@ -57,15 +57,23 @@ class Provisioning:
         return user, owner
 
     def _is_own(self, owner: str) -> bool:
-        """Whether the bucket is the claim's. A user of `bucketOwner` may have other buckets too."""
+        """Return whether the bucket belongs to this claim.
+
+        It is not enough that the claim's user owns the bucket, because a user from
+        `bucketOwner` may have other buckets too.
+        """
         return owner == self._user and bool(self._binding["own_user"] or self._entry["known"])
 
     def apply(self) -> tuple[dict[str, str], dict[str, str]]:
-        """Return the two keys and the five other variables."""
+        """Set up the user and the bucket, and return the variables for applications.
+
+        The result is a pair: the two S3 keys, and the five variables that are not secret.
+        """
         found, owner = self.look()
         changed = self._changed_keys(everything=found is None or owner is None)
-        # If this run is cut off, nobody knows which values it has applied. Their digests are
-        # empty until the end, so that the next run applies or clears these values.
+        # If this run is interrupted, we do not know which values it has applied. So the digests of
+        # the changed values stay empty until the end. The next run then applies or clears these
+        # values.
         unsure = {**self._binding["config"], **dict.fromkeys(changed, "")}
         self._records.begin({**self._binding, "config": unsure})
         user = found or self._create_user()

@@ -17,7 +17,10 @@ if TYPE_CHECKING:
 
 
 def reclaim(store: Store, records: Records, binding: Mapping[str, Any]) -> None:
-    """Each step can be repeated, because the record is deleted last."""
+    """Delete or release the bucket of a deleted claim, and end the access of its user.
+
+    The claim's record in the mons is deleted last, so an interrupted call can be repeated.
+    """
     if store.exists():
         _leave_bucket(store, records, binding)
         if binding["own_user"]:
@@ -26,7 +29,11 @@ def reclaim(store: Store, records: Records, binding: Mapping[str, Any]) -> None:
 
 
 def _leave_bucket(store: Store, records: Records, binding: Mapping[str, Any]) -> None:
-    """Delete the bucket only if the claim's user still owns it. An admin may change the owner."""
+    """Delete the claim's bucket, retain it, or only revoke the claim's access to it.
+
+    The bucket is deleted only if the claim's user still owns it. An admin may have changed
+    the owner.
+    """
     bucket, user = binding["bucket"], binding["user"]
     owner = store.owner(bucket)
     if owner is None:

@@ -19,7 +19,7 @@ _CLAIMS = f"{made_objects.PREFIX}ObjectBucketClaim/"
 
 
 class Records:
-    """The record of one claim, and the record that its bucket gets if the bucket is retained."""
+    """Writes the records in the mons for one claim, and for the claim's retained bucket."""
 
     def __init__(self, ceph: CephClient, claim: str, binding: Mapping[str, Any]) -> None:
         self._ceph = ceph
@@ -32,7 +32,11 @@ class Records:
             config_keys.put(self._ceph, self._own, binding)
 
     def begin(self, binding: Mapping[str, Any]) -> None:
-        """Write the claim's record. If the bucket was retained, no other claim can get it now."""
+        """Store the claim's bucket and user in the mons.
+
+        If the claim gets a retained bucket, also delete the record that marks the bucket as
+        retained. After that, no other claim can get the bucket.
+        """
         self.write(binding)
         if not binding["granted"]:
             self._ceph.command("config-key rm", key=self._retained)

@@ -42,7 +42,11 @@ class Store:
         self.name = str(location["store"])
 
     def exists(self) -> bool:
-        """Call this first, because `radosgw-admin` would create the pools of a missing store."""
+        """Return whether the object store exists.
+
+        Call this method before the others, because `radosgw-admin` would create the pools of a
+        missing store.
+        """
         if not self._exists:
             zone = self._location.get("zone") or self.name
             pools = {one["pool_name"] for one in self._ceph.command("osd dump")["pools"]}
@@ -55,7 +59,10 @@ class Store:
         return self._gateway.result()
 
     def user(self, name: str) -> Mapping[str, Any] | None:
-        """The result has the user's secret keys."""
+        """Return the output of `radosgw-admin user info`, or None if the user does not exist.
+
+        The result contains the user's secret keys.
+        """
         try:
             return dict(self._query("user", "info", f"--uid={name}"))
         except HostError as error:
@@ -64,7 +71,7 @@ class Store:
             raise
 
     def owner(self, bucket: str) -> str | None:
-        """None if there is no such bucket."""
+        """Return the owner of the bucket, or None if the bucket does not exist."""
         try:
             return str(self._query("metadata", "get", f"bucket:{bucket}")["data"]["owner"])
         except HostError as error:
@@ -77,7 +84,7 @@ class Store:
         return bool(answer.get("buckets", answer) if isinstance(answer, dict) else answer)
 
     def change(self, *words: str) -> str:
-        """Run `radosgw-admin`. Its output may have keys."""
+        """Run a `radosgw-admin` command that changes the store. Its output may contain keys."""
         if not self._is_master:
             raise HostError(f"{self.name} is in a secondary zone, where claims are not supported")
         output = object_stores.run_for_user(self._location, words)
@@ -86,7 +93,10 @@ class Store:
 
     @cached_property
     def _is_master(self) -> bool:
-        """Only the master zone of a realm may change users and buckets."""
+        """Whether the store is in the master zone of its realm.
+
+        Only the master zone may change users and buckets.
+        """
         if not (zone := self._location.get("zone")):
             return True
         admin = Admin(self._location["realm"], self._location["zonegroup"], zone)

@@ -21,7 +21,11 @@ _PLACE = ("filesystem", "path")
 
 
 def document(export: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the same export that `ceph nfs export create cephfs` makes from these options."""
+    """Return the export as a document for `ceph nfs export apply`.
+
+    The document is the same as `ceph nfs export create cephfs` would create from these
+    options.
+    """
     rights = {"access_type": "RO" if export["read_only"] else "RW", "squash": export["squash"]}
     clients = [{"addresses": list(export["clients"]), **rights}] if export["clients"] else []
     return {
@@ -45,7 +49,10 @@ def differences(found: Mapping[str, Any], wanted: Mapping[str, Any]) -> list[str
 
 
 def moves(found: Mapping[str, Any], wanted: Mapping[str, Any]) -> bool:
-    """Whether the export gets another directory. A running server cannot apply such a change."""
+    """Return whether the export must point to a different directory.
+
+    A running NFS server cannot apply such a change.
+    """
     return any(_settings(found)[name] != _settings(wanted)[name] for name in _PLACE)
 
 

@@ -34,7 +34,8 @@ def render(server_id: str, port: int) -> str:
             NFS_Port=str(port),
             allow_set_io_flusher_fail="true",  # it needs CAP_SYS_RESOURCE, which containers lack
         ),
-        # libcephfs has its own cache, and it knows of changes by other clients.
+        # Ganesha does not need to cache directories. libcephfs has its own cache, which also sees
+        # the changes of other clients.
         _block("MDCACHE", Dir_Chunk="0"),
         _block("EXPORT_DEFAULTS", Attr_Expiration_Time="0"),
         _block(

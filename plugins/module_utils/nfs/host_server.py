@@ -1,7 +1,8 @@
-"""The files of an NFS server on a host, and the check that its port is free.
+"""Describes the files of an NFS server on a host, and checks that its port is free.
 
-A server has its own unit and ganesha.conf. The package's `nfs-ganesha.service` and /etc/ganesha may
-belong to somebody else, so they are never used.
+Each server has its own systemd unit and ganesha.conf. We never use
+`nfs-ganesha.service` and /etc/ganesha from the package, because somebody else may use
+them.
 """
 
 from __future__ import annotations
@@ -55,7 +56,7 @@ WantedBy=ceph.target
 
 
 def can_serve_ceph() -> bool:
-    """Whether Ganesha has its plugin for CephFS. The plugin is in a separate package."""
+    """Return whether Ganesha has its plugin for CephFS. The plugin is in a separate package."""
     patterns = ("lib*/ganesha/libfsalceph.so", "lib/*/ganesha/libfsalceph.so")
     return any(any(LIBRARIES.glob(one)) for one in patterns)
 

@@ -19,7 +19,11 @@ if TYPE_CHECKING:
 
 _GRACE, _KERBEROS = "grace", "kerberos"
 _EPOCHS = struct.Struct("<QQ")
-"""The current epoch, and the epoch whose clients may recover (0 outside a grace period)."""
+"""The binary format of the two epochs in the grace database.
+
+The first is the current epoch. The second is the epoch whose clients may recover, or 0
+outside a grace period.
+"""
 _NEEDS_GRACE, _ENFORCING = 1, 2
 _MOST_SERVERS = 1024
 _MOST_BYTES = 1 << 24
@@ -28,7 +32,7 @@ _OTHER_VERSION = (errno.ERANGE, errno.EOVERFLOW)
 
 
 class Namespace:
-    """The objects of one NFS cluster. `actions` lists what was changed."""
+    """The RADOS objects of one NFS cluster. `actions` lists what was changed."""
 
     def __init__(self, connection: Any, cluster: str, *, check: bool) -> None:  # noqa: ANN401 - rados.Rados
         import rados  # noqa: PLC0415 - only in the child process
@@ -40,7 +44,7 @@ class Namespace:
         self.actions: list[str] = []
 
     def create(self) -> None:
-        """Create the list of exports and the grace database. Existing ones stay as they are."""
+        """Create the list of exports and the grace database, unless they already exist."""
         for name, content in ((self._common, b""), (_GRACE, _EPOCHS.pack(1, 0))):
             if self._read(name) is None:
                 exists = contextlib.suppress(self._rados.ObjectExists)
@@ -76,7 +80,10 @@ class Namespace:
             self._notify_servers()
 
     def remove_servers(self, ids: Collection[str]) -> None:
-        """Remove stopped servers, and end a grace period that only they needed."""
+        """Remove stopped servers from the grace database.
+
+        Also end the grace period if no other server needs it.
+        """
         _retry(lambda: self._remove_servers(ids))
 
     def _remove_servers(self, ids: Collection[str]) -> None:
@@ -123,7 +130,7 @@ class Namespace:
 
 
 def _retry(write: Callable[[], None]) -> None:
-    """Read and write again if a server or the mgr has changed the object in between."""
+    """Call `write`, and call it again if an NFS server or the mgr changed the object meanwhile."""
     for _ in range(_TRIES - 1):
         try:
             write()

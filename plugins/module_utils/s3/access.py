@@ -46,7 +46,7 @@ def user_keys(store: Mapping[str, Any], user: str) -> signing.Keys:
 
 
 def keys_in(user_info: Mapping[str, Any]) -> signing.Keys:
-    """Return the first active keys in the output of `radosgw-admin user info` or `user create`."""
+    """Return the first active key pair in the output of `radosgw-admin user info` or `create`."""
     for one in user_info.get("keys") or ():
         if one.get("active", True) and ":" not in one.get("user", ""):
             return signing.Keys(one["access_key"], one["secret_key"])
@@ -56,9 +56,10 @@ def keys_in(user_info: Mapping[str, Any]) -> signing.Keys:
 def find_endpoint(
     ceph: CephClient, store: Mapping[str, Any], namespace: str = "", seconds: float = _WAIT
 ) -> Endpoint:
-    """Return a gateway of the store that answers. Wait for one, because it may be starting.
+    """Return the endpoint of a gateway of the store that answers requests.
 
-    In Kubernetes, `namespace` is that of the cluster, and the result is the store's Service.
+    Wait up to `seconds`, because the gateway may still be starting. In Kubernetes,
+    `namespace` is the cluster's namespace, and the result is the store's Service.
     """
     name, end = store["store"], time.monotonic() + seconds
     api = kubernetes_api.Api(namespace) if namespace else None
@@ -76,7 +77,10 @@ def find_endpoint(
 
 
 class EndpointSearch:
-    """Searches a store's gateway once. After a failure, later requests do not wait again."""
+    """Searches for a gateway of a store only once, and remembers the result.
+
+    If the search failed, later calls raise the same error without waiting again.
+    """
 
     def __init__(self, ceph: CephClient, store: Mapping[str, Any], namespace: str) -> None:
         self._ceph, self._store, self._namespace = ceph, store, namespace
@@ -94,7 +98,10 @@ class EndpointSearch:
 
 
 def _probe(endpoint: Endpoint) -> str:
-    """Say why the gateway does not answer, or return "". The request has no keys."""
+    """Return the reason why the gateway does not answer, or "" if it answers.
+
+    The test request contains no keys.
+    """
     try:
         connection = endpoint.connect(_PROBE)
         try:
@@ -112,7 +119,7 @@ def _registered(ceph: CephClient, zone: str) -> list[Endpoint]:
 
 
 def in_service_map(dump: Mapping[str, Any], zone: str) -> list[Endpoint]:
-    """List the gateways of a zone in `ceph service dump`, those with HTTPS first."""
+    """List the endpoints of a zone's gateways in `ceph service dump`, with HTTPS first."""
     daemons = ((dump.get("services") or {}).get("rgw") or {}).get("daemons") or {}
     found = (
         endpoint
@@ -148,7 +155,7 @@ def _of_service(api: kubernetes_api.Api, store: str) -> list[Endpoint]:
 
 
 def _certificate(api: kubernetes_api.Api, service: str) -> str:
-    """Read the certificate that the gateways' pods mount, without its issuers and its key."""
+    """Return the certificate that the gateway pods mount, without its issuers and private key."""
     pod = (api.get("Deployment", f"{service}-a") or {}).get("spec", {}).get("template", {})
     for volume in pod.get("spec", {}).get("volumes") or ():
         if volume["name"] == "rook-ceph-rgw-cert":

@@ -31,7 +31,11 @@ _PARTIAL_CHAIN = 0x80000
 
 
 class S3Error(HostError):
-    """A request failed. `status` is 0 if no answer came. An example of `code` is `NoSuchBucket`."""
+    """A request to a gateway failed.
+
+    `status` is the HTTP status, or 0 if no answer came. `code` is the S3 error code, such
+    as `NoSuchBucket`.
+    """
 
     def __init__(self, message: str, status: int = 0, code: str = "") -> None:
         super().__init__(message)
@@ -40,11 +44,11 @@ class S3Error(HostError):
 
 @dataclass(frozen=True)
 class Endpoint:
-    """Where a gateway listens.
+    """The address at which a gateway listens.
 
-    If `trusted` has certificates (as PEM), an HTTPS gateway must show one of them, and its name is
-    not checked. Otherwise the certificate must be valid for `host`, and this machine must trust its
-    issuer.
+    If `trusted` has certificates (as PEM), an HTTPS gateway must show one of these
+    certificates, and the host name is not checked. Otherwise the gateway's certificate must
+    be valid for `host`, and the local host must trust its issuer.
     """
 
     host: str
@@ -72,7 +76,7 @@ class Endpoint:
 
 @dataclass(frozen=True)
 class Client:
-    """One user at one gateway."""
+    """Sends requests to one gateway with the keys of one user."""
 
     endpoint: Endpoint
     keys: signing.Keys
@@ -114,7 +118,10 @@ class Client:
 
 
 def parse_xml(body: bytes) -> ET.Element:
-    """Parse a gateway's answer. The tags lose their namespaces. No body gives an empty element."""
+    """Parse a gateway's XML answer, and remove the namespaces from the tags.
+
+    Return an empty element if the body is empty.
+    """
     try:
         root = ET.fromstring(body.strip() or b"<Empty/>")  # noqa: S314 - from the cluster's gateway
     except ET.ParseError as error:
@@ -137,7 +144,11 @@ def _exchange(
 
 
 def _checksum(body: bytes) -> dict[str, str]:
-    """Gateways refuse some bodies without this header, such as the rules of a lifecycle."""
+    """Return the `content-md5` header for a request body.
+
+    Gateways refuse some requests without this header, such as requests with lifecycle
+    rules.
+    """
     digest = hashlib.md5(body, usedforsecurity=False).digest()
     return {"content-md5": base64.b64encode(digest).decode()} if body else {}
 

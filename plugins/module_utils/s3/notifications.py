@@ -1,6 +1,6 @@
 """Builds and compares the XML that tells a bucket which events go to a topic.
 
-Pure: nothing is sent here.
+This module sends no requests.
 """
 
 from __future__ import annotations
@@ -32,7 +32,10 @@ def configuration(wanted: Mapping[str, Any], topic_arn: str) -> ET.Element:
 
 
 def body(one: ET.Element) -> bytes:
-    """The body of a request. Unlike Amazon's S3, Ceph keeps the bucket's other configurations."""
+    """Return the body of the request that adds one notification to a bucket.
+
+    Unlike Amazon S3, Ceph keeps the bucket's other notifications.
+    """
     root = ET.Element("NotificationConfiguration", xmlns=_NAMESPACE)
     root.append(one)
     return ET.tostring(root, encoding="unicode").encode()

@@ -1,6 +1,7 @@
 """Signs requests to a gateway with AWS Signature Version 4.
 
-Hosts have no library for this. Pure: nothing is sent here.
+We do this ourselves, because the hosts have no library for it. This module sends no
+requests.
 """
 
 from __future__ import annotations
@@ -17,7 +18,7 @@ if TYPE_CHECKING:
 
 _ALGORITHM = "AWS4-HMAC-SHA256"
 _REGION = "us-east-1"
-"""Gateways accept every region in a signature."""
+"""The region that we put into signatures. Gateways accept any region."""
 
 
 @dataclass(frozen=True)

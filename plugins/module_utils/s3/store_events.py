@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.signing import Keys
 
 OWNER = "rgw-admin-ops-user"
-"""The user who owns new topics. It is the same as in Rook, so that Rook can change them too."""
+"""The RGW user that owns new topics. Rook uses the same user, so Rook can change them too."""
 
 _CAPS = "buckets=*;users=*;usage=read;metadata=read;zone=read"
 _ABSENT = ("(2) No such file or directory", "err=-2", "rc 2: ")
@@ -42,8 +42,8 @@ _TRIAL = "ceph-orchestrator-trial"
 def _require_passwords_over_http(sns: client.Client) -> None:
     """Raise HostError unless the gateway accepts passwords over HTTP.
 
-    The gateway refuses a password only after it has crossed the network. So we first send a dummy
-    password.
+    A gateway can refuse a password only after the password was sent over the network. So we
+    test the gateway with a dummy password first.
     """
     attributes = {"push-endpoint": "http://nobody:nothing@trial.invalid"}
     try:
@@ -56,7 +56,10 @@ def _require_passwords_over_http(sns: client.Client) -> None:
 
 
 class StoreEvents:
-    """Asks for the store's gateway and for each user's keys only once."""
+    """Reads and changes the topics and bucket notifications of one object store.
+
+    The store's gateway and each user's keys are looked up only once.
+    """
 
     def __init__(self, ceph: CephClient, store: Mapping[str, Any], namespace: str) -> None:
         self._store, self._gateway = store, access.EndpointSearch(ceph, store, namespace)
@@ -64,7 +67,10 @@ class StoreEvents:
         self._arns: dict[str, str] = {}
 
     def topic(self, name: str) -> Mapping[str, Any] | None:
-        """Read a topic. The result may have a password, so users must not see it."""
+        """Return a topic, or None if it does not exist.
+
+        The result may contain a password, so never show it to users.
+        """
         found = self._query_if_exists("topic", "get", f"--topic={name}")
         if not found:
             return None
@@ -90,7 +96,7 @@ class StoreEvents:
         self._as_owner_of(existing).sns("DeleteTopic", {"TopicArn": existing["arn"]})
 
     def bucket_owner(self, bucket: str) -> str:
-        """Return "" if the bucket does not exist."""
+        """Return the owner of the bucket, or "" if the bucket does not exist."""
         found = self._query_if_exists("metadata", "get", f"bucket:{bucket}")
         return str(found["data"]["owner"]) if found else ""
 
@@ -107,9 +113,9 @@ class StoreEvents:
         self._as_user(user).bucket("DELETE", bucket, {"notification": name})
 
     def _as_owner_of(self, topic: Mapping[str, Any] | None) -> client.Client:
-        """A client with the keys of the topic's owner, because only the owner may change a topic.
+        """Return a client with the keys of the topic's owner. Only the owner may change a topic.
 
-        Older releases of Ceph call the owner `user`.
+        In older releases of Ceph, the field for the owner is called `user`.
         """
         owner = (topic and (topic.get("owner") or topic.get("user"))) or OWNER
         if owner == OWNER and owner not in self._keys:

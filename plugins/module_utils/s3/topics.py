@@ -1,6 +1,7 @@
 """Builds the requests for a topic, and compares a topic with its manifest.
 
-Pure: nothing is sent here. An endpoint may have a password, so messages never show one.
+This module sends no requests. Its messages never show an endpoint, because an endpoint
+may contain a password.
 """
 
 from __future__ import annotations
@@ -23,7 +24,10 @@ _PLAIN_IN_LOGIN = "$&+,;="
 
 
 def with_login(uri: str, user: str | None, password: str | None) -> str:
-    """Put a user or a password into the URI. For None, the URI keeps its own value."""
+    """Return the URI with the given user name and password.
+
+    If `user` or `password` is None, that part of the URI is not changed.
+    """
     if user is None and password is None:
         return uri
     parts = urlsplit(uri)
@@ -44,7 +48,10 @@ def attributes(topic: Mapping[str, Any], endpoint: str) -> dict[str, str]:
 
 
 def creation(name: str, wanted: Mapping[str, str]) -> dict[str, str]:
-    """The parameters of `CreateTopic`, which also replaces the settings of an existing topic."""
+    """Return the parameters for the SNS request `CreateTopic`.
+
+    This request also replaces the settings of an existing topic.
+    """
     parameters = {"Name": name}
     for number, (key, value) in enumerate((one for one in wanted.items() if one[1]), start=1):
         parameters[f"Attributes.entry.{number}.key"] = key
@@ -53,7 +60,10 @@ def creation(name: str, wanted: Mapping[str, str]) -> dict[str, str]:
 
 
 def differences(wanted: Mapping[str, str], existing: Mapping[str, Any]) -> list[str]:
-    """Name the attributes that differ. `existing` is the output of `radosgw-admin topic get`."""
+    """Return the names of the attributes that differ between `wanted` and the existing topic.
+
+    `existing` is the output of `radosgw-admin topic get`.
+    """
     target = existing.get("dest") or {}
     pairs = (one.partition("=") for one in str(target.get("push_endpoint_args")).split("&"))
     present = {

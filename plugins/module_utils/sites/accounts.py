@@ -24,7 +24,10 @@ KIND = "CephObjectStoreAccount"
 
 
 def plan(account: Raw, record: made_objects.Record) -> list[Words]:
-    """List the commands that make the account. Raise ForeignError if it belongs to others."""
+    """List the commands that create or update the account.
+
+    Raise ForeignError if the account belongs to somebody else.
+    """
     found, root = _read(account)
     words = list(_commands(account, found, root))
     refused = [] if account["take_over"] else [" ".join(one) for one in words]
@@ -52,7 +55,8 @@ def _commands(account: Raw, found: Raw | None, root: Raw | None) -> Iterator[Wor
 def removal(account: Raw, leaving: Collection[str]) -> list[Words]:
     """List the commands that remove the account. Raise HostError if it has buckets or users.
 
-    `leaving` are the users that the same task removes. In check mode they still exist.
+    `leaving` has the users that the same task removes. In check mode, these users still
+    exist.
     """
     found, root = _read(account)
     own = f"--account-id={account['id']}"

@@ -1,7 +1,8 @@
 """Runs `radosgw-admin` for a realm, a zone group or a zone.
 
-A document with keys goes to the program through a file in memory, because all users of a host can
-read the arguments of a process.
+Documents that contain keys are passed to `radosgw-admin` in an in-memory file.
+Arguments would not be safe, because all users of a host can read the arguments of a
+process.
 """
 
 from __future__ import annotations
@@ -22,9 +23,10 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True)
 class Admin:
-    """The program, with the names that each of its commands gets. Empty names are left out.
+    """Runs `radosgw-admin` commands for one realm, zone group and zone.
 
-    `log` collects the commands that change something. In check mode they are not run.
+    Each command gets these three names as options, unless a name is empty. `log` collects
+    the commands that change something. In check mode, these commands are not run.
     """
 
     realm: str
@@ -40,7 +42,7 @@ class Admin:
         return object_stores.parse_json(self.run(*words))
 
     def find(self, *words: str) -> Any:  # noqa: ANN401 - JSON
-        """Like `query`, but return None if Ceph says that the thing does not exist."""
+        """Run a query like `query`, but return None if Ceph says that the object does not exist."""
         try:
             return self.query(*words)
         except HostError as error:

@@ -1,7 +1,8 @@
-"""Puts a layout of shared pools into the documents of a zone and of its zone group.
+"""Adds a layout of shared pools to the JSON documents of a zone and of its zone group.
 
-Ceph does not move data when a zone names another pool. So a zone that is in use only gets more
-placements and storage classes, and keeps those that it has. Pure: no command runs here.
+Ceph does not move data when a zone switches to another pool. So if a zone is in use, we
+only add placement targets and storage classes, and never change its existing ones. This
+module runs no commands.
 """
 
 from __future__ import annotations
@@ -19,7 +20,10 @@ if TYPE_CHECKING:
 
 
 def in_zone(zone: Raw, layout: Raw, *, used: bool) -> dict[str, Any]:
-    """Return the zone with the layout. Raise HostError if a used zone would lose its data."""
+    """Return the zone's document with the pools and placement targets of the layout.
+
+    Raise HostError if the zone is in use and would lose its data.
+    """
     pools = {field: place for field, place in (layout.get("pools") or {}).items() if field in zone}
     root = str(zone["domain_root"])
     if used and (pools or root.endswith(f":{zone['name']}.meta.root")):
@@ -51,7 +55,10 @@ def _refuse_move(present: str, wanted: str) -> None:
 
 
 def in_group(group: Raw, layout: Raw, zone: str) -> dict[str, Any]:
-    """Return the zone group with the layout's placements. Its master zone chooses the default."""
+    """Return the zone group's document with the placement targets of the layout.
+
+    The layout changes the default placement only if `zone` is the group's master zone.
+    """
     targets = {one["name"]: one for one in group["placement_targets"]}
     for name, wanted in (layout.get("placements") or {}).items():
         target = targets.get(name) or {"name": name, "tags": [], "storage_classes": []}

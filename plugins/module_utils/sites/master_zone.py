@@ -35,7 +35,7 @@ class MasterZone:
 
 
 def reach(urls: Sequence[str], keys: Keys) -> MasterZone:
-    """Return the master zone at the first of these addresses that accepts a connection."""
+    """Return a client for the master zone, at the first URL that accepts a connection."""
     problems = []
     for url in dict.fromkeys(urls):
         endpoint = _endpoint(url)

@@ -1,6 +1,6 @@
-"""Reads a period: the zone groups and zones on which all sites of a realm have agreed.
+"""Reads an RGW period: the zone groups and zones on which all sites of a realm have agreed.
 
-Pure: no command runs here.
+This module runs no commands.
 """
 
 from __future__ import annotations
@@ -20,7 +20,10 @@ def member(group: Raw | None, zone: str) -> Raw | None:
 
 
 def is_master(group: Raw) -> bool:
-    """Older releases print this flag as text."""
+    """Return whether the zone group is the master zone group.
+
+    Older releases of Ceph print this flag as a string.
+    """
     return str(group.get("is_master")).lower() == "true"
 
 
@@ -40,7 +43,10 @@ class Period:
 
     @property
     def master(self) -> Raw:
-        """The zone that keeps the realm's users and the list of its buckets. Empty if none does."""
+        """The master zone, which holds the realm's users and its list of buckets.
+
+        Empty if the realm has no master zone.
+        """
         return next((one for one in self.zones if one["id"] == self.raw.get("master_zone")), {})
 
     def group(self, name: str) -> Raw:
@@ -50,7 +56,10 @@ class Period:
         return self.master.get("name") == zone
 
     def followers(self, zone: str) -> list[str]:
-        """The other zones that have this zone as their master, in its zone group or the realm."""
+        """Return the names of the other zones that have `zone` as their master.
+
+        `zone` can be the master of its zone group, or of the whole realm.
+        """
         group = next((one for one in self.groups if member(one, zone)), {})
         leads = (member(group, zone) or {}).get("id", "") == group.get("master_zone")
         zones = self.zones if self.is_master(zone) else group["zones"] if leads else ()

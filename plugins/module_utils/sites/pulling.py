@@ -1,8 +1,9 @@
 """Copies a realm and its current period from the master zone into this cluster.
 
-`radosgw-admin realm pull` takes the realm's keys only as arguments, which all users of a host can
-read. So we fetch both documents ourselves. The program then pulls them from a port of this process,
-and needs no real keys for that.
+`radosgw-admin realm pull` accepts the realm's keys only as arguments, and all users of
+a host can read arguments. So we download the realm and the period ourselves, and serve
+them on a local port. `radosgw-admin` then pulls them from that port without the real
+keys.
 """
 
 from __future__ import annotations
@@ -61,7 +62,11 @@ def pull(admin: Admin, master: MasterZone) -> None:
 
 @contextmanager
 def _served_once(documents: dict[str, bytes]) -> Iterator[str]:
-    """Serve each document for one request from this host. If another process takes it, we fail."""
+    """Serve the documents over HTTP on localhost, and yield the server's URL.
+
+    Each document is served only once. If another process fetches a document first, our pull
+    fails.
+    """
 
     class Handler(BaseHTTPRequestHandler):
         timeout = 5
@@ -74,7 +79,7 @@ def _served_once(documents: dict[str, bytes]) -> Iterator[str]:
             self.wfile.write(body)
 
         def log_message(self, *_arguments: object) -> None:
-            """A module must print nothing but its result."""
+            """Log nothing, because an Ansible module must print only its result."""
 
     with HTTPServer(("127.0.0.1", 0), Handler) as server:
         threading.Thread(target=server.serve_forever, args=(_POLL_SECONDS,), daemon=True).start()

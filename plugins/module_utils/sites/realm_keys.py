@@ -1,7 +1,8 @@
-"""Keeps the keys with which the zones of a realm identify themselves to each other.
+"""Manages the keys with which the zones of a realm authenticate to each other.
 
-Each zone has them as its system key, and the master zone has a system user with them. A realm can
-exist before its first zone, so the mons' key-value store has them too.
+Each zone has these keys as its system key. The master zone also has a system user with
+the same keys. We also store the keys in the mons' key-value store, because a realm can
+exist before its first zone.
 """
 
 from __future__ import annotations
@@ -62,12 +63,16 @@ def stored(client: CephClient, realm: str) -> Keys | None:
 
 
 def current(client: CephClient, admin: Admin) -> Keys | None:
-    """The realm's keys. A zone's keys come first, because somebody may have changed them there."""
+    """Return the realm's keys.
+
+    Prefer the keys of a zone to the keys in the mons, because somebody may have changed the
+    keys in the zone.
+    """
     return in_use(admin) or stored(client, admin.realm)
 
 
 def by_realm(client: CephClient, realms: Sequence[str]) -> dict[str, dict[str, str]]:
-    """Map each realm that has keys to its keys. Only realms that we keep are looked at."""
+    """Map the name of each realm to its keys. Skip realms whose keys are not stored in the mons."""
     try:
         found = {name: current(client, Admin(name)) for name in realms if stored(client, name)}
     except HostError as error:
@@ -104,7 +109,10 @@ def ensure_system_user(admin: Admin, keys: Keys) -> None:
 
 
 def _has_owner(admin: Admin, keys: Keys) -> bool:
-    """Whether another user has the access key. Other tools give the system user another name."""
+    """Return whether another RGW user already has this access key.
+
+    This can happen because other tools use a different name for the system user.
+    """
     pool, _, namespace = admin.query("zone", "get")["user_keys_pool"].partition(":")
     listed = program.run(["rados", "--pool", pool, "--namespace", namespace, "ls"], _SECONDS)
     return keys.access in listed.splitlines()

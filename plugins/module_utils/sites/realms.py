@@ -53,7 +53,10 @@ def ensure_realm(
 def _master_to_pull(
     entry: Mapping[str, Any], keys: Keys | None, local: Mapping[str, Any] | None
 ) -> master_zone.MasterZone | None:
-    """Reach the master zone, and check that its realm does not replace another one of this name."""
+    """Return a client for the master zone from which the realm is pulled, or None for no pull.
+
+    Raise HostError if this cluster already has a different realm with the same name.
+    """
     if not entry["pull"]:
         return None
     if keys is None:
@@ -72,7 +75,7 @@ def _is_default(admin: Admin, realm: Mapping[str, Any]) -> bool:
 
 
 def ensure_group(admin: Admin, records: Records, entry: Mapping[str, Any]) -> None:
-    """Create the zone group. The first one of a realm is its master."""
+    """Create the zone group if it is missing. A realm's first zone group becomes its master."""
     realm = admin.find("realm", "get")
     if not realm and admin.check:
         return admin.note("zonegroup", "create")
@@ -91,7 +94,7 @@ def ensure_group(admin: Admin, records: Records, entry: Mapping[str, Any]) -> No
 
 
 def groups_of(admin: Admin, realm_id: str) -> Iterator[Mapping[str, Any]]:
-    """Yield the zone groups of a realm that this cluster knows, also those in no period."""
+    """Yield the realm's zone groups in this cluster, including zone groups in no period."""
     for name in admin.names("zonegroup"):
         group = admin.at(name).query("zonegroup", "get")
         if group["realm_id"] == realm_id:

@@ -1,7 +1,8 @@
-"""Keeps our records of realms, zone groups, zones, and the object stores that serve a zone.
+"""Stores records in the mons for realms, zone groups, zones, and the stores that serve a zone.
 
-The mons cannot list these things, so a plan knows them only from the records. A record has words
-between slashes. The first is a hash of the settings, or `new` while a change is unfinished.
+The mons cannot list these resources, so a plan knows them only from the records. A
+record consists of parts that are separated by slashes. The first part is a hash of the
+settings, or `new` while a change is unfinished.
 """
 
 from __future__ import annotations
@@ -24,7 +25,11 @@ REALM, GROUP, ZONE, STORE = "CephObjectRealm", "CephObjectZoneGroup", "CephObjec
 
 @dataclass(frozen=True)
 class Records:
-    """All records. Each ends with the id of `.rgw.root`, and is invalid without that pool."""
+    """Gives access to the records in the mons for all realms, zone groups, zones and stores.
+
+    Each record ends with the id of the pool `.rgw.root`. The record becomes invalid when
+    that pool is deleted.
+    """
 
     client: CephClient
     root: int
@@ -53,7 +58,7 @@ class Records:
 
 
 class Work:
-    """The record of one thing, while we create or change that thing."""
+    """Updates the stored record of one realm, zone group or zone while we create or change it."""
 
     def __init__(self, records: Records, kind: str, entry: Mapping[str, Any]) -> None:
         name, self._entry = entry["name"], entry
@@ -64,7 +69,11 @@ class Work:
         self.unfinished = word == made_objects.NEW
 
     def claim(self, *, exists: bool, differences: Sequence[str] = ()) -> None:
-        """Raise ForeignError if somebody else made the thing, and we would change it."""
+        """Mark the realm, zone group or zone as managed by us.
+
+        Raise ForeignError if somebody else created it and we would have to change it, unless
+        `take_over` is set.
+        """
         if not exists:
             self.begin()
         elif self._entry["record"]:

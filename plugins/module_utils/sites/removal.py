@@ -1,4 +1,4 @@
-"""Removes zones, zone groups and realms from this cluster, unless others still need them."""
+"""Removes zones, zone groups and realms from this cluster, unless they are still needed."""
 
 from __future__ import annotations
 
@@ -47,9 +47,10 @@ def read_pools(client: CephClient) -> dict[str, Raw]:
 
 
 def refuse_if_needed(admin: Admin, existing_pools: Mapping[str, Raw], *, buckets: bool) -> None:
-    """Raise HostError if other zones follow this zone.
+    """Raise HostError if this zone is the master of other zones.
 
-    With `buckets`, also raise it if the zone has buckets, and no other zone has their data.
+    If `buckets` is true, also raise HostError if the zone has buckets whose data is in no
+    other zone.
     """
     period = Period(admin.find("period", "get") or {})
     if others := period.followers(admin.zone):
@@ -84,7 +85,10 @@ def remove_zone(admin: Admin, records: Records, entry: Raw) -> None:
 
 
 def _leave(admin: Admin, zone: Raw) -> None:
-    """Tell the other zones that this one leaves. The last zone of a realm has nobody to tell."""
+    """Remove this zone from the realm's period, so that the other zones know that it leaves.
+
+    Do nothing for the last zone of a realm.
+    """
     period, keys = Period(admin.query("period", "get")), realm_keys.parse(zone.get("system_key"))
     known = periods.member(period.group(admin.zonegroup), admin.zone)
     if not known or period.is_master(admin.zone):
@@ -97,10 +101,11 @@ def _leave(admin: Admin, zone: Raw) -> None:
 
 
 def _commit_without_zone(admin: Admin) -> None:
-    """Commit a period that lacks this zone.
+    """Commit a period that does not contain this zone.
 
-    For a commit, `radosgw-admin` needs its own zone in the local zone group. So the zone is out of
-    that group only while the new period is drafted.
+    `radosgw-admin` can commit only if its own zone is in the local zone group. So we remove
+    the zone from the zone group, prepare the new period, and add the zone again before the
+    commit.
     """
     if periods.member(admin.query("zonegroup", "get"), admin.zone):
         admin.change("zonegroup", "remove")
@@ -119,9 +124,12 @@ def _remove_pools(
 
 
 def remove_group(admin: Admin, records: Records, leaving: Collection[str]) -> None:
-    """Delete a zone group that has no zones. One with zones of other clusters goes with the realm.
+    """Delete a zone group that has no zones.
 
-    `leaving` are the zones that the same call removes. In check mode they still exist.
+    A zone group that still has zones of other clusters stays until the realm is deleted.
+
+    `leaving` has the zones that the same call removes. In check mode, these zones still
+    exist.
     """
     group = admin.find("zonegroup", "get")
     if group:
@@ -132,7 +140,11 @@ def remove_group(admin: Admin, records: Records, leaving: Collection[str]) -> No
 
 
 def _refuse_local_zones(admin: Admin, groups: Collection[Raw], leaving: Collection[str]) -> None:
-    """Look at the period too. After an interrupted removal, only the period may have the zone."""
+    """Raise HostError if the zone groups still have zones in this cluster, other than `leaving`.
+
+    Check the period too. After an interrupted removal, a zone may be listed only in the
+    period.
+    """
     period, local = Period(admin.find("period", "get") or {}), set(admin.names("zone"))
     both = (*groups, *(period.group(one["name"]) for one in groups))
     members = {one["name"] for group in both for one in group.get("zones") or ()}
@@ -141,7 +153,7 @@ def _refuse_local_zones(admin: Admin, groups: Collection[Raw], leaving: Collecti
 
 
 def remove_realm(admin: Admin, records: Records, leaving: Collection[str]) -> None:
-    """Delete this cluster's copy of a realm and of its zone groups. Other clusters keep theirs."""
+    """Delete a realm and its zone groups in this cluster. Other clusters keep their copies."""
     if realm := admin.find("realm", "get"):
         groups = list(realms.groups_of(admin, realm["id"]))
         _refuse_local_zones(admin, groups, leaving)
@@ -155,7 +167,7 @@ def remove_realm(admin: Admin, records: Records, leaving: Collection[str]) -> No
 
 
 def _remove_unused_root(admin: Admin, client: CephClient) -> None:
-    """Delete the pool `.rgw.root`, if we made it and nothing of any object store is left."""
+    """Delete the pool `.rgw.root` if we created it and no object store uses it any more."""
     there, root = read_pools(client), object_store_removal.ROOT
     owner = str(there[root].get("owner") or "")
     ours = owner.startswith(_OUR_OWNERS) and "taken" not in owner.split("=")[2:]

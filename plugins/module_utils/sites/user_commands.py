@@ -1,7 +1,8 @@
-"""Runs the `radosgw-admin` commands for a user of an object store, in whichever zone it is.
+"""Runs the `radosgw-admin` commands for a user of an object store, in any zone.
 
-Only the master zone of a realm may change users. In another zone, each command becomes a request to
-the admin API of the master zone. The user then arrives here with the next sync.
+Only the master zone of a realm may change users. So in another zone, each command is
+sent as a request to the admin API of the master zone. The next sync then copies the
+user to the local zone.
 """
 
 from __future__ import annotations
@@ -45,11 +46,11 @@ _REQUESTS: Mapping[tuple[str, ...], tuple[str, str, Mapping[str, str]]] = {
     ("account", "rm"): ("DELETE", "account", {}),
 }
 _PARAMETERS = {"caps": "user-caps", "quota-scope": "quota-type"}
-"""The options that have another name in the admin API."""
+"""The admin API's names for the `radosgw-admin` options that are named differently there."""
 
 
 def run(user: Mapping[str, Any], words: Sequence[str]) -> str:
-    """Run a command for the user. The output may contain keys."""
+    """Run a `radosgw-admin` command for the user. The output may contain keys."""
     asked = as_request(words) if user.get("zone") else None
     master = asked and _other_master(user["realm"], user["zonegroup"], user["zone"])
     if not asked or not master:
@@ -67,7 +68,7 @@ def query(user: Mapping[str, Any], words: Sequence[str]) -> Any:  # noqa: ANN401
 
 
 def read_user(user: Mapping[str, Any]) -> Any:  # noqa: ANN401 - JSON
-    """Read a user in its own zone. Ask the master zone if the user has not arrived yet."""
+    """Read a user from the local zone, or from the master zone if it is not synced yet."""
     words = ("user", "info", f"--uid={user['name']}")
     try:
         return object_stores.query_for_user(user, words)
@@ -78,7 +79,10 @@ def read_user(user: Mapping[str, Any]) -> Any:  # noqa: ANN401 - JSON
 
 
 def as_request(words: Sequence[str]) -> tuple[str, str, dict[str, str]] | None:
-    """Return (method, resource, query) for a command about a user or account, or else None."""
+    """Convert a `radosgw-admin` command into an admin API request (method, resource, query).
+
+    Return None if the command is not about a user or an account.
+    """
     options = (word.removeprefix("--").partition("=") for word in words[2:])
     given = {_PARAMETERS.get(name, name): value if has else "true" for name, has, value in options}
     if words[0] == "account":
@@ -93,7 +97,7 @@ def as_request(words: Sequence[str]) -> tuple[str, str, dict[str, str]] | None:
 
 @cache
 def _other_master(realm: str, zonegroup: str, zone: str) -> master_zone.MasterZone | None:
-    """Reach the realm's master zone. Return None if the given zone is the master."""
+    """Return a client for the realm's master zone, or None if `zone` is the master zone."""
     admin = Admin(realm, zonegroup, zone)
     period = Period(admin.query("period", "get"))
     if period.is_master(zone):

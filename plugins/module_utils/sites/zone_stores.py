@@ -1,4 +1,7 @@
-"""Records which object stores serve a zone. A zone that is still needed keeps its last store."""
+"""Stores in the mons which object stores serve a zone.
+
+The last store of a zone cannot be removed while the zone is still needed.
+"""
 
 from __future__ import annotations
 
@@ -28,7 +31,11 @@ if TYPE_CHECKING:
 
 
 def keep(client: CephClient, parameters: Mapping[str, Any], *, check: bool) -> Iterator[str]:
-    """Do the work of the module `ceph_object_store` for stores in zones. Yield the failures."""
+    """Update the records in the mons that say which zone each object store serves.
+
+    This is the work of the module `ceph_object_store` for stores in a CephObjectZone. Yield
+    a message for each failure.
+    """
     for name in () if check else parameters["forgotten"]:
         made_objects.delete_record(client, STORE, name)
     wanted, removed = (
@@ -48,7 +55,11 @@ def keep(client: CephClient, parameters: Mapping[str, Any], *, check: bool) -> I
 
 
 def _refusal(store: Mapping[str, Any], pools: Mapping[str, Any]) -> Iterator[str]:
-    """Peers need a gateway in their master zone, and users need one to empty their buckets."""
+    """Yield an error message if the last object store of a zone must not be removed.
+
+    Other zones need a gateway in their master zone. Users need a gateway to empty their
+    buckets.
+    """
     try:
         admin = Admin(store["realm"], store["zonegroup"], store["zone"])
         removal.refuse_if_needed(admin, pools, buckets=True)

@@ -59,7 +59,10 @@ def ensure_zone(admin: Admin, records: Records, entry: Raw, given: Keys | None) 
 
 
 def has_joined(admin: Admin) -> bool:
-    """Whether the zone is here and in the realm's period, so that gateways can serve it."""
+    """Return whether the zone exists in this cluster and is in the realm's period.
+
+    Only then can gateways serve the zone.
+    """
     zone = admin.find("zone", "get") or {}
     return any(
         one["id"] == zone.get("id") for one in Period(admin.find("period", "get") or {}).zones
@@ -67,7 +70,7 @@ def has_joined(admin: Admin) -> bool:
 
 
 def _refuse_other_place(admin: Admin, period: Period, zone: Raw | None, group: Raw) -> None:
-    """Refuse a name that the realm uses for a zone of another cluster or another zone group."""
+    """Raise HostError if a zone with this name is in another cluster or another zone group."""
     for other in period.groups:
         known = periods.member(other, admin.zone)
         if known and other["name"] != admin.zonegroup:
@@ -99,7 +102,10 @@ def _lacks_layout(entry: Raw, zone: Raw, group: Raw) -> bool:
 
 
 def _lacks(thing: Raw, endpoints: Sequence[str]) -> bool:
-    """Whether a zone or zone group has other endpoints. An empty list means: not known."""
+    """Return whether the endpoints of a zone or zone group differ from `endpoints`.
+
+    Return False if `endpoints` is empty, which means that the endpoints are not known.
+    """
     return bool(endpoints) and set(thing["endpoints"]) != set(endpoints)
 
 
@@ -114,7 +120,8 @@ def _apply(  # noqa: PLR0913, PLR0917 - what was read, so that nothing is read t
     _join(admin, group, entry["endpoints"], exists=bool(zone))
     used = any(one["id"] == (zone or {}).get("id") for one in period.zones)
     _configure(admin, entry["layout"], keys, used=used)
-    # The realm's only zone was deleted. Ceph would wait in vain until we have caught up with it.
+    # The new zone may replace the realm's only zone, which was deleted. Then we force the commit.
+    # Otherwise Ceph would wait forever for a sync with the deleted zone.
     replaces = leads and len(period.zones) == 1 and len(group["zones"]) <= 1
     admin.change("period", "update", "--commit", *(["--yes-i-really-mean-it"] if replaces else []))
     if leads:
@@ -122,7 +129,10 @@ def _apply(  # noqa: PLR0913, PLR0917 - what was read, so that nothing is read t
 
 
 def _configure(admin: Admin, layout: Raw, keys: Keys, *, used: bool) -> None:
-    """Give the zone its keys and pools. The commit would create the default pools without this."""
+    """Set the zone's system key and pools.
+
+    Without this step, the commit of the period would create the default pools.
+    """
     zone = admin.query("zone", "get")
     wanted = {
         **layouts.in_zone(zone, layout, used=used),
@@ -136,7 +146,7 @@ def _configure(admin: Admin, layout: Raw, keys: Keys, *, used: bool) -> None:
 
 
 def _leads_group(zone: str, group: Raw) -> bool:
-    """Whether the zone is the master of the zone group, or becomes its master."""
+    """Return whether the zone is the master of the zone group, or becomes its master."""
     known = periods.member(group, zone) or {}
     return not group["zones"] or group["master_zone"] == known.get("id")
 
@@ -146,7 +156,10 @@ def _leads_realm(admin: Admin, group: Raw) -> bool:
 
 
 def refresh(admin: Admin, period: Period, keys: Keys, other_url: str = "") -> None:
-    """Pull the newest period. The master zone refuses a commit that is based on an older one."""
+    """Pull the newest period from the master zone, if that zone is in another cluster.
+
+    The master zone refuses a commit that is based on an older period.
+    """
     if period.master.get("name") not in admin.names("zone"):
         urls = [*period.master.get("endpoints", ()), *filter(None, [other_url])]
         pulling.pull(admin, master_zone.reach(urls, keys))
