@@ -1,4 +1,4 @@
-"""Passes are repeated until nothing is left to do, and always end."""
+"""Reconcile passes are repeated until nothing is left to do, and the loop always ends."""
 
 from dataclasses import replace
 from types import SimpleNamespace
@@ -19,7 +19,7 @@ KEY = ClusterKey("rook-ceph", "test")
 
 
 class Naps:
-    """Sleep that counts, and lets something happen meanwhile."""
+    """A fake sleep that logs each pause and can call a function after it."""
 
     def __init__(self, seconds=10.0, after=None):
         self.taken = []
@@ -153,7 +153,7 @@ def test_patience_ends(the_world, machines, monkeypatch):
 
 
 def crashing(monkeypatch, states):
-    """A mgr that is down again right after each start."""
+    """Make mgr.b go down again right after each start."""
     real = daemons.start
 
     def start(ceph, machine, kind, name, record, **more):
@@ -177,7 +177,10 @@ def test_work_without_effect_ends_after_a_second_try(the_world, machines, monkey
 
 
 def with_a_new_disk(the_world, machines, **config):
-    """A cluster that gets a new option and a new disk. The plan sets the option first."""
+    """Build a cluster, then add an option to its manifest and a disk to one host.
+
+    The plan sets the option first.
+    """
     assert converge(KEY, the_world, Naps().patience).plan.converged
     machines.machines["store-1"].disks.append(Disk("sdz"))
     changed = {"mon": {"count": 3}, "mgr": {"count": 2}, "cephConfig": {"osd": config}}

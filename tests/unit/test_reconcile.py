@@ -1,4 +1,7 @@
-"""One pass: look, plan, one step, look again, and the status at every stage."""
+"""Test one reconcile pass: collect facts, plan, run one step, collect facts again.
+
+The tests also check the status at every stage.
+"""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -22,7 +25,10 @@ from tests.fakes.stores import NOW, world
 KEY = ClusterKey("rook-ceph", "test")
 THREE = {"mon": {"count": 3}, "mgr": {"count": 2}}
 DASHBOARD = {"dashboard": {"enabled": True}}
-"""Needs an active mgr, so it comes in a run after that which makes the cluster."""
+"""The dashboard needs an active mgr, so a second Ansible run sets it up.
+
+The first run creates the cluster.
+"""
 
 
 @pytest.fixture

@@ -1,4 +1,7 @@
-"""Restarts of OSDs over several passes: Ceph must allow each, and may refuse for 10 minutes."""
+"""Test OSD restarts over several reconcile passes.
+
+Ceph must allow each restart, and may refuse for 10 minutes.
+"""
 
 from datetime import timedelta
 
@@ -25,7 +28,7 @@ def passes(the_world, count):
 
 
 def outdate(machines, *osds):
-    """Let these OSDs run by an older description."""
+    """Mark the given OSDs as running with outdated settings."""
     for _, unit in machines.units("osd"):
         if int(unit.id) in osds:
             unit.record = "0000.net"
@@ -33,7 +36,7 @@ def outdate(machines, *osds):
 
 @pytest.fixture
 def built(machines):
-    """A finished cluster whose OSDs all run by an older description."""
+    """Build a complete cluster whose OSDs all run with outdated settings."""
     the_world = world(cluster(**THREE), machines)
     passes(the_world, 4)
     outdate(machines, 0, 1, 2)
@@ -84,7 +87,10 @@ def going_on(built):
 
 
 def after(built, minutes):
-    """Make a pass so many minutes later, by another orchestrator that knows only the status."""
+    """Run one reconcile pass the given number of minutes later.
+
+    The caches are cleared first, like in a new orchestrator that knows only the status.
+    """
     built.now = lambda: NOW + timedelta(minutes=minutes)
     for known in (built.facts, built.restarts, built.refused):
         known.clear()

@@ -1,4 +1,4 @@
-"""A preview combines the resources of a manifest with those in Kubernetes."""
+"""A preview combines the resources in a manifest with the resources in Kubernetes."""
 
 from dataclasses import replace
 

@@ -1,4 +1,4 @@
-"""Rook's status: conditions, phases and messages."""
+"""Test the status fields that match Rook's: conditions, phases and messages."""
 
 import json
 from dataclasses import replace

@@ -1,4 +1,4 @@
-"""Ceph's part of the status: health, versions and capacity."""
+"""Test the Ceph section of the status: health, versions and capacity."""
 
 import json
 from dataclasses import replace

@@ -1,4 +1,4 @@
-"""The helper with which tests wait. It ends after a timeout and shows the last answer."""
+"""Test the helper that tests use to wait. After a timeout it fails with the last answer."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""`adopt` describes a cluster exactly, or says why it cannot."""
+"""`adopt` must describe a cluster exactly, or say why it cannot."""
 
 from dataclasses import replace
 

@@ -1,4 +1,7 @@
-"""The files of a run: complete unless the disk is full, and never removed while it is at work."""
+"""Test the files that an Ansible run writes.
+
+They are complete unless the disk is full. They are never removed during the run.
+"""
 
 import json
 import stat
@@ -48,7 +51,7 @@ def test_a_folder_that_somebody_removed_ends_no_run(tmp_path):
 
 @pytest.fixture
 def runs(tmp_path):
-    """Thirty runs, the first of them the oldest."""
+    """Create the folders of thirty runs, oldest first, and return their parent folder."""
     for number in range(30):
         (tmp_path / "runs" / f"{number:02}-facts" / "job_events").mkdir(parents=True)
     return tmp_path / "runs"

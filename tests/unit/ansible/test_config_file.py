@@ -1,4 +1,4 @@
-"""Which ansible.cfg counts, what it says, and mistakes in it with their lines."""
+"""Test which ansible.cfg is used, how it is read, and that errors name their line."""
 
 from pathlib import Path
 

@@ -1,4 +1,4 @@
-"""Where the collection lies."""
+"""Test where the Ansible collection is found."""
 
 from orchestrator.ansible import content
 

@@ -1,4 +1,4 @@
-"""All forms of Ansible's diffs become texts, and secrets never do."""
+"""Every form of Ansible diff is converted to text, and secrets are never shown."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""From all that Ansible prints about an inventory, the useful error is chosen."""
+"""The most useful error is chosen from Ansible's output about an inventory."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""The events of ansible-runner become one outcome."""
+"""The events of ansible-runner are combined into one result."""
 
 import dataclasses
 import sys

@@ -1,4 +1,7 @@
-"""Raw answers become facts. An invalid answer counts as unknown, never as empty."""
+"""Test how the answers of hosts are parsed into facts.
+
+An invalid answer counts as unknown, never as empty.
+"""
 
 import pytest
 

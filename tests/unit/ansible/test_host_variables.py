@@ -1,4 +1,4 @@
-"""The variables of one host in a step: its devices and daemons."""
+"""Test the variables that one host gets in a step: its devices and daemons."""
 
 import pytest
 import yaml

@@ -1,4 +1,4 @@
-"""Reading the user's inventory, and the small inventory that a step adds."""
+"""Test how the user's inventory is read, and the small inventory that a step adds."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""The lock around a step: where it is stored, and when it is taken and released."""
+"""Test where the lock for a step is stored, and when it is taken and released."""
 
 from orchestrator.ansible import locking
 from orchestrator.ansible.variables import Variables

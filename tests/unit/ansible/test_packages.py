@@ -1,4 +1,4 @@
-"""The inventory's variables for packages."""
+"""Test the inventory variables that control packages."""
 
 from typing import Any
 

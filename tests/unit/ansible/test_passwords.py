@@ -1,4 +1,4 @@
-"""Passwords reach Ansible in files that nobody else can read, and by no other way."""
+"""Passwords are passed to Ansible only in files that no other user can read."""
 
 import stat
 from pathlib import Path

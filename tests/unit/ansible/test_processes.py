@@ -1,4 +1,4 @@
-"""Processes of a killed run are found by their notes and tokens, never by a name."""
+"""The processes of a killed run are found by stored PID or by token, never by name."""
 
 import json
 import os
@@ -20,7 +20,10 @@ def notes(tmp_path):
 
 
 def begun(run, *, session=False, note=True):
-    """A process of the run, perhaps in a session of its own as Ansible's workers are."""
+    """Start a process that belongs to the run, and return it.
+
+    With `session`, the process gets its own session, like Ansible's workers.
+    """
     command = run.command(SLEEP) if note else SLEEP
     environment = {**os.environ, TOKEN: run.token}
     child = subprocess.Popen(
@@ -36,7 +39,10 @@ def parent(run, **values):
 
 
 def orphaned(notes):
-    """A run whose orchestrator was killed: its note names a process that is not there."""
+    """Return a run that looks as if its orchestrator was killed.
+
+    The stored parent process of the run does not exist.
+    """
     run = notes._register_run("20300102T030405.000-osd")
     parent(run, parent={"pid": os.getpid(), "started": 1})
     return run

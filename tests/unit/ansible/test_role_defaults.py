@@ -1,4 +1,4 @@
-"""Variables of the inventory with the same names as arguments of our roles."""
+"""Test inventory variables that have the same names as arguments of our roles."""
 
 from orchestrator.ansible import role_defaults
 

@@ -1,4 +1,4 @@
-"""Parts of the runner that need no Ansible: the lock around a step, and reading the inventory."""
+"""Test the parts of the runner that need no Ansible: locking and inventory reading."""
 
 import json
 import threading
@@ -97,7 +97,7 @@ def test_where_the_leaders_host_is_not_there_another_mon_is_asked(tmp_path, monk
 
 
 def listing_tool(folder, monkeypatch, script):
-    """Have a shell script stand in for `ansible-inventory`."""
+    """Replace `ansible-inventory` with a shell script."""
     tool = folder / "tool"
     tool.write_text(f"#!/bin/sh\n{script}")
     tool.chmod(0o755)

@@ -1,4 +1,4 @@
-"""The roles' variables for settings, mgr modules and the dashboard."""
+"""Test the role variables for Ceph settings, mgr modules and the dashboard."""
 
 from orchestrator.ansible import settings
 from orchestrator.model.names import OsdId

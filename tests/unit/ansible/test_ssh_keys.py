@@ -13,7 +13,7 @@ AGENT = {"SSH_AUTH_SOCK": "/run/agent"}
 
 @pytest.fixture(scope="module")
 def keys(tmp_path_factory):
-    """A good key and one with a passphrase, as ssh-keygen writes them."""
+    """Create two keys with ssh-keygen, one with a passphrase, and return their folder."""
     folder = tmp_path_factory.mktemp("keys")
     for name, phrase in (("good", ""), ("protected", "a phrase")):
         command = ["ssh-keygen", "-q", "-t", "ed25519", "-N", phrase, "-f", str(folder / name)]

@@ -1,4 +1,4 @@
-"""Texts of users reach Ansible as they are."""
+"""Text that users wrote must reach Ansible unchanged."""
 
 import yaml
 from ansible.parsing.dataloader import DataLoader

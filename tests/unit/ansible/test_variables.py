@@ -1,4 +1,4 @@
-"""The variables of each kind of step."""
+"""Test the Ansible variables of each kind of step."""
 
 import pytest
 
@@ -263,7 +263,10 @@ def test_a_mon_of_no_known_host_leaves_the_map_on_the_admin_host():
 
 
 def creation():
-    """Mons on two hosts, a mgr on one of them, and OSDs on a third one."""
+    """Return a step that creates a cluster.
+
+    It puts mons on two hosts, a mgr on one of these hosts, and OSDs on a third host.
+    """
     placed = [PlacedDaemon(id=name, host=f"store-{name}", record="x") for name in ("a", "b")]
     disks = OsdHost(host="store-c", crush_location="root=default host=store-c", record="z")
     parts = (

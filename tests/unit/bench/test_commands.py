@@ -1,4 +1,4 @@
-"""Programs of the bench: what they say, how long they take, and how a failure reads."""
+"""Test how the benchmark runs commands: their output, duration and error messages."""
 
 import sys
 

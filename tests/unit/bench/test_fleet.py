@@ -1,4 +1,4 @@
-"""The measure of processor time misses no process."""
+"""The measurement of CPU time must include every process."""
 
 import subprocess
 import sys
@@ -6,7 +6,7 @@ import sys
 from bench import fleet
 from tests.e2e.site import ROOT
 
-# In a process of its own, because it adopts and reaps children.
+# The measurement runs in its own process, because it adopts and reaps child processes.
 MEASURE = """
 import subprocess, sys
 from bench import fleet

@@ -1,4 +1,4 @@
-"""How the benchmark reaches hosts, and that it compares like with like."""
+"""Test how the benchmark connects to hosts, and that it compares only equal clusters."""
 
 import json
 

@@ -1,4 +1,4 @@
-"""What is read of the operator's metrics."""
+"""Test how the benchmark reads the operator's metrics."""
 
 from bench import nodes
 

@@ -1,4 +1,4 @@
-"""Pools, clients and users of the benchmark: what is made, and what is compared with what."""
+"""Test which pools, clients and users the benchmark creates, and what it compares."""
 
 from pathlib import Path
 

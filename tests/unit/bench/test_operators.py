@@ -1,4 +1,4 @@
-"""What is read of an operator's process and its artifacts."""
+"""Test what the benchmark reads from an operator's process and artifacts."""
 
 import json
 import os

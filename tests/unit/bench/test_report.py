@@ -1,4 +1,4 @@
-"""Ratios and verdicts of the benchmark."""
+"""Test the ratios in the benchmark report, and their check against the limits."""
 
 from bench import report
 from bench.report import Round

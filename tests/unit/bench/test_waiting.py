@@ -1,4 +1,4 @@
-"""Waiting for a measure: as long as it takes, and no longer than it may."""
+"""The benchmark waits until a condition is true, but not longer than the timeout."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""The command line with simulated machines behind it."""
+"""Fixtures that run the command line against simulated machines."""
 
 import pytest
 from click.testing import CliRunner
@@ -17,7 +17,10 @@ def fake(monkeypatch):
 
 @pytest.fixture
 def orchestrator(tmp_path, monkeypatch, fake):
-    """The command with a manifest and an inventory at hand, and a home of its own."""
+    """Return a function that runs the `orchestrator` command.
+
+    The command has a manifest, an inventory and its own state folder.
+    """
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path / "state"))
     (tmp_path / "cluster.yaml").write_text(MANIFEST)
     (tmp_path / "hosts.yml").write_text("")
@@ -31,6 +34,6 @@ def orchestrator(tmp_path, monkeypatch, fake):
 
 @pytest.fixture
 def built(orchestrator):
-    """The same after a run that converged."""
+    """Return the `orchestrator` fixture after a successful run has built the cluster."""
     assert orchestrator("run", "-f", "F", "-i", "I").exit_code == 0
     return orchestrator

@@ -1,4 +1,4 @@
-"""`adopt` refuses wrong arguments before it looks at a host."""
+"""`adopt` refuses wrong arguments before it contacts a host."""
 
 from pathlib import Path
 

@@ -1,4 +1,4 @@
-"""Objects beside the CephCluster in one file: read, checked and named in the plan."""
+"""Other objects in the CephCluster's file are read, checked and named in the plan."""
 
 import json
 
@@ -28,7 +28,7 @@ spec:
 
 @pytest.fixture
 def beside(tmp_path):
-    """Writes more objects behind the CephCluster."""
+    """Return a function that adds more objects to the manifest, after the CephCluster."""
     path = tmp_path / "cluster.yaml"
 
     def write(text):

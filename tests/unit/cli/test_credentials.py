@@ -1,4 +1,4 @@
-"""What an application needs, printed in each form, and why it is not there."""
+"""Test `orchestrator credentials`: each output format, and the errors it reports."""
 
 import json
 import shlex
@@ -22,7 +22,7 @@ spec:
 
 @pytest.fixture
 def shown(built, fake, tmp_path):
-    """The command for a cluster with a user client.glance."""
+    """Return a function that runs `credentials` on a cluster with the user client.glance."""
     (tmp_path / "cluster.yaml").write_text((tmp_path / "cluster.yaml").read_text() + OBJECTS)
     fake.machines.caps["client.glance"] = {"mon": "profile rbd"}
     return lambda *words: built("credentials", *words, "-f", "F", "-i", "I")

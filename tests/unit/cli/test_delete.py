@@ -1,4 +1,8 @@
-"""`orchestrator delete`: shows its plan, asks, and forgets the cluster only when it is gone."""
+"""Test `orchestrator delete`.
+
+It shows its plan and asks for confirmation. It removes the stored state only after the
+cluster is gone.
+"""
 
 import json
 
@@ -15,7 +19,7 @@ WORDS = "  cleanupPolicy: {confirmation: yes-really-destroy-data}\n"
 
 @pytest.fixture
 def somebody(monkeypatch):
-    """A person at a terminal, who answers what a test says."""
+    """Simulate a person at a terminal, and return the list to which a test adds answers."""
     answers = []
     monkeypatch.setattr(delete, "_has_terminal", lambda: True)
     monkeypatch.setattr(delete.click, "prompt", lambda *_words, **_options: answers.pop())

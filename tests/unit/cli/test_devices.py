@@ -1,4 +1,4 @@
-"""`orchestrator devices`: every disk with its verdict."""
+"""`orchestrator devices` lists every disk and says whether it is used."""
 
 import json
 

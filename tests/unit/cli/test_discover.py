@@ -1,4 +1,4 @@
-"""`orchestrator discover` becomes the program that tells a node's disks."""
+"""`orchestrator discover` starts the program that reports a node's disks."""
 
 import os
 from pathlib import Path

@@ -1,4 +1,4 @@
-"""What all commands share: wrong usage, errors in one message, signals, and the exit codes."""
+"""Test what all commands share: usage errors, error messages, signals and exit codes."""
 
 import json
 import signal

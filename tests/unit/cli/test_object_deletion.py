@@ -1,4 +1,4 @@
-"""`orchestrator delete KIND/NAME`: deletes what was made here and has nothing inside."""
+"""`orchestrator delete KIND/NAME` deletes empty objects that the orchestrator created."""
 
 import pytest
 
@@ -10,7 +10,7 @@ NAME = "CephBlockPool/replicapool"
 
 @pytest.fixture
 def manifest(tmp_path):
-    """Writes the manifest: the CephCluster with these objects."""
+    """Return a function that writes a manifest with the CephCluster and the given objects."""
 
     def write(*objects):
         (tmp_path / "cluster.yaml").write_text(MANIFEST + "".join(objects))
@@ -20,7 +20,7 @@ def manifest(tmp_path):
 
 @pytest.fixture
 def pool(orchestrator, manifest):
-    """The command with a cluster that has a pool."""
+    """Build a cluster with one pool, and return the `orchestrator` fixture."""
     manifest(POOL)
     assert orchestrator("run", "-f", "F", "-i", "I").exit_code == 0
     return orchestrator

@@ -1,4 +1,4 @@
-"""`orchestrator operator`: its options, its environment, and the message for missing packages."""
+"""Test `orchestrator operator`: options, environment, and the missing-packages error."""
 
 import builtins
 

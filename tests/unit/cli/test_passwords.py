@@ -10,7 +10,10 @@ CONFIG = "[defaults]\nask_pass = {ssh}\n[privilege_escalation]\nbecome_ask_pass 
 
 @pytest.fixture
 def typed(monkeypatch):
-    """A person at a terminal, who answers each prompt with its first word."""
+    """Simulate a person who answers each password prompt with the prompt's first word.
+
+    Return the list of the prompts that were shown.
+    """
     asked = []
 
     def answer(prompt):
@@ -24,7 +27,7 @@ def typed(monkeypatch):
 
 @pytest.fixture
 def given(fake, monkeypatch, tmp_path):
-    """The passwords that the runner got."""
+    """Return a list that collects the passwords that are passed to the runner."""
     monkeypatch.chdir(tmp_path)
     found = []
     begin = fake.__init__

@@ -1,4 +1,4 @@
-"""`orchestrator plan`: shows all that would be done, and touches nothing."""
+"""`orchestrator plan` shows everything that a run would do, and changes nothing."""
 
 import json
 

@@ -1,4 +1,4 @@
-"""`orchestrator report`: one page of the last run."""
+"""`orchestrator report` writes one page about the last run."""
 
 from orchestrator.stores import files
 from tests.fakes.commands import KEY, home

@@ -1,4 +1,4 @@
-"""`orchestrator osd` and `orchestrator host`: the question, the waiting, and the exit codes."""
+"""Test `orchestrator osd` and `orchestrator host`: confirmation, waiting, exit codes."""
 
 import json
 from dataclasses import replace
@@ -19,7 +19,10 @@ REMOVED = purged(asked("remove"))
 
 
 class Script:
-    """Stands for the cluster and the clock. Each run finds the next state; the last one stays."""
+    """A fake cluster and clock.
+
+    Each run sees the next state in the list. The last state is repeated.
+    """
 
     def __init__(self):
         self.states, self.stored, self.now = [cluster()], [], 0.0

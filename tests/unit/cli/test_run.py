@@ -1,4 +1,4 @@
-"""`orchestrator run`: exit codes, and what is said where."""
+"""Test the exit codes of `orchestrator run`, and which output goes to which stream."""
 
 import json
 import os
@@ -11,7 +11,10 @@ from tests.fakes.commands import KEY, MANIFEST, home
 
 @pytest.fixture
 def two_runs(orchestrator, tmp_path):
-    """The command with a manifest whose dashboard is set up after the cluster was made."""
+    """Return the `orchestrator` fixture with a manifest that needs two Ansible runs.
+
+    The second run sets up the dashboard, after the cluster was created.
+    """
     (tmp_path / "cluster.yaml").write_text(f"{MANIFEST}  dashboard: {{enabled: true}}\n")
     return orchestrator
 

@@ -1,4 +1,4 @@
-"""`orchestrator status`: the last known one, or that of a look."""
+"""`orchestrator status` shows the last stored status, or collects a new status."""
 
 import json
 

@@ -1,4 +1,4 @@
-"""Where the text of a manifest comes from, and in which encodings."""
+"""Test the sources from which a manifest is read, and the accepted encodings."""
 
 import os
 import threading
@@ -12,7 +12,7 @@ from tests.fakes.commands import MANIFEST
 
 @pytest.fixture
 def piped(orchestrator, tmp_path):
-    """Calls a command with a manifest on its standard input."""
+    """Return a function that runs a command with a manifest on its standard input."""
 
     def call(*words, text=MANIFEST):
         places = {"I": str(tmp_path / "hosts.yml")}

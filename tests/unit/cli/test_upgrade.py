@@ -1,4 +1,4 @@
-"""`orchestrator upgrade`: the pause reaches the mons without the lock."""
+"""Test `orchestrator upgrade`. A pause is stored in the mons without taking the lock."""
 
 import json
 

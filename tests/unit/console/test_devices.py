@@ -1,4 +1,4 @@
-"""The list of devices as people and scripts get it."""
+"""Test the output of the device list, for people and for scripts."""
 
 import io
 

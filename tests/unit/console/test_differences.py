@@ -1,4 +1,4 @@
-"""Differences for people are unified, step by step."""
+"""Differences are shown to people as unified diffs, grouped by step."""
 
 from orchestrator.console.differences import dry_run_documents, dry_run_text
 from orchestrator.model.names import HostName

@@ -1,4 +1,4 @@
-"""Plans, results and events for programs."""
+"""Test the machine-readable output of plans, results and events."""
 
 import json
 

@@ -1,4 +1,4 @@
-"""A plan as people read it."""
+"""Test the text output of a plan."""
 
 from orchestrator.console.plans import plan_text, reason_text
 from orchestrator.model.names import ClusterKey

@@ -1,4 +1,4 @@
-"""What is going on, on a terminal, in a log and for programs."""
+"""Test the progress output for a terminal, for a log and for programs."""
 
 import io
 import json

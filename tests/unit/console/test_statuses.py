@@ -1,4 +1,4 @@
-"""The status table: kubectl's columns, then what Ceph says."""
+"""The status table shows kubectl's columns first, then the details from Ceph."""
 
 import io
 from datetime import UTC, datetime, timedelta

@@ -1,4 +1,4 @@
-"""If a look takes long, the slow hosts are named."""
+"""If collecting facts takes long, the output names the slow hosts."""
 
 from orchestrator.ansible.events import Progress
 from orchestrator.console.waiting import PATIENCE_SECONDS, Waiting

@@ -1,4 +1,4 @@
-"""Which notices of a plan become Events of the CephCluster."""
+"""Test which notices of a plan become Events of the CephCluster."""
 
 from unittest.mock import Mock
 

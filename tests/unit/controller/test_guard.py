@@ -1,4 +1,4 @@
-"""Before each playbook there is a check whether the pass may go on."""
+"""Before each playbook, a guard checks whether the reconcile pass may continue."""
 
 from dataclasses import dataclass, field
 

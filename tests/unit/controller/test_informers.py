@@ -1,4 +1,7 @@
-"""The informer with a scripted API server: gaps, 410 Gone, null lists and failed lists."""
+"""Test the informer with a scripted API server.
+
+The cases include missed events, 410 Gone, null lists and failed list requests.
+"""
 
 import json
 import queue
@@ -42,7 +45,10 @@ GONE = event("ERROR", {"code": 410, "reason": "Expired", "message": "too old res
 
 @dataclass
 class Answer:
-    """A response of urllib3: a list's body, or a watch's stream that ends when told so."""
+    """A fake urllib3 response: the body of a list, or the event stream of a watch.
+
+    An open stream ends when it is closed or shut down.
+    """
 
     data: bytes = b""
     events: tuple[dict[str, Any], ...] = ()
@@ -68,7 +74,7 @@ class Answer:
 
 @dataclass
 class Server:
-    """Answers what is next in its script, and notes what was asked."""
+    """A fake API server that returns the next answer of its script and logs each request."""
 
     script: list[Any]
     asked: list[tuple[str, str | None]] = field(default_factory=list)
@@ -181,7 +187,7 @@ def test_after_a_failed_list_no_object_counts_as_deleted(monkeypatch):
 
 
 def _impatient(wait):
-    """The informer waits five seconds after a list that failed."""
+    """Wrap `wait` so that it skips the informer's five-second pause after a failed list."""
     return lambda self, timeout=None: wait(self, 0 if timeout == 5 else timeout)
 
 
@@ -220,7 +226,11 @@ def test_each_change_is_reported_once():
 
 
 def test_watches_that_fail_again_and_again_end_in_a_new_list():
-    """As behind another etcd, whose versions are lower: there is no 410 then."""
+    """After repeated watch failures, the informer must list the objects again.
+
+    This happens when the API server uses another etcd with lower resource versions. The
+    server sends no 410 in that case.
+    """
     refused = [ApiException(status=504, reason="Too large resource version")] * 3
     seen, asked, failures = told_by(
         [a_list("900", item("c1", "u1", "890")), *refused, a_list("12", item("c1", "u1", "3"))]
@@ -305,7 +315,10 @@ LACKING = [
 
 
 def of_monitors(script, *, optional=True, resync_seconds=1):
-    """A watch of ServiceMonitors over a scripted server, with what it tells and what failed."""
+    """Create an informer that watches ServiceMonitors on a scripted server.
+
+    Return the informer, the server, and the lists that collect changes and failures.
+    """
     server, news, failures = Server(script), [], []
     subject = Subject(kind=SERVICE_MONITOR, view=owned_view, optional=optional)
     one = Informer(

@@ -1,4 +1,7 @@
-"""How often Ceph is asked: the environment, then the spec, then Rook's defaults."""
+"""Test how often Ceph is queried.
+
+The environment has priority, then the spec, then Rook's defaults.
+"""
 
 import pytest
 

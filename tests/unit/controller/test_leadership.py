@@ -1,4 +1,4 @@
-"""What /healthz answers while an operator waits for the Lease or has lost it."""
+"""Test what /healthz answers while an operator waits for the Lease or has lost it."""
 
 import threading
 from types import SimpleNamespace

@@ -1,4 +1,4 @@
-"""The Lease when the API server doesn't answer, or something else does."""
+"""Test the Lease when the API server doesn't answer, or the answer is not a Lease."""
 
 from types import SimpleNamespace
 

@@ -1,4 +1,4 @@
-"""Logs have one JSON object on each line, with bound values, and never show variables."""
+"""Each log line is one JSON object with its context values, and shows no variables."""
 
 import json
 import logging

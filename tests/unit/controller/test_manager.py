@@ -1,4 +1,4 @@
-"""Which objects a manager watches, and which changes start a pass."""
+"""Test which objects the manager watches, and which changes start a reconcile pass."""
 
 from dataclasses import replace
 from types import SimpleNamespace
@@ -152,7 +152,7 @@ def test_new_objects_and_those_of_others_start_no_pass(manager, news, raw):
 
 
 def failed(manager):
-    """Its pass has failed, and the next one comes in five minutes."""
+    """Put the cluster in the state after a failed reconcile, with a retry in five minutes."""
     manager.queue.add(KEY)
     assert manager.queue.get(0) == KEY
     manager.queue.done(KEY, again=300, hold=True)

@@ -1,4 +1,4 @@
-"""Health checks: what they ask, what they write, and when they start a pass."""
+"""Test what health checks query and write, and when they start a reconcile pass."""
 
 from dataclasses import dataclass, field
 from types import SimpleNamespace

@@ -1,4 +1,4 @@
-"""Which changes of objects matter."""
+"""Test which edits of a Kubernetes object the operator treats as a change."""
 
 import pytest
 

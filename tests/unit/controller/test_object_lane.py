@@ -1,4 +1,4 @@
-"""When the next pass over the objects of a cluster comes."""
+"""Test when the objects of a cluster, such as pools, are reconciled next."""
 
 import threading
 from types import SimpleNamespace

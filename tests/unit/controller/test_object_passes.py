@@ -1,4 +1,4 @@
-"""Which Events the passes over pools and other objects write."""
+"""Test which Events are written when pools and other objects are reconciled."""
 
 from types import SimpleNamespace
 

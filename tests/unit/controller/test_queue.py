@@ -1,4 +1,4 @@
-"""The queue has each cluster once, forgets none, and keeps the pause after a failure."""
+"""The work queue holds each cluster once, loses none, and waits after a failure."""
 
 import threading
 from collections import Counter
@@ -238,7 +238,10 @@ def test_each_key_comes_to_one_of_many_takers():
 
 
 class Life(RuleBasedStateMachine):
-    """A simple model of the queue, to compare with: what must come, and what is at work."""
+    """A simple model that the real queue is compared with.
+
+    It tracks which keys must still be returned and which keys are being processed.
+    """
 
     def __init__(self):
         super().__init__()

@@ -1,4 +1,4 @@
-"""/metrics, /healthz and /readyz over HTTP."""
+"""Test the HTTP endpoints /metrics, /healthz and /readyz."""
 
 import urllib.error
 import urllib.request

@@ -1,4 +1,4 @@
-"""Cancelling a pass."""
+"""Test how a reconcile pass is cancelled."""
 
 import pytest
 

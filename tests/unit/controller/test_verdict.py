@@ -1,4 +1,4 @@
-"""When the next pass comes."""
+"""Test when the next reconcile pass is scheduled."""
 
 from dataclasses import replace
 

@@ -1,4 +1,7 @@
-"""Passes run in parallel, one at a time for each cluster, and survive any exception."""
+"""Reconcile passes run in parallel, but only one at a time for each cluster.
+
+An exception in a pass never stops the worker.
+"""
 
 import threading
 from types import SimpleNamespace
@@ -33,7 +36,7 @@ def a_worker(make_pass, **more):
 
 
 def at_work(make_pass, *keys):
-    """A worker that was started, with these keys in its queue."""
+    """Start a worker, add the given keys to its queue, and return the worker."""
     worker = a_worker(make_pass)
     worker.start()
     for key in keys:
@@ -149,7 +152,11 @@ def test_a_key_without_a_cluster_is_gone():
 
 
 def test_a_cluster_deleted_during_a_pass_leaves_no_metric():
-    """As when its finalizers were taken off by hand: `forget` comes before the pass has ended."""
+    """No metric may remain if a cluster is deleted during a reconcile pass.
+
+    This happens when somebody removes the finalizers by hand. Then `forget` is called
+    before the pass has ended.
+    """
     managed_clusters = {A: SimpleNamespace(key=A, rights=Rights())}
 
     def make(managed, token):

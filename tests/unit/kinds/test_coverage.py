@@ -1,4 +1,4 @@
-"""The operator looks after every kind that can block the deletion of a cluster."""
+"""The operator must manage every kind that can block the deletion of a cluster."""
 
 from orchestrator.kinds.table import KINDS
 

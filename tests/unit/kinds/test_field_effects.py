@@ -75,7 +75,7 @@ def test_a_field_for_pods_is_named_only_on_hosts(kind, spec):
     assert "priorityClassName" not in warnings(kind, spec, Platform.KUBERNETES)
 
 
-# A claim is valid only beside its StorageClass. The tests of buckets parse both.
+# A bucket claim is valid only together with its StorageClass. The bucket tests parse both.
 @pytest.mark.parametrize("kind", [kind for kind in KINDS if kind != "ObjectBucketClaim"])
 def test_a_plain_object_gets_no_warning(kind):
     assert "does not act on" not in warnings(kind, {}, Platform.HOSTS)
@@ -89,7 +89,7 @@ def sections(annotation):
 
 
 def having(model, path):
-    """An unvalidated `model` in which only the field at `path` is set."""
+    """Return an unvalidated `model` in which only the field at `path` is set."""
     head, _, rest = path.partition(".")
     known = model.model_fields
     name = next(one for one in known if known[one].alias == head.removesuffix("[]"))

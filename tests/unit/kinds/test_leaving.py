@@ -1,4 +1,4 @@
-"""Which objects can be deleted on hosts, and what prevents it."""
+"""Test which objects can be deleted on hosts, and what prevents a deletion."""
 
 from dataclasses import replace
 

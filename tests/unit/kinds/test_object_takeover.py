@@ -1,4 +1,7 @@
-"""What exists already is taken over only if it agrees with its manifest, or with consent."""
+"""An existing Ceph object is taken over only if it matches the manifest.
+
+The user can also allow the takeover explicitly.
+"""
 
 from dataclasses import replace
 

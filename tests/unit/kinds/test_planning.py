@@ -1,4 +1,4 @@
-"""The table of kinds, and the plan for all objects beside a CephCluster."""
+"""Test the table of kinds, and the plan for all objects other than the CephCluster."""
 
 import re
 from dataclasses import replace
@@ -36,7 +36,7 @@ def wanted(*names, kind="CephBlockPool"):
 
 
 def kind(role, subject):
-    """A kind whose objects need one change, and one of whose objects waits."""
+    """Return a fake kind whose plan has one change and one blocked object."""
     change = Change(action=Action.CREATE, subject=subject, reason="it is missing")
 
     def plan(objects, found):

@@ -1,4 +1,7 @@
-"""Daemons of an object in Kubernetes: described once, and repaired when they differ."""
+"""Test the Kubernetes daemons that belong to an object, such as a filesystem.
+
+They are described once, and repaired when they differ from that description.
+"""
 
 from dataclasses import replace
 

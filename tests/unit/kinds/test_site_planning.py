@@ -1,4 +1,4 @@
-"""What is planned for realms, zone groups, zones, and the stores and users in them."""
+"""Test the plan for realms, zone groups, zones, and their object stores and users."""
 
 from dataclasses import replace
 
@@ -51,7 +51,7 @@ def planned(documents, facts):
 
 
 def recorded(documents, **given):
-    """The records that the first run leaves."""
+    """Return what the first run stores about the realms, zone groups and zones."""
     roles = planned(documents, seen(**given)).steps[0].roles["zones"]
     lists = {sites.REALM: "zones_realms", sites.GROUP: "zones_groups", sites.ZONE: "zones_wanted"}
     made = {

@@ -1,4 +1,4 @@
-"""What the status of an object says after a pass."""
+"""Test the status of an object after a reconcile pass."""
 
 from dataclasses import replace
 from datetime import UTC, datetime

@@ -1,4 +1,4 @@
-"""What is planned for the COSI driver and for NVMe-oF gateways."""
+"""Test the plan for the COSI driver and for NVMe-oF gateways."""
 
 import configparser
 from dataclasses import replace

@@ -1,4 +1,4 @@
-"""Groups left by hosts are removed, and nobody else's."""
+"""The cgroups that the lab's hosts left behind are removed. Other cgroups stay."""
 
 from lab import cgroups
 

@@ -1,4 +1,4 @@
-"""Disks: their files, their loop devices as losetup lists them, and what a host sees of them."""
+"""Test the lab's disks: their files, their loop devices, and what a host sees of them."""
 
 from lab import disks
 from lab.settings import Lab

@@ -1,4 +1,4 @@
-"""Hosts with a kernel of their own, as podman and the kernel are told of them."""
+"""Test the podman and kernel arguments for lab hosts that run their own kernel."""
 
 from types import SimpleNamespace
 

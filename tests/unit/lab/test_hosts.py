@@ -1,4 +1,4 @@
-"""How hosts are made."""
+"""Test how the lab creates hosts."""
 
 from types import SimpleNamespace
 

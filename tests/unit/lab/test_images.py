@@ -1,4 +1,4 @@
-"""Recipes of images, and which images are kept."""
+"""Test the build recipes of the lab's images, and which images are kept."""
 
 import dataclasses
 from types import SimpleNamespace

@@ -1,4 +1,4 @@
-"""The inventory's text."""
+"""Test the Ansible inventory that the lab writes."""
 
 import yaml
 

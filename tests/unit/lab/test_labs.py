@@ -1,4 +1,4 @@
-"""What `up` refuses, and how it says so."""
+"""Test which requests the lab's `up` command refuses, and its error messages."""
 
 import pytest
 

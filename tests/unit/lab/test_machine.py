@@ -1,4 +1,4 @@
-"""The machine's limits."""
+"""Test the system limits that the lab needs on the machine."""
 
 import pytest
 
@@ -17,7 +17,10 @@ def test_a_limit_is_raised_and_never_lowered(tmp_path, before, after):
 
 
 def test_many_labs_may_have_osds_side_by_side():
-    """The kernel's default limit of 65,536 requests is enough for at most twenty OSDs."""
+    """The lab must raise the limit of asynchronous I/O requests.
+
+    The kernel's default of 65,536 requests is enough for at most twenty OSDs.
+    """
     assert machine.ENOUGH[machine.AIO] == 1_048_576
 
 

@@ -1,4 +1,4 @@
-"""The command line: which lab is meant, and what is asked of it."""
+"""Test how the command line selects a lab and passes options to it."""
 
 from pathlib import Path
 

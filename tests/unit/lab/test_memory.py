@@ -1,4 +1,7 @@
-"""Clusters of thrown-away hosts are forgotten, all others stay."""
+"""When lab hosts are removed, the stored state of their cluster is removed too.
+
+The state of all other clusters stays.
+"""
 
 import json
 from types import SimpleNamespace

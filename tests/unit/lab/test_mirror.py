@@ -1,4 +1,4 @@
-"""Which of the machine's archives the lab's hosts are made from."""
+"""Test which of the machine's package mirrors is used to build the lab's hosts."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Subnets and addresses."""
+"""Test the subnets and addresses of the lab."""
 
 import itertools
 from ipaddress import IPv4Network

@@ -1,4 +1,4 @@
-"""Podman with the lab's settings."""
+"""Test the settings with which the lab runs podman."""
 
 from lab import podman
 

@@ -1,4 +1,4 @@
-"""Failures of other programs as a person reads them."""
+"""Test the error messages for external programs that fail."""
 
 import pytest
 

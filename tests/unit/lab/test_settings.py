@@ -1,4 +1,4 @@
-"""Names and places of a lab."""
+"""Test the names and paths of a lab."""
 
 import pytest
 

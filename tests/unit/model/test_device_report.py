@@ -1,4 +1,4 @@
-"""The list of devices in the status: it has a maximum length, and important devices come first."""
+"""The device list in the status has a maximum length. Important devices come first."""
 
 from dataclasses import replace
 

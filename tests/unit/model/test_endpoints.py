@@ -1,4 +1,4 @@
-"""Addresses of mons in all their forms."""
+"""Test the parsing of mon addresses in all their forms."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Inventory groups with other names than ours, and the daemons for which they are."""
+"""Test which daemons an inventory group selects if it has an alternative name."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Names of Kubernetes objects for nodes with very long names."""
+"""Test the names of Kubernetes objects for nodes with very long names."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Whether the mons ever had a quorum, as Rook stores it."""
+"""Test how Rook's objects show whether the mons ever had a quorum."""
 
 import pytest
 

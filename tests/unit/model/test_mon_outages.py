@@ -1,4 +1,7 @@
-"""How long mons have been out of quorum, with and without an earlier look."""
+"""Test how the time that a mon is out of quorum is measured.
+
+The tests run with and without a stored earlier measurement.
+"""
 
 from datetime import UTC, datetime, timedelta
 
@@ -32,7 +35,7 @@ def seconds(age, notes=None, quorum=("a", "b")):
 @pytest.mark.parametrize(
     ("age", "notes", "expected"),
     [
-        # The quorum alone tells, to a workstation that never saw this cluster.
+        # A workstation that never saw this cluster uses only the age of the quorum.
         (7200, {}, 7200),
         (None, {}, 0),
         ("odd", {}, 0),
@@ -41,13 +44,15 @@ def seconds(age, notes=None, quorum=("a", "b")):
         (1e300, {}, 0),
         (float("inf"), {}, 0),
         (float("nan"), {}, 0),
-        # Noted, and nothing changed since that look.
+        # The outage was stored earlier, and the quorum has not changed since then.
         (7200, noted(9000, 3600), 9000),
-        # Another mon came or went between two looks hours apart: c may have been back.
+        # The quorum changed between two checks that were hours apart. Mon c may have been back in
+        # that time.
         (1800, noted(9000, 3600), 1800),
-        # The same between two looks a moment apart, as our own failover does.
+        # The quorum changed between two checks that were seconds apart, as it does in the
+        # orchestrator's own failover.
         (5, noted(9000, 30), 9000),
-        # The other mon was noted, c was not.
+        # An outage was stored for mon b, but not for mon c.
         (5, noted(9000, 30, name="b"), 5),
         (40, noted(20, 30), 40),
     ],

@@ -1,4 +1,4 @@
-"""Rook's settings of the operator."""
+"""Test how Rook's operator settings are read."""
 
 import pytest
 

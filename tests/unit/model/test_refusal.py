@@ -1,4 +1,4 @@
-"""The status notes since when no OSD may restart, and a later run reads that."""
+"""The status stores since when Ceph refuses OSD restarts, and a later run reads this."""
 
 from datetime import UTC, datetime
 

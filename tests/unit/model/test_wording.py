@@ -1,4 +1,4 @@
-"""Lists and numbers in sentences."""
+"""Test how lists and numbers are formatted in messages."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Why each host was chosen or not, for mons, mgrs and OSDs."""
+"""Test the explanation of why each host was or was not chosen for mons, mgrs and OSDs."""
 
 from dataclasses import replace
 

@@ -41,7 +41,10 @@ def test_a_step_only_writes_the_ceph_conf_of_its_own_hosts():
 
 
 def test_if_a_mon_is_removed_the_next_kind_of_daemon_maintains_ceph_conf():
-    """The run does what the same plan lists after the removal."""
+    """After a mon is removed, the next type of daemon on its host must maintain ceph.conf.
+
+    The plan lists that change after the removal, so it matches what the run does.
+    """
     spec = facts.spec(mon={"count": 2}, mgr={"count": 2})
 
     plan = planning.plan(spec, facts.healthy())

@@ -1,4 +1,7 @@
-"""On hosts, all steps that create a new cluster share one run, and no others do."""
+"""On hosts, the steps that create a new cluster share one Ansible run.
+
+No other steps share a run.
+"""
 
 from dataclasses import replace
 

@@ -1,4 +1,4 @@
-"""A lock of somebody else stops all changes, and nothing else."""
+"""A lock that somebody else holds blocks all changes, but nothing else."""
 
 from dataclasses import replace
 

@@ -1,4 +1,4 @@
-"""The whole plan: the order of its parts, and what prevents all of it."""
+"""Test the order of the parts of a plan, and what blocks the whole plan."""
 
 from dataclasses import replace
 from types import MappingProxyType

@@ -1,4 +1,4 @@
-"""What continues if a step has failed, and what does not."""
+"""Test which steps continue after a step has failed."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Mons by zones, and when stretch mode is turned on."""
+"""Test how mons are spread over zones, and when stretch mode is turned on."""
 
 from dataclasses import replace
 
@@ -26,7 +26,7 @@ def stretched(count=5, **more):
 
 
 def labelled(zones, start=None):
-    """Hosts store-a, store-b and so on, one for each letter of `zones`."""
+    """Return the facts of hosts store-a, store-b and so on, one for each letter of `zones`."""
     known = start.hosts if start else {}
     names = (f"store-{letter}" for letter in "abcdefgh")
     found = (

@@ -10,7 +10,7 @@ from tests.fakes import facts
 
 
 def somebodys(name="store-a", **conf):
-    """A healthy cluster where somebody else has set up one host."""
+    """Return a healthy cluster where somebody else has set up the named host."""
     seen = facts.healthy()
     host = seen.hosts[name]
     daemons = tuple(replace(one, record="") for one in host.daemons)

@@ -1,4 +1,4 @@
-"""Fields for pods that are not built yet are refused, not replaced by something else."""
+"""Pod fields that are not implemented yet are refused, not replaced by something else."""
 
 from dataclasses import replace
 

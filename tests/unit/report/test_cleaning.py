@@ -1,4 +1,4 @@
-"""No key and no hidden character reaches the page."""
+"""The report page must contain no Ceph key and no invisible character."""
 
 import pytest
 from hypothesis import given

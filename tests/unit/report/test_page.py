@@ -20,7 +20,7 @@ CSS = (Path(pages.__file__).parent / "page.css").read_text()
 
 
 class Page(HTMLParser):
-    """Elements with their attributes, text by element, and what was closed wrongly."""
+    """A parsed HTML page: its elements with attributes, its texts, and wrongly closed tags."""
 
     def __init__(self, text):
         super().__init__()
@@ -57,7 +57,7 @@ def made(tmp_path, names=NAMES, word="plain", record=None, status=None):
 
 
 def contrast(one, other):
-    """The ratio of WCAG 2 for two colours like #0a0b0c."""
+    """Return the WCAG 2 contrast ratio of two colours such as #0a0b0c."""
     light, dark = sorted((luminance(one), luminance(other)), reverse=True)
     return (light + 0.05) / (dark + 0.05)
 
@@ -179,7 +179,10 @@ def test_a_code_without_an_explanation_has_no_link(tmp_path):
 
 
 def test_every_cell_names_its_column(tmp_path):
-    """A narrow page shows these names instead of the table's head."""
+    """Every table cell must carry the name of its column.
+
+    A narrow page shows these names instead of the table header.
+    """
     found = Page(made(tmp_path))
 
     assert all(one["data-label"] for one in found.named("td"))

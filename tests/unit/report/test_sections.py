@@ -1,4 +1,4 @@
-"""Rows and numbers of the page."""
+"""Test the rows and numbers in the sections of the report page."""
 
 from datetime import timedelta
 

@@ -1,4 +1,4 @@
-"""Names, times and states from ansible-runner's files, and nothing else."""
+"""Only task names, times and states are read from ansible-runner's files."""
 
 from dataclasses import fields
 from pathlib import Path

@@ -1,4 +1,4 @@
-"""Bars on an axis: in order, in bounds, and few enough to be read."""
+"""The bars of the timeline are in order, stay within the axis, and are few enough to read."""
 
 import pytest
 from hypothesis import given

@@ -1,4 +1,4 @@
-"""The modules of the program for encrypted OSDs, loaded from the text that pods get."""
+"""Load the modules of the program for encrypted OSDs from the source that pods get."""
 
 import sys
 

@@ -85,7 +85,10 @@ def test_a_disk_below_another_device_is_skipped(
 
 @pytest.fixture
 def volumes(script: ModuleType, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> list[str]:
-    """Make a host with a logical volume that has an OSD's tags, and give the commands that run."""
+    """Simulate a host with a logical volume that has an OSD's tags.
+
+    Return a list that collects the commands that are run.
+    """
     mark = tmp_path / "sys" / "dm-0" / "dm" / "uuid"
     mark.parent.mkdir(parents=True)
     mark.write_text("LVM-abc\n")
@@ -196,7 +199,10 @@ def test_ceph_volume_activates_an_osd_on_volumes(
 def test_files_that_ceph_volume_makes_in_memory_are_copied(
     script: ModuleType, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Ceph 20 mounts a tmpfs for an encrypted OSD. Here another folder replaces it."""
+    """The files that ceph-volume writes to a tmpfs must be copied to the OSD's folder.
+
+    Ceph 20 mounts a tmpfs for an encrypted OSD. In this test another folder replaces it.
+    """
     folder, below, memory = (tmp_path / name for name in ("ceph-4", "below", "memory"))
     for path in (folder, memory):
         path.mkdir()

@@ -1,4 +1,4 @@
-"""The program that lets an OSD grow at its start."""
+"""Test the program that expands an OSD when the OSD starts."""
 
 import importlib.util
 import json
@@ -20,7 +20,10 @@ def program():
 
 
 class Lvm:
-    """A group of 12 GiB with two volumes of 4 GiB. The third part waits for a new OSD."""
+    """A fake volume group of 12 GiB with two volumes of 4 GiB.
+
+    The remaining 4 GiB are reserved for a new OSD.
+    """
 
     def __init__(self, disk):
         self.disk, self.group = disk * GIB, 12 * GIB
@@ -92,7 +95,7 @@ def test_a_failure_is_noted_with_the_new_sizes(program, tmp_path, monkeypatch):
 
 
 class Ceph:
-    """Ceph's programs for an OSD whose device has grown from 4 to 6 GiB."""
+    """Fake Ceph programs for an OSD whose device has grown from 4 to 6 GiB."""
 
     def __init__(self, version, free):
         self.version, self.free, self.expanded = version, free, []

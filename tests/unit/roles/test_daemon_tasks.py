@@ -1,7 +1,8 @@
-"""Which modules the roles of mons, mgrs and gateways call, and with which arguments.
+"""Test which modules the roles of mons, mgrs and gateways call, and their arguments.
 
-The real Ansible runs a copy of the roles. Each module is replaced by an action that records its
-arguments, so nothing on this machine is changed. Each case is one host of the inventory.
+The real Ansible runs a copy of the roles. Each module is replaced by an action that
+records its arguments, so nothing on this machine is changed. Each case is one host of
+the inventory.
 """
 
 import json
@@ -73,7 +74,7 @@ def play(case: str) -> dict[str, Any]:
 
 @pytest.fixture(scope="module")
 def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Run all cases in one playbook, and give the folder that has the calls of each."""
+    """Run all cases in one playbook, and return the folder with each case's module calls."""
     made = tmp_path_factory.mktemp("roles")
     copy_collection(made / "collections/ansible_collections/ceph_orchestrator/ceph")
     (made / "play.json").write_text(json.dumps([play(case) for case in CASES]))

@@ -1,4 +1,4 @@
-"""The rotation rules that Ansible writes for the host's version of logrotate."""
+"""Test the rotation rules that Ansible writes for the host's version of logrotate."""
 
 import json
 import os
@@ -12,7 +12,7 @@ ROLE = Path(__file__).resolve().parents[3] / "roles" / "logrotate"
 
 
 def filled_in(said, tmp_path):
-    """Give the service's only file, for a host where `logrotate --version` printed this."""
+    """Return the role's only file for a host where `logrotate --version` printed `said`."""
     given = tmp_path / "given.json"
     given.write_text(json.dumps({"_logrotate_said": {"stdout": "", "stderr": said}}))
     ansible = Path(sys.executable).with_name("ansible")

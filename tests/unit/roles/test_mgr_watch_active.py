@@ -1,4 +1,4 @@
-"""The container beside each mgr, started as in its pod. No mon answers."""
+"""Test the sidecar container of a mgr, started as in its pod, while no mon answers."""
 
 import os
 import signal
@@ -23,7 +23,11 @@ class Rados:
 
 
 def test_it_ends_with_its_pod(tmp_path: Path) -> None:
-    """It needs its own signal handler: SIGTERM alone does not end a container's first process."""
+    """The program must exit when its pod is terminated.
+
+    It needs its own signal handler, because SIGTERM alone does not end the first process of
+    a container.
+    """
     (tmp_path / "rados.py").write_text(RADOS)
     words = ("--id", "a", "--fsid", "x", "--keyring", "k")
     environment = {**os.environ, "PYTHONPATH": str(tmp_path), "ROOK_CEPH_MON_HOST": "192.0.2.1"}

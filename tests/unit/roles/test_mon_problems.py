@@ -1,4 +1,7 @@
-"""Problems that the role of the mons refuses, with its variables evaluated by Ansible."""
+"""Test the problems for which the mon role refuses to run.
+
+The real Ansible evaluates the role's variables.
+"""
 
 import json
 import os
@@ -37,7 +40,10 @@ CASES: dict[str, tuple[dict[str, Any], dict[str, Any], list[str]]] = {
 
 
 def task(name: str, folder: Path) -> dict[str, Any]:
-    """Write down the problems that the role's preflight finds in this report of the hosts."""
+    """Return a task that writes the problems of the named case to a file.
+
+    The role's preflight check finds these problems in the hosts' reports.
+    """
     report, values, _expected = CASES[name]
     told = {"content": "{{ _mon_problems | to_json }}", "dest": str(folder / name), "mode": "0600"}
     given = {
@@ -51,7 +57,7 @@ def task(name: str, folder: Path) -> dict[str, Any]:
 
 @pytest.fixture(scope="module")
 def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Run all cases in one playbook, and give the folder that has a file for each."""
+    """Run all cases in one playbook, and return the folder with one result file per case."""
     made = tmp_path_factory.mktemp("role")
     play = {
         "hosts": "localhost",

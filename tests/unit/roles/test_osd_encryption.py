@@ -1,4 +1,7 @@
-"""How volumes get their LUKS header and a new key. cryptsetup is real; files stand for volumes."""
+"""Test how volumes get their LUKS header and a new key.
+
+The real cryptsetup runs. Files replace the volumes.
+"""
 
 import json
 import subprocess

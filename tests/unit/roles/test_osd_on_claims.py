@@ -1,4 +1,7 @@
-"""What the Job for an OSD on claims takes as blank. Files stand for the volumes."""
+"""Test which volumes the Job for an OSD on PVCs treats as blank.
+
+Files replace the volumes.
+"""
 
 import importlib.util
 import subprocess

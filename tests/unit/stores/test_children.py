@@ -1,4 +1,4 @@
-"""Pools and the like as the API server gives them."""
+"""Test how pools and other objects of a cluster are read from the API server."""
 
 from dataclasses import replace
 
@@ -19,7 +19,7 @@ def pool(name, **spec):
 
 
 class Server:
-    """Has the given pools; None means that the kind is not served."""
+    """A fake API server with the given pools. None means that the kind is not served."""
 
     def __init__(self, pools=None, error=None):
         self.pools, self.error = pools, error

@@ -1,4 +1,7 @@
-"""The connection to an API server: one thread at a time asks for kinds, and errors are clear."""
+"""Test the connection to an API server.
+
+Only one thread at a time may look up resource kinds. Error messages must be clear.
+"""
 
 import socket
 import threading
@@ -26,7 +29,10 @@ from tests.fakes.kubeconfigs import CONFIG
 
 
 class Discoverer:
-    """Loses what it knows when two ask at once, as the client's does."""
+    """A fake API discovery that fails if two threads use it at the same time.
+
+    The real client's discovery loses its data in that case.
+    """
 
     def __init__(self):
         self._asked = threading.Lock()
@@ -105,7 +111,7 @@ def test_a_silent_server_gives_another_error_than_one_that_refuses(error, expect
 
 @pytest.fixture
 def silent(tmp_path):
-    """A kubeconfig of a server that takes every question and never answers."""
+    """Yield a kubeconfig for a server that accepts connections but never answers."""
     with socket.create_server(("127.0.0.1", 0), backlog=64) as server:
         port = server.getsockname()[1]
         path = tmp_path / "kubeconfig"

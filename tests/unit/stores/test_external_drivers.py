@@ -1,4 +1,4 @@
-"""What CSI drivers learn of an external cluster."""
+"""Test what the CSI drivers are told about an external cluster."""
 
 from dataclasses import replace
 

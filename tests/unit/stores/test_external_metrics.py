@@ -1,4 +1,4 @@
-"""The ServiceMonitor of an external cluster."""
+"""Test the ServiceMonitor of an external cluster."""
 
 from orchestrator.stores.kubernetes import external_metrics
 from tests.fakes.clusters import cluster

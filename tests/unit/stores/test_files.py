@@ -1,4 +1,4 @@
-"""The state on the workstation: only the user can read it, and damaged files are reported."""
+"""Only the user can read the state files on the workstation. Damaged files are reported."""
 
 import json
 import os

@@ -1,4 +1,4 @@
-"""Objects in other namespaces: how their cluster finds, holds and releases them."""
+"""Test how a cluster finds, holds and releases its objects in other namespaces."""
 
 from orchestrator.kinds.object_stores import OBJECT_STORE
 from orchestrator.kinds.states import Phase, State

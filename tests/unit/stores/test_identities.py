@@ -16,7 +16,7 @@ REPORTED = {"metadata": {}, "status": {"ceph": {"fsid": OTHER}}}
 
 
 class Objects:
-    """An API server that has these objects, by their kinds."""
+    """A fake API server that returns the given objects by their kind."""
 
     def __init__(self, **found):
         self.found = found

@@ -1,4 +1,4 @@
-"""What the operator writes into the status of objects, and how it refuses forbidden edits."""
+"""Test the status that the operator writes to objects, and how it refuses forbidden edits."""
 
 from types import SimpleNamespace
 
@@ -18,7 +18,7 @@ TENANT, GROUP = "CephBlockPoolRadosNamespace", "CephFilesystemSubVolumeGroup"
 
 
 def holding(kind, **spec):
-    """A store with one object, and this object."""
+    """Return a store that holds one object, and that object."""
     raw = document(kind, spec={**VALID[kind], **spec})
     connection = SimpleNamespace(
         served=lambda version: (Kind(version, kind),),

@@ -1,4 +1,7 @@
-"""Which objects need a pool. Its deletion waits for them, so that they keep their data."""
+"""Test which objects depend on a pool.
+
+The deletion of the pool waits for these objects, so that they keep their data.
+"""
 
 from types import SimpleNamespace
 

@@ -1,4 +1,4 @@
-"""Long lists in pieces, from a server that hands them out two at a time."""
+"""Test how long lists are read in pages, from a server that returns two items per page."""
 
 import pytest
 from kubernetes.client.exceptions import ApiException
@@ -9,7 +9,10 @@ NAMES = ["a", "b", "c", "d", "e"]
 
 
 class Server:
-    """Gives two items and the place to go on from; it forgets the place where told so."""
+    """A fake API server that returns two items and a continue token per page.
+
+    If `error` is set, a request with a continue token fails with that status.
+    """
 
     def __init__(self, error=0):
         self.error, self.asked = error, []

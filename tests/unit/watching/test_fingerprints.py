@@ -1,4 +1,4 @@
-"""What counts as a change of the watched files."""
+"""Test what counts as a change of the watched files."""
 
 import pytest
 

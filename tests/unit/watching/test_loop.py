@@ -1,4 +1,7 @@
-"""The loop of `run --watch` with scripted runs: when it runs, what it cancels, how it ends."""
+"""Test the loop of `run --watch` with scripted runs.
+
+The tests check when the loop starts a run, what it cancels, and how it ends.
+"""
 
 import signal
 from dataclasses import dataclass, field, replace
@@ -110,7 +113,7 @@ def until_cut_off(station):
 
 
 def writes(text, *, inventory=False):
-    """A run that writes a file and then lasts until it is cancelled."""
+    """Return a fake run that writes a file and then waits until it is cancelled."""
 
     def run(scene, station):
         (scene.inventory if inventory else scene.manifest).write_text(text)

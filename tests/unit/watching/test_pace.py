@@ -1,4 +1,4 @@
-"""When the next run is due."""
+"""Test when the next run is due."""
 
 import pytest
 

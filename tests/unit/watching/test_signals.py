@@ -1,4 +1,4 @@
-"""What each signal asks for."""
+"""Test the effect of each signal on `run --watch`."""
 
 import os
 import signal

@@ -1,4 +1,4 @@
-"""The messages of sd_notify(3), on a socket as systemd's own."""
+"""Test the sd_notify(3) messages, using a socket like the one that systemd provides."""
 
 import socket
 

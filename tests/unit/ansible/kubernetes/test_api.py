@@ -11,7 +11,7 @@ JOB = {"metadata": {"name": "prepare"}}
 
 
 class Server:
-    """Says that a Job of that name is there, so many times."""
+    """A fake API server that answers the first requests with "the Job already exists"."""
 
     def __init__(self, conflicts: int, status: int = 409) -> None:
         self.conflicts, self.status, self.asked = conflicts, status, 0

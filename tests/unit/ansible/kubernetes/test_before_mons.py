@@ -1,4 +1,4 @@
-"""Before the first mons are made, the nodes that get them are looked into, and no others."""
+"""Before the first mons are created, only their nodes are checked for old mon data."""
 
 import base64
 from contextlib import contextmanager
@@ -24,7 +24,7 @@ def node(name):
 
 
 class Cluster:
-    """A CephCluster with nothing made of it, and what a look at its nodes tells."""
+    """A CephCluster that has no daemons yet, with fake results for the scan of its nodes."""
 
     def __init__(self, tmp_path, monkeypatch, *, fsid="", despite=""):
         metadata = {"name": "c", "namespace": "n", "uid": "u"}

@@ -1,4 +1,7 @@
-"""Disks are looked at while mons are made. Neither waits for the other or fails because of it."""
+"""Disks are scanned while the mons are created.
+
+Neither job waits for the other job or fails because of it.
+"""
 
 import threading
 from contextlib import contextmanager
@@ -18,7 +21,10 @@ PATIENCE_SECONDS = 60.0
 
 
 class Machine:
-    """A step and a look; each of the two begins only when the other one has."""
+    """A fake runner setup with one mon step and one disk scan.
+
+    Each of the two playbooks continues only after both have started.
+    """
 
     def __init__(self, tmp_path, monkeypatch):
         self.began = {runner.FORM: threading.Event(), runner.LOOK: threading.Event()}

@@ -1,4 +1,4 @@
-"""The report of a discovery daemon causes a new look if there is a new or empty disk."""
+"""A new or empty disk in the report of a discovery daemon causes a new disk scan."""
 
 import json
 
@@ -15,7 +15,10 @@ CLUSTER = {"metadata": {"name": "c", "namespace": "rook-ceph", "uid": "u-1"}, "s
 
 
 def rook(**devices):
-    """Rook's text; a device is empty or holds a filesystem."""
+    """Build a device list in Rook's format and return it parsed.
+
+    Each device is empty or holds a filesystem.
+    """
     listed = [
         {"name": name, "size": 4096, "type": "disk", "empty": empty, "devLinks": "/dev/x"}
         for name, empty in devices.items()
@@ -72,7 +75,7 @@ def test_a_look_is_valid_until_its_basis_changes(now, stale):
 
 
 class Server:
-    """Keeps ConfigMaps."""
+    """A fake API server that stores ConfigMaps."""
 
     def __init__(self):
         self.maps = []
@@ -97,7 +100,10 @@ def test_a_note_is_read_back_with_its_basis():
 
 @pytest.mark.parametrize(("operators", "asked"), [("rook-ceph", "rook-ceph"), ("", "storage")])
 def test_disks_are_reported_in_the_operators_namespace(monkeypatch, tmp_path, operators, asked):
-    """The daemon runs there. If the operator has no namespace, it is the cluster's."""
+    """Disk reports are read from the operator's namespace, where the discovery daemon runs.
+
+    If the operator has no namespace, the cluster's namespace is used.
+    """
     seen = []
 
     class Api:

@@ -1,4 +1,4 @@
-"""Which nodes' disks are looked at, and when a new look is needed."""
+"""Test which nodes get a disk scan, and when a scan must be repeated."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Which changes of the manifest cause a new look at a node's disks."""
+"""Test which changes of the manifest cause a new scan of a node's disks."""
 
 import pytest
 

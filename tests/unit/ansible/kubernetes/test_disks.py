@@ -26,14 +26,17 @@ def node(name, *, ready):
 
 @dataclass
 class Server:
-    """Jobs are taken, and those named have a pod at once."""
+    """A fake API server that accepts Jobs.
+
+    A Job for a node in `with_pods` gets its pod at once.
+    """
 
     ready: dict
     with_pods: tuple
     jobs_: dict = field(default_factory=dict)
     made: int = 0
     going: bool = False
-    """Whether the pods so far were asked to end."""
+    """True if the existing pods were asked to terminate."""
     state: dict = field(default_factory=lambda: {"running": {"startedAt": "x"}})
     steps: list = field(default_factory=list)
 

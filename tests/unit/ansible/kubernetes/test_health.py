@@ -1,4 +1,4 @@
-"""Health checks: what they need to ask Ceph, and when a missing answer is an error."""
+"""Test what a health check needs to query Ceph, and when a missing answer is an error."""
 
 from dataclasses import dataclass, field
 

@@ -1,4 +1,4 @@
-"""How long the pod that gives access to a node's disks may live, and where it may run."""
+"""Test how long the pod that gives access to a node's disks may live, and where it may run."""
 
 import pytest
 

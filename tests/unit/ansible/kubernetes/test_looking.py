@@ -1,4 +1,4 @@
-"""A look in a separate process: its result, and what ends it."""
+"""Test the separate process that collects facts: its result, and what stops it."""
 
 import time
 
@@ -15,7 +15,7 @@ SILENT = "import time; time.sleep(600)"
 
 @pytest.fixture
 def looker(monkeypatch, tmp_path):
-    """Makes a looker whose program is the given text."""
+    """Return a function that creates a `Looker` that runs the given Python source."""
 
     def made(text):
         (tmp_path / "a_look.py").write_text(text)

@@ -1,4 +1,4 @@
-"""Secrets of a manifest, as the roles take them and as facts know them."""
+"""Test how the Secrets that a manifest names appear in role variables and in facts."""
 
 import base64
 

@@ -1,4 +1,7 @@
-"""Data of mons on a node: the step that looks for it runs for real, with Ceph's programs played."""
+"""Test the search for mon data on a node.
+
+The real search script runs. Shell scripts replace Ceph's programs.
+"""
 
 import base64
 import hashlib
@@ -15,7 +18,7 @@ from tests.fakes.facts import OTHER, OURS
 PROGRAMS = {
     # ceph-authtool FILE --name=mon. --print-key
     "ceph-authtool": 'cat "$1"',
-    # In a copy alone: whoever opens a store writes to it.
+    # Only a copy is opened, because opening a store writes to it.
     "ceph-mon": """for word; do case "$word" in
   --mon-data=*) data=${word#*=} ;;
   --extract-monmap=*) map=${word#*=} ;;
@@ -49,7 +52,7 @@ def store(data: Path, name: str, key: str, fsid: str = "") -> None:
 
 
 def looked(data: Path) -> dict:
-    """The pod in whose status the step's last word is."""
+    """Run the search script, and return a pod whose termination message is the result."""
     programs, word = data.parent / "programs", data.parent / "word"
     programs.mkdir()
     for name, text in PROGRAMS.items():

@@ -1,4 +1,4 @@
-"""Nodes as hosts, and the Jobs in which their disks are reached."""
+"""Test how nodes become hosts, and the Jobs that give access to their disks."""
 
 from orchestrator.ansible.kubernetes import inventory, jobs, nodes, versions
 from orchestrator.ansible.variables import Variables

@@ -1,4 +1,7 @@
-"""If a look has no result for a node, there is a reason, and its disks don't count as empty."""
+"""If the facts have no result for a node, they must give a reason.
+
+The disks of that node must not count as empty.
+"""
 
 import pytest
 

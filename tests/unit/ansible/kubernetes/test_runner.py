@@ -1,4 +1,4 @@
-"""What the programs that look at a cluster are told about it."""
+"""Test which settings are passed to the programs that collect a cluster's facts."""
 
 from types import SimpleNamespace
 

@@ -1,4 +1,4 @@
-"""Which images may be used, by what `ceph --version` says in them."""
+"""Test which images may be used, based on their output of `ceph --version`."""
 
 import pytest
 
@@ -89,7 +89,7 @@ def test_only_cephs_own_line_is_stored():
 
 
 class Asking(Told):
-    """An API server that makes a Job, and tells what was done with it in `said`."""
+    """A fake API server that logs the creation and deletion of Jobs in `said`."""
 
     def __init__(self, said, **data):
         super().__init__(**data)

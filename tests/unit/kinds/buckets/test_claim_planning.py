@@ -1,4 +1,4 @@
-"""What is planned for a claim in Kubernetes, also for one that Rook has bound."""
+"""Test the plan for a bucket claim in Kubernetes, including a claim that Rook bound."""
 
 import json
 from dataclasses import replace

@@ -1,4 +1,4 @@
-"""Which claims a file may have, and what a mistake in one tells."""
+"""Test which bucket claims a manifest may contain, and the errors for invalid claims."""
 
 import json
 

@@ -1,4 +1,4 @@
-"""What is planned for users of applications, and for their keyrings on hosts."""
+"""Test the plan for the Ceph users of applications, and for their keyrings on hosts."""
 
 from dataclasses import replace
 
@@ -20,7 +20,7 @@ PLACE = "/etc/ceph/ceph.client.glance.keyring"
 
 
 def room(*users, owned=("client.glance",), **view):
-    """The healthy cluster with these users beside the admin."""
+    """Return the facts of a healthy cluster that has the admin and the given users."""
     found = facts.view(auth=(ADMIN, *users), owned=Owned(clients=owned), **view)
     return replace(facts.healthy(), cluster=found)
 

@@ -1,4 +1,4 @@
-"""What goes with a deleted CephClient."""
+"""Test what is removed when a CephClient is deleted."""
 
 from dataclasses import replace
 
@@ -13,7 +13,10 @@ PLACE = "/srv/keyring"
 
 
 def keeping(found, name, **keys):
-    """The same hosts, where `name` has a file that we wrote, with these keys."""
+    """Return the facts with a keyring file on the host `name`.
+
+    The orchestrator wrote this file, and it holds the given keys.
+    """
     host = replace(found.hosts[name], keyrings=(Keyring(path=PLACE, keys=keys),))
     return replace(found, hosts={**found.hosts, name: host})
 

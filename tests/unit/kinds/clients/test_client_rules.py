@@ -1,4 +1,4 @@
-"""Mistakes in CephClients refuse the manifest, each with its place."""
+"""A manifest with an invalid CephClient is refused, and each error names its place."""
 
 import pytest
 import yaml

@@ -1,4 +1,7 @@
-"""What is planned for filesystems: their pools, their MDS, and what Ceph would never finish."""
+"""Test the plan for filesystems: their pools and their MDS daemons.
+
+The tests also cover requests that Ceph could never complete.
+"""
 
 import json
 from dataclasses import replace
@@ -45,7 +48,10 @@ def read(spec):
 
 
 def room(*mds, hosts="abc", without="", **view):
-    """A healthy cluster whose hosts have the package, with MDS such as `files-a` by host."""
+    """Return the facts of a healthy cluster whose hosts have ceph-mds installed.
+
+    The arguments give MDS daemons, such as `files-a`, together with their hosts.
+    """
     found = facts.healthy()
     osds = tuple(
         Osd(id=OsdId(at), uuid=facts.uuid(at), up=True, in_=True, host=f"store-{one}")
@@ -73,7 +79,7 @@ def mds(on, name, **values):
 
 
 def served(*found, **view):
-    """The filesystem as SPEC wants it."""
+    """Return the facts of a cluster whose filesystem matches SPEC."""
     config = tuple(
         Setting(section=f"mds.files-{letter}", name="mds_join_fs", value="files")
         for letter in "abc"

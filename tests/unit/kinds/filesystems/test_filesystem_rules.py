@@ -1,4 +1,4 @@
-"""Mistakes in filesystems and in their groups, each with its place in the manifest."""
+"""Each error in a filesystem or subvolume group must name its place in the manifest."""
 
 import json
 

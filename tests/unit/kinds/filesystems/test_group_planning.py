@@ -1,4 +1,4 @@
-"""What is planned for groups for subvolumes."""
+"""Test the plan for subvolume groups."""
 
 import json
 from dataclasses import replace

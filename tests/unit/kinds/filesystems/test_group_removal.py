@@ -1,4 +1,4 @@
-"""What goes with a deleted CephFilesystemSubVolumeGroup."""
+"""Test what is removed when a CephFilesystemSubVolumeGroup is deleted."""
 
 from dataclasses import replace
 

@@ -1,4 +1,4 @@
-"""Running MDS restart one at a time, and not at all while a restarted MDS is down."""
+"""Running MDS daemons restart one at a time. None restarts while a restarted MDS is down."""
 
 from dataclasses import replace
 

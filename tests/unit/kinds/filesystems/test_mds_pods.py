@@ -1,4 +1,7 @@
-"""The MDS of a filesystem in Kubernetes: no node is chosen, and active ones restart last."""
+"""Test the MDS daemons of a filesystem in Kubernetes.
+
+The plan chooses no node for them. Active MDS daemons restart last.
+"""
 
 from dataclasses import replace
 
@@ -18,7 +21,10 @@ VERSION = "ceph version 20.2.4 (7f79) tentacle (stable)"
 
 
 def pods(*records, image="20.2.4", **view):
-    """The filesystem `files` in Kubernetes. All its MDS are reported with the first node."""
+    """Return the facts of the filesystem `files` in Kubernetes.
+
+    All of its MDS daemons are listed under the first node.
+    """
     ids = (f"files-{letter}" for letter in "abc")
     found = [
         facts.daemon(facts.DaemonType.MDS, name, record=record)

@@ -1,4 +1,4 @@
-"""A pool that was renamed or moved in the manifest never becomes a new, empty one."""
+"""Renaming or moving a pool in the manifest must never create a new, empty pool."""
 
 from dataclasses import replace
 

@@ -1,4 +1,4 @@
-"""What goes with a deleted CephFilesystem, and what stays."""
+"""Test what is removed when a CephFilesystem is deleted, and what stays."""
 
 from dataclasses import replace
 

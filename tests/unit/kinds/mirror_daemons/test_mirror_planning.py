@@ -1,4 +1,7 @@
-"""Where rbd-mirror and cephfs-mirror run, and in which order they start, restart and leave."""
+"""Test where rbd-mirror and cephfs-mirror run.
+
+The tests also cover the order in which these daemons start, restart and are removed.
+"""
 
 from dataclasses import replace
 
@@ -24,7 +27,10 @@ def mirror(name, **values):
 
 
 def running(programs=("rbd-mirror", "cephfs-mirror"), **daemons):
-    """Three healthy hosts. The keyword `a` gives the host store-a one more daemon."""
+    """Return the facts of three healthy hosts.
+
+    A keyword argument adds a daemon to a host. For example, `a` adds it to store-a.
+    """
     found = facts.healthy()
     hosts = [
         replace(

@@ -1,4 +1,4 @@
-"""What is planned for the mirroring of a filesystem."""
+"""Test the plan for the mirroring of a filesystem."""
 
 from dataclasses import replace
 

@@ -1,4 +1,4 @@
-"""When the mirroring of pools and namespaces is turned on, changed, left alone and turned off."""
+"""Test when mirroring of pools and namespaces is enabled, changed, kept or disabled."""
 
 import json
 from dataclasses import replace

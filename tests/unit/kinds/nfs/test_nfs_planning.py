@@ -1,4 +1,4 @@
-"""What is planned for a CephNFS on hosts and in Kubernetes, and after its deletion."""
+"""Test the plan for a CephNFS on hosts, in Kubernetes, and after its deletion."""
 
 from dataclasses import replace
 
@@ -41,7 +41,7 @@ def planned(found, *children, **spec):
 
 
 def served(child=None, *, pods=False, **values):
-    """The facts after a run for a new CephNFS."""
+    """Return the facts as they are after a run has set up a new CephNFS."""
     found = fresh(pods=pods)
     plan = planned(found, child or nfs())
     given = plan.roles["nfs"]

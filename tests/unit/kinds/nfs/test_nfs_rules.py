@@ -1,4 +1,4 @@
-"""Mistakes in a CephNFS, and the fields that have no effect on hosts."""
+"""Test the errors in a CephNFS, and the fields that have no effect on hosts."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""What is planned for topics and notifications, and which manifests are refused."""
+"""Test the plan for topics and notifications, and which manifests are refused."""
 
 import copy
 import json
@@ -47,7 +47,7 @@ def facts(made):
 
 
 def applied(documents, made=CLAIMED):
-    """The records after runs without failures."""
+    """Return what successful runs would store about these topics and notifications."""
     made = dict(made)
     for kind, plan in (("CephBucketTopic", topics.plan), ("CephBucketNotification", planning.plan)):
         variables = plan(wanted(documents), facts(made)).roles.get("notifications", {})

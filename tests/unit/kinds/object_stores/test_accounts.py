@@ -1,4 +1,4 @@
-"""What is planned for the accounts of object stores, and for their users."""
+"""Test the plan for the accounts of object stores, and for their users."""
 
 import pytest
 

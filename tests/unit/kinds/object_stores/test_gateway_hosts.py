@@ -1,4 +1,4 @@
-"""Gateways on hosts: their placement, their resources and their port in the firewall."""
+"""Test object gateways on hosts: placement, resources and the firewall port."""
 
 import json
 from dataclasses import replace
@@ -19,7 +19,11 @@ CLOSED = {"closed_ports": ("23-3299/tcp",)}
 
 
 def gateways(gateway=None, **hosts):
-    """`hosts` has other facts for a host, by the last letter of its name."""
+    """Return the `Gateways` planner for an object store on three healthy hosts.
+
+    `hosts` overrides the facts of single hosts. Its keys are the last letters of the host
+    names.
+    """
     spec = {"gateway": {"port": 80, **(gateway or {})}}
     seen = facts.healthy()
     changed = [

@@ -1,4 +1,4 @@
-"""What goes from hosts with a deleted CephObjectStore."""
+"""Test what is removed from hosts when a CephObjectStore is deleted."""
 
 from dataclasses import replace
 

@@ -1,4 +1,4 @@
-"""How an application reaches an object store, and why it cannot yet."""
+"""Test how an application reaches an object store, and the errors if it cannot yet."""
 
 import json
 import shlex

@@ -1,4 +1,4 @@
-"""What is planned for object stores: pools, then realm and zone, then gateways."""
+"""Test the plan for object stores: first pools, then realm and zone, then gateways."""
 
 from dataclasses import replace
 
@@ -36,7 +36,10 @@ def child(name, spec):
 
 
 def room(*pools, programs=PROGRAMS, **gateways):
-    """Three hosts with an OSD on each, and the gateways by the letter of their host."""
+    """Return the facts of three hosts with one OSD each.
+
+    Gateways are given as keyword arguments, named by the last letter of their host.
+    """
     osds = tuple(
         Osd(id=OsdId(number), uuid=facts.uuid(number), up=True, in_=True, host=f"store-{letter}")
         for number, letter in enumerate("abc")

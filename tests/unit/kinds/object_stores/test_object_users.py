@@ -1,4 +1,4 @@
-"""What is planned for the users of object stores."""
+"""Test the plan for the users of object stores."""
 
 from dataclasses import replace
 

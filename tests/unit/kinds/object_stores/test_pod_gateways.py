@@ -1,4 +1,8 @@
-"""Object stores in Kubernetes: one Deployment of gateways, options in the mons, and the end."""
+"""Test object stores in Kubernetes.
+
+All gateways share one Deployment, and their options are stored in the mons. The tests
+also cover the deletion of a store.
+"""
 
 from dataclasses import replace
 
@@ -40,7 +44,10 @@ def child(spec=SMALLEST, name=STORE):
 
 
 def pods(*pools, daemons=(), config=(), users=()):
-    """Three nodes. The gateways belong to none of them and are told with the first."""
+    """Return the facts of three Kubernetes nodes.
+
+    The gateways belong to no node, so they are listed under the first node.
+    """
     seen = room(*pools, programs=facts.PROGRAMS)
     hosts = {name: replace(one, pods=True) for name, one in seen.hosts.items()}
     first = next(iter(hosts))
@@ -50,7 +57,7 @@ def pods(*pools, daemons=(), config=(), users=()):
 
 
 def served(spec=SMALLEST, seconds=60.0):
-    """The gateways as they run after a pass."""
+    """Return the facts of the gateway daemon as it runs after a reconcile pass."""
     record = PodGateways(child=child(spec), facts=pods()).entry(ID)["record"]
     return facts.daemon(DaemonType.RGW, ID, record=record, running_seconds=seconds)
 

@@ -1,4 +1,4 @@
-"""What goes with a deleted CephObjectStoreUser."""
+"""Test what is removed when a CephObjectStoreUser is deleted."""
 
 from dataclasses import replace
 

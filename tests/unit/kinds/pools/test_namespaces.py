@@ -1,4 +1,4 @@
-"""Namespaces in pools: when they are made, when they wait, and when they go."""
+"""Test when RADOS namespaces are created, when they must wait, and when they are removed."""
 
 from dataclasses import replace
 

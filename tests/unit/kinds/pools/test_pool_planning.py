@@ -1,4 +1,4 @@
-"""What is planned for pools: made, changed, told, or refused."""
+"""Test when the plan creates, changes, reports or refuses a pool."""
 
 from dataclasses import replace
 
@@ -25,7 +25,7 @@ IMAGES = Pool(
 
 
 def room(*pools, hosts="abc", classes=("hdd",), **view):
-    """One OSD of each class on each host."""
+    """Return the facts of a cluster with one OSD of each device class on each host."""
     osds = tuple(
         Osd(
             id=OsdId(number),

@@ -1,4 +1,4 @@
-"""CephBlockPools as people write them: defaults, what is refused, and what is only told."""
+"""Test the validation of CephBlockPools: defaults, errors and warnings."""
 
 from dataclasses import replace
 
@@ -9,7 +9,10 @@ from orchestrator.model import manifest
 from tests.fakes.manifests import HEAD
 
 READ_ALONE = replace(pools.BLOCK_POOL, plan=None)
-"""Mistakes are then told beside the pool, and refuse nothing."""
+"""The pool kind without a planner.
+
+With this kind, a mistake in a pool causes a warning and does not refuse the manifest.
+"""
 
 CLUSTER = f"{HEAD}spec: {{storage: {{useAllNodes: true}}}}\n"
 STRETCH = CLUSTER.replace(
@@ -28,7 +31,7 @@ def read(spec, cluster=CLUSTER):
 
 
 def told(spec, cluster=CLUSTER):
-    """What is said of the pool, without the note that nothing is made of it yet."""
+    """Return the warnings about the pool, without the "not made yet" remark."""
     found = read(spec, cluster).warnings
     note = ": only a warning, because CephBlockPools are not made yet"
     return [str(one).replace(note, "") for one in found if one.line > 5]

@@ -1,4 +1,4 @@
-"""Addresses of pods and Services: of each cluster its own."""
+"""Each lab cluster gets its own addresses for pods and Services."""
 
 from ipaddress import IPv4Network
 

@@ -1,4 +1,4 @@
-"""The cache of Kubernetes' programs, which never has half a download."""
+"""The cache of Kubernetes binaries must never contain an incomplete download."""
 
 from pathlib import Path
 
@@ -40,7 +40,7 @@ def test_micromamba_reads_no_settings_of_the_user():
 
 
 def programs(*names):
-    """A stand-in for what fetches them: it leaves these names in the folder."""
+    """Return a fake download function that creates files with the given names."""
 
     def unpack(_version, _wanted, out):
         for name in names:

@@ -1,4 +1,4 @@
-"""What stands in for the operator's steps where somebody runs the playbooks by hand."""
+"""Test the lab code that replaces the operator when playbooks are run by hand."""
 
 import zipfile
 
@@ -28,7 +28,10 @@ def test_a_node_has_the_pod_of_its_job_for_as_long_as_it_is_wanted():
 
 
 def test_it_belongs_to_no_daemon_and_to_no_job():
-    """The operator's labels would have others take it for theirs."""
+    """The pod must not have the operator's labels.
+
+    With these labels, other code would mistake it for the pod of a daemon or a Job.
+    """
     assert by_hand.pod(CLUSTER, "node-1")["metadata"]["labels"] == {"app": "by-hand"}
 
 

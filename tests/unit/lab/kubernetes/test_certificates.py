@@ -1,4 +1,4 @@
-"""Certificates of the lab: what Kubernetes reads from them."""
+"""Test the fields that Kubernetes reads from the lab's certificates."""
 
 import pytest
 from cryptography import x509

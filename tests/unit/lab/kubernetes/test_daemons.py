@@ -1,4 +1,7 @@
-"""Programs in the background: they are found again, ended, and never confused with others."""
+"""Background programs can be found again and stopped.
+
+They are never confused with other processes.
+"""
 
 import os
 import sys
@@ -10,7 +13,8 @@ from lab.kubernetes.daemons import Daemon
 from tests.waiting import eventually
 
 SLEEP = ("sleep", "600")
-# As the kernel shows a program of many threads that was killed, for as long as one is left.
+# The main thread of this program ends while another thread still runs. The kernel shows a killed
+# multi-threaded program in the same way until its last thread ends.
 HALF_DEAD = """
 import ctypes, threading, time
 threading.Thread(target=time.sleep, args=(600,)).start()
@@ -43,7 +47,7 @@ def test_it_does_not_keep_inherited_files_open(daemon, tmp_path):
     os.set_inheritable(lock, True)  # noqa: FBT003 - it takes no keyword
     daemon.start(SLEEP)
     folder = Path(f"/proc/{daemon.pid()}/fd")
-    # As it starts, it holds its libraries for a moment too.
+    # While the program starts, it also has its libraries open for a moment.
     eventually(lambda: {path.name for path in folder.iterdir()} == {"0", "1", "2"})
     os.close(lock)
 

@@ -1,4 +1,4 @@
-"""When the demo is over, and what it says until then."""
+"""Test when the demo is finished, and which progress it prints until then."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""What a node is made with."""
+"""Test how the lab creates a Kubernetes node."""
 
 import json
 from ipaddress import IPv4Network

@@ -1,4 +1,4 @@
-"""How the operator's image is built."""
+"""Test how the operator's image is built."""
 
 from pathlib import Path
 

@@ -1,4 +1,4 @@
-"""Images for pods."""
+"""Test the container images for the lab's pods."""
 
 import io
 import tarfile
@@ -12,7 +12,10 @@ from lab.settings import Lab
 
 @pytest.fixture
 def lab(tmp_path, monkeypatch):
-    """A lab whose podman has each image under an id of its own, and notes what it is asked."""
+    """Return a lab with a fake podman, and the list of podman calls.
+
+    The fake podman reports a different id for each image.
+    """
     lab = Lab(tmp_path)
     for folder in ("images", "state/node-1", "state/node-2"):
         (tmp_path / folder).mkdir(parents=True)

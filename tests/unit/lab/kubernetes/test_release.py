@@ -1,4 +1,4 @@
-"""The archive of an official release, served here by a server of the test's own."""
+"""Test the download of an official Kubernetes release from a local test server."""
 
 import hashlib
 import io
@@ -20,7 +20,7 @@ class Quiet(SimpleHTTPRequestHandler):
 
 @pytest.fixture
 def site(monkeypatch, tmp_path):
-    """A folder that is served as the site of the releases, with one archive in it."""
+    """Serve a folder over HTTP in place of the release site. It holds one archive."""
     folder = tmp_path / "site"
     folder.mkdir()
     server = ThreadingHTTPServer(("127.0.0.1", 0), partial(Quiet, directory=str(folder)))

@@ -40,7 +40,10 @@ VALUES = st.recursive(
 
 
 def problems(read, value):
-    """The problems if the input was refused. Any exception other than SpecError fails the test."""
+    """Return the problems for which the input is refused, if there are any.
+
+    Any exception other than SpecError fails the test.
+    """
     try:
         read(value, source="f")
     except manifest.SpecError as error:

@@ -1,4 +1,7 @@
-"""Objects beside the CephCluster: to which cluster they belong, and when a mistake refuses them."""
+"""Test the objects in a manifest other than the CephCluster.
+
+The tests cover which cluster an object belongs to, and when a mistake causes a refusal.
+"""
 
 from dataclasses import replace
 

@@ -1,4 +1,4 @@
-"""Options that Ceph would refuse are refused with the manifest, not later in a run."""
+"""Options that Ceph would refuse are refused when the manifest is read, not in a run."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Device sets and templates with which no daemon could be made."""
+"""Device sets and claim templates are refused if no daemon could run with them."""
 
 import pytest
 
@@ -9,7 +9,7 @@ BLOCK = {"volumeMode": "Block", "resources": {"requests": {"storage": "1Gi"}}}
 
 
 def refused(**spec):
-    """The paths of the fields that are refused."""
+    """Return the paths of the fields that are refused."""
     try:
         facts.spec(**spec)
     except SpecError as error:

@@ -1,4 +1,4 @@
-"""The text and its objects: which one is the cluster, and which mistakes surround it."""
+"""Test which document of a manifest is the cluster, and errors in the other documents."""
 
 import textwrap
 

@@ -1,4 +1,4 @@
-"""Settings with which an encrypted OSD could not reach its key."""
+"""Settings are refused if an encrypted OSD could not fetch its key with them."""
 
 import pytest
 

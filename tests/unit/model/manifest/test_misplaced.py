@@ -1,6 +1,6 @@
-"""Fields at a wrong place: the message names the right one.
+"""If a field is in the wrong place, the message names the right place.
 
-They are refused if disks are at risk.
+The manifest is refused if the mistake puts disks at risk.
 """
 
 import pytest

@@ -1,4 +1,4 @@
-"""Texts without a CephCluster: the message is about the object that was probably meant."""
+"""If a manifest has no CephCluster, the error names the object that was probably meant."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Rules for mons: their number, timeouts, and address ranges."""
+"""Test the validation of the mon count, mon timeouts and address ranges."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Options in Rook's ConfigMap: they apply in Kubernetes, and a warning names them on hosts."""
+"""Options in Rook's override ConfigMap apply in Kubernetes, and cause a warning on hosts."""
 
 import pytest
 

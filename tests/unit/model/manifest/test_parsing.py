@@ -1,4 +1,4 @@
-"""The values that a valid manifest becomes."""
+"""Test the values that are parsed from a valid manifest."""
 
 import cProfile
 import textwrap
@@ -114,7 +114,10 @@ def manifest_of(hosts: int) -> str:
 
 
 def _calls_to_read(text: str) -> int:
-    """The number of function calls. It does not depend on how busy the machine is."""
+    """Return the number of function calls that are needed to parse the text.
+
+    Unlike a duration, this number does not depend on the load of the machine.
+    """
     profile = cProfile.Profile()
     with profile:
         parse(text)

@@ -1,4 +1,4 @@
-"""Mistakes in a placement that Kubernetes would refuse are refused with the manifest."""
+"""A placement that Kubernetes would refuse is refused when the manifest is read."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Invalid specs: each problem has a line, a value and a remedy."""
+"""Each problem in an invalid spec is reported with its line, its value and a remedy."""
 
 import pytest
 
@@ -51,7 +51,7 @@ def test_all_problems_are_reported_at_once_in_the_order_of_the_lines():
 
 
 REFUSED = [
-    # The value of a field.
+    # A single field has an invalid value.
     ("  mon: {count: 10}\n", "spec.mon.count: 10: must be at most 9; remedy: use 9 or less"),
     ("  mon: {count: 3.5}\n", "spec.mon.count: 3.5: must be an integer"),
     ("  mon: [3]\n", "spec.mon: [3]: must be a mapping of fields"),
@@ -121,7 +121,7 @@ REFUSED = [
             "remedy: write yes-really-destroy-data to confirm, or remove the field"
         ),
     ),
-    # Fields that must fit each other.
+    # Several fields contradict each other.
     (
         "  mon: {allowMultiplePerNode: true}\n  network: {provider: host}\n",
         "spec.mon.allowMultiplePerNode: true: cannot be used with the host network and 3 mons",
@@ -133,7 +133,7 @@ REFUSED = [
         'spec.storage.nodes[0].name: "a b": must not hold spaces',
     ),
     ("  storage: {devices: [{}]}\n", "spec.storage.devices[0]: must have a name or a fullpath"),
-    # Settings of OSDs: Rook would take each of these silently for 0 or false.
+    # Invalid OSD settings. Rook would silently treat each of these values as 0 or false.
     (
         "  storage: {config: {osdsPerDevice: two}}\n",
         (
@@ -176,7 +176,7 @@ REFUSED = [
             "Rook's engine (RE2)"
         ),
     ),
-    # Selectors beside Rook's settings.
+    # Disk selectors, which are allowed in addition to Rook's settings.
     (
         "  storage: {config: {size: 10g}}\n",
         (

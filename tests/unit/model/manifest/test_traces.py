@@ -1,4 +1,7 @@
-"""Characters from web pages and text programs are named, because most editors hide them."""
+"""Errors name the invisible characters that come from web pages and word processors.
+
+Most editors hide these characters.
+"""
 
 import pytest
 

@@ -100,7 +100,7 @@ def test_all_repeated_keys_are_named():
 
 
 class Writer(yaml.SafeDumper):
-    """PyYAML with quotes around texts that Kubernetes' tools would read as something else."""
+    """A YAML writer that quotes the strings that Kubernetes tools would read as another type."""
 
 
 def quoted(writer: Writer, text: str) -> yaml.ScalarNode:

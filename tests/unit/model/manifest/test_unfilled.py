@@ -1,4 +1,7 @@
-"""Placeholders that no tool has replaced: the message says so, and nothing else about the value."""
+"""A placeholder that no tool has replaced is reported as a placeholder.
+
+No other error is reported for that value.
+"""
 
 import pytest
 

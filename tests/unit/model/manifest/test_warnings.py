@@ -1,4 +1,4 @@
-"""What is accepted with a warning."""
+"""Test which manifests are accepted with a warning."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Durations as Go writes them."""
+"""Test the parsing of durations in Go's format."""
 
 import pytest
 

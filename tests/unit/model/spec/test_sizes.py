@@ -1,4 +1,4 @@
-"""Sizes in the format of cephadm's drive groups."""
+"""Test the parsing of sizes in the format of cephadm's drive groups."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""The first plan of an adopted cluster, its options, and its release."""
+"""Test the first plan for an adopted cluster, its options, and undoing the adoption."""
 
 from dataclasses import replace
 

@@ -1,4 +1,4 @@
-"""Options in the store of the mons: which are wanted, which differ, and which are left alone."""
+"""Test which options in the mons' configuration database are set or left alone."""
 
 import pytest
 

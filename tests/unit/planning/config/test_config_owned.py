@@ -1,4 +1,7 @@
-"""An option that we have set is unset when it leaves the manifest. Options of others stay."""
+"""An option that the orchestrator set is unset when it is removed from the manifest.
+
+Options that others have set stay.
+"""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Options that running OSDs would remove from the store are left out, with a notice."""
+"""An option is not set if running OSDs would remove it again. The plan has a notice."""
 
 import pytest
 

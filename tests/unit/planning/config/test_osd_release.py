@@ -1,4 +1,4 @@
-"""When the upgrade of all OSDs is complete."""
+"""Test when the upgrade of all OSDs is complete."""
 
 from dataclasses import replace
 

@@ -1,4 +1,4 @@
-"""An option in a host's ceph.conf wins over the manifest, and the user is told."""
+"""An option in a host's ceph.conf overrides the manifest, and the plan reports this."""
 
 from dataclasses import replace
 
@@ -12,7 +12,7 @@ DONE = Setting(section="osd", name="osd_max_scrubs", value="3")
 
 
 def files(sections, *names, config=()):
-    """A healthy cluster where these hosts have `sections` in their ceph.conf."""
+    """Return a healthy cluster where the named hosts have `sections` in their ceph.conf."""
     seen = facts.changed(facts.healthy(), cluster=facts.view(config=config))
     hosts = [seen.hosts[f"store-{name}"] for name in names]
     return facts.changed(

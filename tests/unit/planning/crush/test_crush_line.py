@@ -1,4 +1,4 @@
-"""The line `crush_location` in ceph.conf never changes a place that somebody has chosen."""
+"""`crush_location` in ceph.conf never changes a CRUSH location that somebody chose."""
 
 from dataclasses import replace
 

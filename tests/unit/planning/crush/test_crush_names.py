@@ -1,4 +1,4 @@
-"""Which bucket of the CRUSH map belongs to which host, whatever the inventory calls the host."""
+"""Test how hosts are matched to CRUSH buckets, whatever their inventory names are."""
 
 from dataclasses import replace
 

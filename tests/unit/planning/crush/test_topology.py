@@ -1,4 +1,4 @@
-"""Labels of hosts as places in the CRUSH map: they decide for new hosts and not for known ones."""
+"""Host labels set the CRUSH location of a new host, but not of a host already in the map."""
 
 from dataclasses import replace
 

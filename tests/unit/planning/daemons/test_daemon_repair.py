@@ -1,4 +1,4 @@
-"""Why an existing daemon needs work. Only the first fault is named."""
+"""Test the reasons for repairing an existing daemon. Only the first fault is named."""
 
 from dataclasses import replace
 

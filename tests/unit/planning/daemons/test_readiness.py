@@ -1,4 +1,7 @@
-"""Running daemons that have not reported to the mons yet: the run waits, but other work goes on."""
+"""Test running daemons that have not reported to the mons yet.
+
+The run waits for these daemons, but other work continues.
+"""
 
 from orchestrator import planning
 from orchestrator.converge import Patience, converge
@@ -26,7 +29,7 @@ def test_a_mgr_that_ceph_does_not_list_yet_is_awaited() -> None:
 
 
 def with_an_osd_that_boots() -> tuple[Machines, World, ClusterKey]:
-    """A converged cluster whose osd.1 is starting again."""
+    """Build a converged cluster in which osd.1 is starting again."""
     machines = room(2, 1)
     the_world = world(cluster(mon={"count": 1}), machines)
     key = the_world.specs.cluster.key  # type: ignore[attr-defined]

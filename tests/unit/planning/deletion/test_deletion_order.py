@@ -1,4 +1,7 @@
-"""A cluster is deleted in a safe order, without things of others; its data only if confirmed."""
+"""A cluster is deleted in a safe order, and nothing that belongs to others is removed.
+
+The cluster's data is deleted only if the user confirms it.
+"""
 
 from dataclasses import replace
 
@@ -23,7 +26,7 @@ WORDS = {"cleanupPolicy": CONFIRMED}
 
 
 def healthy():
-    """A healthy cluster as its hosts report it: a mgr does not name its cluster."""
+    """Return a healthy cluster as its hosts report it. The mgrs report no fsid."""
     seen = facts.healthy()
     for name in seen.hosts:
         seen = facts.with_daemon(seen, name, DaemonType.MGR, fsid=NO_FSID)
@@ -42,7 +45,7 @@ def lines(found):
 
 
 def stopped(seen):
-    """The cluster after its daemons were removed. ceph.conf still exists."""
+    """Return the facts after the daemons were removed. ceph.conf still exists."""
     idle = {"active": "inactive", "enabled": False, "record": ""}
     for name in seen.hosts:
         for kind in DaemonType:
@@ -51,7 +54,7 @@ def stopped(seen):
 
 
 def bare(seen):
-    """The same after its configuration was removed too."""
+    """Return the facts after both the daemons and the configuration were removed."""
     hosts = (replace(host, conf=Conf()) for host in stopped(seen).hosts.values())
     return replace(facts.changed(stopped(seen), *hosts), identity=None)
 
@@ -203,7 +206,7 @@ def test_hosts_that_do_not_answer_are_named_and_the_others_are_cleared():
 
 
 def lost(**more):
-    """A node of Kubernetes that is not ready."""
+    """Return the facts of a Kubernetes node that is not ready."""
     return replace(facts.silent("store-c"), pods=True, **more)
 
 
@@ -222,7 +225,7 @@ def test_a_node_where_a_step_failed_delays_every_deletion():
 
 
 def other(seen, name="store-b"):
-    """A host with daemons and a disk of another cluster, and with ours."""
+    """Return the facts with daemons and disks of another cluster added to the host `name`."""
     host = seen.hosts[name]
     theirs = (
         facts.daemon(DaemonType.OSD, "7", fsid=facts.OTHER),
@@ -422,7 +425,10 @@ def test_pools_are_not_asked_about_again_once_the_osds_have_stopped():
 
 
 def without_quorum(taken=(), *, silent=()):
-    """Mons of which some were removed, and hosts that do not answer."""
+    """Return the facts of a cluster without a quorum.
+
+    The mons on the hosts in `taken` were removed. The hosts in `silent` do not answer.
+    """
     idle = {"active": "inactive", "enabled": False, "record": ""}
     seen = replace(healthy(), cluster=None)
     for name in taken:

@@ -1,4 +1,4 @@
-"""The metadata device under all of its names, and what a manifest cannot ask of it."""
+"""Test the metadata device: all its names, and the settings that are refused for it."""
 
 from dataclasses import replace
 

@@ -48,7 +48,10 @@ def test_after_the_kernel_has_renamed_disks_there_is_nothing_to_do():
 
 
 def moved_disk(*, running=False, up=False, reported="store-a"):
-    """The disk of osd.0 was moved from store-a to store-b. Its unit is still on store-a."""
+    """Return the facts after the disk of osd.0 was moved from store-a to store-b.
+
+    The systemd unit of osd.0 is still on store-a.
+    """
     found = facts.healthy()
     old, new = found.hosts["store-a"], found.hosts["store-b"]
     state = "active" if running else "failed"

@@ -1,4 +1,4 @@
-"""Devices that cannot be used because of what they are or hold, even if the manifest names them."""
+"""A device of the wrong type or with data is refused, even if the manifest names it."""
 
 from dataclasses import replace
 
@@ -182,7 +182,11 @@ def test_a_partition_is_not_refused_because_of_the_table_that_lists_it():
 )
 @pytest.mark.parametrize("storage", [ALL, {"useAllNodes": True, "devices": [{"name": "sdb2"}]}])
 def test_a_blank_partition_is_refused_if_its_whole_disk_is_in_use(storage, values, code, reason):
-    """In a RAID of version 1.0, each disk seems to have the partitions that are inside the RAID."""
+    """A blank partition must be refused if its parent disk is in use.
+
+    With RAID metadata 1.0, each member disk seems to have the partitions that are inside
+    the RAID.
+    """
     whole = disk("sdb", children=("sdb1", "sdb2"), partition_table="gpt", **values)
     used = disk("sdb1", type="part", parent="sdb", filesystem="xfs")
     blank = disk("sdb2", type="part", parent="sdb")
@@ -291,7 +295,10 @@ def test_volumes_of_two_clusters_with_the_same_osd_id_are_distinguished(listed):
 )
 @pytest.mark.parametrize("sealed", [False, True], ids=["plain", "encrypted"])
 def test_a_database_belongs_to_the_cluster_of_its_osd(fsid, code, reason, sealed):
-    """The label of a database names neither an OSD nor a cluster."""
+    """A DB device must be assigned to the cluster of its OSD.
+
+    The label of a DB device names neither an OSD id nor a cluster.
+    """
     label = OsdLabel(id=-1, uuid=facts.uuid(1), fsid="")
     whole = disk("nvme0n1", filesystem="LVM2_member", children=("dm-1",))
     volume = disk("dm-1", type="lvm", parent="nvme0n1", links=("/dev/ceph-aa11/osd-db-1",))

@@ -1,4 +1,4 @@
-"""Which disks stay unused after a removal, and which disk gets the id of a replaced OSD."""
+"""Test which disks stay unused after a removal, and which disk gets the id of a replaced OSD."""
 
 from dataclasses import replace
 

@@ -1,4 +1,4 @@
-"""Rules that compare several devices of a host, and the settings of selected devices."""
+"""Test the rules that compare several devices of a host, and the per-device settings."""
 
 from dataclasses import replace
 

@@ -1,4 +1,4 @@
-"""Which devices of a host the manifest asks for, and in which field, as in Rook."""
+"""Test which devices of a host each field of the manifest selects, as in Rook."""
 
 import pytest
 

@@ -1,4 +1,7 @@
-"""A disk that two hosts can reach. Both see it as empty, so neither uses it unless it is named."""
+"""Test a disk that two hosts can reach.
+
+Both hosts see it as empty, so neither host uses it unless the manifest names it.
+"""
 
 from dataclasses import replace
 from types import MappingProxyType

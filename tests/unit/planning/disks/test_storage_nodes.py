@@ -1,4 +1,4 @@
-"""Which host an entry of `storage.nodes` means."""
+"""Test which host an entry of `storage.nodes` means."""
 
 import pytest
 

@@ -1,4 +1,7 @@
-"""Names in the storage section that the list of devices cannot show."""
+"""Node and device names in the storage section are reported if they match nothing.
+
+The device list cannot show such names.
+"""
 
 from dataclasses import replace
 

@@ -1,4 +1,4 @@
-"""Every disk and host that the manifest asks for but that is not used has a reason."""
+"""If a disk or host that the manifest selects is not used, the plan gives a reason."""
 
 from dataclasses import replace
 

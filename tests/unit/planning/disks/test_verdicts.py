@@ -1,4 +1,7 @@
-"""One verdict for each device: what it is or holds comes before what the manifest asks for."""
+"""Each device gets exactly one decision about its use.
+
+The type and content of the device have priority over the manifest.
+"""
 
 from dataclasses import replace
 

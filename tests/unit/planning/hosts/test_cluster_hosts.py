@@ -1,4 +1,4 @@
-"""Hosts in the inventory that are not hosts of the cluster: workstations, switches, proxies."""
+"""Test inventory hosts that are outside the cluster: workstations, switches, proxies."""
 
 from dataclasses import replace
 

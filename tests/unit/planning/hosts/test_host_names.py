@@ -1,4 +1,4 @@
-"""Names of hosts in affinities are read like those in `storage.nodes`."""
+"""Host names in affinities are matched in the same way as names in `storage.nodes`."""
 
 from dataclasses import replace
 

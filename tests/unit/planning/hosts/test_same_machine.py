@@ -1,4 +1,4 @@
-"""One machine with two names in the inventory, one for each of its networks."""
+"""Test one machine that has two names in the inventory, one for each of its networks."""
 
 from dataclasses import replace
 

@@ -1,4 +1,4 @@
-"""The folder with the data of a cluster cannot change."""
+"""The data folder of an existing cluster cannot be changed."""
 
 from dataclasses import replace
 

@@ -1,4 +1,7 @@
-"""Hosts of another cluster: left out if our own cluster is certain, otherwise all is refused."""
+"""Hosts of another cluster are left out if the identity of this cluster is certain.
+
+Otherwise the whole plan is refused.
+"""
 
 from dataclasses import replace
 

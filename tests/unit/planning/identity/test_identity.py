@@ -1,4 +1,7 @@
-"""Which cluster this is: an existing one, a new one, or an uncertain one that is not touched."""
+"""Test how the plan decides whether the cluster exists already or is new.
+
+If that is uncertain, nothing is changed.
+"""
 
 from dataclasses import replace
 

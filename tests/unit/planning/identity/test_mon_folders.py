@@ -1,4 +1,4 @@
-"""Mons of another cluster on nodes of Kubernetes: no new cluster is begun in their folders."""
+"""No new cluster is created in node folders that hold the mons of another cluster."""
 
 from dataclasses import replace
 
@@ -14,7 +14,7 @@ WORDS = f"ceph-orchestrator/new-cluster-despite: {facts.OTHER}"
 
 
 def seen(**mons):
-    """Four empty nodes, of which some hold a mon of another cluster."""
+    """Return the facts of four empty nodes. Some of them hold a mon of another cluster."""
     hosts = []
     for name in NAMES:
         mon = mons.get(name[-1])

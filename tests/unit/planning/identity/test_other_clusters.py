@@ -1,4 +1,4 @@
-"""Another cluster on the hosts prevents a new one until the manifest names it."""
+"""Another cluster on the hosts blocks a new cluster until the manifest names the other."""
 
 from dataclasses import replace
 

@@ -1,4 +1,4 @@
-"""Which keys are rotated, in which order, and when the rotation waits."""
+"""Test which keys are rotated, in which order, and when the rotation waits."""
 
 from dataclasses import replace
 

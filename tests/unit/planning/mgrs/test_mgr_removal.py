@@ -1,4 +1,4 @@
-"""Which mgrs are removed when the manifest wants fewer."""
+"""Test which mgrs are removed when the manifest wants fewer."""
 
 from dataclasses import replace
 

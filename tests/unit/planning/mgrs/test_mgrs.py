@@ -1,4 +1,4 @@
-"""How many mgrs there are, on which hosts, and with which modules."""
+"""Test how many mgrs there are, on which hosts, and with which modules."""
 
 from dataclasses import replace
 
@@ -137,7 +137,10 @@ def test_the_only_mgr_is_replaced_when_its_host_is_dead():
 
 
 def test_a_name_with_a_key_in_ceph_is_not_given_to_a_second_mgr():
-    """The host of that mgr left the inventory, and may come back."""
+    """A new mgr must not get a name that already has a key in Ceph.
+
+    The host of the old mgr has left the inventory, but it may come back.
+    """
     hosts = {name: one for name, one in facts.healthy().hosts.items() if name != "store-b"}
     view = facts.view(mgr=Mgr(available=True, active="a"), auth=KEYS)
     seen = replace(facts.healthy(), hosts=hosts, cluster=view)
@@ -331,7 +334,10 @@ def test_a_running_mgr_on_another_host_than_the_mons_stays():
 
 @pytest.mark.parametrize("left", [{}, {"record": "old", "drifted": ("x.conf: changed",)}])
 def test_no_mgr_is_restarted_while_another_did_not_come_back_from_it(left):
-    """Its host failed in this run, so it is not tried again now."""
+    """No mgr may restart while another mgr is still down after the same restart.
+
+    The host of the stopped mgr failed in this run, so that mgr is not started again now.
+    """
     seen = facts.with_daemon(facts.healthy(), "store-a", DaemonType.MGR, active="failed", **left)
     seen = facts.with_daemon(seen, "store-b", DaemonType.MGR, record="old")
     failed = replace(seen.hosts["store-a"], reachable=False, refusal="HostFailed")

@@ -1,4 +1,4 @@
-"""Mgr modules: which are on, where they serve, and their options."""
+"""Test which mgr modules are enabled, where they listen, and their options."""
 
 from dataclasses import replace
 

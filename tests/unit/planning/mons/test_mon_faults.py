@@ -1,4 +1,4 @@
-"""Why a mon is replaced."""
+"""Test why a mon is replaced."""
 
 from dataclasses import replace
 from datetime import UTC, datetime
@@ -22,7 +22,7 @@ def faults(seen, **values):
 
 
 def out(seconds, name="c"):
-    """Mon c is out of quorum, and its host does not answer."""
+    """Return facts where mon.c is out of quorum and its host does not answer."""
     outage = Outage(since=NOW, seconds=seconds)
     seen = facts.changed(HEALTHY, replace(facts.silent("store-c"), address="192.0.2.3"))
     rest = tuple(one for one in "abc" if one != name)

@@ -1,4 +1,4 @@
-"""Which restarts of mons wait for a host in maintenance."""
+"""Test which restarts of mons wait for a host in maintenance."""
 
 from dataclasses import replace
 

@@ -1,4 +1,4 @@
-"""On which hosts the members of the monmap are."""
+"""Test how the host of each monmap member is found."""
 
 from dataclasses import replace
 

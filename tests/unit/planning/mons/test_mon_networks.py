@@ -12,9 +12,10 @@ REMEDY = "name the mons' network in spec.network.addressRanges.public"
 
 
 def hosts(seen, address=(), reached=(), **values):
-    """Hosts store-a, store-b and so on.
+    """Return the facts of the hosts store-a, store-b and so on.
 
-    Each has its own addresses, the one in the inventory, and the one by which it was reached.
+    For each host, `seen` gives its own addresses, `address` its address in the inventory,
+    and `reached` the address at which it was reached.
     """
     return Facts(
         hosts=facts.hosts(
@@ -33,7 +34,7 @@ def hosts(seen, address=(), reached=(), **values):
 
 
 def mons(found, **spec):
-    """The addresses of new mons, or the reasons why there are none."""
+    """Return the addresses of the new mons, or the reasons why no mon is planned."""
     plan = planning.plan(facts.spec(**spec), found)
     made = [one.reason for one in plan.changes if one.subject.startswith("mon.")]
     return [text.split(", ")[-1] for text in made] or [one.code for one in plan.blocked]
@@ -158,7 +159,7 @@ def test_nodes_of_kubernetes_use_the_address_that_they_name():
 
 
 def racks(*letters):
-    """Hosts where each rack has its own network."""
+    """Return the facts of hosts in racks. Each rack has its own network."""
     places = [(f"10.1.{letter}.{at}/24",) for at, letter in enumerate(letters, start=1)]
     found = hosts(places)
     zones = [{"topology.kubernetes.io/zone": str(letter)} for letter in letters]

@@ -1,4 +1,7 @@
-"""Mons that keep another one out after its addresses changed: which of them restart, and when."""
+"""After a mon's addresses change, the other mons can keep it out of quorum.
+
+Test which of these mons restart, and when.
+"""
 
 from dataclasses import replace
 from datetime import UTC, datetime
@@ -18,7 +21,10 @@ def outage(seconds):
 
 
 def kept_out(*, age=60.0, out=50.0, state="probing", older="ac", **values):
-    """mon.b has probed since the monmap changed. `older` mons have run since before that."""
+    """Return facts where mon.b has been probing since the monmap changed.
+
+    The mons in `older` were started before that change.
+    """
     seen = facts.changed(facts.healthy(), cluster=facts.view(quorum_names=("a", "c")))
     for letter in "abc":
         long = 90_000.0 if letter in older else 30.0

@@ -1,4 +1,4 @@
-"""Where mons are and will be. A member of the monmap is never forgotten."""
+"""Test the hosts of existing and new mons. A member of the monmap is never forgotten."""
 
 from dataclasses import replace
 

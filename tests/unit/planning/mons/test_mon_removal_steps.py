@@ -191,7 +191,10 @@ def test_the_old_messenger_is_turned_off_and_on_for_one_mon_at_a_time():
 
 
 def test_ceph_conf_lists_the_new_messenger_once_all_mons_use_it():
-    """In a cluster from before Ceph 14, clients would try the new messenger first, in vain."""
+    """ceph.conf must list the msgr2 addresses only after all mons use msgr2.
+
+    Otherwise, in a cluster from before Ceph 14, clients would try msgr2 first and fail.
+    """
     old = tuple(replace(mon, addrs=mon.addrs[1:]) for mon in facts.view().mons)
     seen = facts.with_daemon(HEALTHY, "store-b", DaemonType.MON, record="")
     found = mon_steps(plan(replace(seen, cluster=facts.view(mons=old))))

@@ -1,4 +1,7 @@
-"""A mon whose store cannot be read: the others know the cluster, so all other work continues."""
+"""If the store of one mon cannot be read, all other work continues.
+
+The other mons still know the cluster.
+"""
 
 from dataclasses import replace
 
@@ -28,7 +31,7 @@ WITHOUT_C = facts.view(quorum_names=("a", "b"))
 
 
 def seen(mon, cluster=WITHOUT_C):
-    """A cluster where an OSD on another host has stopped, and mon.c is in the state of the test."""
+    """Return facts where mon.c has the given state and an OSD on another host has failed."""
     found = facts.with_daemon(facts.healthy(), "store-c", DaemonType.MON, **mon)
     found = facts.with_daemon(found, "store-b", DaemonType.OSD, active="failed")
     return replace(found, cluster=cluster)

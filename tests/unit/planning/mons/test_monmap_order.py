@@ -1,4 +1,4 @@
-"""In which order the monmap changes, whatever the manifest asks for."""
+"""Test in which order the monmap changes, whatever the manifest asks for."""
 
 import pytest
 from hypothesis import given
@@ -55,7 +55,7 @@ def _word(one):
         (("abcde", "abcd", 3, "", ""), "-e -d"),
         (("abcde", "acde", 4, "", ""), "-b"),
         (("abcde", "abce", 3, "", ""), "-d -e"),
-        # A mon that moves: the new one first.
+        # When a mon moves, the new mon joins first.
         (("abc", "abc", 3, "c", "x"), "+x -c"),
         (("abc", "abc", 3, "bc", "xyz"), "+x -c +y -b"),
         (("abc", "abc", 3, "abc", "xyz"), "+x -c +y -b +z -a"),
@@ -64,14 +64,18 @@ def _word(one):
         (("abcd", "abcd", 3, "c", "xyz"), "-c"),
         (("abcd", "abd", 3, "c", "xyz"), "-c"),
         (("abcd", "acd", 3, "c", "xyz"), "MonOutOfQuorum"),
-        # One that is out of quorum for too long.
+        # A mon has been out of quorum for too long.
         (("abc", "ab", 3, "c", "xyz"), "+x -c"),
         (("abcde", "abc", 5, "de", "xyz"), "+x -e +y -d"),
         (("ab", "ab", 2, "b", "xyz"), "+x -b"),
     ],
 )
 def test_members_join_and_leave_one_at_a_time(case, expected):
-    """A case has the members, those in quorum, the count, those to replace, and free names."""
+    """Mons must join and leave the monmap one at a time.
+
+    Each case lists the members, the members in quorum, the mon count, the mons to replace,
+    and the free names.
+    """
     assert words(moves(*case)) == expected
 
 

@@ -1,4 +1,4 @@
-"""The order in which mons are created, repaired and added."""
+"""Test the order in which mons are created, repaired and added."""
 
 from dataclasses import replace
 
@@ -173,7 +173,10 @@ def test_commands_run_on_a_host_that_answers():
 
 
 def test_no_mon_is_restarted_while_another_did_not_come_back_from_it():
-    """With five mons, the majority alone would allow a second one to restart."""
+    """No mon may restart while another mon is still down after the same restart.
+
+    With five mons, the majority rule alone would allow a second restart.
+    """
     seen = facts.with_daemon(facts.healthy(), "store-a", DaemonType.MON, active="failed")
     seen = facts.with_daemon(seen, "store-b", DaemonType.MON, record="old")
     view = facts.view(quorum_names=("b", "c", "d", "e"))

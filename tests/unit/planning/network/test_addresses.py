@@ -1,4 +1,4 @@
-"""Addresses of mons: which one a host gets, and how Ceph's own notation is read."""
+"""Test which address a mon gets, and how Ceph's address notation is parsed."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""`spec.network` as options of Ceph: those that Rook sets, and one for mgrs."""
+"""Test which Ceph options `spec.network` sets: Rook's options, and one option for mgrs."""
 
 import pytest
 

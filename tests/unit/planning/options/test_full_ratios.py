@@ -1,4 +1,4 @@
-"""The ratios of full OSDs follow the manifest, in the order that Ceph needs."""
+"""The OSD full ratios are set as the manifest says, in the order that Ceph requires."""
 
 import pytest
 

@@ -53,7 +53,7 @@ def test_each_further_mgr_of_a_host_gets_the_next_port(places, spec, expected):
 
 
 def alone(**spec):
-    """The healthy cluster, but both of its mgrs are on store-a."""
+    """Return the facts and the spec of a healthy cluster with both mgrs on store-a."""
     seen = facts.healthy()
     hosts = dict(seen.hosts)
     mgr_b = next(one for one in hosts["store-b"].daemons if one.name == "mgr.b")

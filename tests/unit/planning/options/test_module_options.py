@@ -1,4 +1,4 @@
-"""Options of mgr modules, as people write them in `cephConfig`."""
+"""Test the ways in which users write options of mgr modules in `cephConfig`."""
 
 import pytest
 

@@ -1,4 +1,7 @@
-"""Health warnings are muted as the manifest says, and unmuted only if we have muted them."""
+"""Health warnings are muted as the manifest says.
+
+A warning is unmuted only if the orchestrator muted it.
+"""
 
 import pytest
 

@@ -1,4 +1,7 @@
-"""Which values of an option mean the same to Ceph. The left one has the form that Ceph stores."""
+"""Test which values of an option mean the same to Ceph.
+
+In each pair, the left value has the form that Ceph stores.
+"""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import redact

@@ -1,4 +1,4 @@
-"""Quantities, compared with the table in Kubernetes' own tests."""
+"""Test the parsing of quantities against the table in Kubernetes' own tests."""
 
 from decimal import Decimal
 

@@ -1,4 +1,4 @@
-"""Resources of daemons: merged as in Rook, with the defaults of Kubernetes."""
+"""The resources of daemons are merged as in Rook, with the defaults of Kubernetes."""
 
 import pytest
 

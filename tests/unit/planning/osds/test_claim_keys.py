@@ -1,4 +1,4 @@
-"""The plan for encrypted OSDs on claims: which store has a key, and when it is rotated."""
+"""Test where the key of an encrypted OSD on a PVC is stored, and when it is rotated."""
 
 from dataclasses import replace
 

@@ -1,4 +1,7 @@
-"""The plan for device sets: claims, Jobs, Deployments, restarts, and what is never done."""
+"""Test the plan for device sets: PVCs, Jobs, Deployments and restarts.
+
+The tests also cover what the plan must never do.
+"""
 
 from dataclasses import replace
 
@@ -34,7 +37,10 @@ def storage(size="10Gi", **more):
 
 
 def cluster(*claims, known=True, **view):
-    """Three nodes with osd.0 to osd.2 on disks. Ceph also has osd.3 if it is `known`."""
+    """Return the facts of three nodes with osd.0 to osd.2 on disks.
+
+    If `known` is true, Ceph also lists osd.3.
+    """
     found = facts.healthy()
     hosts = [replace(one, pods=True, labels={ZONE: "z1"}) for one in found.hosts.values()]
     view.setdefault("crush_hosts", {one.name: {"root": "default", "zone": "z1"} for one in hosts})
@@ -57,7 +63,7 @@ def notices(part):
 
 
 def running(claim=USED, **view):
-    """The cluster after the Deployment of osd.3 was made for `storage()`."""
+    """Return the facts after the Deployment of osd.3 was created for `storage()`."""
     (made,) = planned(cluster(USED), storage()).steps[0].hosts[0].claimed
     osd = replace(OSD, settings=made["claim"]["settings"])
     found = cluster(replace(claim, osd=osd), **view)

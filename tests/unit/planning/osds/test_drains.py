@@ -1,4 +1,4 @@
-"""Which OSDs may be evicted: those of one failure domain, and none while data is at risk."""
+"""Only the OSDs of one failure domain may be evicted, and none while data is at risk."""
 
 from dataclasses import replace
 
@@ -19,7 +19,7 @@ RACKS = {"store-a": {"rack": "r1"}, "store-b": {"rack": "r1"}, "store-c": {"rack
 
 
 def room(*down, pgs=CLEAN, cordoned=(), **cluster):
-    """Three hosts with one OSD each: osd.0 to osd.2."""
+    """Return the facts of three hosts with one OSD each: osd.0 to osd.2."""
     osds = tuple(
         Osd(id=OsdId(number), uuid=facts.uuid(number), up=number not in down, host=f"store-{name}")
         for number, name in enumerate("abc")
@@ -223,7 +223,10 @@ def test_a_changed_note_alone_is_no_change():
     ],
 )
 def test_a_temporary_state_is_looked_at_again(found, notes, seconds):
-    """Nothing reports that time has passed, or that data moves although it has all copies."""
+    """In a temporary state, the plan must ask for another check after an interval.
+
+    No event reports that time has passed, or that data with all its copies is moving.
+    """
     asked = {
         "disruptionManagement": {"managePodBudgets": True},
         "healthCheck": {"daemonHealth": {"osd": {"interval": "7s"}}},

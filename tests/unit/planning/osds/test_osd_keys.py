@@ -1,4 +1,4 @@
-"""An OSD whose key was changed in Ceph is brought back, and no key is shown for that."""
+"""An OSD is repaired after its key was changed in Ceph. The key is never shown."""
 
 from dataclasses import replace
 
@@ -56,7 +56,7 @@ def test_an_equal_or_unknown_key_needs_nothing():
 
 
 def in_pods(key, *, up, stoppable=True):
-    """The same OSD in a pod, and what Ceph says of stopping it."""
+    """Return facts where the OSD runs in a pod, with Ceph's answer to ok-to-stop."""
     found = seen(key, up=up)
     why = "" if stoppable else "3 PGs"
     answer = StopAnswer(osd=OsdId(0), ok=stoppable, osds=(OsdId(0),), reason=why)

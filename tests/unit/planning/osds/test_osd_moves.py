@@ -1,4 +1,4 @@
-"""Units on the old host of a disk that was moved to another host."""
+"""Test what happens to an OSD's unit on the old host after its disk was moved."""
 
 from dataclasses import replace
 
@@ -9,7 +9,10 @@ from tests.fakes import facts
 
 
 def carried(*, old="failed", new="", up=False, error="", osds=None):
-    """The disk of osd.0 is now in store-b. Its units there and on store-a are in these states."""
+    """Return the facts after the disk of osd.0 was moved from store-a to store-b.
+
+    `old` is the state of the OSD's unit on store-a. `new` is its state on store-b.
+    """
     found = facts.healthy()
     here, there = found.hosts["store-a"], found.hosts["store-b"]
     daemons = tuple(replace(one, active=old) if one.type == "osd" else one for one in here.daemons)

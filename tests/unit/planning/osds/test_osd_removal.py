@@ -1,4 +1,4 @@
-"""Deployments of OSDs that the cluster no longer needs."""
+"""Test the removal of the Deployments of OSDs that the cluster no longer needs."""
 
 from dataclasses import replace
 
@@ -17,7 +17,10 @@ GONE = RemovedDaemon(type="osd", id="0", host="store-a")
 
 
 def spare(*, osd=SPARE, safe=(0,), pods=True, made=HOUR, **daemon):
-    """A healthy cluster where osd.0 is in the given state. Its Deployment is `made` seconds old."""
+    """Return a healthy cluster where osd.0 is in the given state.
+
+    The Deployment of osd.0 is `made` seconds old.
+    """
     found = facts.healthy()
     here = found.hosts["store-a"]
     given = {"active": "inactive", "made_seconds": made, **daemon}
@@ -30,7 +33,7 @@ def spare(*, osd=SPARE, safe=(0,), pods=True, made=HOUR, **daemon):
 
 
 def without(found):
-    """The same cluster after the Deployment was removed."""
+    """Return the facts after the Deployment of the OSD on store-a was removed."""
     here = found.hosts["store-a"]
     daemons = tuple(one for one in here.daemons if one.type != "osd")
     return facts.changed(found, replace(here, daemons=daemons))

@@ -1,4 +1,4 @@
-"""Which OSDs restart together, when, and whether Ceph must agree."""
+"""Test which OSDs restart together, when, and whether Ceph must agree."""
 
 from dataclasses import replace
 
@@ -11,7 +11,7 @@ from tests.fakes.osds import SDC, blocked, lines, stoppable, with_disks
 
 
 def outdated(*names, **view):
-    """Facts where the OSDs of these hosts run with an older description."""
+    """Return facts where the OSDs of the named hosts run with outdated settings."""
     found = facts.healthy()
     for name in names:
         found = facts.with_daemon(found, name, DaemonType.OSD, record="old.net")
@@ -28,7 +28,7 @@ def test_ceph_is_asked_before_any_osd_restarts():
 
 
 def with_one_that_tried(found, **changes):
-    """Adds a fourth OSD, on store-c, that runs with the new description."""
+    """Add a fourth OSD, on store-c, that already runs with the new settings."""
     host = found.hosts["store-c"]
     more = replace(facts.osd(3, host), **changes)
     return facts.changed(found, replace(host, daemons=(*host.daemons, more)))

@@ -1,4 +1,4 @@
-"""Changes of existing OSDs that the manifest must allow."""
+"""Test the changes to existing OSDs that need permission in the manifest."""
 
 from dataclasses import replace
 

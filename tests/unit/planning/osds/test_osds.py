@@ -1,4 +1,4 @@
-"""OSDs: which are prepared and started, and which are left alone."""
+"""Test which OSDs are prepared and started, and which are left alone."""
 
 from dataclasses import replace
 

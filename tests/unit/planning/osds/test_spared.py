@@ -1,4 +1,7 @@
-"""A host where a task has failed is not lost: the rest of the run leaves it as it is."""
+"""A host where a task has failed does not count as lost.
+
+The rest of the run changes nothing on that host.
+"""
 
 from dataclasses import replace
 from datetime import UTC, datetime
@@ -26,7 +29,10 @@ SERVICES = tuple(
 
 
 def failed_after(drift, **cluster_view):
-    """A healthy cluster of four hosts. One of them had drifted, and its repair has failed."""
+    """Return the facts of a healthy cluster with four hosts, after a failed repair.
+
+    One host differed from the manifest, and the repair of that host has failed.
+    """
     the_world = world(cluster(**SPEC), room(4, 1))
     converge(KEY, the_world, Patience(seconds=1, sleep=lambda _: None))
     found, _ = reconcile.get_or_gather_facts(KEY, the_world, cluster(**SPEC))

@@ -1,4 +1,4 @@
-"""When running OSDs may be stopped."""
+"""Test when running OSDs may be stopped."""
 
 import pytest
 

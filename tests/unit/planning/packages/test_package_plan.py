@@ -1,4 +1,4 @@
-"""Which hosts get which packages, and when."""
+"""Test which hosts get which packages, and when."""
 
 from dataclasses import replace
 from typing import Any
@@ -31,7 +31,7 @@ def empty(name: str, *versions: str, **values: Any) -> Host:
 
 
 def running(packages: Packages, **values: Any) -> Facts:
-    """A healthy cluster whose daemons run the old version."""
+    """Return the facts of a healthy cluster whose daemons run the old version."""
     facts = fake.healthy()
     values = {"ceph_version": OLD, "binaries": ("ceph", *fake.PROGRAMS), **values}
     hosts = (

@@ -1,4 +1,4 @@
-"""Tables of placements, as in the tests of cephadm's scheduler."""
+"""Test the choice of hosts with tables of cases, like the tests of cephadm's scheduler."""
 
 import pytest
 

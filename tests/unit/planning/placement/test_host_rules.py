@@ -1,4 +1,4 @@
-"""Why a daemon may not go to a host or must leave it, in the words of the plan."""
+"""Test the plan's reasons why a daemon may not run on a host, or must leave it."""
 
 from dataclasses import replace
 
@@ -14,7 +14,7 @@ MON = "app: rook-ceph-mon"
 
 
 def affinity(*expressions, fields=(), preferred=()):
-    """A placement with one required term, or only with preferred ones."""
+    """Return a node affinity with one required term, or with only preferred terms."""
     terms = [{"matchExpressions": tuple(expressions), "matchFields": tuple(fields)}]
     required = {"nodeSelectorTerms": tuple(terms)} if expressions or fields else None
     weighted = tuple(

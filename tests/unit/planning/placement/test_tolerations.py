@@ -1,4 +1,4 @@
-"""Which taints a toleration matches, compared with the table in Kubernetes' own tests."""
+"""Test which taints a toleration matches, compared with the table in Kubernetes' own tests."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""What the plan does with a host that is in maintenance or drained."""
+"""Test what the plan does with a host that is in maintenance or drained."""
 
 from dataclasses import replace
 from datetime import UTC, datetime

@@ -1,4 +1,4 @@
-"""What is started while Ceph does not say which hosts and OSDs are out of service."""
+"""Test which daemons start while Ceph cannot say which hosts and OSDs are out of service."""
 
 from dataclasses import replace
 

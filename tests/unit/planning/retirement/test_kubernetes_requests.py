@@ -1,4 +1,4 @@
-"""Rook's annotation replaces an OSD, and a deleted Node loses its OSDs."""
+"""Rook's annotation starts the replacement of an OSD. A deleted Node's OSDs are removed."""
 
 from dataclasses import replace
 

@@ -1,4 +1,4 @@
-"""Which commands for OSDs are refused."""
+"""Test which commands for OSDs are refused."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""The next step for an OSD that leaves, from every state that a run can find."""
+"""Test the next step in the removal of an OSD, for every state that a run can find."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Services such as the crash collector and the rotation of logs, on hosts with daemons."""
+"""Test services such as the crash collector and log rotation on hosts with daemons."""
 
 from dataclasses import replace
 

@@ -1,4 +1,7 @@
-"""Whose turn it is in an upgrade, and what stops it. Each test runs for hosts and for pods."""
+"""Test the order of daemons in an upgrade, and what stops an upgrade.
+
+Each test runs for hosts and for pods.
+"""
 
 from collections import Counter
 from dataclasses import replace
@@ -30,7 +33,10 @@ def cluster(request, monkeypatch):
 
 
 def after(found, *done, **view):
-    """The facts when the daemons whose names begin with one of `done` have the new version."""
+    """Return the facts after a part of the upgrade.
+
+    A daemon has the new version if its name begins with one of the prefixes in `done`.
+    """
 
     def running(one):
         return replace(one, version=NEW if one.name.startswith(done) else OLD, running_seconds=9)

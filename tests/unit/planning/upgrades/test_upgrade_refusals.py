@@ -1,4 +1,4 @@
-"""When the image with another release of Ceph is used, and when it is refused."""
+"""Test when the image with another release of Ceph is used, and when it is refused."""
 
 from dataclasses import replace
 

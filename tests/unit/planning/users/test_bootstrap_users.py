@@ -1,4 +1,4 @@
-"""Users that an interrupted preparation has left are removed, and no others."""
+"""Only the bootstrap users that an interrupted OSD preparation left are removed."""
 
 import pytest
 

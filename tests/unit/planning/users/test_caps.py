@@ -1,4 +1,4 @@
-"""Wrong capabilities (caps) are repaired in place for all our users and daemons."""
+"""Wrong capabilities (caps) are repaired in place for all managed users and daemons."""
 
 from dataclasses import replace
 from types import MappingProxyType

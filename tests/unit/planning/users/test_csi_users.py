@@ -1,4 +1,4 @@
-"""Users of CSI drivers: their keys work with the kernels of the nodes, and the mons accept them."""
+"""The keys of CSI users must work with the nodes' kernels, and the mons must accept them."""
 
 from dataclasses import replace
 
@@ -24,7 +24,7 @@ def users(key_type, generation=""):
 
 
 def seen(auth=(), ciphers=NEWEST, **view):
-    """A cluster in pods that already has the users of CSI drivers."""
+    """Return the facts of a cluster in Kubernetes that already has the CSI users."""
     record = host_services.service_from_spec(facts.spec(), "csi", present=True).record
     kept = Service(
         name="csi", installed=True, active="active", enabled=True, record=record, keyring=True

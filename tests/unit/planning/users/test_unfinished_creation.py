@@ -1,4 +1,4 @@
-"""A creation that was cut off ends with the same users as one that was not."""
+"""An interrupted cluster creation ends with the same Ceph users as a normal creation."""
 
 from dataclasses import replace
 from typing import Any

@@ -1,4 +1,4 @@
-"""Runs a module's main() as Ansible does, with a cluster that has prepared answers."""
+"""Fixtures that run a module's main() as Ansible does, against a fake cluster."""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
@@ -23,9 +23,9 @@ class ModuleExit(Exception):  # noqa: N818 - it carries a result, good or bad
 
 
 class FakeCluster:
-    """Finds the answer by the command's prefix.
+    """A fake cluster that finds its prepared answer by the command's prefix.
 
-    From a list it gives one after the other, the last forever.
+    A list of `Answer` objects is returned in order, and the last answer is repeated.
     """
 
     def __init__(self) -> None:

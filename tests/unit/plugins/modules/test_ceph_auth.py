@@ -114,7 +114,7 @@ def test_a_failure_names_the_user_and_ends_the_work(run, ceph) -> None:
 
 
 class ClusterWithRecord:
-    """A cluster with a key-value store that refuses the caps of client.bad."""
+    """A fake cluster with a key-value store. The cluster refuses the caps of client.bad."""
 
     def __init__(self, ceph: Any) -> None:
         self.users: dict[str, dict[str, str]] = {"client.old": {"mon": "allow r"}}
@@ -175,7 +175,10 @@ AES, AES256K = typed(1), typed(2)
 
 @pytest.fixture
 def held(ceph) -> dict[str, str]:
-    """The users' keys in a cluster of Ceph 20.2.4. A new cluster accepts only one type."""
+    """Simulate the users of a Ceph 20.2.4 cluster, and return their keys by user name.
+
+    A new cluster accepts only one key type.
+    """
     users = {"mon.": AES256K, "client.admin": AES256K}
 
     def get(entity: str) -> Any:

@@ -1,4 +1,4 @@
-"""The record of our settings that the module stores in the cluster."""
+"""Test the list of managed settings that the module stores in the cluster."""
 
 import errno
 import json
@@ -164,7 +164,7 @@ def test_a_refused_secret_is_not_in_the_message(run, ceph) -> None:
 
 
 def failing(store, number=errno.EINVAL, text="unrecognized config option 'x'"):
-    """A cluster that accepts every setting except x."""
+    """Make the fake cluster accept every setting except x."""
 
     def set_all_but_x(who, name, value):
         if name == "x":

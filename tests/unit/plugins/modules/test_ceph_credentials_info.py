@@ -1,4 +1,7 @@
-"""Keys for applications: read, and handed over without a trace in the result."""
+"""The module reads the keys for applications.
+
+If a pipe is given, the keys go to the pipe and do not appear in the result.
+"""
 
 import errno
 import json
@@ -36,7 +39,7 @@ def test_a_user_that_is_missing_is_a_failure_in_ceph_s_words(run, ceph) -> None:
 
 
 class Normal:
-    """What runs a module and gives its whole result."""
+    """A fake Ansible action base class that returns a module's whole result."""
 
     def __init__(self, pipe: str) -> None:
         self._task = SimpleNamespace(args={"pipe": pipe})

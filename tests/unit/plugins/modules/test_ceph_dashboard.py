@@ -1,4 +1,7 @@
-"""Setting up the dashboard. Right after it is turned on, its commands are unknown for a while."""
+"""Test the setup of the dashboard.
+
+After the dashboard is turned on, Ceph does not know its commands for a while.
+"""
 
 import errno
 import json
@@ -21,7 +24,7 @@ MARKER = "hunter2-4711"
 
 @pytest.fixture
 def dashboard(ceph):
-    """Make a dashboard in the given state, and give the commands that were sent to it."""
+    """Return a function that puts the fake cluster's dashboard in the given state."""
 
     def make(*, certificate=False, users=(), password=""):
         login = {"username": "admin", "password": password} if password else ABSENT

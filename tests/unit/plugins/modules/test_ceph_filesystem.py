@@ -1,4 +1,7 @@
-"""Filesystems: made on their pools, changed where they differ, served before the module ends."""
+"""The module creates filesystems on their pools, and changes the settings that differ.
+
+It ends only after an MDS serves the filesystem.
+"""
 
 import errno
 
@@ -15,7 +18,7 @@ POOLS = ("files-metadata", "files-data0", "files-wide")
 
 
 def fs_map(name="files", **values):
-    """One filesystem with one active MDS, as `ceph fs dump` prints it."""
+    """Return a filesystem with one active MDS, as `ceph fs dump` prints it."""
     info = {"gid_4123": {"name": f"{name}-a", "rank": 0, "state": "up:active"}}
     plain = {"fs_name": name, "metadata_pool": 1, "data_pools": [2], "max_mds": 1, "flags": 18}
     return {"id": 1, "mdsmap": {**plain, "in": [0], "info": info, **values}}
@@ -102,7 +105,7 @@ GONE = {"name": "files", "pools": ["files-metadata", "files-data0"]}
 
 @pytest.fixture
 def holding(ceph):
-    """Give the filesystem a group with these subvolumes."""
+    """Return a function that gives the filesystem a group with the named subvolumes."""
 
     def hold(*names):
         ceph.answers["fs subvolumegroup ls"] = [{"name": "csi"}, {"name": "_index"}]
@@ -148,7 +151,10 @@ def test_without_an_mds_nobody_knows_what_is_in_it(run, ceph, holding):
 
 
 def test_a_filesystem_that_was_taken_down_may_still_have_volumes(run, ceph, holding):
-    """As after `ceph fs set files down true`."""
+    """A filesystem that is down must not be removed, because it may still have subvolumes.
+
+    The test simulates the state after `ceph fs set files down true`.
+    """
     holding()
     down = fs_map(info={}, stopped=[0], **{"in": []})
     ceph.answers["fs dump"] = {"filesystems": [down]}

@@ -1,4 +1,4 @@
-"""Which ports the module opens, and when."""
+"""Test which ports the module opens, and when."""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_firewall
@@ -6,7 +6,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_fire
 
 @pytest.fixture
 def opened(monkeypatch):
-    """Close all ports of the host, and give the list of those that are then opened."""
+    """Report all ports as closed, and return a list that collects the opened ports."""
     found = []
     monkeypatch.setattr(ceph_firewall.firewall, "closed_ports", lambda _errors, ports: list(ports))
     monkeypatch.setattr(ceph_firewall.firewall, "open_ports", found.extend)

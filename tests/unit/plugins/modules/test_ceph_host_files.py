@@ -1,4 +1,4 @@
-"""Removing one cluster's files from a host. Other clusters' files stay."""
+"""The module removes one cluster's files from a host. Other clusters' files stay."""
 
 import json
 from pathlib import Path
@@ -22,7 +22,7 @@ DAEMONS = [{"type": "mon", "id": "a"}, {"type": "osd", "id": "0"}]
 
 @pytest.fixture
 def root(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """A host with a mon, an OSD, an older mon put aside and another cluster's OSD."""
+    """Set up a fake host with a mon, an OSD, a removed mon's data and another cluster's OSD."""
     texts = {
         "etc/ceph.conf": f"[global]\nfsid = {FSID}\n",
         "etc/admin.keyring": "k",

@@ -39,7 +39,10 @@ DISK = devices.Device(
 
 @pytest.fixture
 def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, monmap.MonView]:
-    """A host with one mon and one disk. Every file that could have a key has one."""
+    """Set up a fake host with one mon and one disk.
+
+    Every file that could contain a key does contain one.
+    """
     views: dict[str, monmap.MonView] = {}
     conf, admin = tmp_path / "ceph.conf", tmp_path / "admin.keyring"
     conf.write_text(f"[global]\nfsid = f\nmon_host = 10.1.2.3\nkey = {KEY}\n")

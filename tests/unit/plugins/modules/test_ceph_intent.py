@@ -1,4 +1,7 @@
-"""Intents are written once, read back by the facts, and removed."""
+"""Intents are written once, read back as facts, and removed.
+
+An intent is a stored note about work that takes several runs.
+"""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import intents

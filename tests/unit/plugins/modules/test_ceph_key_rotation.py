@@ -1,4 +1,7 @@
-"""A key changes once, however often its rotation is repeated, and never behind a daemon's back."""
+"""A key changes only once, even if its rotation is repeated.
+
+A key never changes unless its daemon gets the new key.
+"""
 
 import errno
 import json

@@ -117,7 +117,10 @@ OTHER = KEY.replace("MARKER", "BEFORE")
 
 @pytest.fixture
 def crash(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, str]:
-    """A keyring that a service reads, on a host that keeps records."""
+    """Return the module arguments for the keyring of the crash service.
+
+    The host's state files go to a temporary folder.
+    """
     monkeypatch.setattr(records, "FOLDER", tmp_path / "records")
     return {"path": str(tmp_path / "keyring"), "entity": "client.crash", "service": "crash"}
 
@@ -139,7 +142,8 @@ def test_a_keyring_that_others_wrote_is_found_again_when_its_service_goes(
 
     assert "SYNTHETIC" not in str(run(ceph_keyring, keyrings=[absent]))
     assert path.read_text() == theirs
-    # The service goes after its keyring: cut off between them, it is done again.
+    # The service is removed after its keyring. If a run is interrupted between the two, the next
+    # run removes the keyring again.
     assert run(ceph_keyring, keyrings=[absent])["changed"] is False
     assert path.read_text() == theirs
 

@@ -1,4 +1,4 @@
-"""Daemons as Deployments: which are made, kept, adopted or left alone."""
+"""Test which Deployments of daemons are created, kept, adopted or left alone."""
 
 import copy
 
@@ -101,7 +101,10 @@ FILES = [
 
 @pytest.fixture
 def upgraded(run, monkeypatch):
-    """Set up daemons with an earlier release, then run the module again."""
+    """Store the Deployments of an earlier orchestrator release in a fake API server.
+
+    Return the server and a function that runs the current module.
+    """
     server = api_server.connect(monkeypatch, *released.deployments())
 
     def call(*daemons, **spec):
@@ -253,7 +256,7 @@ def test_the_next_mds_keeps_running_until_the_last_one_is_back(kept, server):
 
 @pytest.fixture(params=[MON, OSD, MDS, GATEWAYS], ids=lambda one: one["type"])
 def adopted(request, kept, server):
-    """The description of a daemon that was adopted from Rook, and the name of its Deployment."""
+    """Adopt a daemon from Rook, and return its description and its Deployment's name."""
     kept(request.param)
     (name,) = templates(server)
     live = server.find("Deployment", name)

@@ -1,4 +1,4 @@
-"""Removing one cluster's data from a node's folder. Everything else stays."""
+"""The module removes one cluster's data from a node's folder. Everything else stays."""
 
 import errno
 import os
@@ -76,7 +76,7 @@ def test_shared_folders_stay_beside_data_of_another_cluster(root: Path, other: s
 
 
 def refuse(monkeypatch, call: str, name: str, number: int) -> None:
-    """Let the function `call` of `os` fail for files of this name."""
+    """Make the `os` function named by `call` fail for files with the given name."""
     real = getattr(os, call)
 
     def refusing(path, **named):

@@ -1,4 +1,7 @@
-"""Writing the identity into a namespace. The objects of a cluster made by Rook stay as they are."""
+"""Test how the cluster's identity is written into a namespace.
+
+The objects of a cluster that Rook created stay unchanged.
+"""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (

@@ -1,4 +1,4 @@
-"""The Deployment of an OSD shows how far its replacement is, as in Rook."""
+"""The Deployment of an OSD shows the progress of the OSD's replacement, as in Rook."""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (

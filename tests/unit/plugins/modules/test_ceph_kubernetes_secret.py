@@ -1,4 +1,4 @@
-"""Applications get the keys of their users as Secrets, and those of others stay as they are."""
+"""Applications get their Ceph keys as Secrets. Secrets of other owners stay unchanged."""
 
 import base64
 

@@ -1,4 +1,4 @@
-"""The mons' addresses for the operator of the CSI drivers, and the crash collectors of nodes."""
+"""Test the mon addresses for the Ceph CSI operator, and the crash collectors of nodes."""
 
 import json
 from pathlib import Path

@@ -1,4 +1,4 @@
-"""Which objects the module writes, and which it leaves alone."""
+"""Test which objects the module writes, and which it leaves alone."""
 
 import base64
 import copy

@@ -1,4 +1,7 @@
-"""The lock's file on a host and its key in the mons' store, also when somebody else has them."""
+"""Test the lock as a file on a host and as a key in the mons' store.
+
+The tests include a lock that somebody else holds.
+"""
 
 import json
 import time
@@ -19,7 +22,7 @@ def file(tmp_path, monkeypatch):
 
 @pytest.fixture
 def store(ceph):
-    """The mons' store of the fake cluster."""
+    """Give the fake cluster a config-key store, and return the store as a dict."""
     kept = {}
     ceph.answers["config-key dump"] = lambda key: {
         name: text for name, text in kept.items() if name.startswith(key)

@@ -1,4 +1,7 @@
-"""The guards of the module for mirroring. tests/e2e/small/test_mirroring.py shows that it works."""
+"""Test the safety checks of the mirroring module.
+
+tests/e2e/small/test_mirroring.py shows that mirroring works.
+"""
 
 import base64
 import errno
@@ -22,7 +25,7 @@ PEER = {"secret": "west", "digest": "", "kept": False, "site": "west", "uuid": "
 
 
 class Rbd:
-    """The program `rbd` with one pool."""
+    """A fake `rbd` program with one pool."""
 
     def __init__(self) -> None:
         self.info = {"mode": "image", "peers": [{"uuid": "u"}]}

@@ -1,4 +1,4 @@
-"""Mons leave the map only while a majority and at least two mons remain."""
+"""A mon is removed from the monmap only if a majority and at least two mons remain."""
 
 import errno
 import itertools
@@ -12,7 +12,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_mon
 
 @pytest.fixture(autouse=True)
 def elections(ceph) -> None:
-    """Every status is that of a new election, in which all mons took part."""
+    """Make every quorum status report a new election in which all mons took part."""
     epochs = itertools.count(2, 2)
     ceph.answers["quorum_status"] = lambda: {
         "election_epoch": next(epochs),

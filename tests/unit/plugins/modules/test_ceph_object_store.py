@@ -1,4 +1,4 @@
-"""Object stores: realm, zone group and zone are made once, and never before the pools."""
+"""An object store's realm, zone group and zone are created once, after its pools."""
 
 import json
 
@@ -17,7 +17,7 @@ COMMIT = "period update --commit"
 
 
 class Admin:
-    """The program `radosgw-admin`, with the realms, zone groups and zones that there are."""
+    """A fake `radosgw-admin` program that tracks realms, zone groups and zones."""
 
     def __init__(self) -> None:
         self.names: dict[str, list[str]] = {"realm": [], "zonegroup": [], "zone": []}
@@ -99,7 +99,7 @@ def pool(number, name):
 
 @pytest.fixture
 def stores(ceph, admin) -> list[dict]:
-    """Two complete stores."""
+    """Set up two complete object stores in the fake cluster, and return their pools."""
     names = [".rgw.root", "objects.rgw.meta", "objects.rgw.buckets.data", "other.rgw.meta"]
     found = [pool(number, name) for number, name in enumerate(names, start=1)]
     ceph.answers["osd dump"] = {"pools": found}

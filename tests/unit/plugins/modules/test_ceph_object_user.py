@@ -1,4 +1,7 @@
-"""Users of object stores: made with keys that nobody sees, and changed where they differ."""
+"""The module creates object store users, and changes the settings that differ.
+
+The keys of the users are never shown.
+"""
 
 import json
 
@@ -23,13 +26,13 @@ FOUND = {
 
 @pytest.fixture
 def there() -> dict[str, dict]:
-    """The users of the store by name."""
+    """Return the existing users of the object store by name. The dict starts empty."""
     return {}
 
 
 @pytest.fixture(autouse=True)
 def sent(ceph, there, monkeypatch) -> list[str]:
-    """The changes that `radosgw-admin` was called for."""
+    """Return a list that collects the `radosgw-admin` calls that change something."""
     ceph.answers["osd dump"] = {"pools": [{"pool_name": "objects.rgw.meta", "pool": 3}]}
     found: list[str] = []
 

@@ -1,4 +1,4 @@
-"""Which devices are prepared, and the module's result."""
+"""Test which devices are prepared, and the module's result."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -71,7 +71,10 @@ def test_all_other_devices_are_refused(
 
 
 def test_another_device_with_the_same_name_is_refused() -> None:
-    """The disk sdb had 100 GiB when it was chosen, and it has no name that stays the same."""
+    """A device must be refused if its name now belongs to a device of another size.
+
+    The disk sdb had 100 GiB when it was chosen, and it has no stable name.
+    """
     wanted = entry("/dev/sdb", size=100 << 30)
     assert len(plan([look("/dev/sdb")], wanted).prepare) == 1
     found = plan([look("/dev/sdb", size=200 << 30)], wanted)

@@ -1,4 +1,4 @@
-"""Clearing several disks at the same time. Disks that are not ours are refused."""
+"""The module clears several disks at once. It refuses disks of other owners."""
 
 import dataclasses
 from typing import Any
@@ -21,9 +21,9 @@ THEIRS = lvm_list.LvmOsd(id=0, uuid="u1", fsid=OTHER, path="/dev/vg/b")
 
 @pytest.fixture(autouse=True)
 def host(monkeypatch: pytest.MonkeyPatch) -> list[list[str]]:
-    """Two disks with labels, a blank one and two OSDs on volumes.
+    """Simulate a host with two labelled disks, a blank disk and two OSDs on LVM volumes.
 
-    Gives the commands and the writes.
+    Return a list that collects the commands and the writes.
     """
     done: list[list[str]] = []
     looks = {

@@ -1,4 +1,4 @@
-"""The ratios at which OSDs count as full."""
+"""Test how the module sets the ratios at which OSDs count as full."""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster

@@ -1,4 +1,4 @@
-"""The flag noout on parts of the CRUSH map."""
+"""Test how the module sets the noout flag on parts of the CRUSH map."""
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_osd_noout
 

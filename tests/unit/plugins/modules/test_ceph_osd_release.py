@@ -1,4 +1,4 @@
-"""The oldest release that OSDs may have."""
+"""Test how the module sets the oldest Ceph release that OSDs may run."""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_osd_release

@@ -1,4 +1,4 @@
-"""Which devices belong to the OSD that is wiped."""
+"""Test which devices belong to the OSD that is wiped."""
 
 from types import SimpleNamespace
 

@@ -1,4 +1,7 @@
-"""Pools: made with all that belongs to them, changed where they differ, and never deleted."""
+"""The module creates pools with all their settings, and changes the settings that differ.
+
+It never deletes a pool.
+"""
 
 import errno
 
@@ -21,7 +24,7 @@ READS = ("osd crush rule dump", "config-key dump")
 
 @pytest.fixture(autouse=True)
 def programs(ceph, monkeypatch) -> list[str]:
-    """What the program `rbd` was called for."""
+    """Return a list that collects the calls of the `rbd` program."""
     ceph.answers["osd dump"] = {**ANSWERS["osd dump"], "pools": [REPLICATED]}
     ceph.answers["osd crush rule dump"] = ANSWERS["osd crush rule dump"]
     called: list[str] = []

@@ -1,4 +1,4 @@
-"""Pools that are deleted, and those that still have data."""
+"""Test the deletion of pools, including pools that still have data."""
 
 import json
 
@@ -19,7 +19,7 @@ READS = ("osd crush rule dump",)
 
 @pytest.fixture
 def answers(ceph, monkeypatch):
-    """What the program `rbd` answers, by its words."""
+    """Replace the `rbd` program, and return its prepared answers by command line."""
     erasure = {**REPLICATED, "pool": 9, "pool_name": "chunks", "type": 3}
     ceph.answers["osd dump"] = {**ANSWERS["osd dump"], "pools": [REPLICATED, erasure]}
     ceph.answers["osd crush rule dump"] = ANSWERS["osd crush rule dump"]

@@ -1,4 +1,4 @@
-"""Namespaces in pools: made once, and never removed with images in them."""
+"""RADOS namespaces are created once, and never removed while they contain images."""
 
 import json
 
@@ -12,7 +12,7 @@ PLACE = "--pool images --namespace team-a"
 
 
 class Rbd:
-    """The program `rbd` with one pool that has these namespaces and this number of images."""
+    """A fake `rbd` program with one pool. A test sets the namespaces and the image count."""
 
     def __init__(self) -> None:
         self.names: list[str] = []

@@ -1,4 +1,4 @@
-"""The last checks before an OSD is destroyed, and whose `noout` is unset."""
+"""Test the last checks before an OSD is destroyed, and which `noout` flags are unset."""
 
 import json
 

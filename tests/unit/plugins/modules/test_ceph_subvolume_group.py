@@ -1,4 +1,7 @@
-"""Groups for subvolumes: made, limited, and noted in the cluster only when they are there."""
+"""The module creates subvolume groups and sets their limits.
+
+It records a group in the cluster only after the group exists.
+"""
 
 import errno
 
@@ -17,7 +20,7 @@ HELD = "fs subvolume ls"
 
 @pytest.fixture(autouse=True)
 def kept(ceph, monkeypatch) -> list[str]:
-    """The records that the cluster has got."""
+    """Return a list that collects the records that the module writes to the cluster."""
     ceph.answers[DUMP] = {"filesystems": [{"id": 3, "mdsmap": {"fs_name": "files"}}]}
     ceph.answers[INFO] = CephError(errno.ENOENT, "no such group")
     records: list[str] = []

@@ -10,7 +10,10 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_syst
 
 @pytest.fixture
 def calls(monkeypatch):
-    """What systemctl did. osd.0 is upgraded already, and osd.2 does not survive its restart."""
+    """Return a list that collects the systemctl calls.
+
+    osd.0 is already upgraded. osd.2 does not come back after its restart.
+    """
     found = []
 
     def version(_kind, osd):

@@ -1,4 +1,4 @@
-"""A claim never takes or deletes a bucket that is not its own."""
+"""A bucket claim never takes over or deletes a bucket that does not belong to it."""
 
 import json
 from unittest.mock import Mock

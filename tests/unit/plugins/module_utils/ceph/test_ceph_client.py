@@ -20,7 +20,7 @@ class RadosError(Exception):
 
 
 class Rados:
-    """librados as the client uses it; `behaviour` is set by each test."""
+    """A fake librados connection. Each test sets `behaviour`."""
 
     behaviour = ""
     both = Barrier(2)

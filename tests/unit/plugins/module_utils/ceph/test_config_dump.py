@@ -1,4 +1,4 @@
-"""Options of a single mgr, which some releases list without the mgr's name."""
+"""Test the options of a single mgr, which some releases list without the mgr's name."""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_dump

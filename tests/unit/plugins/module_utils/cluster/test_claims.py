@@ -1,4 +1,7 @@
-"""Two rivals for one lock. Hypothesis tries every order of their steps: never do both hold it."""
+"""Two competitors must never hold the same lock at the same time.
+
+Hypothesis tries every order of their steps.
+"""
 
 import threading
 from collections.abc import Callable
@@ -106,7 +109,7 @@ def test_a_claim_can_be_written_and_read():
 
 
 class Turns:
-    """Lets one of the threads do one operation at a time, in the order given."""
+    """A scheduler that lets the threads do one operation at a time, in the given order."""
 
     def __init__(self, order):
         self.order = list(order)

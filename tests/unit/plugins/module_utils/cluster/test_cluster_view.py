@@ -139,7 +139,7 @@ ANSWERS: dict[str, Any] = {
 
 
 class Client:
-    """A client with given answers. It raises those that are errors."""
+    """A fake Ceph client with prepared answers. If an answer is an error, it is raised."""
 
     def __init__(self, answers: dict[str, Any]) -> None:
         self.answers = answers

@@ -1,4 +1,4 @@
-"""Rules that are added to the text of a CRUSH map."""
+"""Test how rules are added to the text of a CRUSH map."""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import crush_text

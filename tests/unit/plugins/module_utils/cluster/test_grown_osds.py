@@ -1,4 +1,4 @@
-"""Which OSDs are larger than their weight says."""
+"""Test which OSDs are found to be larger than their CRUSH weight."""
 
 import errno
 from typing import Any

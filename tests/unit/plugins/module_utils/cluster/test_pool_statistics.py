@@ -1,4 +1,4 @@
-"""The option that lists the pools with statistics of images."""
+"""Test the option that lists the pools for which RBD image statistics are collected."""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import pool_statistics

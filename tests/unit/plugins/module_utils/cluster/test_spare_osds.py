@@ -1,4 +1,4 @@
-"""Finding the OSDs that the cluster no longer needs."""
+"""Test the search for OSDs that the cluster no longer needs."""
 
 import errno
 import json

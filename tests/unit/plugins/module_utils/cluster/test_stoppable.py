@@ -1,4 +1,4 @@
-"""Ceph's answers to ok-to-stop: everything but a clear yes counts as a no."""
+"""Every answer of Ceph to ok-to-stop counts as a no, unless it is a clear yes."""
 
 import errno
 import json
@@ -21,7 +21,7 @@ UNSAFE = "unsafe to stop osd(s) at this time (1 PGs are or would become offline)
 
 
 class Mgr:
-    """Has an answer for each OSD. It raises those that are errors."""
+    """A fake mgr with one answer for each OSD. If an answer is an error, it is raised."""
 
     def __init__(self, answers: dict[int, Any]) -> None:
         self.answers = answers

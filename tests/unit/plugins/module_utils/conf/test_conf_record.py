@@ -1,4 +1,4 @@
-"""Our lines in ceph.conf are removed. Lines of others stay or are restored."""
+"""The orchestrator's lines in ceph.conf are removed. Other lines stay or are restored."""
 
 from pathlib import Path
 

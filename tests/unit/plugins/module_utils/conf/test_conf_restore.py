@@ -1,4 +1,4 @@
-"""A released host gets its old ceph.conf back, and loses no later edit."""
+"""When an adoption is undone, the host gets its old ceph.conf back. Later edits stay."""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf.conf_restore import (

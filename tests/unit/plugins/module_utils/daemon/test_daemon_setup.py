@@ -1,4 +1,4 @@
-"""What must be done to run the described daemons, for different states of a host."""
+"""Test which actions set up the described daemons, for different states of a host."""
 
 import dataclasses
 import json
@@ -21,7 +21,7 @@ def described(record: str) -> daemon_description.Daemon:
 
 @pytest.fixture
 def limited(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> daemon_description.Daemon:
-    """A daemon with limits that an orchestrator set up here."""
+    """Return a daemon with resource limits, and store it as already set up on this host."""
     monkeypatch.setattr(daemon_description, "RECORDS", str(tmp_path))
     limits = {"memory_limit": 3 << 30, "cpu_limit": 0}
     told = {"POD_MEMORY_LIMIT": str(3 << 30)}
@@ -216,7 +216,7 @@ def test_a_unit_that_is_not_installed_is_refused(
 
 
 def noted(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, active: str) -> None:
-    """The daemon has an older record, and runs or not."""
+    """Store outdated settings for mgr.a, and give its unit the state `active`."""
     monkeypatch.setattr(daemon_description, "RECORDS", str(tmp_path))
     (tmp_path / "mgr.a.json").write_text('{"record": "old", "process": "old"}')
     shown = {described("").unit: unit(active)}

@@ -25,7 +25,7 @@ LEADER = monmap.MonView(
 
 
 class Host:
-    """A host with its folders in a temporary one, its units and its mons."""
+    """A fake host with systemd units and mons. Its folders are in a temporary folder."""
 
     def __init__(self, root: Path) -> None:
         self.data, self.records, self.etc = root / "data", root / "records", root / "etc"

@@ -1,4 +1,4 @@
-"""A release restores a host's files, wherever it is interrupted."""
+"""Undoing an adoption restores a host's files, even if it is interrupted at any step."""
 
 import json
 from itertools import count
@@ -54,7 +54,7 @@ def give_back():
 
 @pytest.fixture(autouse=True)
 def told(tmp_path, monkeypatch):
-    """An adopted host in a temporary folder. Returns the calls of systemctl."""
+    """Set up an adopted host in a temporary folder, and return the list of systemctl calls."""
     calls, owner = [], tmp_path.stat()
     monkeypatch.chdir(tmp_path)
     for place in (

@@ -1,4 +1,7 @@
-"""Removing daemons: only ours are removed, and the work can be interrupted at any step."""
+"""Only the orchestrator's own daemons are removed.
+
+The removal can be interrupted at any step.
+"""
 
 import contextlib
 import dataclasses
@@ -96,7 +99,7 @@ def test_data_is_kept_put_aside_or_deleted(data: str, temporary: bool, expected:
 
 @pytest.fixture
 def room(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """A host with its folders in a temporary one. Its systemd accepts every command."""
+    """Set up a fake host in a temporary folder. Its systemd accepts every command."""
     told: list[tuple[str, ...]] = []
     monkeypatch.setattr(daemon_description, "RECORDS", str(tmp_path / "records"))
     monkeypatch.setattr(daemon_description, "_UNITS", str(tmp_path / "units"))

@@ -1,4 +1,4 @@
-"""Facts have the options that win over the mons, and no secrets."""
+"""The facts list a daemon's options that override the mons' values, but no secrets."""
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import running_options
 

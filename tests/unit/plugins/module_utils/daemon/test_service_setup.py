@@ -101,7 +101,7 @@ def test_an_absent_service_is_removed_completely() -> None:
     [
         (True, True, []),
         (True, False, ["ceph-crash.service"]),
-        # Where it was set up before anybody noted how it was found.
+        # The service was set up before the orchestrator stored the original state of units.
         (True, None, ["ceph-crash.service"]),
         (False, True, ["ceph-crash.service"]),
     ],

@@ -1,6 +1,6 @@
-"""A device may be written only if it is blank by every check.
+"""A device may be written only if every check says that it is blank.
 
-Each test has one reason against it.
+Each test makes one of the checks fail.
 """
 
 import json
@@ -57,7 +57,7 @@ class Machine:
 def here(
     paths: Iterable[str], look: Callable[[str], blank.Look], _seconds: float, _at_once: int
 ) -> dict[str, blank.Look]:
-    """Run the work of children in this process, where it can be replaced."""
+    """Inspect the devices in this process, not in child processes, so that mocks apply."""
     return {path: look(path) for path in paths}
 
 
@@ -121,9 +121,10 @@ def test_data_without_a_signature_is_not_blank(machine: Machine) -> None:
 def test_an_end_that_cannot_be_read_is_not_blank(
     machine: Machine, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """A RAID or ZFS may have its only mark there.
+    """A device is not blank if its end cannot be read.
 
-    wipefs does not report that it could not read it.
+    A RAID or ZFS may have its only signature there. wipefs does not report that it could
+    not read the end.
     """
 
     def fail(_path: str) -> None:
@@ -260,7 +261,10 @@ def test_devices_are_examined_at_the_same_time(monkeypatch: pytest.MonkeyPatch) 
 def test_the_disk_is_read_and_not_the_cache(
     machine: Machine, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """While a disk is open, the kernel does not notice writes that take another path to it."""
+    """The check must read the disk itself, not the kernel's cache.
+
+    While a disk is open, the kernel does not notice writes that reach it by another path.
+    """
     calls: list[str] = []
 
     def forget(descriptor: int) -> None:

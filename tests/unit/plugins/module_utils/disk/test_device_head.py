@@ -1,4 +1,7 @@
-"""Only zeros count as blank, the end must be readable, and clearing changes only the start."""
+"""Test how the start and the end of a device are read and cleared.
+
+Only zeros count as blank. The end must be readable. Clearing changes only the start.
+"""
 
 import os
 from pathlib import Path
@@ -41,7 +44,7 @@ def test_a_readable_end(tmp_path: Path, size: int) -> None:
 def test_an_end_that_cannot_be_read_is_an_error(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, broken: int
 ) -> None:
-    """The disk has 8 MiB. One sector is bad, at any place of its last MiB."""
+    """One bad sector anywhere in the last MiB of an 8 MiB disk must cause an error."""
     path = tmp_path / "disk"
     path.touch()
     os.truncate(path, 8 << 20)

@@ -1,4 +1,7 @@
-"""A device that changes before it is written is left alone, and it keeps its name meanwhile."""
+"""A device is left alone if it changes between the check and the write.
+
+The device is held open during that time, so that it keeps its name.
+"""
 
 import os
 from collections.abc import Iterable

@@ -1,4 +1,8 @@
-"""Devices of a host, with false partitions inside OSDs, devices that are no disks, and odd data."""
+"""Test the device list of a host.
+
+The cases include false partitions inside OSDs, devices that are not disks, and
+unexpected data.
+"""
 
 import json
 import os
@@ -98,7 +102,7 @@ def test_partitions_of_an_osds_disk_are_not_read(machine: Machine, fstype: str |
     assert found["sdg"].filesystem == "ceph_bluestore"
     assert found["sdg2"].error == "not looked at: /dev/sdg as a whole holds an OSD"
     assert (found["sdh1"].error, found["sdh1"].parent) == ("", "sdh")
-    # lsblk names the table that lists the partition, not one inside it.
+    # For a partition, lsblk reports the table of the parent disk, not a table inside the partition.
     assert (found["sdh1"].partition_table, found["sdh1"].udev_partition_scheme) == ("", "gpt")
     assert found["sdh"].partition_table == "gpt"
     assert machine.probed == {"/dev/sdg": False, "/dev/sdh": False, "/dev/sdh1": True}

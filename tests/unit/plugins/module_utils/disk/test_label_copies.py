@@ -1,4 +1,7 @@
-"""Copies of the label at later positions of a device, here in files with the layout of Ceph 20."""
+"""Test the search for copies of the BlueStore label at later positions of a device.
+
+The tests use files with the layout of Ceph 20.
+"""
 
 from pathlib import Path
 

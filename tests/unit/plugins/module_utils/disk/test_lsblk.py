@@ -1,4 +1,4 @@
-"""Reading lsblk's output, also that of old releases and of failures."""
+"""Test the parsing of lsblk's output, including old releases and failures."""
 
 import json
 

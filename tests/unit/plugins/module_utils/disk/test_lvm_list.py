@@ -1,4 +1,4 @@
-"""Reading `ceph-volume lvm list`, also with OSDs of two clusters on one host."""
+"""Test the parsing of `ceph-volume lvm list`, also with two clusters on one host."""
 
 import json
 from typing import Any
@@ -72,7 +72,10 @@ RECORDED = {
 
 
 def test_a_list_from_a_real_host() -> None:
-    """Recorded on a host with device-mapper: https://github.com/ceph/ceph/pull/31512."""
+    """The output from a real host with device-mapper must be parsed correctly.
+
+    The output comes from https://github.com/ceph/ceph/pull/31512.
+    """
     tags = dict(tag.split("=", 1) for tag in str(RECORDED["lv_tags"]).split(","))
     ((osd,), messages) = lvm_list.parse(json.dumps({"0": [{**RECORDED, "tags": tags}]}))
     assert messages == []

@@ -1,4 +1,7 @@
-"""Reading a device's content with blkid and wipefs. Without an answer no device counts as blank."""
+"""Test how blkid and wipefs detect the content of a device.
+
+If they give no answer, the device does not count as blank.
+"""
 
 import json
 import os
@@ -18,7 +21,7 @@ def answers(monkeypatch: pytest.MonkeyPatch, blkid: Answer, wipefs: Answer) -> N
 
 
 def listed(*types: str | None) -> Answer:
-    """Give wipefs' list as util-linux 2.38 prints it."""
+    """Return the output of wipefs for these signatures, as util-linux 2.38 prints it."""
     entries = [{"device": "sdb", "offset": "0x218", "type": name, "uuid": None} for name in types]
     return 0, json.dumps({"signatures": entries}), ""
 
@@ -110,7 +113,10 @@ def test_a_program_that_fails_is_not_a_blank_device(
 def test_an_end_that_cannot_be_read_is_not_blank(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """In this case wipefs 2.38 and blkid report that nothing is there. They end with 0 and 2."""
+    """A device whose end cannot be read must cause an error, and not count as blank.
+
+    In this case wipefs 2.38 and blkid report that nothing is there. They exit with 0 and 2.
+    """
     answers(monkeypatch, (2, "", ""), listed())
     monkeypatch.setattr(device_head, "check_end_readable", broken)
     with pytest.raises(OSError, match="Input/output error"):

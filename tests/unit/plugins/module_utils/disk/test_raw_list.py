@@ -1,4 +1,4 @@
-"""`ceph-volume raw list` as Ceph 16 and 20 print it."""
+"""Test the parsing of `ceph-volume raw list` as Ceph 16 and 20 print it."""
 
 import json
 
@@ -71,7 +71,10 @@ def test_a_missing_answer_does_not_mean_that_there_is_no_osd(
 def test_after_a_crash_all_devices_are_listed(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    """Ceph-volume 17.2.7 crashes for a single device that is missing in its own list of devices."""
+    """If ceph-volume crashes for a single device, all devices must be listed instead.
+
+    ceph-volume 17.2.7 crashes if the given device is missing from its own device list.
+    """
 
     def output(command: list[str], _seconds: float) -> tuple[int, str, str]:
         return (1, "", "IndexError") if command[-1] == "/dev/sdb" else (0, json.dumps(every), "")

@@ -1,4 +1,7 @@
-"""A disk is cleared only if its label names our OSD. The label is read again before the write."""
+"""A disk is cleared only if its label names an OSD of this cluster.
+
+The label is read again before the write.
+"""
 
 import os
 from pathlib import Path
@@ -72,7 +75,10 @@ def test_an_unfinished_osd_is_ours_if_we_created_its_uuid() -> None:
 
 
 def test_a_label_without_fsid_does_not_match_an_empty_fsid() -> None:
-    """A DB device's label names no cluster, whoever owns it."""
+    """A label without an fsid must not match an empty fsid.
+
+    The label of a DB device never names a cluster, so it does not show the owner.
+    """
     nameless = bluestore_label.Label(osd_uuid=UUID, size=SIZE, description="bluefs db")
     found = sanitize.decide_wipe(seen(label=nameless), sanitize.Owner(""))
     assert not found.clear

@@ -1,4 +1,4 @@
-"""Reading the kernel's list of devices, here from a folder that looks like /sys."""
+"""Test how the kernel's device list is read, using a folder that looks like /sys."""
 
 from pathlib import Path
 

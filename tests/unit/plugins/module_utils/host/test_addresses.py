@@ -55,7 +55,7 @@ ROUTE = "Iface Destination Gateway Flags RefCnt Use Metric Mask MTU Window IRTT\
 
 @pytest.fixture
 def proc(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """Give a /proc in which this process runs under sudo, in a shell that sshd started."""
+    """Create a fake /proc where this process runs under sudo, in a shell that sshd started."""
     for process, parent in ((50, 40), (40, 30), (30, 1)):
         folder = tmp_path / str(process)
         folder.mkdir()

@@ -1,4 +1,4 @@
-"""Which ports firewalld opens and closes."""
+"""Test which ports firewalld opens and closes."""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import firewall
@@ -30,7 +30,7 @@ trusted
 
 
 class Firewalld:
-    """Replaces firewalld's program, and records its commands."""
+    """A fake firewalld command that logs its calls."""
 
     def __init__(self, listed):
         self.listed, self.told = listed, []

@@ -12,7 +12,7 @@ NET = {
 
 @pytest.fixture
 def proc(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """Give a /proc in which a mon listens on its two ports and has one connection."""
+    """Create a fake /proc where a mon listens on its two ports and has one connection."""
     monkeypatch.setattr(listeners, "PROC", tmp_path)
     monkeypatch.setattr(listeners.sys, "byteorder", "little")
     (tmp_path / "net").mkdir()

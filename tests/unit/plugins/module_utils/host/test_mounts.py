@@ -1,4 +1,4 @@
-"""Reading the kernel's list of mounts."""
+"""Test how the kernel's list of mounts is read."""
 
 from pathlib import Path
 

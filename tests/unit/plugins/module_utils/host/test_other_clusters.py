@@ -16,7 +16,7 @@ PACKAGED = "[Service]\nExecStart=/usr/bin/ceph-mon -f --cluster ${CLUSTER} --id 
 
 
 class Host:
-    """A host with its folders in a temporary one, and the units that run on it."""
+    """A fake host with running systemd units. Its folders are in a temporary folder."""
 
     def __init__(self, root: Path) -> None:
         self.root = root

@@ -1,4 +1,4 @@
-"""Rook's Deployments are marked as ours, and their pods keep running."""
+"""Adoption marks Rook's Deployments as managed by us, and their pods keep running."""
 
 import copy
 import json
@@ -41,7 +41,10 @@ def wanted(**spec):
 
 
 def rooks(**spec):
-    """The same mon in Rook's form: without our annotations, and with some additions by Rook."""
+    """Return the mon's Deployment as Rook would create it.
+
+    It lacks the orchestrator's annotations and has some fields that Rook adds.
+    """
     live = copy.deepcopy(wanted(**spec))
     live["metadata"]["annotations"] = {"banzaicloud.com/last-applied": "UEsDBA=="}
     live["metadata"]["labels"]["rook-version"] = "v1.20.1"

@@ -1,4 +1,4 @@
-"""How the modules use the API server."""
+"""Test how the modules use the API server."""
 
 import socket
 import time

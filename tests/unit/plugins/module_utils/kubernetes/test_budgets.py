@@ -1,4 +1,4 @@
-"""The OSDs' disruption budgets, and Rook's ConfigMap about the drained domain."""
+"""Test the OSDs' disruption budgets, and Rook's ConfigMap about the drained domain."""
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     budgets as kubernetes_budgets,

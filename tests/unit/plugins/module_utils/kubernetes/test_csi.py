@@ -1,4 +1,7 @@
-"""What Ceph's CSI drivers read about a cluster, with Rook's names."""
+"""Test the objects from which Ceph's CSI drivers learn about a cluster.
+
+The objects have the same names as in Rook.
+"""
 
 import json
 

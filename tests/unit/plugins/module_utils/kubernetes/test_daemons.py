@@ -1,4 +1,4 @@
-"""Finding each node's daemons in objects made by us, by Rook or by hand."""
+"""Test how a node's daemons are found in objects made by us, by Rook or by hand."""
 
 import copy
 from dataclasses import replace
@@ -250,7 +250,11 @@ def test_a_mgr_is_on_the_node_of_its_pod_or_else_on_the_planned_one():
 
 
 def test_an_osd_that_needs_new_pods_waits_for_cephs_consent():
-    """Only the part after the dot of its record makes it wait. A reported drift would not."""
+    """An OSD that needs a new pod must wait until Ceph allows the restart.
+
+    So the OSD is reported with "stale" after the dot in its `record` field. If it were
+    reported in `drifted`, the restart would not wait.
+    """
     labels = {"app": "rook-ceph-osd", "ceph-osd-id": "0", "rook_cluster": "rook-ceph"}
     wanted = {
         "kind": "Deployment",
@@ -350,7 +354,11 @@ def test_daemons_of_an_earlier_release_need_nothing():
 
 
 def maintained(own):
-    """Give a daemon under maintenance: its own stopped Deployment and the one of Rook's tool."""
+    """Return the two Deployments of a daemon under maintenance.
+
+    The first is the daemon's own stopped Deployment. The second is the copy that Rook's
+    tool creates.
+    """
     twin = copy.deepcopy(own)
     twin["metadata"] |= {"name": f"{own['metadata']['name']}-maintenance", "annotations": {}}
     twin["metadata"]["labels"][kubernetes_cluster.LEFT_ALONE] = "true"
@@ -503,7 +511,7 @@ KEY = f"sha256:{'ab' * 32}"
 
 
 def activated(message, growth=f"sha256:{'cd' * 32}", **metadata):
-    """A pod of osd.3 whose activation ended with these words."""
+    """Return a pod of osd.3 whose init containers ended with the given messages."""
     labels = osd(3, "node-1")["spec"]["template"]["metadata"]["labels"]
     steps = {"activate": message, "expand-bluefs": growth}
     ended = [

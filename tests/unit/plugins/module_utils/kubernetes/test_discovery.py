@@ -1,4 +1,4 @@
-"""The list of a node's disks in Rook's form, and when it is written."""
+"""Test the list of a node's disks in Rook's format, and when it is written."""
 
 import io
 import json
@@ -50,10 +50,7 @@ def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Machine:
 
 @pytest.fixture
 def told(monkeypatch: pytest.MonkeyPatch) -> list:
-    """Collect the lists that are written.
-
-    If a test adds an error before, the next write returns it.
-    """
+    """Return a list that collects the ConfigMaps that the discovery writes."""
     found: list = []
 
     def published(node, namespace, devices):

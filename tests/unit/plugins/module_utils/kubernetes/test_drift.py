@@ -1,4 +1,4 @@
-"""What counts as a difference between a live object and the wanted one."""
+"""Test what counts as a difference between a live object and the desired object."""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (

@@ -1,4 +1,4 @@
-"""The identity of a cluster in Rook's Secrets and ConfigMap."""
+"""Test how the identity of a cluster is stored in Rook's Secrets and ConfigMap."""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
@@ -65,7 +65,10 @@ ROOKS_MAP = {
 
 
 def imported(**more):
-    """Give the Secrets of an older import script: the mons' one, and the user's own one."""
+    """Return the Secret rook-ceph-mon as an older import script wrote it.
+
+    That script stored the Ceph user in a separate Secret.
+    """
     first = {"fsid": FSID, "mon-secret": "mon-secret", "admin-secret": "admin-secret", **more}
     return kubernetes_identity.secret(cluster(), "rook-ceph-mon", first)
 

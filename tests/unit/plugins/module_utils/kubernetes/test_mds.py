@@ -1,4 +1,4 @@
-"""An MDS in Kubernetes: owned by its CephFilesystem, and with the settings of its manifest."""
+"""An MDS in Kubernetes is owned by its CephFilesystem and has that object's settings."""
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     cluster as kubernetes_cluster,

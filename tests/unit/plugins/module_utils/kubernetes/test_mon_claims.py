@@ -1,4 +1,4 @@
-"""Which store a mon gets."""
+"""Test whether a mon keeps its data on a PVC or in a folder of the node."""
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     api as kubernetes_api,

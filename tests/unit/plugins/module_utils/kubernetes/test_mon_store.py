@@ -1,4 +1,4 @@
-"""Runs the real step that makes a mon's store. Shell scripts replace Ceph's programs."""
+"""Run the real step that creates a mon's store. Shell scripts replace Ceph's programs."""
 
 import os
 import subprocess

@@ -1,4 +1,7 @@
-"""The objects that lead the Prometheus operator to the metrics, with Rook's names."""
+"""Test the objects that tell the Prometheus operator where the metrics are.
+
+The objects have the same names as in Rook.
+"""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (

@@ -1,4 +1,4 @@
-"""The Deployment, Service and ConfigMap of an NFS server."""
+"""Test the Deployment, Service and ConfigMap of an NFS server."""
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     cluster,

@@ -1,4 +1,7 @@
-"""The objects of mons and mgrs, and the parts that all daemons share, with Rook's names."""
+"""Test the Kubernetes objects of mons and mgrs, and the parts that all daemons share.
+
+The objects have the same names as in Rook.
+"""
 
 from dataclasses import replace
 
@@ -79,7 +82,10 @@ def test_a_mon_uses_the_old_protocol_only_if_others_do(network, address, addrs, 
 
 
 def test_every_step_before_a_daemon_has_its_resources():
-    """With a memory quota Kubernetes refuses pods with a container that has no resources."""
+    """Every init container must have the same resources as its daemon.
+
+    With a memory quota, Kubernetes refuses a pod if a container has no resources.
+    """
     limits = {"limits": {"memory": "2Gi"}}
     for built in deployments(resources=dict.fromkeys(("mon", "mgr", "osd"), limits)):
         steps = pod(built)["initContainers"]

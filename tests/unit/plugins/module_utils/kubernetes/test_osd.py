@@ -1,4 +1,4 @@
-"""The Deployment of an OSD, its resources and its restarts."""
+"""Test the Deployment of an OSD, its resources and its restarts."""
 
 import hashlib
 import json
@@ -73,7 +73,7 @@ def test_an_osds_deployment_is_like_rooks():
 
 
 def test_rook_can_activate_an_osd_on_volumes():
-    """Rook uses these variables.
+    """An OSD on LVM volumes must have the environment variables that Rook activates it with.
 
     ROOK_PVC_BACKED_OSD must be missing, because any value counts as true.
     """

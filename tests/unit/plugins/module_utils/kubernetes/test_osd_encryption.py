@@ -1,4 +1,7 @@
-"""The pods of encrypted OSDs: which containers get a token, and which names they agree on."""
+"""Test the pods of encrypted OSDs.
+
+The tests check which containers get a token, and that all parts use the same names.
+"""
 
 import json
 from pathlib import Path

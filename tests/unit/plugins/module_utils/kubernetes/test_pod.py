@@ -1,4 +1,4 @@
-"""What the pods of all daemons have in common."""
+"""Test what the pods of all daemons have in common."""
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import pod
 

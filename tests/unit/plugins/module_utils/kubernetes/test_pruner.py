@@ -1,4 +1,4 @@
-"""The CronJob that removes old crash reports, with Rook's names."""
+"""Test the CronJob that removes old crash reports. It has the same names as in Rook."""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (

@@ -1,4 +1,4 @@
-"""Quantities that are equal although they are written in different forms."""
+"""Equal quantities must compare as equal, even if they are written in different forms."""
 
 from decimal import Decimal
 

@@ -1,4 +1,4 @@
-"""The gateways of an object store in Kubernetes, and the objects beside them."""
+"""Test the gateways of an object store in Kubernetes, and their related objects."""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (

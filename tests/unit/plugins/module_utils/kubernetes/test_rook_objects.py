@@ -115,7 +115,10 @@ def test_tools_that_look_for_rooks_labels_find_ours(both) -> None:
 
 
 def without_own(labels: dict[str, str]) -> dict[str, str]:
-    """Leave out the operator's version, and the role of a mgr, which the watcher sets later."""
+    """Return the labels without the operator's version and the role of a mgr.
+
+    The container that watches the mgr sets the role later.
+    """
     return {key: value for key, value in labels.items() if key not in {"rook-version", "mgr_role"}}
 
 
@@ -239,7 +242,10 @@ def test_tools_find_the_job_that_prepares_osds() -> None:
 
 
 LIVE = json.loads(Path(released.__file__).with_name("rook_deployments.json").read_bytes())
-"""Rook's Deployments without volumes and init containers. Containers have image and resources."""
+"""Rook's Deployments, without volumes and init containers.
+
+The containers have an image and resources.
+"""
 
 
 @pytest.mark.parametrize("name", LIVE)

@@ -1,4 +1,4 @@
-"""A node's other services, with Rook's names."""
+"""Test the helper services on a node, such as the crash collector, with Rook's names."""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (

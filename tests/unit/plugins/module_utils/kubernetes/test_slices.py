@@ -1,4 +1,4 @@
-"""The EndpointSlices of the mons."""
+"""Test the EndpointSlices of the mons."""
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     cluster as kubernetes_cluster,

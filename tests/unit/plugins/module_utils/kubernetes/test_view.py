@@ -1,4 +1,4 @@
-"""Ceph's view of a cluster in Kubernetes, without an answer or without librados."""
+"""Test the facts of a Kubernetes cluster if Ceph does not answer or librados is missing."""
 
 import errno
 

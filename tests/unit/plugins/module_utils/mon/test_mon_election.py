@@ -1,4 +1,7 @@
-"""Runs the real wait of the mon with the lowest rank. A shell script replaces monmaptool."""
+"""Test the real script with which the lowest-ranked mon waits for the other mons.
+
+A shell script replaces monmaptool.
+"""
 
 import os
 import socket
@@ -34,7 +37,10 @@ def at(port: int) -> str:
 
 @pytest.fixture
 def started(tmp_path):
-    """Starts the wait of a mon. `programs` are scripts that replace other programs."""
+    """Return a function that starts the wait script of a mon.
+
+    Its `programs` arguments are shell scripts that replace other programs.
+    """
 
     def start(mon: str, printed: str, seconds: float = 60.0, **programs: str):
         (tmp_path / "map").write_text(printed)

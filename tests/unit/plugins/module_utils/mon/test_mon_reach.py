@@ -11,7 +11,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon.monmap 
 
 @pytest.fixture
 def ports() -> Iterator[tuple[int, int]]:
-    """Give a port on which a program listens, and a closed one."""
+    """Yield two local ports. The first is listening, and the second is closed."""
     with (
         socket.create_server(("127.0.0.1", 0)) as open_one,
         socket.socket() as closed,

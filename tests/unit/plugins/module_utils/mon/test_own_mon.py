@@ -24,7 +24,7 @@ MONS = "[v2:10.1.2.1:3300,v1:10.1.2.1:6789],[v2:[fd00::2]:3300]"
 
 @pytest.fixture
 def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """A host with a mon in quorum, a complete ceph.conf and the admin's key."""
+    """Set up a fake host with a mon in quorum, a complete ceph.conf and the admin key."""
     monkeypatch.delenv("CEPH_CONF", raising=False)
     monkeypatch.setattr(own_mon, "CONF", str(tmp_path / "ceph.conf"))
     monkeypatch.setattr(own_mon, "ADMIN_KEYRING", str(tmp_path / "admin.keyring"))

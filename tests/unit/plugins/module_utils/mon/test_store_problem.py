@@ -1,4 +1,4 @@
-"""Messages of `ceph-mon` 20.2.4 about a store that it cannot open."""
+"""Test the parsing of what `ceph-mon` 20.2.4 prints when it cannot open its store."""
 
 from pathlib import Path
 

@@ -1,4 +1,4 @@
-"""When an NFS server may start beside the package's own server."""
+"""Test when an NFS server may start on a host that has the packaged NFS server."""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (

@@ -1,4 +1,4 @@
-"""When an export that Ceph lists is the same as that of a manifest."""
+"""Test how an NFS export that Ceph lists is compared with an export in the manifest."""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.nfs import exports

@@ -1,4 +1,4 @@
-"""The command lines of ceph-volume, and the settings that do not go together."""
+"""Test the command lines of ceph-volume, and the settings that conflict."""
 
 from typing import Any
 
@@ -122,7 +122,7 @@ LINK = "/dev/disk/by-id/nvme-EXAMPLE_0001"
             {"/dev/sdb": "conflicting database_size_mb", "/dev/sdc": "conflicting"},
         ),
         (
-            # never data by link
+            # a metadata device is never used for data, even if it is named by a link
             [disk("/dev/sdb", LINK), disk("/dev/nvme0n1")],
             {"/dev/sdb": "is wanted for data too"},
         ),

@@ -1,4 +1,7 @@
-"""Running ceph-volume. Another program takes its place: it writes, fails, logs keys or is slow."""
+"""Test how ceph-volume is run.
+
+A fake program replaces it. That program writes output, fails, logs keys or is slow.
+"""
 
 import os
 import stat

@@ -1,4 +1,4 @@
-"""Lists a host's OSDs from labels and tags, also with OSDs of two clusters."""
+"""Test how a host's OSDs are listed from labels and LVM tags, also with two clusters."""
 
 import dataclasses
 

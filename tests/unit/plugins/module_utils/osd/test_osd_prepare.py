@@ -1,4 +1,8 @@
-"""Preparing one device: the record, ceph-volume's output, the check afterwards, and failures."""
+"""Test the preparation of one device as an OSD.
+
+The tests cover the stored record of the attempt, ceph-volume's output, the check
+afterwards, and failures.
+"""
 
 import contextlib
 import stat
@@ -235,7 +239,7 @@ def test_only_one_preparation_runs_at_a_time(
 
 
 class Client:
-    """Replaces librados, and records the keyring that it gets."""
+    """A fake librados client that remembers the keyring it was given."""
 
     seen: tuple[str, int] = ("", 0)
     broken = False
@@ -297,9 +301,10 @@ def test_a_refusal_of_the_cluster_is_an_error(
 
 
 def test_all_pods_of_a_machine_share_the_lock() -> None:
-    """Each pod has its own /run.
+    """The lock file must be in a folder that all pods of a machine share.
 
-    A lock there would not stop another cluster from taking the disk.
+    Each pod has its own /run. A lock there would not stop another cluster from taking the
+    disk.
     """
     cluster = {"metadata": {"name": "ceph", "namespace": "one", "uid": "1"}, "spec": {}}
     pod = jobs.job(cluster, "node-1")["spec"]["template"]["spec"]

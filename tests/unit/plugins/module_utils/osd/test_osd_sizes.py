@@ -1,4 +1,4 @@
-"""Whether a device has grown since its OSD started."""
+"""Test whether a device has grown since its OSD started."""
 
 import json
 

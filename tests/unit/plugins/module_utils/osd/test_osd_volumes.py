@@ -1,4 +1,4 @@
-"""The sizes of new volumes, and the notes by which an interrupted attempt finds them again."""
+"""Test the sizes of new LVM volumes, and how they are found after an interruption."""
 
 import json
 from pathlib import Path
@@ -16,7 +16,7 @@ RECORD = prepare_records.Record("x", "/dev/sdb", "/dev/sdb", 1, "f", "volume")
 
 
 class Lvm:
-    """One disk of 6 GiB."""
+    """A fake LVM with one disk of 6 GiB."""
 
     def __init__(self) -> None:
         self.group = ""

@@ -1,4 +1,7 @@
-"""The plan for a wanted device, and refusals if it or its metadata device has other data."""
+"""Test the plan for preparing a selected device.
+
+The device is refused if it or its metadata device holds other data.
+"""
 
 from typing import Any
 
@@ -46,7 +49,7 @@ class Host:
         return self.looks.get(path) or blank.Look(path, path, problem="it does not exist")
 
     def plan(self, *entries: dict[str, Any]) -> prepare_orders.Plan:
-        """Plan the last of the wanted devices."""
+        """Return the plan for the last of the given devices."""
         full = [{"device_class": "", **entry} for entry in entries]
         parameters = {"fsid": FSID, "allow_loop_devices": False, "devices": full}
         orders = prepare_orders.Orders(parameters)

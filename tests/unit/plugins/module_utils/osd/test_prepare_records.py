@@ -1,4 +1,4 @@
-"""Records of preparations, and what ceph-volume's output reveals about them."""
+"""Test the stored records of OSD preparations, and what ceph-volume's output adds."""
 
 import json
 import stat

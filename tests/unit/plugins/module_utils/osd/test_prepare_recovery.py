@@ -1,4 +1,7 @@
-"""Cleaning up an attempt, on files instead of devices, with an interruption at each step."""
+"""Test the cleanup after a failed OSD preparation, with an interruption at each step.
+
+Files replace the devices.
+"""
 
 import os
 from collections import Counter
@@ -31,7 +34,7 @@ FINISHED = label({**META, "ready": "ready"})
 
 
 class Osds:
-    """A map of OSDs that removes those that are purged."""
+    """A fake OSD map. Purging an OSD removes it from the map."""
 
     def __init__(self, **known: prepare_verdict.Known) -> None:
         self.osds = {UUID: known["ours"]} if "ours" in known else {}

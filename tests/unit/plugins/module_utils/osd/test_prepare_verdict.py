@@ -1,4 +1,4 @@
-"""Every point at which a preparation can be interrupted, and what is done about it."""
+"""Test the cleanup decision for each point where an OSD preparation can be interrupted."""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import prepare_verdict
@@ -20,27 +20,28 @@ BLANK = Found(blank=True)
 OTHER = Found()
 
 
-# Expected: the numbers to give back, whether to wipe, whether to keep the record.
+# The expected values: the OSD ids to release, whether to wipe, and whether to keep the record of
+# the attempt.
 @pytest.mark.parametrize(
     ("uuids", "found", "known", "expected"),
     [
         # before `osd new`: nothing exists yet
         ((), BLANK, {}, ((), False, False)),
         ((), OTHER, NEW, ((), False, False)),
-        # announced, but Ceph never received it
+        # ceph-volume printed the uuid, but Ceph never received it
         ((OURS,), BLANK, {}, ((), False, False)),
         # after `osd new`, before mkfs
         ((OURS,), BLANK, NEW, ((4,), False, False)),
         # in mkfs
         ((OURS,), CUT, NEW, ((4,), True, False)),
-        # the number was given back, then the wipe was interrupted
+        # the OSD id was released, then the wipe was interrupted
         ((OURS,), CUT, {}, ((), True, False)),
         # after mkfs
         ((OURS,), WHOLE, NEW, ((), False, False)),
-        # the OSD has been up since
+        # the OSD has been up since it was created
         ((OURS,), WHOLE, STARTED, ((), False, False)),
         ((OURS,), CUT, STARTED, ((), False, False)),
-        # complete, but purged by somebody: it may have held data
+        # the OSD is complete, but somebody purged it; it may have held data
         ((OURS,), WHOLE, {}, ((), False, False)),
         # the disk has other content now
         ((OURS,), OTHER, NEW, ((4,), False, False)),
@@ -50,7 +51,7 @@ OTHER = Found()
         # the disk was pulled
         ((OURS,), Found(present=False), NEW, ((), False, True)),
         ((OURS,), Found(present=False), {}, ((), False, True)),
-        # two announced by one attempt: only the one without a label is given back
+        # one attempt printed two uuids; only the id of the OSD without a label is released
         ((RETRY, OURS), WHOLE, {**NEW, RETRY: Known(5, new=True)}, ((5,), False, False)),
         ((RETRY, OURS), CUT, {**NEW, RETRY: Known(5, new=True)}, ((5, 4), True, False)),
     ],
@@ -91,7 +92,7 @@ def test_the_number_of_an_osd_that_has_run_is_kept(found: Found) -> None:
         ({OURS: False}, {}, ((OURS,), ())),
         ({OURS: None}, NEW, ((OURS,), (4,))),
         ({OURS: None}, STARTED, ((), ())),
-        # Ceph does not know it, as after its mons were restored: it may have held data
+        # Ceph does not know the OSD, for example after a restore of the mons; it may have held data
         ({OURS: True}, {}, ((), ())),
         ({OURS: None}, {}, ((), ())),
         ({OURS: True, RETRY: False}, {**NEW, RETRY: Known(5, new=True)}, ((RETRY,), (5,))),

@@ -1,4 +1,4 @@
-"""What is removed after an interrupted attempt with LVM, and what must stay."""
+"""Test what is removed after an interrupted OSD preparation on LVM, and what must stay."""
 
 from pathlib import Path
 
@@ -47,9 +47,9 @@ REMOVE_GROUP = [["vgremove", "--yes", "ceph-a"], ["pvremove", "--yes", "/dev/sdb
 @pytest.mark.parametrize(
     ("made", "groups", "kept", "existing", "expected"),
     [
-        # cut after vgcreate
+        # interrupted after vgcreate
         ([], ["ceph-a"], [], ROOT, REMOVE_GROUP),
-        # cut after lvcreate, before the tags
+        # interrupted after lvcreate, before the tags were set
         (
             [BLOCK],
             ["ceph-a"],
@@ -61,7 +61,7 @@ REMOVE_GROUP = [["vgremove", "--yes", "ceph-a"], ["pvremove", "--yes", "/dev/sdb
         ([BLOCK], [], [], {BLOCK: []}, [["lvremove", "--yes", BLOCK]]),
         # a complete OSD keeps its volumes and their group
         ([BLOCK], ["ceph-a"], [UUID], {BLOCK: tags(UUID)}, []),
-        # somebody else's volume in our group keeps the group
+        # our volume group stays, because it holds somebody else's volume
         ([BLOCK], ["ceph-a"], [], {BLOCK: [], "ceph-a/other": []}, [["lvremove", "--yes", BLOCK]]),
         # a DB on a shared device
         (
@@ -132,7 +132,10 @@ def test_an_unreadable_label_leaves_it_open_whether_mkfs_was_completed(
 def test_a_complete_osd_that_ceph_does_not_know_is_kept(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """It may have run. Ceph forgets it if the mons are restored from an older backup."""
+    """A complete OSD must be kept even if Ceph does not know it.
+
+    The OSD may have run. Ceph forgets it if the mons are restored from an older backup.
+    """
     path = tmp_path / "volume"
     path.write_bytes(label({"ready": "ready"}))
     osd = lvm_list.LvmOsd(id=4, uuid=UUID, fsid="f", path=str(path))

@@ -1,4 +1,4 @@
-"""The repository of the inventory, as a host reads it."""
+"""Test how a host reads the package repository that the inventory names."""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.packages import repository

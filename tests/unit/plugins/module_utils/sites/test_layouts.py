@@ -1,4 +1,4 @@
-"""A zone in shared pools gets Rook's names, and never loses the place of its data."""
+"""A zone in shared pools gets Rook's names. The location of its data never changes."""
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (

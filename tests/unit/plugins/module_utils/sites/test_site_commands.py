@@ -1,4 +1,4 @@
-"""The parts of the work for several sites that need no cluster."""
+"""Test the parts of the multisite code that need no cluster."""
 
 import json
 from urllib.error import HTTPError

@@ -38,7 +38,10 @@ def test_incomplete_output_is_accepted() -> None:
 
 
 class Script:
-    """Gives one state after another, and repeats the last one."""
+    """A fake query of systemd units that returns the given states in order.
+
+    The last state is repeated.
+    """
 
     def __init__(self, *states: Unit) -> None:
         self._states = list(states)
