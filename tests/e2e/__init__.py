@@ -1,1 +1,1 @@
-"""Real Ceph on real hosts."""
+"""End-to-end tests with real Ceph on real hosts."""

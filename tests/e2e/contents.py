@@ -24,7 +24,7 @@ def at(path: Path, offset: int, data: bytes) -> None:
 
 
 def same(one: Path, other: Path) -> bool:
-    """Whether two files have the same bytes. Parts that are holes in both aren't read."""
+    """Return whether two files have the same bytes. Skip parts that are holes in both."""
     with one.open("rb") as first, other.open("rb") as second:
         size = os.fstat(first.fileno()).st_size
         if size != os.fstat(second.fileno()).st_size:
@@ -36,7 +36,7 @@ def same(one: Path, other: Path) -> bool:
 
 
 def written(descriptor: int, size: int) -> Iterator[int]:
-    """The positions of chunks that have data."""
+    """Return the positions of chunks that have data."""
     position = 0
     while position < size:
         try:
@@ -50,7 +50,7 @@ def written(descriptor: int, size: int) -> Iterator[int]:
 
 
 def filesystem(path: Path) -> None:
-    """An ext2 superblock."""
+    """Write an ext2 superblock."""
     block = bytearray(1024)
     struct.pack_into("<IIIIIIIIIII", block, 0, 128, 512, 0, 400, 117, 1, 0, 0, 8192, 8192, 128)
     struct.pack_into("<HHH", block, 0x38, 0xEF53, 1, 1)
@@ -60,14 +60,14 @@ def filesystem(path: Path) -> None:
 
 
 def partition_table(path: Path) -> None:
-    """A DOS table with one Linux partition."""
+    """Write a DOS table with one Linux partition."""
     entry = struct.pack("<BBBBBBBBII", 0, 0, 2, 0, 0x83, 0, 2, 0, 2048, 1024 * 1024)
     at(path, 446, entry)
     at(path, 510, b"\x55\xaa")
 
 
 def lvm(path: Path) -> None:
-    """The label of an LVM physical volume, with the checksum that LVM asks for."""
+    """Write the label of an LVM physical volume, with the checksum that LVM asks for."""
     tail = bytearray(SECTOR - 20)
     struct.pack_into("<I8s32s", tail, 0, 32, b"LVM2 001", b"A" * 32)
     struct.pack_into("<Q", tail, 44, 10 * GIB)
@@ -76,7 +76,7 @@ def lvm(path: Path) -> None:
 
 
 def raid(path: Path) -> None:
-    """A Linux RAID superblock of version 1.2."""
+    """Write a Linux RAID superblock of version 1.2."""
     block = bytearray(256)
     struct.pack_into("<III", block, 0, 0xA92B4EFC, 1, 0)
     block[16:32] = uuid.UUID(OTHER_FSID).bytes
@@ -89,7 +89,10 @@ def raid(path: Path) -> None:
 
 
 def raid_at_its_end(path: Path) -> None:
-    """A RAID superblock of version 1.0. It is at the end of the disk, the only sign of the RAID."""
+    """Write a RAID superblock of version 1.0 at the end of the disk.
+
+    The disk shows no other sign of the RAID.
+    """
     position = (path.stat().st_size - 8192) // 4096 * 4096
     raid(path)
     with path.open("r+b") as file:
@@ -103,18 +106,18 @@ def raid_at_its_end(path: Path) -> None:
 
 
 def old_raid(path: Path) -> None:
-    """A superblock of version 0.90, at the last 64 KiB but one."""
+    """Write a RAID superblock of version 0.90 into the last full 64 KiB block."""
     position = path.stat().st_size // 65536 * 65536 - 65536
     at(path, position, struct.pack("<IIII", 0xA92B4EFC, 0, 90, 0))
 
 
 def firmware_raid(path: Path) -> None:
-    """The metadata of Intel's firmware RAID, in the second-last sector."""
+    """Write the metadata of Intel's firmware RAID, in the second-last sector."""
     at(path, path.stat().st_size - 2 * SECTOR, b"Intel Raid ISM Cfg Sig. 1.3.00\0\0")
 
 
 def table_at_its_end(path: Path) -> None:
-    """The backup GPT at the end of a disk. Its first GPT was overwritten."""
+    """Write only the backup GPT at the end of a disk, as if the first GPT was overwritten."""
     last = path.stat().st_size // SECTOR - 1
     entries = bytearray(128 * 128)
     entries[0:16] = uuid.UUID("0fc63daf-8483-4772-8e79-3d69d8477de4").bytes_le
@@ -131,7 +134,7 @@ def table_at_its_end(path: Path) -> None:
 
 
 def zfs_at_its_end(path: Path) -> None:
-    """The last two labels of a ZFS pool. They are enough for ZFS to import it."""
+    """Write the last two labels of a ZFS pool. They are enough for ZFS to import it."""
     for label in (512, 256):
         start = path.stat().st_size - label * 1024 + 128 * 1024
         for index in range(128):
@@ -139,13 +142,13 @@ def zfs_at_its_end(path: Path) -> None:
 
 
 def zfs(path: Path) -> None:
-    """The first label of a ZFS pool. It isn't enough for blkid to recognise the pool."""
+    """Write the first label of a ZFS pool. It isn't enough for blkid to recognise the pool."""
     for index in range(32):
         at(path, 128 * 1024 + index * 1024, struct.pack("<QQ", 0x00BAB10C, 5000))
 
 
 def luks(path: Path) -> None:
-    """A LUKS header."""
+    """Write a LUKS header."""
     header = bytearray(592)
     header[0:8] = b"LUKS\xba\xbe\x00\x01"
     header[8:11] = b"aes"
@@ -154,7 +157,7 @@ def luks(path: Path) -> None:
 
 
 def foreign_osd(path: Path) -> None:
-    """The label of another cluster's osd.0."""
+    """Write the label of another cluster's osd.0."""
     osd = uuid.UUID("99999999-0000-4000-8000-000000000009")
     meta = {"ceph_fsid": OTHER_FSID, "whoami": "0", "osd_key": "", "ready": "ready"}
     pairs = b"".join(text(key) + text(value) for key, value in meta.items())
@@ -166,7 +169,7 @@ def foreign_osd(path: Path) -> None:
 
 
 def crc32c(data: bytes) -> int:
-    """Ceph's checksum of a label: CRC-32C without the final inversion."""
+    """Return Ceph's checksum of a label: CRC-32C without the final inversion."""
     crc = 0xFFFFFFFF
     for byte in data:
         crc ^= byte
@@ -176,23 +179,26 @@ def crc32c(data: bytes) -> int:
 
 
 def damaged_osd(path: Path) -> None:
-    """An OSD's label with a wrong checksum. The disk still holds an OSD."""
+    """Write an OSD's label with a wrong checksum. The disk still holds an OSD."""
     foreign_osd(path)
     at(path, 80, b"\xff")
 
 
 def nameless(path: Path) -> None:
-    """Data of an application on a raw disk. It has no signature that a tool could find."""
+    """Write data of an application on a raw disk.
+
+    It has no signature that a tool could find.
+    """
     at(path, 1 << 20, b"pages of a database")
 
 
 def mounted(path: Path) -> None:
-    """A complete file system that can be mounted."""
+    """Write a complete file system that can be mounted."""
     subprocess.run(["mkfs.ext4", "-q", "-F", path], check=True)
 
 
 def unreadable(path: Path) -> None:
-    """A disk without a file behind it, so that every read fails."""
+    """Truncate the file behind the disk, so that every read fails."""
     with path.open("r+b") as file:
         file.truncate(0)
 
@@ -208,7 +214,7 @@ AT_THE_END: dict[str, Writer] = {
     "gpt": table_at_its_end,
     "zfs_member": zfs_at_its_end,
 }
-"""By the name that libblkid has for them, all with nothing at the beginning."""
+"""Writers that leave the start of the disk empty. The keys use the names from libblkid."""
 
 HELD: dict[str, Writer] = {
     "filesystem": filesystem,

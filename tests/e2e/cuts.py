@@ -1,6 +1,6 @@
-"""Kills runs after a number of lines of their output, and checks what they leave behind.
+"""Kills runs after a number of output lines, and checks what the runs leave behind.
 
-Lines are better than seconds: a slow machine is at the same point then.
+Counting lines instead of seconds stops a run at the same point on a slow machine.
 """
 
 import json
@@ -46,7 +46,7 @@ def begin(site: Site, wanted: Path, *words: str, state: str = "state") -> subpro
 
 
 def processes(site: Site, state: str = "state") -> tuple[Process, ...]:
-    """The processes of the site's runs on this machine, without open ssh connections."""
+    """Return the local processes of the site's runs, except open ssh connections."""
     home = f"XDG_STATE_HOME={site.folder / state}\0".encode()
     found = []
     for path in Path("/proc").glob("[0-9]*"):
@@ -61,7 +61,7 @@ def processes(site: Site, state: str = "state") -> tuple[Process, ...]:
 
 
 def _started(pid: int) -> int:
-    """0 when there is no such process, or only its exit code is left."""
+    """Return the start time of a process, or 0 if the process is gone or is a zombie."""
     try:
         fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
     except OSError:
@@ -86,7 +86,10 @@ class Cutter:
     left: tuple[Process, ...] = ()
 
     def until_it_ends(self, wanted: Path, most: int) -> None:
-        """Kill run after run, each one later, until one ends by itself or `most` were killed."""
+        """Start and kill runs until a run ends by itself or `most` runs were killed.
+
+        The random moment of the kill tends to be later in each run.
+        """
         turn = 0
         while len(self.cuts) < most and self._cut(wanted, self.chance.randint(1, 8 + 6 * turn)):
             turn += 1
@@ -101,14 +104,17 @@ class Cutter:
         text += run.communicate(timeout=HUNG_SECONDS)[0]
         if run.returncode == 0:
             return False
-        # Once its work is done it no longer minds, and ends by the signal itself.
+        # A run that has finished its work no longer handles the signal, so the signal ends it.
         assert run.returncode in (128 + number, -number), text
         self._look(wanted, number)
         self.cuts.append(f"{number.name} after {lines} lines of {wanted.stem}")
         return True
 
     def _read(self, run: subprocess.Popen[str], lines: int) -> str:
-        """Read so many lines; by the first one the run has ended what a killed one left."""
+        """Read this number of lines from the output of the run.
+
+        After the first line, check that no process of an earlier, killed run is alive.
+        """
         assert run.stdout is not None
         text = ""
         for count in range(lines):
@@ -124,7 +130,7 @@ class Cutter:
         self.left = processes(self.site)
         if number is not signal.SIGKILL:
             assert self.left == (), number
-        # Without -i: what is remembered, with no look at the hosts to help.
+        # Without -i, `status` shows the stored state and does not contact the hosts.
         command = [str(BIN / "orchestrator"), "status", "-f", str(wanted), "-o", "json"]
         told = call(command, env=self.site.environment())
         if told.code:  # killed before it knew anything

@@ -17,7 +17,7 @@ def manifest(site: Site, count: int, **values: Any) -> Path:
 
 
 def mons(site: Site) -> dict[str, dict[str, str]]:
-    """The mons with their addresses for each messenger. Fails if one isn't in quorum."""
+    """Return each mon's address for each messenger. Fail if a mon is not in quorum."""
     dump = site.ceph("mon", "dump")
     assert len(dump["quorum"]) == len(dump["mons"]), dump
     return {
@@ -31,7 +31,7 @@ def hosts_of(site: Site) -> dict[str, str]:
 
 
 def converged(site: Site, path: Path) -> None:
-    """Run, and check that nothing is left to do."""
+    """Run the orchestrator, and check that the next plan has nothing to do."""
     checked(site.orchestrator("run", manifest=path))
     planned = site.orchestrator("plan", manifest=path)
     assert planned.code == 0, planned.text

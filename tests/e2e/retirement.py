@@ -1,4 +1,4 @@
-"""What the tests of `orchestrator osd` and `orchestrator host` share."""
+"""Shared code for the tests of `orchestrator osd` and `orchestrator host`."""
 
 import json
 from typing import Any

@@ -1,4 +1,4 @@
-"""The service of `orchestrator run --watch` on a lab host, set up as docs/watch.md says."""
+"""Sets up `orchestrator run --watch` as a service on a lab host, following docs/watch.md."""
 
 import shlex
 import sys
@@ -17,7 +17,10 @@ UNIT = "orchestrator@demo"
 
 
 def wheels(site: Site, host: str) -> Path:
-    """Wheels of the package, its dependencies and pip. A lab host can't download them."""
+    """Provide wheels of the package, its dependencies and pip, and return their folder.
+
+    A lab host cannot download them.
+    """
     folder = site.folder / "wheels"
     build = (sys.executable, "-m", "build", "--wheel", "--no-isolation", "--outdir")
     checked(call([*build, str(folder / "own"), str(ROOT)]))
@@ -32,7 +35,7 @@ def wheels(site: Site, host: str) -> Path:
 
 
 def install(site: Site, host: str) -> None:
-    """Run the commands of the page, but install from the wheels instead of PyPI."""
+    """Run the commands of docs/watch.md, but install from local wheels instead of PyPI."""
     podman.run("cp", f"{wheels(site, host)}", f"{Lab.at(site.folder).container(host)}:/wheels")
     podman.run("cp", f"{ROOT / 'deploy'}", f"{Lab.at(site.folder).container(host)}:/deploy")
     pip = f"{PROGRAM}/bin/python $(echo /wheels/pip-*.whl)/pip install --quiet --no-index"
@@ -73,5 +76,5 @@ def said(site: Site, host: str) -> str:
 
 
 def state(site: Site, host: str, name: str) -> str:
-    """A property of the unit, as `systemctl show` has it."""
+    """Return a property of the unit from `systemctl show`."""
     return site.ssh(host, f"systemctl show --property={name} --value {UNIT}").strip()

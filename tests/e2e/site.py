@@ -38,7 +38,7 @@ class Done:
 
 @dataclass(frozen=True, slots=True)
 class Site:
-    """One lab and the state that an admin's workstation keeps of its cluster."""
+    """A lab, and the cluster state that is stored on the admin's workstation."""
 
     folder: Path
     ceph_major: str
@@ -62,7 +62,7 @@ class Site:
         return checked(call(command, cwd=ROOT))
 
     def ssh(self, host: str, *words: str) -> str:
-        """Like `python -m lab ssh`, but faster."""
+        """Run a command on a host. This is like `python -m lab ssh`, but faster."""
         lab = Lab.at(self.folder)
         names = (line.split()[0].split(",") for line in known_hosts(lab).read_text().splitlines())
         return checked(call([*ssh_command(lab, dict(names)[host]), *words]))
@@ -76,7 +76,10 @@ class Site:
         return call(command, env=self.environment(), seconds=self.longest_command)
 
     def settled_plan(self, *words: str, manifest: Path | None = None) -> Done:
-        """The first plan that is not blocked, for example by a mgr that is still starting."""
+        """Repeat `plan` until it is not blocked, and return the result.
+
+        For example, a mgr that is still starting blocks the plan.
+        """
         return eventually(
             lambda: self.orchestrator("plan", *words, manifest=manifest),
             300,
@@ -92,7 +95,7 @@ class Site:
         return json.loads(self.ssh("ceph-1", "ceph", *words, "--format", "json"))
 
     def healthy(self, seconds: float = 120.0) -> dict[str, Any]:
-        """`ceph status` once it is HEALTH_OK; the last one as an error otherwise."""
+        """Wait for HEALTH_OK and return `ceph status`. On timeout, fail with the last health."""
         return eventually(
             lambda: self.ceph("status"),
             seconds,
@@ -102,11 +105,11 @@ class Site:
         )
 
     def runs(self) -> list[str]:
-        """The playbook runs so far, oldest first."""
+        """Return the names of all playbook runs so far, oldest first."""
         return sorted(path.name for path in (self.home / "runs").iterdir())
 
     def changed_manifest(self, name: str, **spec: Any) -> Path:
-        """The site's manifest with other values in its spec."""
+        """Write a copy of the site's manifest with other spec values, and return its path."""
         document = yaml.safe_load(self.manifest.read_text())
         document["spec"].update(spec)
         path = self.folder / f"{name}.yaml"
@@ -131,7 +134,10 @@ def lab_of(name: str, *, ceph: str) -> Site:
 
 @contextmanager
 def thrown_away(name: str, *up: str, ceph: str = "20") -> Iterator[Site]:
-    """A lab for some tests. It is removed after them, and before them if an old one is left."""
+    """Create a temporary lab, and remove it after the block.
+
+    An old lab with the same name is removed first.
+    """
     site = lab_of(name, ceph=ceph)
     remove(site)
     try:

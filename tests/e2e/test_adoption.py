@@ -1,6 +1,6 @@
-"""A cluster in ceph-ansible's layout is adopted, changed and given back while clients use it.
+"""A ceph-ansible cluster is adopted, changed and handed back while clients use it.
 
-The tests run in their order on one lab.
+The tests run in order on the same lab.
 """
 
 import json

@@ -42,7 +42,7 @@ PLACES = "/var/log /var/lib/ceph-orchestrator /root /tmp"
 
 @pytest.fixture(scope="module")
 def manifest(site: Site) -> Path:
-    """The site's cluster with all resources, after the run that creates them."""
+    """Write a manifest with the cluster and all resources, apply it, and return its path."""
     path = site.folder / "applications.yaml"
     path.write_text(site.manifest.read_text() + use.RESOURCES.read_text() + PAIRS)
     done = site.orchestrator("run", "--output", "plain", "--timeout", "300", manifest=path)

@@ -1,7 +1,7 @@
-"""The program that lets an OSD grow, with the real tools of each release and without a cluster.
+"""Tests the program that expands an OSD, with each release's real tools and no cluster.
 
-The OSD's device is a loop device on a file in memory, so Ceph takes it for an SSD. From Ceph 17 on,
-such an OSD saves its map of free room only when it stops.
+The OSD uses a loop device on a file in memory, so Ceph treats the device as an SSD.
+Since Ceph 17, such an OSD saves its map of free space only when it stops.
 """
 
 import json
@@ -71,7 +71,7 @@ class Store:
         )
 
     def grow(self) -> str:
-        """Run the program, and return the error that it has noted."""
+        """Run ceph_osd_grow.py, and return the error that it wrote into its result file."""
         self.attempt("python3 /program/ceph_osd_grow.py 0")
         return str(json.loads(self.shell("cat /run/ceph-orchestrator/osd.0.sizes"))["error"])
 

@@ -19,13 +19,13 @@ from tests.waiting import eventually
 
 @pytest.fixture(scope="module")
 def lone() -> Iterator[Site]:
-    """One host with two disks."""
+    """Yield a lab with one host and two disks."""
     with thrown_away("lone", "--hosts", "1") as found:
         yield found
 
 
 class Alone:
-    """`ansible-playbook` of the oldest ansible-core, and the installed artifact."""
+    """Runs the installed collection with `ansible-playbook` of the oldest ansible-core."""
 
     def __init__(self, core: Environment, site: Site) -> None:
         self._core = core
@@ -94,7 +94,7 @@ def test_the_orchestrator_takes_it_over_without_a_restart(lone: Site) -> None:
 
 
 def until_another(site: Site, failed: str) -> None:
-    """Wait until another mgr than this one is active."""
+    """Wait until a mgr other than `failed` is active."""
     eventually(
         lambda: site.ceph("mgr", "dump")["active_name"],
         60,
@@ -105,7 +105,10 @@ def until_another(site: Site, failed: str) -> None:
 
 @pytest.mark.long
 def test_two_mgrs_of_one_host_serve_at_ports_of_their_own(lone: Site) -> None:
-    """And the dashboard without TLS, at a port of the manifest, with a password that is made up."""
+    """Two mgrs on the same host must listen on different ports.
+
+    The dashboard runs without TLS, with a port from the manifest and a generated password.
+    """
     ports = {"a": ("9283", "8080"), "b": ("9284", "8081")}
     manifest = lone.changed_manifest(
         "two-mgrs",

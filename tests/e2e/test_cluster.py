@@ -85,7 +85,7 @@ def test_a_second_run_looks_once_and_changes_nothing(site: Site) -> None:
 
 
 def start_times(site: Site) -> dict[str, str]:
-    """When each Ceph unit of each host became active."""
+    """Return the time at which each Ceph unit on each host became active."""
     query = "systemctl show 'ceph-*@*' --property=Id,ActiveEnterTimestampMonotonic"
     return {host: site.ssh(host, query) for host in ("ceph-1", "ceph-2", "ceph-3")}
 

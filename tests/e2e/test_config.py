@@ -33,12 +33,12 @@ CODE, KEPT = "OSDMAP_FLAGS", "RECENT_MGR_MODULE_CRASH"
 
 
 def stored(site: Site) -> dict[str, Any]:
-    """The storage section of the site's own manifest."""
+    """Return the storage section of the site's own manifest."""
     return dict(yaml.safe_load(site.manifest.read_text())["spec"]["storage"])
 
 
 def spec(site: Site) -> dict[str, Any]:
-    """What the tests ask for on top of the site's manifest."""
+    """Return the spec fields that the tests add to the site's manifest."""
     dashboard = {"enabled": site.ceph_major == "20", "ssl": True, "urlPrefix": "/ceph"}
     return {
         "cephConfig": {
@@ -64,7 +64,7 @@ def spec(site: Site) -> dict[str, Any]:
 
 @pytest.fixture(scope="module")
 def vault(site: Site) -> Path:
-    """An inventory with secrets, encrypted by Ansible Vault."""
+    """Write an inventory whose secrets are encrypted with Ansible Vault."""
     password, secrets = site.folder / "vault-password", site.folder / "secrets.yml"
     password.write_text("a password of the vault\n")
     (site.folder / "website").write_text(f"{IN_A_FILE}\n")
@@ -83,7 +83,7 @@ def words(site: Site, vault: Path, monkeypatch: pytest.MonkeyPatch) -> tuple[str
 
 @contextmanager
 def watched(texts: tuple[str, ...]) -> Iterator[list[str]]:
-    """Collects command lines on this machine and the lab hosts that contain one of `texts`."""
+    """Collect the command lines that contain one of `texts`, locally and on the lab hosts."""
     seen: list[str] = []
     over = threading.Event()
 
@@ -120,7 +120,7 @@ def ratios(site: Site) -> tuple[float, ...]:
 
 
 def processes(site: Site) -> list[str]:
-    """The processes of all mons and OSDs. A changed option restarts none of them."""
+    """Return the pids of all mons and OSDs. Changing an option must not restart them."""
     query = "systemctl show 'ceph-mon@*' 'ceph-osd@*' --property=Id,MainPID"
     return [site.ssh(host, query) for host in ("ceph-1", "ceph-2", "ceph-3")]
 
@@ -197,7 +197,8 @@ def test_an_empty_workstation_removes_only_our_own_settings(
     assert f"health {CODE}" in planned.out
     checked(call([str(BIN / "orchestrator"), "run", "--timeout", "300", *files], env=empty))
     eventually(lambda: "dashboard" not in site.ceph("mgr", "services"), 300, pause=1)
-    # A standby starts anew when modules change: the first workstation waits for it, and no more.
+    # A standby mgr restarts when modules change. The run on the first workstation only waits for
+    # that mgr and changes nothing.
     again = checked(site.orchestrator("run", "--timeout", "120", "--output", "json"))
     assert json.loads(again.splitlines()[-1])["steps"] == []
     assert site.settled_plan().code == 0

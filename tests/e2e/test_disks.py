@@ -1,7 +1,7 @@
 """Disks with content are never overwritten, even if the manifest names them.
 
-New disks become new OSDs, and nothing else changes. At the end the cluster is deleted, and disks of
-others still aren't touched.
+New disks become new OSDs, and nothing else changes. At the end the cluster is deleted,
+and disks with foreign data must still be unchanged.
 """
 
 import json
@@ -30,7 +30,7 @@ LEFT = "find /etc/ceph /var/lib/ceph -type f -not -path '*/crash/*' -not -name r
 
 @pytest.fixture(scope="module")
 def store() -> Iterator[Site]:
-    """One host. Only its last disk is empty."""
+    """Yield a lab with one host, on which only the last disk is empty."""
     disks = ("--disks", str(len(HELD) + 1), "--disk-size", SIZE)
     with thrown_away("disks", "--hosts", "1", *disks) as found:
         for letter, write in zip(FULL, HELD.values(), strict=True):
@@ -51,13 +51,13 @@ def copied(path: Path) -> None:
 
 
 def untouched(path: Path) -> bool:
-    """Whether no byte of the disk has changed."""
+    """Return whether every byte of the disk is unchanged."""
     subprocess.run(["sync", path], check=True)
     return same(path, path.with_suffix(".before"))
 
 
 def touched(site: Site) -> list[str]:
-    """The kinds of content whose disk has changed."""
+    """Return the names of the content types whose disk has changed."""
     kinds = zip(FULL, HELD, strict=True)
     return [kind for letter, kind in kinds if not untouched(image(site, letter))]
 
@@ -70,7 +70,7 @@ def manifest(site: Site, name: str, letters: str) -> Path:
 
 
 def beside_another(path: Path) -> Path:
-    """Allow in the manifest that a disk on the host holds an OSD of another cluster."""
+    """Annotate the manifest to allow a disk with another cluster's OSD on the host."""
     document = yaml.safe_load(path.read_text())
     document["metadata"]["annotations"] = {DESPITE: OTHER_FSID}
     path.write_text(yaml.safe_dump(document))
@@ -125,7 +125,10 @@ def test_the_module_refuses_what_the_plan_would_never_send(store: Site) -> None:
 
 
 def test_the_disk_of_a_running_osd_is_not_prepared_again(store: Site) -> None:
-    """Its OSD writes to it all the time, but not to its label, nor does it stop."""
+    """The label of the disk must not change, and the OSD must keep running.
+
+    The rest of the disk cannot be compared, because the OSD writes to it all the time.
+    """
     before, label = osds(store), head(store)
     named = [{"path": f"/dev/disk/by-id/lab-disk-{BLANK}"}]
     started = "systemctl show 'ceph-osd@*' --property=Id,ExecMainStartTimestampMonotonic"
@@ -170,7 +173,7 @@ def test_a_disk_that_leaves_the_manifest_keeps_its_osd_and_is_named(store: Site)
 
 
 def deleted(site: Site, **policy: object) -> Path:
-    """The manifest with all disks and a cleanup policy."""
+    """Write a manifest with all disks and a cleanup policy, and return its path."""
     devices = [{"name": f"/dev/disk/by-id/lab-disk-{letter}"} for letter in f"{FULL}{BLANK}{GROWN}"]
     storage = {"useAllNodes": True, "devices": devices}
     one = {"count": 1}
@@ -197,7 +200,8 @@ def test_a_deleted_cluster_comes_back_with_its_data(store: Site) -> None:
     assert store.ssh("ceph-1", f"ls -d {gone} 2>/dev/null || true") == ""
     assert not (store.home / "identity.json").exists()
     assert not (store.home / "status.json").exists()
-    # The package had turned the collector on before, and its keyring was ours.
+    # The package had enabled the crash collector, so it keeps running. The orchestrator had written
+    # its keyring, so the keyring is removed.
     assert store.ssh("ceph-1", "systemctl is-active ceph-crash") == "active\n"
     assert store.ssh("ceph-1", f"ls {CRASH} 2>/dev/null || true") == ""
     store.ssh("ceph-1", f"echo '# theirs' > {CRASH}")

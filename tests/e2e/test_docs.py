@@ -15,9 +15,10 @@ LEFT_OUT = frozenset({".git", ".lab", ".bench", ".cache"})
 
 @pytest.fixture
 def checkout() -> Iterator[Path]:
-    """A folder with all that the repository has; its lab and what is written are its own.
+    """Yield a temporary folder with links to the content of the repository.
 
-    Its path is short, as those of sockets have to be.
+    The folder gets its own lab and its own new files. Its path is short, because socket
+    paths have a length limit.
     """
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)

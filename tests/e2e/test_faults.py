@@ -18,7 +18,7 @@ from tests.waiting import eventually
 pytestmark = pytest.mark.fault
 
 VICTIM = "ceph-3"
-"""It has mon.c and an OSD."""
+"""The host that fails. It runs mon.c and an OSD."""
 
 Fault = Callable[[Site, str], AbstractContextManager[None]]
 
@@ -33,7 +33,11 @@ def four() -> Iterator[Site]:
 
 @pytest.mark.parametrize("kind", ["mon", "mgr", "osd"])
 def test_a_killed_daemon_comes_back(four: Site, kind: str) -> None:
-    """The first mon is the leader, and the only mgr is the active one."""
+    """A killed daemon must start again.
+
+    The test kills the first daemon of each type. The first mon is the leader, and the only
+    mgr is the active mgr.
+    """
     host, unit = four.ceph(kind, "metadata")[0]["hostname"], f"ceph-{kind}@*"
     with case(four, f"killed-{kind}", manifest(four)):
         hosts.kill_daemon(four, host, unit)
@@ -47,7 +51,7 @@ FAULTS: dict[Fault, tuple[int, set[str]]] = {
     hosts.slow_link: (0, set()),
     hosts.clock_ahead: (0, {"MON_CLOCK_SKEW"}),
 }
-"""The exit code of a run during each fault, and what the run must name."""
+"""For each fault, the expected exit code of a run and the text that the run must print."""
 
 
 @pytest.mark.long
@@ -91,7 +95,10 @@ def test_a_watch_announces_the_replacement_of_a_lost_mon_and_then_does_it(four: 
 
 @contextmanager
 def watching(site: Site, wanted: Path) -> Iterator[tuple[subprocess.Popen[bytes], Path]]:
-    """The interval is a day, so only the timeout of the mons can start the next run."""
+    """Start `orchestrator run --watch`, and yield the process and its log file.
+
+    The interval is one day, so only the mon timeout can start the next run.
+    """
     log = site.folder / "watch.log"
     files = ("-f", wanted, "-i", site.inventory)
     command = [BIN / "orchestrator", "run", "--watch", "--interval", "86400", *files]
@@ -111,7 +118,7 @@ def until_said(log: Path, text: str) -> str:
 
 @pytest.fixture(scope="module")
 def served(four: Site) -> Path:
-    """The manifest of the cluster after it has got a filesystem and an object store."""
+    """Add a filesystem and an object store to the cluster, and return the manifest."""
     wanted = manifest(four, "CephFilesystem", "CephObjectStore", "CephObjectStoreUser")
     checked(four.orchestrator("run", manifest=wanted))
     return wanted

@@ -28,7 +28,7 @@ udevadm trigger --settle --subsystem-match=block
 
 @pytest.fixture(scope="module")
 def small() -> Iterator[Site]:
-    """A mon and a mgr on one host whose disks the manifest does not ask for yet."""
+    """Yield a cluster with a mon and a mgr on one host. Its manifest names no disks yet."""
     with thrown_away("cut", "--hosts", "1") as found:
         checked(found.orchestrator("run", manifest=manifest(found, "without", ())))
         yield found
@@ -52,7 +52,7 @@ def kill_the_connection(site: Site, _run: subprocess.Popen[bytes]) -> None:
 
 
 def kill_the_work_on_the_host(site: Site, _run: subprocess.Popen[bytes]) -> None:
-    # The brackets keep the shell that runs this out of what it looks for.
+    # The brackets stop the pattern from matching the shell that runs the search.
     names = "[c]eph-volume|[c]eph-osd .*--mkfs|^/usr/bin/python3$"
     site.ssh("ceph-1", f"pkill -KILL -f '{names}' || true")
 
@@ -74,7 +74,7 @@ POINTS: list[tuple[Cut, float]] = [
 
 
 CHAINS = [(POINTS[number], POINTS[-1 - number]) for number in range(len(POINTS) // 2)]
-"""Each early cut is followed by one of another kind, while the remains of the first are there."""
+"""Pairs of interruptions. The second is of another kind and meets the first one's leftovers."""
 
 
 def name_of(chain: tuple[tuple[Cut, float], ...]) -> str:
@@ -82,7 +82,7 @@ def name_of(chain: tuple[tuple[Cut, float], ...]) -> str:
 
 
 SHORT = (0, 5, 8)
-"""Chains that have each kind of cut, early and late; `make test-long` runs the others."""
+"""The chains with each kind of interruption, early and late. `make test-long` runs the rest."""
 
 
 @pytest.mark.parametrize(
@@ -125,7 +125,7 @@ def assert_exactly_the_wanted_osds(site: Site) -> None:
     entities = {one["entity"] for one in users["auth_dump"]}
     assert {user for user in entities if user.startswith("osd.")} == names
     assert not {user for user in entities if "bootstrap" in user or "orchestrator" in user}
-    # Without -i: what the last run left behind; the plan after it is the fresh look.
+    # Without -i, `status` shows what the last run stored. The plan after it collects new facts.
     command = [str(BIN / "orchestrator"), "status", "-f", str(manifest(site, "with", DISKS))]
     told = json.loads(checked(call([*command, "-o", "json"], env=site.environment())))
     listed = told["status"]["storage"]["devices"]

@@ -17,7 +17,7 @@ from tests.waiting import eventually
 HOSTS = ("ceph-1", "ceph-2", "ceph-3")
 POOL = {"replicated": {"size": 3}, "parameters": {"pg_num": "1", "pg_autoscale_mode": "off"}}
 MADE, STORED = "Write the new keys into the keyrings", "End the old keys"
-"""When these tasks begin, the new key is only in Ceph, or also in the keyrings."""
+"""Task names. At MADE the new key is only in Ceph. At STORED it is also in the keyrings."""
 
 
 @pytest.fixture(scope="module")
@@ -83,7 +83,11 @@ def assert_hosts_have_only_valid_keys(site: Site, hosts: tuple[str, ...] = HOSTS
 
 
 def assert_daemons_can_log_in_again(site: Site, *daemons: str) -> None:
-    """A session outlives its key. After a restart of all mons, only valid keys have sessions."""
+    """Restart all mons, and check that the daemons log in again.
+
+    A session stays open after its key is replaced. After the restart, only daemons with
+    valid keys have sessions.
+    """
     for host in HOSTS:
         site.ssh(host, "systemctl reset-failed; systemctl restart 'ceph-mon@*'")
     script = "for mon in a b c; do timeout 20 ceph tell mon.$mon sessions || true; done"
@@ -150,7 +154,11 @@ def test_runs_that_are_killed_lock_nobody_out(cluster: Site) -> None:
 
 @pytest.mark.long
 def test_a_host_that_goes_off_gets_its_keys_when_it_is_back(cluster: Site) -> None:
-    """The host is that of the leading mon, on which the orchestrator prefers to ask Ceph."""
+    """A host that goes down must get its new keys when it is back.
+
+    The test uses the host of the leader mon, because the orchestrator prefers to run Ceph
+    commands there.
+    """
     wanted = manifest(cluster, next_generation(cluster))
     with witness.writing(partial(cluster.ssh, "ceph-2")):
         before = keys(cluster)

@@ -1,4 +1,4 @@
-"""The orchestrator is killed at point after point of a creation, a replacement and a drain."""
+"""The orchestrator is killed at many points of a creation, a replacement and a drain."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -71,7 +71,10 @@ def test_a_drain_goes_on_after_each_kill(four: Site, wanted: Path) -> None:
 
 
 def complete_osds(site: Site) -> dict[int, str]:
-    """The uuid of each OSD. Fails if a kill has left half an OSD, or our temporary user."""
+    """Return the uuid of each OSD.
+
+    Fail if a killed run has left an incomplete OSD or the orchestrator's temporary user.
+    """
     osds = site.ceph("osd", "dump")["osds"]
     assert all(one["up"] and one["in"] for one in osds), osds
     assert users(site, "osd") == {f"osd.{one['osd']}" for one in osds}

@@ -19,7 +19,7 @@ OPTIONS = ("ms_client_mode", "ms_cluster_mode", "ms_service_mode", "rbd_default_
 
 @pytest.fixture(scope="module")
 def five() -> Iterator[Site]:
-    """Five hosts with IPv4 and IPv6, and a cluster of one mon, one mgr and one OSD."""
+    """Yield a lab of five hosts with IPv4 and IPv6, running one mon, one mgr and one OSD."""
     with thrown_away("messengers", "--hosts", str(HOSTS), "--disks", "1", "--ipv6") as found:
         checked(found.orchestrator("run", manifest=manifest(found, 1)))
         yield found
@@ -57,7 +57,10 @@ def test_encryption_removes_the_old_messenger(five: Site) -> None:
 def test_without_encryption_the_old_messenger_comes_back_though_a_peer_keeps_a_mon_out(
     five: Site,
 ) -> None:
-    """What such a peer does is done by rules of routing, which its next start takes away."""
+    """The mons must get msgr1 back, even if a peer keeps one mon out of the quorum.
+
+    Routing rules simulate such a peer. The rules are removed when the peer restarts.
+    """
     address = cut_off_from_its_peers(five)
     until_quorum(five, ["a", "c"])
     five.ssh("ceph-1", f"ceph mon set-addrs b [v2:[{address}]:3300,v1:[{address}]:6789]")
@@ -69,7 +72,7 @@ def test_without_encryption_the_old_messenger_comes_back_though_a_peer_keeps_a_m
     checked(done)
     events = [json.loads(line) for line in done.out.splitlines()]
     again = [one for one in events if one.get("action") == "restart"]
-    # Each mon that then gets its old addresses back may be kept out in its turn.
+    # Other mons may also be kept out of the quorum when they get their old addresses back.
     for_b = {one["subject"] for one in again if "mon.b is kept out" in one["reason"]}
     assert for_b == {"mon.c"}, f"the leader comes last, and was not needed: {again}"
     assert since(five, "ceph-3", "c") > started
@@ -79,7 +82,7 @@ def test_without_encryption_the_old_messenger_comes_back_though_a_peer_keeps_a_m
 
 
 def cut_off_from_its_peers(site: Site) -> str:
-    """Let mon.b answer nobody until mon.c starts again; gives its address."""
+    """Block the answers of mon.b until mon.c restarts. Return the address of mon.b."""
     found = {name: addrs["v2"].rpartition(":")[0].strip("[]") for name, addrs in mons(site).items()}
     plain = yaml.safe_load(site.inventory.read_text())["all"]["hosts"]["ceph-2"]["ansible_host"]
     site.ssh("ceph-2", DEAF.format(**found))
@@ -87,7 +90,8 @@ def cut_off_from_its_peers(site: Site) -> str:
     return found["b"]
 
 
-# Only what runs as the user ceph is cut off: the host itself can connect, as where a peer is deaf.
+# Only processes of the user ceph are cut off. The host itself can still connect, as it can when a
+# real peer stops answering.
 DEAF = """\
 cat > /run/deaf.py <<'END'
 import socket, subprocess
@@ -115,13 +119,13 @@ systemctl daemon-reload
 
 
 def since(site: Site, host: str, name: str) -> int:
-    """The start time of a mon's process, by the kernel's clock."""
+    """Return the start time of a mon's process, by the kernel's clock."""
     query = f"systemctl show -P ExecMainStartTimestampMonotonic ceph-mon@{name}"
     return int(site.ssh(host, query))
 
 
 def option(site: Site, name: str) -> str:
-    """The value of a global option in the mons' store. Empty if it isn't set."""
+    """Return the value of a global option in the mons' store. Empty if it isn't set."""
     found = {one["name"]: one["value"] for one in site.ceph("config", "dump")}
     return str(found.get(name, ""))
 

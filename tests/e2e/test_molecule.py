@@ -1,4 +1,4 @@
-"""The Molecule scenarios, and one of somebody else, made as the documentation says."""
+"""Runs the project's Molecule scenarios, and a user's scenario that follows the docs."""
 
 import os
 import re
@@ -66,7 +66,10 @@ def test_osds_are_made_on_a_host_after_an_aborted_run() -> None:
 
 @pytest.fixture(scope="module")
 def project() -> Iterator[Path]:
-    """A folder far from this repository, with a short path, as those of sockets have to be."""
+    """Yield a temporary folder outside this repository.
+
+    Its path is short, because socket paths have a length limit.
+    """
     with tempfile.TemporaryDirectory() as folder:
         path = Path(folder)
         yield path
@@ -93,7 +96,7 @@ def test_another_projects_scenario_can_use_the_shared_parts(project: Path) -> No
 
 @pytest.mark.long
 def test_verify_fails_where_a_daemon_is_missing(project: Path) -> None:
-    """It needs the hosts that the test before has left."""
+    """`molecule verify` must fail if an OSD is stopped. This uses the previous test's hosts."""
     lab(project / ".lab-molecule-mine", "ssh", "ceph-1", "systemctl", "stop", "ceph-osd@0")
     with (project / "molecule/mine/molecule.yml").open("a") as file:
         file.write("      all: {verify_retries: 0}\n")

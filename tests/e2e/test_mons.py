@@ -14,7 +14,7 @@ HOSTS = 4
 
 @pytest.fixture(scope="module")
 def four() -> Iterator[Site]:
-    """Four hosts with IPv4 and IPv6, and a cluster of one mon, one mgr and one OSD."""
+    """Yield a lab of four hosts with IPv4 and IPv6, running one mon, one mgr and one OSD."""
     with thrown_away("mons", "--hosts", str(HOSTS), "--disks", "1", "--ipv6") as found:
         checked(found.orchestrator("run", manifest=manifest(found, 1)))
         yield found
@@ -66,7 +66,7 @@ def test_a_dead_mon_is_replaced_after_the_timeout_and_its_store_never_comes_back
 
 
 def until_older(site: Site, seconds: int) -> None:
-    """Wait until the quorum without the dead mon has this age."""
+    """Wait until the quorum without the dead mon is older than `seconds`."""
     while (age := until_quorum(site, ["a", "b"])["quorum_age"]) <= seconds:
         time.sleep(seconds - age + 1)
 
@@ -77,7 +77,7 @@ LEFT = "cd /var/lib/ceph; ls -d mon/*ceph-* crash/2* /etc/ceph/*.keyring 2>/dev/
 
 @pytest.mark.long  # test_disks.py and test_trust.py delete clusters too
 def test_a_confirmed_deletion_clears_hosts_that_hold_only_what_was_put_aside(four: Site) -> None:
-    """ceph-3 holds the store of a mon that was replaced, and no daemon."""
+    """Deletion must also clean ceph-3, which has no daemon but a replaced mon's store."""
     assert "removed-ceph-c-" in four.ssh("ceph-3", LEFT)
     four.ssh("ceph-3", "mkdir /var/lib/ceph/crash/2030-01-02T03:04:05.000000Z_0")
     wanted = manifest(four, 3, cleanupPolicy=WORDS)

@@ -17,7 +17,7 @@ from tests.waiting import eventually
 
 @pytest.fixture(scope="module")
 def pair() -> Iterator[Site]:
-    """Two hosts with two OSDs each and one mon."""
+    """Yield a cluster with one mon and two hosts. Each host has two OSDs."""
     with thrown_away("moves", "--hosts", "2") as found:
         checked(found.orchestrator("run", manifest=manifest(found)))
         yield found
@@ -30,7 +30,7 @@ def manifest(site: Site, letters: str = "ab") -> Path:
 
 
 def hosts_of_osds(site: Site) -> dict[str, str]:
-    """The host of each OSD that is up, from Ceph."""
+    """Return the host of each OSD that is up, from Ceph."""
     metadata = {one["id"]: one["hostname"] for one in site.ceph("osd", "metadata")}
     osds = site.ceph("osd", "dump")["osds"]
     return {one["uuid"]: metadata[one["osd"]] for one in osds if one["up"]}
@@ -112,7 +112,7 @@ def number(unit: str) -> int:
 
 
 def starts(site: Site) -> dict[str, tuple[int, str]]:
-    """The start time (µs, kernel's clock) and the host of each running OSD."""
+    """Return the start time (µs, kernel's clock) and the host of each running OSD."""
     found = {}
     query = "systemctl show 'ceph-osd@*' -p Id,ActiveState,ExecMainStartTimestampMonotonic"
     for host in HOSTS:
@@ -125,7 +125,10 @@ def starts(site: Site) -> dict[str, tuple[int, str]]:
 
 @pytest.fixture(scope="module")
 def outdated(pair: Site) -> Site:
-    """Every OSD runs by an older description, and a pool needs both copies of its objects."""
+    """Mark the stored settings of every OSD as outdated, so that each needs a restart.
+
+    Also create a pool that needs both copies of its objects to be available.
+    """
     until_up(pair, 6)
     pair.ssh("ceph-1", "ceph osd pool create strict 32 --autoscale-mode=off --size=2")
     pair.ssh("ceph-1", "ceph osd pool set strict min_size 2")
@@ -164,7 +167,7 @@ def test_the_role_asks_again_at_the_moment_of_use(outdated: Site) -> None:
 
 
 def sharing(site: Site) -> list[set[int]]:
-    """The OSDs that hold the copies of each placement group."""
+    """Return the OSDs that hold the copies of each placement group."""
     groups = site.ceph("pg", "ls-by-pool", "strict")["pg_stats"]
     return [set(one["acting"]) for one in groups]
 
@@ -195,19 +198,23 @@ def test_osds_restart_in_the_batches_that_ceph_allows(outdated: Site) -> None:
 
 
 def buckets(site: Site) -> dict[str, list[int]]:
-    """What each bucket of the CRUSH map holds."""
+    """Return the ids of the children of each CRUSH bucket."""
     nodes = site.ceph("osd", "tree")["nodes"]
     return {one["name"]: sorted(one["children"]) for one in nodes if "children" in one}
 
 
 def since(site: Site) -> dict[int, int]:
-    """The epoch in which each OSD came up."""
+    """Return the epoch in which each OSD came up."""
     osds = site.ceph("osd", "dump")["osds"]
     return {one["osd"]: one["up_from"] for one in osds if one["up"]}
 
 
 def test_osds_keep_their_places_whatever_their_hosts_are_called(pair: Site) -> None:
-    """A cluster of others: no line of ours, a host of another name, an OSD with its own place."""
+    """OSDs must keep their CRUSH locations in a cluster that another tool has set up.
+
+    ceph.conf has no `crush_location` line, one host bucket has a different name, and one
+    OSD has a custom location.
+    """
     running = {one["id"]: one["hostname"] for one in pair.ceph("osd", "metadata")}
     own = next(osd for osd, host in running.items() if host == "ceph-2")
     place = "root=default host=elsewhere"

@@ -1,4 +1,4 @@
-"""A cluster network of its own, both IP families, and hosts that have only IPv6."""
+"""Tests a separate cluster network, both IP families, and hosts that have only IPv6."""
 
 import json
 from collections.abc import Iterator
@@ -27,7 +27,7 @@ ELSEWHERE = "198.51.100.0/24"  # no host has such an address
 
 @pytest.fixture
 def two() -> Iterator[Site]:
-    """Two empty hosts with one disk each, on two networks with both families."""
+    """Yield a lab of two empty hosts with one disk each, on two dual-stack networks."""
     options = ("--hosts", str(len(HOSTS)), "--disks", "1", "--ipv6", "--cluster-network")
     with thrown_away("networks", *options) as found:
         yield found
@@ -39,7 +39,7 @@ def resource(kind: str, name: str, **spec: Any) -> dict[str, Any]:
 
 
 def manifest(site: Site, *others: dict[str, Any], **spec: Any) -> Path:
-    """One mon, one mgr, an OSD on each host, and a pool with a copy on each."""
+    """Write a manifest with one mon, one mgr, and an OSD and a pool replica on each host."""
     cluster = yaml.safe_load(site.manifest.read_text())
     cluster["spec"]["cephConfig"]["global"]["osd_pool_default_size"] = "2"
     storage = {"useAllNodes": True, "devices": [DISK]}
@@ -51,7 +51,7 @@ def manifest(site: Site, *others: dict[str, Any], **spec: Any) -> Path:
 
 
 def ranges(site: Site, *versions: int) -> dict[str, list[str]]:
-    """The lab's two networks in these IP versions."""
+    """Return the lab's two networks in these IP versions."""
     lab = Lab.at(site.folder)
     return {
         name: [str(labs.subnet(one)) if v == 4 else network.subnet6(one) for v in versions]
@@ -60,7 +60,7 @@ def ranges(site: Site, *versions: int) -> dict[str, list[str]]:
 
 
 def networks_of_osds(site: Site, role: str) -> list[list[str]]:
-    """For each OSD that is up, the networks of its `public` or `cluster` addresses."""
+    """Return the networks of the `public` or `cluster` addresses of each OSD that is up."""
     known = [ip_network(one) for listed in ranges(site, 4, 6).values() for one in listed]
     found = []
     for osd in site.ceph("osd", "dump")["osds"]:

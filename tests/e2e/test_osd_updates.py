@@ -1,4 +1,4 @@
-"""The device class and the weight of OSDs that are there change where the manifest says so."""
+"""The device class and the weight of existing OSDs change when the manifest asks for it."""
 
 from pathlib import Path
 from typing import Any
@@ -14,7 +14,7 @@ SMALL = 0.001
 
 @pytest.fixture(autouse=True, scope="module")
 def settled(site: Site, built: Done) -> None:
-    """The cluster without the changes of earlier tests."""
+    """Run the orchestrator to undo the changes of earlier tests."""
     checked(site.orchestrator("run"))
 
 

@@ -13,12 +13,13 @@ from tests.e2e.site import BIN, Site
 HOST = "ceph-3"
 PASSWORD = "synthetic-password-of-ops"  # noqa: S105 - of a throw-away host
 DROP_IN = "/etc/ssh/sshd_config.d/passwords.conf"
-# Below, ssh is restarted and not reloaded: only a restart ends when sshd listens again.
+# The code below restarts ssh instead of reloading it. Only a restart waits until sshd listens
+# again.
 
 
 @pytest.fixture
 def inventory(site: Site, tmp_path: Path) -> Iterator[Path]:
-    """The host alone, for a user who has nothing but a password."""
+    """Yield an inventory with one host and a user who can log in only with a password."""
     site.ssh(HOST, f"useradd ops && echo ops:{PASSWORD} | chpasswd")
     site.ssh(HOST, "echo 'ops ALL=(ALL) ALL' > /etc/sudoers.d/ops")
     site.ssh(HOST, f"echo 'PasswordAuthentication yes' > {DROP_IN} && systemctl restart ssh")

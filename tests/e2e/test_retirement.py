@@ -1,4 +1,4 @@
-"""Disks and hosts leave a real cluster, while a client writes and checks."""
+"""Disks and hosts are removed from a real cluster while a client writes and checks data."""
 
 import re
 from collections.abc import Iterator
@@ -17,7 +17,7 @@ from tests.waiting import eventually
 
 @pytest.fixture(scope="module")
 def site() -> Iterator[Site]:
-    """Three hosts with one OSD each. Pools have two copies, so one OSD can leave."""
+    """Yield three hosts with one OSD each. Pools have two copies, so one OSD can be removed."""
     with thrown_away("retirement", "--hosts", "3", "--disks", "1") as lab:
         config = yaml.safe_load(lab.manifest.read_text())["spec"]["cephConfig"]
         config["global"]["osd_pool_default_size"] = "2"

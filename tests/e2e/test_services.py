@@ -22,9 +22,10 @@ PATIENCE_SECONDS = 180.0
 
 
 def handed_in(site: Site, host: str, entity: str) -> list[Any]:
-    """Crashes of a daemon that Ceph knows, soon after the collector looked.
+    """Restart the crash collector, and return the daemon's crashes that Ceph knows.
 
-    It looks when it starts, and then every ten minutes only; a slow host may need a second look.
+    The collector scans when it starts, and then only every ten minutes. A slow host may
+    need a second restart.
     """
     for _ in range(ROUNDS):
         site.ssh(host, "systemctl", "restart", "ceph-crash")
@@ -79,7 +80,10 @@ def test_logs_are_rotated_once_and_a_limit_holds_without_a_restart(site: Site) -
 
 @pytest.mark.long
 def test_crashes_are_kept_for_the_wanted_days(site: Site) -> None:
-    """The mgr's module prunes when it starts, and then now and then: it is made to start."""
+    """Crash reports must be removed after the configured number of days.
+
+    The mgr module prunes when it starts, and later only rarely. So the test restarts it.
+    """
     now = datetime.now(UTC)
     for days in (3, 1):
         stamp = (now - timedelta(days=days, hours=-1)).strftime("%Y-%m-%dT%H:%M:%S.%fZ")

@@ -1,4 +1,4 @@
-"""Hosts that hang in four ways. The look at a healthy host waits for none of them."""
+"""Hosts hang in four ways. Collecting facts from a healthy host must not wait for them."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -47,7 +47,7 @@ def inside(site: Site, host: str, script: str) -> str:
 
 
 def programs_that_name(folder: Path) -> list[str]:
-    """The command lines of ssh for this lab. An ssh that only keeps a connection is left out."""
+    """Return this lab's ssh command lines, except those that only hold a connection open."""
     found = []
     for path in Path("/proc").glob("[0-9]*/cmdline"):
         try:

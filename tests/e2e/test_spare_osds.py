@@ -1,4 +1,4 @@
-"""Whether Ceph still needs an OSD that is down and out."""
+"""Tests the check of whether Ceph still needs an OSD that is down and out."""
 
 import json
 import os
@@ -13,7 +13,7 @@ pytestmark = pytest.mark.usefixtures("built")
 
 
 def spare(site: Site) -> list[int] | None:
-    """The OSDs that Ceph doesn't need any more. None if Ceph can't say yet."""
+    """Return the OSDs that Ceph doesn't need any more. None if Ceph can't say yet."""
     module = ["-m", "ceph_orchestrator.ceph.ceph_host_info", "--become"]
     environment = {
         **os.environ,

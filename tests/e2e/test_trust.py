@@ -32,13 +32,16 @@ HOSTS = ("ceph-1", "ceph-2", "ceph-3")
 
 @pytest.fixture(scope="module")
 def trio() -> Iterator[Site]:
-    """Three hosts with two disks each, empty."""
+    """Yield a lab of three empty hosts with two disks each."""
     with thrown_away("trust", "--hosts", "3") as found:
         yield found
 
 
 def manifest(site: Site, name: str, **spec: Any) -> Path:
-    """One mon, one mgr and no disks, unless a test says otherwise; options beside the example's."""
+    """Write a manifest that has one mon, one mgr and no disks by default.
+
+    Ceph options from the test are added to the options of the example.
+    """
     plain = {"mon": {"count": 1}, "mgr": {"count": 1}, "storage": storage()}
     options = yaml.safe_load(site.manifest.read_text())["spec"]["cephConfig"]
     for section, values in spec.get("cephConfig", {}).items():
@@ -51,19 +54,22 @@ def storage(*disks: str) -> dict[str, Any]:
 
 
 def home(site: Site, state: str) -> Path:
-    """The folder with a workstation's state of the cluster."""
+    """Return the folder in which a workstation stores the state of the cluster."""
     return site.folder / state / "orchestrator" / "rook-ceph" / "demo"
 
 
 def applied(site: Site, state: str) -> list[tuple[float, float]]:
-    """The start and end of each run of a workstation that changes something."""
+    """Return the start and end time of each run of this workstation that makes changes."""
     runs = home(site, state) / "runs"
     found = [path for path in runs.iterdir() if not path.name.endswith(("facts", "lock", "unlock"))]
     return [(first, last) for path in found for first, last in [changing(path)] if last > first]
 
 
 def changing(run: Path) -> tuple[float, float]:
-    """The period in which a run may change something: from taking the lock to the last look."""
+    """Return the period in which a run may make changes.
+
+    The period starts when the run takes the lock, and ends when it last collects facts.
+    """
     events = [json.loads(path.read_text()) for path in (run / "job_events").glob("*.json")]
     refusal = "Refuse an Ansible that is too old"
     plays = {"Hold the lock", "Release the lock", "Look at the hosts", refusal, ""}
@@ -130,7 +136,7 @@ def test_a_lock_of_a_killed_run_names_its_owner_and_is_taken_over_when_it_ends(t
 
 
 def left_by_killed_runs(site: Site, state: str) -> list[Path]:
-    """The notes of killed runs. With them, the next run removes their folders."""
+    """Return the process files of killed runs. The next run uses these files to clean up."""
     return list((home(site, state) / "processes").iterdir())
 
 
@@ -195,7 +201,7 @@ OPTIONS = st.dictionaries(
 
 @st.composite
 def changes(draw: st.DrawFn) -> dict[str, Any]:
-    """A cheap change of the manifest."""
+    """Draw a random change of the manifest that is quick to apply."""
     return {
         "mon": {"count": 3},
         "mgr": {
@@ -235,8 +241,9 @@ def line(change: dict[str, Any]) -> tuple[str, str, str | None]:
     return change["action"], change["subject"], change["host"]
 
 
-# A mon itself writes external_log_to now and then, and a mgr that starts anew, because the test
-# before this one turned a module on, hands in as crashes what it cannot import.
+# The listing skips two paths that change by themselves. A mon writes external_log_to from time to
+# time. A mgr restarts because the previous test enabled a module, and reports failed imports as
+# crashes.
 LISTING = (
     "find /etc /var/lib/ceph-orchestrator /var/lib/ceph -xdev -not -path '*/store.db*' "
     "-not -name external_log_to -not -path '/var/lib/ceph/crash*' "
@@ -282,7 +289,8 @@ def test_a_failed_host_is_named_with_task_and_reason_and_the_others_go_on(trio: 
     checked(trio.orchestrator("run", manifest=whole))
     for host in HOSTS:
         trio.lab("add-disk", host)
-    # It is there, or the plan would know better; it only cannot do its work.
+    # The program must exist, or the plan would notice the problem. So replace it with a script that
+    # fails.
     script = "'#!/bin/sh' 'echo out of order' 'exit 1'"
     broken = f"printf '%s\\n' {script} > {VOLUME} && chmod +x {VOLUME}"
     trio.ssh("ceph-2", f"mv {VOLUME} {VOLUME}.real && {broken}")

@@ -44,7 +44,7 @@ def hosts() -> Iterator[Site]:
 
 
 def ask_for(site: Site, release: int, *, repository: int = 0) -> Path:
-    """Write the manifest for this release, and name the repository of a release."""
+    """Write the manifest for `release`, and select the package repository of a release."""
     cluster, _, files, objects, *_ = yaml.safe_load_all((ROOT / "examples/demo.yaml").read_text())
     spec = cluster["spec"]
     spec["cephVersion"] = {"image": f"quay.io/ceph/ceph:v{release}"}
@@ -63,7 +63,7 @@ def ask_for(site: Site, release: int, *, repository: int = 0) -> Path:
 
 
 def run(site: Site) -> Done:
-    """`orchestrator run` without the time limit of other commands."""
+    """Run `orchestrator run` without the time limit that other commands have."""
     return Killer(site, most=0).until_it_ends(site.manifest, "run")
 
 
@@ -79,9 +79,10 @@ def releases(site: Site) -> dict[str, set[int]]:
 
 
 def starts(site: Site) -> dict[str, float]:
-    """When each daemon made its admin socket. The hosts of a lab share one clock.
+    """Return the time at which each daemon created its admin socket.
 
-    systemd does not notice when a mgr restarts itself, because its process stays.
+    The hosts of a lab share one clock. The times from systemd are not enough, because a mgr
+    keeps its process when it restarts itself.
     """
     listed = "\n".join(site.ssh(host, "stat -c '%.3Y %n' /run/ceph/*.asok") for host in HOSTS)
     sockets = re.findall(r"(\S+) /run/ceph/ceph-(?:client\.)?(\S+?)(?:\.\d+\.\d+)?\.asok", listed)
@@ -89,7 +90,10 @@ def starts(site: Site) -> dict[str, float]:
 
 
 def warnings(site: Site) -> list[str]:
-    """The health checks, except those about the old type of keys, which every upgrade leaves."""
+    """Return the active health checks, except the warnings about the old key type.
+
+    Every upgrade leaves those warnings behind.
+    """
     checks = site.ceph("health")["checks"].items()
     return [
         code for code, one in checks if not one["muted"] and not code.startswith("AUTH_INSECURE")

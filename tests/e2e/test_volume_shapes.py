@@ -37,7 +37,7 @@ DEVICES = {
     "/dev/own/data": {"metadataDevice": PARTITION, "walDevice": "/dev/own/log"},
     "/dev/mapper/raw": {},
 }
-# A table with one partition of 2 GiB. The image has no program that writes one.
+# A partition table with one partition of 2 GiB. The image has no partitioning tool.
 TABLE = "bytes(446) + struct.pack('<4xB3xII', 0x83, 2048, 4 << 20) + bytes(48) + b'\\x55\\xaa'"
 SET_UP = f"""set -e
     /usr/local/lib/lab/guest-multipath.sh add pair 11G
@@ -135,7 +135,7 @@ def test_a_run_restarts_the_osd_whose_volumes_have_grown_and_raises_weights(
     after = osds(guest)
     assert [osd for osd in after if after[osd]["up_from"] != before[osd]["up_from"]] == [ids.own]
     weights = {one["id"]: one["crush_weight"] for one in guest.ceph("osd", "df")["nodes"]}
-    # Ceph counts the database too.
+    # The CRUSH weight includes the size of the database.
     assert [round(weights[osd] * 1024) for osd in (ids.first, ids.raw)] == [10, 8]
 
 

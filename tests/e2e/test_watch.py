@@ -23,7 +23,7 @@ PROGRAM = "/opt/ceph-orchestrator/bin/orchestrator"
 
 @pytest.fixture(scope="module")
 def lone() -> Iterator[Site]:
-    """One host with two disks."""
+    """Yield a lab with one host and two disks."""
     with thrown_away("watch", "--hosts", "1") as found:
         yield found
 
@@ -46,7 +46,7 @@ class Watched:
             )
 
     def write(self, **options: str) -> None:
-        """The manifest of a small cluster, with these options for its OSDs."""
+        """Write the manifest of a small cluster, with these options for its OSDs."""
         document = yaml.safe_load((ROOT / "examples" / "cluster.yaml").read_text())
         document["spec"] |= {"mon": {"count": 1}, "mgr": {"count": 1}}
         document["spec"]["cephConfig"]["osd"] |= options
@@ -140,7 +140,7 @@ def test_systemd_understands_the_unit(lone: Site) -> None:
 
 @pytest.fixture(scope="module")
 def installed(lone: Site, watched: Watched) -> Site:
-    """The host with the cluster of the tests before, and with the service."""
+    """Install the service on the host that has the cluster of the earlier tests."""
     watched.write(osd_max_scrubs="5")
     service.install(lone, "ceph-1")
     service.configure(lone, "ceph-1", watched.manifest)
@@ -148,7 +148,7 @@ def installed(lone: Site, watched: Watched) -> Site:
 
 
 def until_said(site: Site, count: int, seconds: float = 180) -> str:
-    """Wait until the service has converged so many times, and return its log."""
+    """Wait until the service has logged "converged" `count` times, and return its log."""
     return eventually(
         lambda: service.said(site, "ceph-1"),
         seconds,
@@ -159,7 +159,7 @@ def until_said(site: Site, count: int, seconds: float = 180) -> str:
 
 
 def test_the_service_starts_and_keeps_the_cluster(installed: Site) -> None:
-    """It runs as its own user and with all that the unit takes away from it."""
+    """The service must work as its own user and with all restrictions of its systemd unit."""
     installed.ssh("ceph-1", f"systemctl start {service.UNIT}")
     until_said(installed, 1)
 

@@ -1,4 +1,4 @@
-"""What the tests of OSDs on LVM, dm-crypt and multipath share. Their one host is a guest."""
+"""Shared code for the tests of OSDs on LVM, dm-crypt and multipath. The only host is a VM."""
 
 import base64
 import re
@@ -15,7 +15,8 @@ from tests.e2e.site import Site, thrown_away
 from tests.waiting import eventually
 
 GIB = 1 << 30
-# On purpose, cryptsetup computes for seconds before it formats or opens a device. Tests skip that.
+# cryptsetup spends seconds on key derivation, by design, when it formats or opens a device. The
+# tests skip this delay.
 QUICK_KEYS = """cat > /usr/local/sbin/cryptsetup << 'END'
 #!/bin/sh
 case "$*" in *luksFormat*) set -- --pbkdf pbkdf2 --pbkdf-force-iterations 1000 "$@" ;; esac

@@ -1,4 +1,4 @@
-"""Asks the web services of mgr modules from this machine, as a browser would."""
+"""Sends requests from this machine to the web services of mgr modules, like a browser."""
 
 import json
 import re

@@ -41,7 +41,7 @@ def pods(site: Site, selector: str = DAEMONS) -> dict[str, str]:
 
 
 def owned(site: Site) -> list[str]:
-    """All objects whose owner is the cluster."""
+    """Return all objects whose owner is the cluster."""
     return [
         f"{one['kind']} {one['metadata']['name']}"
         for kind in OWNED

@@ -14,20 +14,20 @@ ZEROS = bytes(CHUNK)
 
 
 def images(made: Cluster) -> Iterator[tuple[str, Path]]:
-    """The file behind each disk of each node."""
+    """Yield the file behind each disk of each node."""
     for node in made.nodes:
         for letter in disks.letters(made.lab, node):
             yield f"{node}-{letter}", disks.image(made.lab, node, letter)
 
 
 def all_disks(made: Cluster) -> dict[str, str]:
-    """A digest of all bytes of each disk; nothing may write to them meanwhile."""
+    """Return a digest of each whole disk. Nothing may write to the disks during the call."""
     os.sync()
     return {name: _digest(path) for name, path in images(made)}
 
 
 def _digest(path: Path) -> str:
-    """A digest of all bytes that aren't zero, with their positions. So holes count as zeros."""
+    """Return a digest of the non-zero bytes and their positions. Holes count as zeros."""
     found = hashlib.sha256()
     with path.open("rb") as file:
         size = os.fstat(file.fileno()).st_size
@@ -39,7 +39,10 @@ def _digest(path: Path) -> str:
 
 
 def folders(made: Cluster, *under: str) -> dict[str, str]:
-    """A digest of each file below the nodes' dataDirHostPath; of `under` alone, if given."""
+    """Return a digest of each file in the dataDirHostPath of each node.
+
+    If `under` is given, read only these paths.
+    """
     places = " ".join(under) or "."
     script = f"cd {DATA} && find {places} -type f -exec sha256sum {{}} + 2>/dev/null | sort"
     found = {}

@@ -4,7 +4,7 @@ from lab import hosts
 from tests.kubernetes.site import OPERATORS, Site
 
 CHECK_SECONDS = 60.0
-"""How often the status follows Ceph, which itself takes 20 s to miss an OSD."""
+"""The interval of status updates. Ceph itself needs 20 s to notice that an OSD is down."""
 
 
 def lose_a_node(site: Site) -> str:
@@ -12,7 +12,7 @@ def lose_a_node(site: Site) -> str:
     assert site.cluster is not None
     used = {node_of(site, selector) for selector in (OPERATORS, "app=rook-ceph-tools")}
     free = [node for node in site.cluster.nodes if node not in used]
-    # Rather not the first mon's: other tests look for what it has on its node.
+    # Avoid the node of the first mon, because other tests check that mon's data on the node.
     node = min(free, key=lambda one: one == node_of(site, "mon=a"))
     hosts.kill(site.cluster.lab, node)
     return node
@@ -23,7 +23,7 @@ def node_of(site: Site, selector: str) -> str:
 
 
 def mons(site: Site) -> dict[str, str]:
-    """The node of each mon that has a Deployment."""
+    """Return the node of each mon that has a Deployment."""
     return {
         one["metadata"]["labels"]["mon"]: one["spec"]["template"]["spec"]["nodeSelector"][
             "kubernetes.io/hostname"

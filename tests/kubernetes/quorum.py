@@ -1,4 +1,4 @@
-"""Asks the mons all the time while the cluster changes, to see whether there is always a quorum."""
+"""Polls the mons while the cluster changes, to check that there is always a quorum."""
 
 import threading
 from collections.abc import Iterator
@@ -13,7 +13,7 @@ Seen = list[tuple[int, int]]
 
 @contextmanager
 def watched(site: Site) -> Iterator[Seen]:
-    """Ask the mons within a block. Without a quorum they don't answer."""
+    """Poll the mons while the `with` block runs. Without a quorum, the mons do not answer."""
     seen: Seen = []
     ended = threading.Event()
     thread = threading.Thread(target=_ask, args=(site, seen, ended))

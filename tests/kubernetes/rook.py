@@ -1,6 +1,7 @@
-"""Changes the objects of a cluster into those that Rook would make.
+"""Rewrites the objects of a cluster so that they look as if Rook had created them.
 
-The sidecar `watch-active` stays ours: Rook's program for it is only in Rook's image.
+The sidecar `watch-active` is not rewritten, because Rook's program for this sidecar
+exists only in Rook's image.
 """
 
 import copy
@@ -45,7 +46,7 @@ def flags(fsid: str, daemon: str) -> list[str]:
 
 
 def stripped(live: Mapping[str, Any]) -> Object:
-    """An object without fields and annotations that only the server or we have set."""
+    """Return a copy without the fields and annotations set by the server or this operator."""
     found = {key: copy.deepcopy(value) for key, value in live.items() if key != "status"}
     metadata = {k: v for k, v in found["metadata"].items() if k not in SERVER_SIDE}
     notes = metadata.get("annotations") or {}
@@ -54,7 +55,10 @@ def stripped(live: Mapping[str, Any]) -> Object:
 
 
 def deployment(live: Mapping[str, Any], fsid: str, key_versions: Mapping[str, str]) -> Object:
-    """A daemon's Deployment as Rook writes it. `key_versions` has each Secret's resourceVersion."""
+    """Return a daemon's Deployment as Rook writes it.
+
+    `key_versions` has the resourceVersion of each Secret.
+    """
     found = stripped(live)
     labels = found["metadata"]["labels"]
     kind = labels["app"].removeprefix("rook-ceph-")
@@ -79,7 +83,7 @@ def deployment(live: Mapping[str, Any], fsid: str, key_versions: Mapping[str, st
 
 
 def keyring_secret(live: Mapping[str, Any]) -> str:
-    """The name of the Secret with the key of a mon, mgr, MDS or gateway."""
+    """Return the name of the Secret with the key of a mon, mgr, MDS or gateway."""
     name = live["metadata"]["name"]
     return "rook-ceph-mons-keyring" if name.startswith("rook-ceph-mon-") else f"{name}-keyring"
 
@@ -152,14 +156,14 @@ def _probed(pod: Object, kind: str, daemon: str) -> None:
 
 
 def endpoints(live: Mapping[str, Any]) -> Object:
-    """The map of mons: no labels, and its list in another order."""
+    """Return the ConfigMap of mon endpoints without labels and with the mons reversed."""
     found = unlabelled(live)
     found["data"]["data"] = ",".join(reversed(found["data"]["data"].split(",")))
     return found
 
 
 def unlabelled(live: Mapping[str, Any]) -> Object:
-    """Rook's Secrets and ConfigMaps have no labels."""
+    """Return a copy without labels, because Rook's Secrets and ConfigMaps have no labels."""
     found = stripped(live)
     found["metadata"].pop("labels", None)
     return found

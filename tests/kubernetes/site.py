@@ -23,7 +23,7 @@ BUSY, LONGEST = 3, 900
 
 @dataclass(frozen=True)
 class Site:
-    """The Kubernetes that is tested; `cluster` is None where KUBECONFIG names one."""
+    """The Kubernetes cluster under test. `cluster` is None if KUBECONFIG selects the cluster."""
 
     kubeconfig: Path
     cluster: Cluster | None
@@ -77,13 +77,16 @@ class Site:
         return found
 
     def metrics(self, pod: str = demo.OPERATOR) -> dict[str, float]:
-        """The metrics of an operator. The keys are names with labels."""
+        """Return the metrics of an operator pod. Each key is a metric name with its labels."""
         text = self.kubectl("exec", pod, "--", *SCRAPE)
         lines = (line.rpartition(" ") for line in text.splitlines() if not line.startswith("#"))
         return {name: float(value) for name, _space, value in lines if name}
 
     def passes(self, pod: str = demo.OPERATOR, result: str = "") -> float:
-        """How many passes an operator has ended, all or those with one result, by its metrics."""
+        """Return the number of finished reconcile passes from the operator's metrics.
+
+        If `result` is given, count only the passes with that result.
+        """
         wanted = f'result="{result}' if result else "result="
         return sum(
             value
@@ -92,20 +95,20 @@ class Site:
         )
 
     def log(self, pod: str = demo.OPERATOR) -> list[dict[str, Any]]:
-        """All lines of an operator's log."""
+        """Return all lines of an operator's log."""
         lines = self.kubectl("logs", pod).splitlines()
         return [json.loads(line) for line in lines if line.startswith("{")]
 
     def works(self) -> list[str]:
-        """The Jobs of the namespace and their pods, with those that are on their way out.
+        """Return the Jobs of the namespace and their pods, even if they are being deleted.
 
-        A pod outlives its Job for as long as its node takes to end it.
+        After a Job is deleted, its pod exists until the node has stopped the pod.
         """
         found = [*self.get("jobs")["items"], *self.get("pods", "--selector", "job-name")["items"]]
         return sorted(f"{one['kind']} {one['metadata']['name']}" for one in found)
 
     def operators(self) -> list[str]:
-        """The operator's pods, without those that are being deleted."""
+        """Return the operator's pods, without those that are being deleted."""
         found = (one["metadata"] for one in self.get("pods", "--selector", OPERATORS)["items"])
         return sorted(one["name"] for one in found if "deletionTimestamp" not in one)
 

@@ -46,7 +46,10 @@ def test_a_daemon_that_crashes_is_handed_in(built: Site):
 
 
 def came_up(site: Site, osd: int) -> int:
-    """The epoch of the OSD map in which it came up last: it may be down for a moment only."""
+    """Return the OSD map epoch in which the OSD last came up.
+
+    The epoch shows a restart even if the OSD was down for only a moment.
+    """
     return int(
         next(one["up_from"] for one in site.ceph("osd", "dump")["osds"] if one["osd"] == osd)
     )
@@ -74,7 +77,7 @@ def test_the_drivers_operator_gets_the_mons_and_the_secrets(built: Site):
 
 
 def held(site: Site, kind: str) -> dict[str, Any]:
-    """The spec of the object that describes the whole cluster."""
+    """Return the spec of the object of this kind that describes the whole cluster."""
     found = {one["metadata"]["name"]: one["spec"] for one in site.get(kind)["items"]}
     return found.get(demo.NAMESPACE, {})
 
@@ -94,7 +97,7 @@ def test_a_driver_finds_its_user_and_the_mons(built: Site):
 
 
 def test_rooks_tool_finds_the_cluster_in_the_operators_pod(built: Site):
-    """What `kubectl rook-ceph ceph fsid` runs there."""
+    """The command that `kubectl rook-ceph ceph fsid` runs in the operator's pod must work."""
     conf = "--conf=/var/lib/rook/rook-ceph/rook-ceph.config"
     said = built.kubectl("exec", demo.OPERATOR, "--", "ceph", "fsid", "--connect-timeout=10", conf)
     assert said.strip() == built.status()["ceph"]["fsid"]
@@ -111,7 +114,7 @@ def test_the_mons_are_behind_one_name(built: Site):
 
 @pytest.fixture
 def budgeted(built: Site) -> Iterator[Site]:
-    """The cluster with budgets, and OSDs looked after often."""
+    """Enable disruption budgets and a short interval for OSD health checks."""
     change(built, {"managePodBudgets": True}, {"daemonHealth": {"osd": {"interval": "5s"}}})
     yield built
     built.kubectl("uncordon", DRAINED)

@@ -1,6 +1,6 @@
 """A cluster is created while its operator is killed and its manifest is edited.
 
-The tests follow each other on one cluster, which is the example's in the end.
+The tests run in order on one cluster. At the end, the cluster matches the example.
 """
 
 import json
@@ -30,7 +30,7 @@ HEAD = 4096  # bytes of BlueStore's label: a line that says what it is, then the
 
 @pytest.fixture(scope="module")
 def begun(site: Site) -> Iterator[Site]:
-    """A small cluster whose first mon was just created, and a toolbox."""
+    """Yield a small cluster whose first mon was just created, with a toolbox."""
     vacate(site)
     spec = {
         **EXAMPLE["spec"],
@@ -57,7 +57,7 @@ def exists(site: Site, name: str) -> bool:
 
 
 def osds(site: Site) -> int:
-    """How many OSD numbers Ceph has given out. 0 if it doesn't answer."""
+    """Return the number of OSD ids that Ceph has assigned, or 0 if Ceph does not answer."""
     try:
         return int(site.ceph("osd", "stat")["num_osds"])
     except LabError:
@@ -85,7 +85,7 @@ def test_an_operator_that_is_killed_twice_in_a_creation_leaves_nothing_half_made
 
 
 def whole(site: Site) -> dict[str, str]:
-    """What Ceph says of each number that it has given out."""
+    """Return the state (up or down, in or out) of each OSD id that Ceph has assigned."""
     return {
         f"osd.{one['osd']}": f"{'up' if one['up'] else 'down'} {'in' if one['in'] else 'out'}"
         for one in site.ceph("osd", "dump")["osds"]
@@ -93,7 +93,7 @@ def whole(site: Site) -> dict[str, str]:
 
 
 def labelled(site: Site) -> list[str]:
-    """The uuid of the OSD on each of the lab's disks that anything was written to."""
+    """Return the OSD uuid from each lab disk that is not empty."""
     if site.cluster is None:
         return sorted(uuids(site))
     os.sync()
@@ -154,7 +154,7 @@ def test_an_interrupted_creation_ends_in_the_whole_example(begun: Site):
 
 
 def made(site: Site) -> dict[str, tuple[str, int]]:
-    """Every Deployment: its uid, and how often its spec was changed."""
+    """Return the uid and the generation of every Deployment."""
     return {
         one["metadata"]["name"]: (one["metadata"]["uid"], one["metadata"]["generation"])
         for one in site.get("deployments")["items"]

@@ -24,7 +24,7 @@ ZONE = "topology.kubernetes.io/zone"
 
 @pytest.fixture(scope="module")
 def nodes(site: Site) -> Iterator[Cluster]:
-    """Each node is a zone, because cluster-on-pvc.yaml spreads its Jobs over zones."""
+    """Put each node into its own zone, because cluster-on-pvc.yaml spreads Jobs over zones."""
     with without_cluster(site) as made:
         for node in made.nodes:
             site.kubectl("label", "node", node, f"{ZONE}=zone-{node}", "--overwrite")
@@ -33,7 +33,7 @@ def nodes(site: Site) -> Iterator[Cluster]:
 
 
 def dashboard_page(site: Site) -> str:
-    """The first page, or the error while the Service has no active mgr."""
+    """Return the dashboard's start page, or the error if the Service has no active mgr."""
     service = site.get("service/rook-ceph-mgr-dashboard")["spec"]
     url = f"https://{service['clusterIP']}:{service['ports'][0]['port']}"
     self_signed = ssl.create_default_context()

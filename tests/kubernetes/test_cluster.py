@@ -14,7 +14,7 @@ MONS, MGRS, OSDS = 3, 2, 6
 
 
 def running(site: Site) -> dict[str, tuple[str, int]]:
-    """The uid of every Deployment, and how often its spec was changed."""
+    """Return the uid and the generation of every Deployment."""
     return {
         one["metadata"]["name"]: (one["metadata"]["uid"], one["metadata"]["generation"])
         for one in site.get("deployments")["items"]
@@ -22,7 +22,7 @@ def running(site: Site) -> dict[str, tuple[str, int]]:
 
 
 def pods(site: Site) -> dict[str, str]:
-    """The uid of every pod of Ceph that is to stay."""
+    """Return the uid of every Ceph pod that does not belong to a Job."""
     found = site.get("pods", "--selector", "rook_cluster=rook-ceph,!job-name")["items"]
     return {one["metadata"]["name"]: one["metadata"]["uid"] for one in found}
 

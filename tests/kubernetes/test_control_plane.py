@@ -1,4 +1,4 @@
-"""The lab's control plane: what the tests of the operator stand on."""
+"""Tests the lab's Kubernetes control plane, which the tests of the operator depend on."""
 
 import json
 import signal
@@ -38,7 +38,8 @@ def test_an_api_server_that_was_killed_comes_back_with_its_objects(
 ):
     plane = new_control_plane(WHOLE)
     kubectl(plane, "create", "namespace", "kept")
-    # The controllers end if they miss the API server in their own start. This is their work.
+    # The controllers exit if the API server is down while they start. So wait until they have
+    # created the default ServiceAccount.
     accounts = ("get", "serviceaccounts", "--namespace", "kept", "--output", "name")
     eventually(lambda: "default" in kubectl(plane, *accounts), pause=1)
     plane.stop("kube-apiserver", signal.SIGKILL)

@@ -1,4 +1,4 @@
-"""deploy/ and the manifests that people have, against a real API server."""
+"""Tests deploy/ and existing manifests of users against a real API server."""
 
 import json
 from collections.abc import Iterator
@@ -39,7 +39,7 @@ MANIFESTS = [
 def server(
     request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory
 ) -> Iterator[Path]:
-    """A kubeconfig of a server that knows CephClusters by our definition, or by Rook's."""
+    """Yield the kubeconfig of an API server with this project's or Rook's CephCluster CRD."""
     if not CRDS[request.param].exists():
         pytest.skip(f"{CRDS[request.param]} is not here")
     where = Where(folder=tmp_path_factory.mktemp("deploy"))
@@ -48,7 +48,7 @@ def server(
         plane.up()
         kubectl.run(plane.kubeconfig, "apply", "--filename", str(DEPLOY / "namespace.yaml"))
         kubectl.run(plane.kubeconfig, "create", "namespace", "rook-ceph-external")
-        # Rook's has CEL rules, which a client of 1.20 takes for mistakes.
+        # Rook's CRD has CEL rules, which kubectl 1.20 rejects as errors.
         create = ("create", "--validate=false", "--filename", str(CRDS[request.param]))
         kubectl.run(plane.kubeconfig, *create)
         kubectl.wait_for(plane.kubeconfig, "cephclusters", seconds=30)
@@ -58,7 +58,7 @@ def server(
 
 
 def lacking(given: Any, kept: Any, path: str = "") -> Iterator[str]:
-    """Yield what the server dropped of what it was given."""
+    """Yield the path of each field that was sent to the API server but not stored."""
     if isinstance(given, dict) and isinstance(kept, dict):
         for name, value in given.items():
             if name not in kept:
@@ -71,14 +71,14 @@ def lacking(given: Any, kept: Any, path: str = "") -> Iterator[str]:
 
 
 def without_empty(value: Any) -> Any:
-    """Leave out the keys that have no value: they say nothing."""
+    """Return the value without the keys whose value is None or an empty string."""
     if isinstance(value, dict):
         return {k: without_empty(one) for k, one in value.items() if one is not None and one != ""}
     return [without_empty(one) for one in value] if isinstance(value, list) else value
 
 
 def applied(server: Path, manifest: dict[str, Any]) -> dict[str, Any]:
-    """What the server would keep of a manifest."""
+    """Return the manifest as the API server would store it, using a dry run."""
     words = ("apply", "--dry-run=server", "--output", "json", "--filename", "-")
     kept: dict[str, Any] = json.loads(kubectl.run(server, *words, stdin=json.dumps(manifest)))
     return kept
@@ -89,8 +89,8 @@ def test_nothing_of_a_manifest_is_refused_or_dropped(
     server: Path, manifest: dict[str, Any], request: pytest.FixtureRequest
 ):
     wanted = without_empty(manifest)
-    # Rook's definition refuses null, which Rook's own examples have, and which an API server that
-    # Go 1.19 compiled takes an empty string for. Ours takes both.
+    # Rook's CRD refuses null, although Rook's own examples contain null. An API server built with
+    # Go 1.19 also treats an empty string as null. This project's CRD accepts both.
     theirs = request.node.callspec.params["server"] == "rooks"
     kept = applied(server, wanted if theirs else manifest)
     assert list(lacking(wanted["spec"], kept["spec"])) == []

@@ -98,7 +98,7 @@ def in_vault(server: key_stores.Vault, **more: str) -> dict[str, Any]:
 
 
 def claims(site: Site, name: str) -> list[dict[str, Any]]:
-    """The claims of a set. The data claim is the first."""
+    """Return the claims of a set. The data claim is the first."""
     found = site.get("pvc", "--selector", f"ceph.rook.io/DeviceSet={name}")["items"]
     return sorted(found, key=lambda one: one["metadata"]["name"])
 
@@ -130,7 +130,7 @@ def opens(file: Path, key: str) -> bool:
 
 
 def boots(site: Site) -> list[int]:
-    """The epoch in which each OSD has started, or 0 if it is down."""
+    """Return the epoch in which each OSD has started, or 0 if it is down."""
     return [one["up_from"] if one["up"] else 0 for one in site.ceph("osd", "dump")["osds"]]
 
 
@@ -160,7 +160,7 @@ def test_all_volumes_of_an_osd_are_encrypted_with_the_key_in_a_secret(own: Site)
 
 
 def shows(file: Path, text: str) -> bool:
-    """tar leaves out the holes of the file."""
+    """Return whether the file contains the text. tar is used to skip the file's holes."""
     search = 'tar --create --sparse --file - "$1" 2>/dev/null | grep -caF "$2"'
     return int(proc.attempt(["sh", "-c", search, "sh", str(file), text]).stdout) > 0
 

@@ -1,6 +1,6 @@
-"""A mon whose node is lost is replaced; then there are fewer mons, and more.
+"""The mon of a lost node is replaced. Then the mon count is lowered and raised.
 
-The tests follow each other on one cluster; the node is back before the last two.
+The tests run in order on one cluster. The node is back before the last two tests.
 """
 
 from typing import Any
@@ -22,7 +22,7 @@ TIMEOUT = {"daemonHealth": {"mon": {"timeout": "45s"}}}
 @pytest.fixture(scope="module")
 def lost(built: Site, lab: Cluster) -> str:
     built.healthy()
-    # A place for the mon of a lost node; this starts all mons again, one at a time.
+    # Make room for the mon of a lost node. This change restarts all mons, one at a time.
     built.patch({"mon": {"allowMultiplePerNode": True}})
     built.healthy()
     built.renew_toolbox()
@@ -31,7 +31,7 @@ def lost(built: Site, lab: Cluster) -> str:
 
 @pytest.fixture(scope="module")
 def before(built: Site, lost: str) -> dict[str, Any]:
-    """What there was when the node was lost."""
+    """Return the mon of the lost node, and the node of each mon at the time of the loss."""
     placed = mons(built)
     (mon,) = (name for name, node in placed.items() if node == lost)
     return {"mon": mon, "mons": placed}

@@ -1,4 +1,4 @@
-"""A disk that is plugged in wakes the operator: nobody edits anything."""
+"""The operator reacts to a newly attached disk, without any change to the manifest."""
 
 import json
 from typing import Any
@@ -22,7 +22,7 @@ NOTED = "configmap/ceph-orchestrator-devices-{}"
 
 @pytest.fixture(scope="module")
 def awaited(built: Site, lab: Cluster) -> int:
-    """The manifest names two disks that are not there yet; gives its generation."""
+    """Add two disks that do not exist yet to the CephCluster, and return its generation."""
     spec = built.get(demo.NAME)["spec"]
     more = [{"name": BY_ID.format(letter)} for letter in next_letters(lab)]
     generation = built.patch({"storage": {"devices": [*spec["storage"]["devices"], *more]}})
@@ -74,7 +74,7 @@ def test_a_disk_that_is_plugged_in_becomes_an_osd(built: Site, lab: Cluster, awa
 
 
 def noted(site: Site, made: Cluster) -> dict[str, str]:
-    """The version of each node's disk notes. It changes with each look."""
+    """Return the resourceVersion of each node's disk list. Each disk scan changes it."""
     return {
         node: site.get(NOTED.format(node))["metadata"]["resourceVersion"] for node in made.nodes
     }

@@ -20,7 +20,7 @@ PODS = "rook_cluster=rook-ceph"
 
 
 def written(site: Site) -> dict[str, str]:
-    """The version of each object of the cluster. Each write changes it."""
+    """Return the version of each object of the cluster. Each write changes it."""
     found = [
         *site.get(OBJECTS)["items"],
         *site.get("pods", "--selector", PODS)["items"],
@@ -47,7 +47,7 @@ def checked(site: Site) -> datetime:
 
 
 def one_more_pass(site: Site, number: int) -> None:
-    """Wake a pass and wait for its end; how long it takes is measured by the bench."""
+    """Trigger a reconcile pass and wait until it ends. The benchmark measures its duration."""
     passes = site.passes()
     site.kubectl("annotate", "--overwrite", demo.NAME, f"tests/look={number}")
     until(lambda: site.passes() > passes, 60, "a pass was made")
@@ -65,14 +65,14 @@ def test_a_pass_that_finds_nothing_to_do_starts_and_writes_nothing(built: Site):
 
 
 def is_still(site: Site) -> bool:
-    """Whether no Job is at work, and no object changes for a while."""
+    """Return whether no Job is running and no object changes for a while."""
     before = written(site)
     time.sleep(STILL_SECONDS)
     return site.works() == [] and changed(before, written(site)) == []
 
 
 def started(site: Site) -> set[str]:
-    """The Jobs that ever started a pod, as far as Kubernetes remembers."""
+    """Return the names of the Kubernetes events that are about Jobs, such as pod starts."""
     events = site.get("events")["items"]
     return {one["metadata"]["name"] for one in events if one["involvedObject"].get("kind") == "Job"}
 

@@ -21,7 +21,7 @@ CLUSTER = "cephcluster/rook-ceph"
 
 
 def pods(site: Site, selector: str = DAEMONS) -> dict[str, str]:
-    """The uid of each pod that is to stay."""
+    """Return the uid of each matching pod that is not being deleted."""
     found = (one["metadata"] for one in site.get("pods", "--selector", selector)["items"])
     return {one["name"]: one["uid"] for one in found if "deletionTimestamp" not in one}
 
@@ -37,7 +37,7 @@ def there(site: Site, name: str) -> bool:
 
 
 def quiet(site: Site) -> None:
-    """Wait until no pass is at work or due. So the next pass is caused by the test."""
+    """Wait until no reconcile pass is running or due, so that the test causes the next pass."""
     seen = [-1.0, 0.0]
 
     def still() -> bool:
@@ -49,7 +49,7 @@ def quiet(site: Site) -> None:
 
 @pytest.fixture(scope="module", autouse=True)
 def budgeted(built: Site) -> Iterator[None]:
-    """The cluster has disruption budgets."""
+    """Enable the disruption budgets of the cluster, and wait until they exist."""
     patch(built, CLUSTER, spec={"disruptionManagement": {"managePodBudgets": True}})
     until(lambda: set(BUDGETS) <= set(built.names("poddisruptionbudgets")), SECONDS, "budgets")
     built.healthy()

@@ -1,4 +1,4 @@
-"""The Molecule scenario whose hosts are nodes; it has a Kubernetes of its own."""
+"""Runs the Molecule scenario for Kubernetes nodes, in a separate Kubernetes cluster."""
 
 import pytest
 

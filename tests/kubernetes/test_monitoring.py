@@ -16,7 +16,7 @@ KIND = "customresourcedefinition/servicemonitors.monitoring.coreos.com"
 
 @pytest.fixture
 def watched(built: Site) -> Iterator[Site]:
-    """The cluster with the monitoring of its manifest put back at the end."""
+    """Yield the cluster, and restore its monitoring settings afterwards."""
     before = built.get("cephcluster/rook-ceph")["spec"].get("monitoring")
     yield built
     built.patch({"monitoring": before, "storage": {"nearFullRatio": 0.85}})
@@ -40,12 +40,12 @@ def monitors(site: Site) -> list[str]:
 
 
 def daemons(site: Site) -> list[str]:
-    """The pods of the cluster that stay; a look at disks has some of its own for a moment."""
+    """Return the pods of the cluster, except the short-lived pods that scan disks."""
     return site.names("pods", "rook_cluster=rook-ceph,app!=rook-ceph-osd-prepare")
 
 
 def again(site: Site, value: str) -> None:
-    """Start a pass. A new kind in the API server doesn't start one."""
+    """Trigger a reconcile pass. Installing a new CRD does not trigger a pass."""
     site.kubectl("label", "cephcluster", "rook-ceph", f"again={value}", "--overwrite")
 
 

@@ -33,7 +33,7 @@ Put = Callable[[str], list[str]]
 
 
 def start_receiver(site: Site) -> str:
-    """Return the address of its pod."""
+    """Start the pod that receives the events, and return its address."""
     image = site.get(TOOLBOX)["spec"]["template"]["spec"]["containers"][0]["image"]
     program = ("--command", "--", "python3", "-c", events.RECEIVER)
     site.kubectl("run", RECEIVER.removeprefix("pod/"), f"--image={image}", *program)
@@ -70,7 +70,10 @@ def applied(built: Site, tmp_path_factory: pytest.TempPathFactory) -> Iterator[N
 
 @pytest.fixture
 def put(built: Site, lab: Cluster) -> Put:
-    """Puts an object, and returns the notifications that have sent an event about it."""
+    """Return a function that uploads an object.
+
+    The function returns the notifications that sent an event about the object.
+    """
 
     def put_and_look(key: str) -> list[str]:
         secret = built.get("secret/uploads", *TENANT)["data"]

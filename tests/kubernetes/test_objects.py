@@ -1,4 +1,4 @@
-"""The objects of a cluster on a real API server: made, left alone, repaired, taken away."""
+"""A cluster's objects are created, left unchanged, repaired and removed on a real API server."""
 
 import base64
 import json
@@ -47,7 +47,10 @@ KEYS = {"mon_key": "TU9O", "admin_key": "QURNSU4="}
 
 @pytest.fixture
 def raw(control_plane: ControlPlane, monkeypatch: pytest.MonkeyPatch) -> Iterator[dict[str, Any]]:
-    """A CephCluster for a new namespace. It isn't in the API server, so it can't own objects."""
+    """Yield a CephCluster for a new namespace.
+
+    The CephCluster is not stored in the API server, so it cannot own objects.
+    """
     monkeypatch.setenv("K8S_AUTH_KUBECONFIG", str(control_plane.kubeconfig))
     monkeypatch.delenv("CEPH_CONF", raising=False)
     namespace = f"objects-{uuid.uuid4().hex[:8]}"

@@ -1,6 +1,6 @@
-"""A node is lost: what is said of it, what goes on without it, and how it comes back.
+"""Tests the loss of a node: what is reported, what still works, and how the node returns.
 
-The tests follow each other on one cluster; the node is back in the end.
+The tests run in order on one cluster. The node is back at the end.
 """
 
 import pytest
@@ -18,7 +18,7 @@ OPTION, VALUE = "mon_max_pg_per_osd", "321"
 
 @pytest.fixture(scope="module")
 def placed(built: Site) -> dict[str, str]:
-    """Where the mons were when all was well."""
+    """Return the node of each mon while the cluster is still healthy."""
     built.healthy()
     return mons(built)
 
@@ -58,7 +58,7 @@ def test_other_work_goes_on(built: Site, lost: str):
 
 
 def set_option(site: Site, value: str | None) -> None:
-    """The manifest's options are texts; None takes one out."""
+    """Set the Ceph option in the CephCluster to a string, or remove it if `value` is None."""
     site.patch({"cephConfig": {"global": {OPTION: value}}})
 
 

@@ -67,7 +67,10 @@ def delete(site: Site, *what: str) -> None:
 
 @pytest.fixture(scope="module")
 def host(built: Site, lab: Cluster) -> Iterator[SmallCluster]:
-    """The other cluster. This machine routes between it and the pods and Services of the lab."""
+    """Yield the peer cluster, which runs on one host.
+
+    This machine routes between that host and the pods and Services of the lab.
+    """
     with thrown_away("peer", "--hosts", "1", "--disks", "1") as site:
         cluster = small_clusters.built(site, "east")
         for one in (cluster, Toolbox(built)):
@@ -80,7 +83,7 @@ def host(built: Site, lab: Cluster) -> Iterator[SmallCluster]:
 
 @pytest.fixture(scope="module")
 def mirrored(built: Site, host: SmallCluster) -> Iterator[None]:
-    """Kubernetes names the host's cluster as its peer."""
+    """Make the cluster on the host a mirroring peer of the cluster in Kubernetes."""
     tokens = {"west-vms": "CephBlockPool/vms", "west-projects": "CephFilesystem/projects"}
     secrets = [
         opaque(name, {"token": peer_token(host, of, ON_HOST)}) for name, of in tokens.items()
@@ -146,7 +149,7 @@ def paris(host: SmallCluster) -> str:
 def berlin(
     built: Site, host: SmallCluster, paris: str, realm_keys: dict[str, str]
 ) -> Iterator[str]:
-    """The address of the zone in Kubernetes, which has pulled the realm."""
+    """Create the zone in Kubernetes, which pulls the realm, and yield the zone's address."""
     resources = sites.second_site(paris)
     resources[2]["spec"]["preservePoolsOnDelete"] = False
     apply(built, opaque("world-keys", realm_keys), *resources)
@@ -196,7 +199,10 @@ def test_a_user_of_kubernetes_works_at_both_sites(built: Site, paris: str, berli
 def test_an_object_leaves_kubernetes_through_a_custom_endpoint(
     built: Site, host: SmallCluster, paris: str, berlin: str
 ) -> None:
-    """The host cannot resolve the name of the Service, which is the zone's endpoint until now."""
+    """An object must reach the host's cluster after the zone gets a custom endpoint.
+
+    Before that, the endpoint is the name of the Service, which the host cannot resolve.
+    """
     patch = json.dumps({"spec": {"customEndpoints": [berlin]}})
     built.kubectl("patch", "cephobjectzone/berlin", "--type", "merge", "--patch", patch)
     until(lambda: endpoints(host) == {"paris": [paris], "berlin": [berlin]})

@@ -1,4 +1,4 @@
-"""The CronJob that removes old reports of crashes, by real Ansible against a real API server."""
+"""Tests the CronJob that removes old crash reports, with real Ansible and a real API server."""
 
 from pathlib import Path
 from typing import Any
@@ -41,7 +41,7 @@ def played(days: int, folder: Path, plane: ControlPlane, **own: Any) -> Outcome:
 
 
 def looked(days: int) -> dict[str, Any]:
-    """What a look tells of it."""
+    """Return the state of the CronJob, as it is reported when facts are collected."""
     cluster = kubernetes_cluster.parse(manifest(days))
     live = kubernetes_api.Api("default").get("CronJob", kubernetes_pruner.OBJECT)
     return kubernetes_pruner.report_state(cluster, live)

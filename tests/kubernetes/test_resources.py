@@ -46,7 +46,7 @@ def shell(built: Site) -> use.Shell:
 
 @pytest.fixture
 def s3(built: Site, lab: Cluster) -> use.S3:
-    """A client in the network of a node, from where it reaches the Service as pods do."""
+    """Return an S3 client in a node's network, where it reaches the Service as pods do."""
     found = secret(built, "rook-ceph-object-user-objects-alice")
     assert found.keys() == {"AccessKey", "SecretKey", "Endpoint"}
     assert found["Endpoint"] == ENDPOINT

@@ -29,7 +29,7 @@ NOTES = ("ceph-orchestrator-devices", "rook-ceph-detect-version")
 
 @pytest.fixture(scope="module")
 def before() -> dict[str, Any]:
-    """How the cluster was when Rook's operator left."""
+    """Return a shared dict for the cluster's state at the time Rook's operator was removed."""
     return {}
 
 
@@ -68,7 +68,7 @@ def key_versions(site: Site) -> dict[str, str]:
 
 
 def rewrite(site: Site, fsid: str) -> None:
-    """Every object as Rook writes it, and nothing beside them."""
+    """Rewrite every object as Rook writes it, and remove the objects that Rook lacks."""
     deployments = site.get("deployments", "--selector", KINDS)["items"]
     secrets = [site.get(f"secret/{name}") for name in sorted({*SECRETS, *key_versions(site)})]
     put(site, *map(rook.unlabelled, secrets))
@@ -105,7 +105,7 @@ def healthy(site: Site) -> bool:
 
 
 def look(site: Site) -> dict[str, Any]:
-    """Everything that must not change: pods and their restarts, specs, and daemons in Ceph."""
+    """Return all that must not change: pods, restart counts, specs, and daemons in Ceph."""
     osds = site.ceph("osd", "dump")["osds"]
     return {
         "pods": {

@@ -1,6 +1,6 @@
-"""A cluster is built where another one was, on the hosts' network; then a node is added.
+"""A new cluster with host networking replaces a deleted cluster. Then a node is added.
 
-The tests follow each other on one cluster.
+The tests run in order on one cluster.
 """
 
 from typing import Any
@@ -20,7 +20,7 @@ pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
 @pytest.fixture(scope="module")
 def old(built: Site, lab: Cluster) -> dict[str, Any]:
-    """The cluster that was here; it went with its data, as confirmed."""
+    """Delete the existing cluster with its data, and return its spec, fsid and OSD count."""
     built.healthy()
     found = {
         "spec": built.get(demo.NAME)["spec"],
@@ -64,7 +64,7 @@ def test_a_new_cluster_is_built_on_the_hosts_network(
 
 
 def test_a_new_node_wakes_the_operator(built: Site, lab: Cluster, old: dict[str, Any]) -> None:
-    """Its disks bear names that the manifest has, so nobody edits anything."""
+    """A new node must get OSDs without an edit, because the manifest already names its disks."""
     before = built.ceph("osd", "stat")["num_up_osds"]
     generation = built.get(demo.NAME)["metadata"]["generation"]
     cluster.up(lab, len(lab.nodes) + 1, lab.lab.options() or Options())

@@ -36,7 +36,7 @@ def played(raw: dict[str, Any], folder: Path, plane: ControlPlane, **own: Any) -
 
 
 def looked(raw: dict[str, Any]) -> dict[str, Any]:
-    """What a look tells of them."""
+    """Return the state of the ServiceMonitors, as it is reported when facts are collected."""
     cluster = kubernetes_cluster.parse(raw)
     api = kubernetes_api.Api(cluster.namespace)
     selector = f"rook_cluster={cluster.namespace}"

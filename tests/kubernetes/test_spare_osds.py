@@ -62,7 +62,7 @@ def daemon(raw: dict[str, Any], node: str, **more: Any) -> dict[str, Any]:
 
 
 def reports(raw: dict[str, Any], *nodes: str, later: float = 0.0) -> dict[str, Any]:
-    """The reports of a look at all ready nodes, made so many seconds later."""
+    """Return the fact reports of all ready nodes, as if collected `later` seconds from now."""
     cluster = kubernetes_cluster.parse(raw)
     objects = kubernetes_view.Objects(cluster, kubernetes_api.Api(cluster.namespace))
     known = kubernetes_daemons.Known(
@@ -85,7 +85,7 @@ def reports(raw: dict[str, Any], *nodes: str, later: float = 0.0) -> dict[str, A
 
 
 def removed(raw: dict[str, Any], *nodes: str, later: float = 0.0) -> list[tuple[str, str]]:
-    """The OSDs that the plan takes away when Ceph has osd.0 down, out and safe to destroy."""
+    """Return what the plan removes when osd.0 is down, out and safe to destroy."""
     told = Outcome(ok=True, run="", playbook="", reports=reports(raw, *nodes, later=later))
     hosts = build_facts([Member(name=HostName(name), pods=True) for name in nodes], told).hosts
     osd = Osd(id=OsdId(0), uuid=facts.uuid(0), up=False)

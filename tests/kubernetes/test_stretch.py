@@ -43,7 +43,10 @@ def five() -> Iterator[Site]:
 
 @pytest.fixture(scope="module")
 def zones(five: Site) -> dict[str, str]:
-    """The zone of each node. The arbiter is with the operator, so that both stay up."""
+    """Assign a zone to each node, and return the zones.
+
+    The arbiter is on the operator's node, so that both stay up.
+    """
     assert five.cluster is not None
     arbiter = node_of(five, OPERATORS)
     nodes = sorted(five.cluster.nodes, key=lambda node: node != arbiter)

@@ -42,7 +42,7 @@ LETTER = "a note that has to outlive the cluster"
 
 @pytest.fixture(scope="module")
 def kept() -> dict[str, Any]:
-    """What the tests hand on to each other."""
+    """Return a dict in which the tests pass values to later tests."""
     return {}
 
 
@@ -62,7 +62,8 @@ def test_dependents_block_a_deletion_and_nothing_is_touched(
     kept["spec"] = built.get("cephcluster/rook-ceph")["spec"]
     kept["fsid"] = built.ceph("status")["fsid"]
     apply(built, POOL)
-    # The next test stops the operator and deletes this object, so nobody could finish the pool.
+    # Wait until the pool is ready. The next test stops the operator and deletes this object, so the
+    # pool could not be completed later.
     ready = ("--for=jsonpath={.status.phase}=Ready", "--timeout=300s")
     built.kubectl("wait", "cephblockpool/replicapool", *ready, timeout=330)
     built.toolbox("sh", "-c", f"printf '{LETTER}' | rados --pool replicapool put letter -")
@@ -149,7 +150,7 @@ def test_with_its_secret_and_its_map_the_old_cluster_comes_back(
 
 
 def restored(raw: dict[str, Any]) -> dict[str, Any]:
-    """An object as a backup has it: what the API server gave it is not part of it."""
+    """Return the object as a backup has it, without the fields that the API server added."""
     metadata = {name: raw["metadata"][name] for name in ("name", "namespace")}
     rest = {name: value for name, value in raw.items() if name in ("type", "data")}
     return {"apiVersion": "v1", "kind": raw["kind"], "metadata": metadata, **rest}

@@ -89,7 +89,7 @@ def until_status_says(site: Site, words: str) -> None:
 
 
 def upgraded(site: Site) -> list[str]:
-    """The types of which at least one daemon runs the new version, as Ceph says."""
+    """Return the daemon types of which at least one daemon runs the new Ceph version."""
     versions = site.ceph("versions")
     return [kind for kind in ORDER if any(NEW in text for text in versions.get(kind, ()))]
 
@@ -157,7 +157,10 @@ def test_all_daemons_were_upgraded_in_cephs_order(old: Site) -> None:
 
 
 def test_osds_stopped_one_by_one_and_the_mons_knew_at_once(old: Site) -> None:
-    """Clients wait for timeouts unless an OSD that stops tells the mons that it is dead."""
+    """OSDs must stop one at a time, and each OSD must tell the mons that it is dead.
+
+    Without that message, clients wait for timeouts.
+    """
     log = old.toolbox("ceph", "log", "last", "10000", "info", "cluster")
     events = re.findall(r"osd\.(\d+) (?:\S+ )?(marked itself down and dead|failed|boot)", log)
     restarts = list(dropwhile(lambda event: event[1] == "boot", events))

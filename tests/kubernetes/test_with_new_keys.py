@@ -1,6 +1,7 @@
 """The keys of all daemons, the admin and the CSI drivers are rotated while a client writes.
 
-The names of the CSI users change for good, so this file runs after those that know the first ones.
+The names of the CSI users change permanently. So this file runs after the tests that
+use the original names.
 """
 
 import hashlib
@@ -22,7 +23,7 @@ ROTATED = ("client.admin", "client.crash", "client.rgw.", "mds.", "mgr.", "osd."
 
 
 def digest(key: bytes) -> str:
-    """Tests compare digests, so that a failure prints no key."""
+    """Return the SHA-256 of a key. Tests compare digests, so that a failure prints no key."""
     return hashlib.sha256(key).hexdigest()
 
 

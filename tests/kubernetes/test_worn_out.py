@@ -23,7 +23,7 @@ DEPLOYMENT = "deployment/rook-ceph-osd-0"
 
 @pytest.fixture(scope="module")
 def two_copies(built: Site) -> None:
-    """With two copies, all data has a place without one of the three nodes."""
+    """Set all pools to two copies, so that the data fits on two of the three nodes."""
     shell = partial(built.toolbox, "bash", "-c", timeout=600)
     witness.create_pool(shell)
     shell("set -e; for pool in $(ceph osd pool ls); do ceph osd pool set $pool size 2; done")

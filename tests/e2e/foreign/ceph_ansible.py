@@ -1,4 +1,4 @@
-"""Turns the inventory of a lab into one as ceph-ansible's users have it."""
+"""Converts the inventory of a lab into a typical ceph-ansible inventory."""
 
 import yaml
 
@@ -28,7 +28,10 @@ VARIABLES = {
 
 
 def write_inventory(site: Site, **groups: list[str]) -> None:
-    """Full host names, ceph-ansible's groups, and its variables in files beside the inventory."""
+    """Write an inventory with full host names and the groups of ceph-ansible.
+
+    The variables of ceph-ansible go into files beside the inventory.
+    """
     whole = yaml.safe_load(site.inventory.read_text())["all"]
     whole["hosts"] = dict(zip((FIRST, SECOND), whole["hosts"].values(), strict=True))
     whole["children"] = {

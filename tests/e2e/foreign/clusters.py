@@ -88,7 +88,10 @@ def options(site: Site) -> dict[str, str]:
 
 
 def files(site: Site) -> list[str]:
-    """Ceph's configuration, units and keyrings on all hosts, with owner, mode and checksum."""
+    """List Ceph's configuration files, units and keyrings on all hosts.
+
+    Each file is listed with its owner, mode and checksum.
+    """
     find = f"find {PLACES} -printf '%p %u:%g %m %l\\n' -type f -exec sha256sum {{}} + || true"
     return _lines(site, find)
 
@@ -103,7 +106,7 @@ def _lines(site: Site, command: str) -> list[str]:
 
 
 def settings(site: Site) -> dict[str, Any]:
-    """What an adoption must never change in Ceph."""
+    """Return the Ceph settings that an adoption must never change."""
     monmap, mgrs = site.ceph("mon", "dump"), site.ceph("mgr", "dump")
     users = site.ceph("auth", "ls")["auth_dump"]
     filesystems = [one["mdsmap"] for one in site.ceph("fs", "dump")["filesystems"]]

@@ -19,7 +19,7 @@ def release(site: Site) -> None:
 
 
 def _write_ini_inventory(site: Site) -> None:
-    """The guide's inventory is the file `hosts.ini`."""
+    """Write the inventory as `hosts.ini`, the file that the guide uses."""
     whole = yaml.safe_load(site.inventory.read_text())["all"]
     lines = [f"{name} ansible_host={one['ansible_host']}" for name, one in whole["hosts"].items()]
     for name, group in whole.get("children", {}).items():

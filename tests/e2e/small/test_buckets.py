@@ -1,4 +1,4 @@
-"""Bucket claims on hosts. The client is boto3, and it knows only the seven variables."""
+"""Tests bucket claims on hosts. The boto3 client gets only the claim's seven variables."""
 
 import json
 import stat

@@ -43,7 +43,7 @@ DELETED = (
 
 @pytest.fixture(scope="module")
 def tokens(east: SmallCluster, west: SmallCluster) -> Iterator[dict[str, dict[str, str]]]:
-    """Steps 1 to 3 of the guide. Gives the Secrets of `east`."""
+    """Follow steps 1 to 3 of the guide, and yield the Secrets of the cluster `east`."""
     with ThreadPoolExecutor() as threads:
         list(threads.map(_turn_on, (east, west)))
         names = ("CephBlockPool/vms", "CephFilesystem/projects")
@@ -62,7 +62,7 @@ def _turn_on(cluster: SmallCluster) -> None:
 
 
 def _remove(*clusters: SmallCluster) -> None:
-    """The filesystem that has a peer goes first."""
+    """Remove the mirrored resources. The filesystem that has a peer is removed first."""
     for one in clusters:
         one.write_inventory()
         one.ssh(f"rbd mirror image disable --force {DISK}; rbd rm --no-progress {DISK} || true")
@@ -146,7 +146,10 @@ def test_the_direction_is_turned_round_and_nothing_is_lost(
 
 
 def _with(document: dict[str, Any], **section: Any) -> dict[str, Any]:
-    """A copy with other fields in `mirroring`. Without fields, it has no such section."""
+    """Return a copy of the document with these fields changed in `mirroring`.
+
+    If no fields are given, the copy has no `mirroring` section.
+    """
     spec = {name: value for name, value in document["spec"].items() if name != "mirroring"}
     more = {"mirroring": document["spec"]["mirroring"] | section} if section else {}
     return {**document, "spec": spec | more}

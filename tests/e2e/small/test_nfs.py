@@ -33,7 +33,10 @@ class Client:
         return self._cluster.ssh(f"timeout 20 nfs-cat {self._url(path)} 2>&1 || true")
 
     def wait_for(self, path: str, text: str) -> str:
-        """Read until the file has the text: a server loads changed exports in the background."""
+        """Read the file until it contains the text.
+
+        The wait is needed because an NFS server loads changed exports in the background.
+        """
         once = f"nfs-cat {self._url(path)} 2>&1 | grep -q {text}"
         self._cluster.ssh(f'timeout 60 sh -c "until {once}; do sleep 0.5; done" || true')
         return self.read(path)

@@ -31,7 +31,7 @@ MARIE, OTTO = "CephObjectStoreUser/marie", "CephObjectStoreUser/otto"
 SALES = ("CephObjectStoreAccount/sales", "CephObjectStoreUser/bob")
 PLACES = "/var/log /var/lib/ceph-orchestrator /root /tmp"
 SPY = "/usr/local/bin/radosgw-admin"
-"""Notes the arguments of each call in /root, where a test looks for keys."""
+"""A script that logs its arguments in /root. A test searches this log for keys."""
 
 
 @dataclass(frozen=True)
@@ -260,7 +260,10 @@ def test_a_secondary_zone_is_deleted_and_then_the_master(
 
 
 def test_a_deleted_zone_comes_back_in_shared_pools(east: SmallCluster) -> None:
-    """The realm's period still names the deleted zone as its master."""
+    """A deleted zone can be created again in shared pools.
+
+    At that time, the realm's period still names the deleted zone as its master.
+    """
     first, shared = sites.first_site(), guides.manifests(sites.PAGE)[10:13]
     first[2]["spec"]["preservePoolsOnDelete"] = False
     east.run(first[:3])
