@@ -292,10 +292,10 @@ class Keeper:
             return
         letters = string.ascii_letters + string.digits + "!#$%()*+,-./:;<=>?@[]^_|~"
         password = "".join(secrets.choice(letters) for _turn in range(_PASSWORD_LENGTH))
-        values = {"password": password}
-        if not self._check:
-            self._api.create(kubernetes_identity.secret(self._cluster, _DASHBOARD, values))
-        self.run.actions.append(f"create Secret {_DASHBOARD}")
+        secret = kubernetes_identity.secret(self._cluster, _DASHBOARD, {"password": password})
+        # The tasks for two new mgrs run at the same time. The first password stays.
+        if self._check or self._api.create_if_missing(secret):
+            self.run.actions.append(f"create Secret {_DASHBOARD}")
 
     def _ensure_object(self, body: dict[str, Any]) -> None:
         keep = kubernetes_api.SERVICE_KEEPS if body["kind"] == "Service" else ()

@@ -286,6 +286,18 @@ def test_the_dashboards_service_goes_with_the_dashboard(
     assert api.get("Service", "rook-ceph-mgr-dashboard") is None
 
 
+def test_two_new_mgrs_agree_on_the_dashboards_password(
+    raw: dict[str, Any], api: kubernetes_api.Api, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    name = "rook-ceph-dashboard-password"
+    daemons(raw, MGR)
+    first, get = api.get("Secret", name), kubernetes_api.Api.get
+    with monkeypatch.context() as late:  # the second task has looked before the first has written
+        late.setattr(kubernetes_api.Api, "get", lambda *one: None if name in one else get(*one))
+        assert daemons(raw, MGR)["actions"] == []
+    assert api.get("Secret", name) == first
+
+
 def services(raw: dict[str, Any], node: str, state: str = "present") -> list[str]:
     wanted = [{"name": name, "state": state, "record": "r"} for name in ("crash", "exporter")]
     parameters = {"cluster": raw, "node": node, "services": wanted}

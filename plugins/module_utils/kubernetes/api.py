@@ -139,6 +139,16 @@ class Api:
         except Exception as error:
             raise _api_error(f"create {kind} {name}", error) from error
 
+    def create_if_missing(self, body: Object) -> bool:
+        """Create the object. Return False if someone else has created it first."""
+        try:
+            self.create(body)
+        except KubernetesError as error:
+            if _status(error.__cause__) != _CONFLICT:
+                raise
+            return False
+        return True
+
     def replace(self, body: Object) -> Object:
         kind, name = body["kind"], body["metadata"]["name"]
         try:
