@@ -49,8 +49,9 @@ def keep(client: CephClient, parameters: Mapping[str, Any], *, check: bool) -> I
         if records.text(ZONE, store["zone"]):
             record = made_objects.Record(client, STORE, store["name"], records.root, check=check)
             record.write("/".join(store[part] for part in ("realm", "zonegroup", "zone")))
+    leaving = {store["name"] for store in removed}
     for store in removed:
-        if set(records.stores_of(store["zone"])) <= {store["name"]}:
+        if set(records.stores_of(store["zone"])) <= leaving:
             yield from _refusal(store, pools)
 
 

@@ -1,0 +1,20 @@
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import zone_stores
+
+MASTER = "east is the master of the zones west"
+
+
+@pytest.mark.parametrize(
+    ("names", "refused"),
+    [("a", []), ("ab", [f"object store a: {MASTER}", f"object store b: {MASTER}"])],
+)
+def test_a_zone_that_is_needed_keeps_one_of_its_two_stores(monkeypatch, names, refused):
+    def refuse(*_arguments, buckets):
+        raise zone_stores.HostError(MASTER)
+
+    monkeypatch.setattr(zone_stores.removal, "read_pools", lambda _: {".rgw.root": {"id": 1}})
+    monkeypatch.setattr(zone_stores.removal, "refuse_if_needed", refuse)
+    monkeypatch.setattr(zone_stores.Records, "stores_of", lambda _self, _zone: ["a", "b"])
+    site = {"realm": "world", "zonegroup": "europe", "zone": "east"}
+    asked = {"stores": [], "forgotten": [], "removed": [{"name": one, **site} for one in names]}
+    assert list(zone_stores.keep(None, asked, check=True)) == refused
