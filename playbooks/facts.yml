@@ -11,4 +11,6 @@
     - name: Look at the host
       ansible.builtin.import_role:
         name: ceph_orchestrator.ceph.facts
+        tasks_from: run.yml  # each level of imports costs processor time for each host
         rolespec_validate: false
+      tags: facts_run

@@ -4,11 +4,13 @@ After an installation, these files are inside the Python package. In a git clone
 are in the folder above the Python package.
 """
 
+from functools import cache
 from pathlib import Path
 
 COLLECTION = ("ceph_orchestrator", "ceph")
 
 
+@cache
 def root() -> Path:
     """Return the folder of the Ansible collection."""
     package = Path(__file__).resolve().parent.parent

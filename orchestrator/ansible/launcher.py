@@ -5,7 +5,7 @@ a second for each module, and Ansible repeats it in every run. The launcher save
 in the folder CACHE, until Ansible or a file in the folder SOURCES changes. They contain only code:
 Ansible adds the arguments of a task later.
 
-This file is a script. Of the orchestrator it imports only `workers` and `preloading`.
+This file is a script. Of the orchestrator it imports only `task_queue`, and what that needs.
 """
 
 import gc
@@ -18,18 +18,11 @@ import sys
 import tempfile
 from collections.abc import Callable
 from contextlib import suppress
-from functools import cache
 from pathlib import Path
 from typing import Any
 
 ALLOCATIONS_BETWEEN_COLLECTIONS = 100_000
 """With Python's default of 700, a short run spends much of its time on garbage collection."""
-
-POLL_SECONDS = 0.005
-"""How often Ansible checks whether a task has ended. Its default of 1 ms keeps a processor busy."""
-
-POLL_SECONDS_FOR_EACH_WORKER = 0.001
-"""Each check asks the kernel about all workers, so many workers are checked less often."""
 
 _OUR_MODULES = ("ansible_collections.ceph_orchestrator.", "ansible.modules.")
 _NO_MODULES = (".lock", "-part")
@@ -111,36 +104,12 @@ def _is_private(folder: Path) -> bool:
     return state.st_uid == os.geteuid() and not state.st_mode & 0o077
 
 
-def poll_seconds(workers: int) -> float:
-    return max(POLL_SECONDS, workers * POLL_SECONDS_FOR_EACH_WORKER)
-
-
 def prepare_workers() -> None:
-    """Before Ansible forks a worker, load what the worker needs and wait for a free place."""
     sys.path.append(str(Path(__file__).parents[2]))  # the orchestrator may run from a clone
-    from ansible import constants  # noqa: PLC0415
-    from ansible.plugins.strategy import StrategyBase  # noqa: PLC0415
-
-    from orchestrator.ansible import preloading, workers  # noqa: PLC0415
+    from orchestrator.ansible import task_queue  # noqa: PLC0415
 
     sys.path.pop()
-    slow_after = float(os.environ.get(workers.SLOW_AFTER, "inf"))
-    places = workers.Places(forks=constants.DEFAULT_FORKS, slow_after=slow_after)
-    load_plugins, templates = cache(preloading.load_plugins), cache(preloading.precompile)
-    usual = getattr(StrategyBase, "_queue_task", None)
-    if usual is None:
-        return
-
-    def queue_task(self: Any, *given: Any, **named: Any) -> Any:  # noqa: ANN401
-        load_plugins()
-        if compiler := templates():
-            compiler.prepare(*given[1:3])
-        if listed := getattr(self, "_workers", None):
-            places.wait_for_one(listed)
-            constants.DEFAULT_INTERNAL_POLL_INTERVAL = poll_seconds(len(listed))
-        return usual(self, *given, **named)
-
-    StrategyBase._queue_task = queue_task  # noqa: SLF001
+    task_queue.install()
 
 
 def main() -> None:
@@ -149,7 +118,6 @@ def main() -> None:
     # `cli` must be imported first: it prepares the locale and reports mistakes in ansible.cfg.
     from ansible import cli, constants  # noqa: PLC0415
 
-    constants.DEFAULT_INTERNAL_POLL_INTERVAL = POLL_SECONDS  # it has no environment variable
     if sys.argv[0].endswith("ansible-playbook"):
         prepare_workers()
     gc.freeze()  # so that the forked workers share these objects and do not copy them

@@ -53,7 +53,3 @@ def test_a_table_of_routes_is_parsed_once_for_each_content(tmp_path):
     (tmp_path / "cache").chmod(0o777)
     read(b"old", "")
     assert parsed == [b"old", b"new", b"old"]
-
-
-def test_only_runs_with_many_workers_are_checked_less_often():
-    assert [launcher.poll_seconds(workers) for workers in (1, 5, 60)] == [0.005, 0.005, 0.06]

@@ -1,0 +1,89 @@
+"""Changes how Ansible gives tasks to its workers. The launcher installs this in Ansible's process.
+
+If a release of Ansible lacks one of the private names, Ansible keeps its own, slower way.
+"""
+
+# ruff: noqa: SLF001 - docs/decisions/0029 lists the private names
+
+import os
+from collections.abc import Iterator
+from contextlib import contextmanager
+from functools import cache
+from typing import Any
+
+from ansible import constants, release
+from ansible.errors import AnsibleError
+from ansible.plugins.strategy import StrategyBase
+
+from orchestrator.ansible import preloading, workers
+
+
+def install() -> None:
+    constants.DEFAULT_INTERNAL_POLL_INTERVAL = workers.POLL_SECONDS  # no variable can set it
+    if not hasattr(StrategyBase, "_queue_task"):
+        return
+    slow_after = float(os.environ.get(workers.SLOW_AFTER, "inf"))
+    places = workers.Places(forks=constants.DEFAULT_FORKS, slow_after=slow_after)
+    _wait_for_places(places)
+    if release.__version__.startswith(preloading.KNOWN_RELEASES):
+        _share_workers(places)
+    _preload()
+
+
+def _preload() -> None:
+    """Load what a worker needs, before Ansible forks the worker."""
+    usual = StrategyBase._queue_task
+    load_plugins, templates = cache(preloading.load_plugins), cache(preloading.precompile)
+
+    def queue_task(self: Any, *given: Any, **named: Any) -> Any:  # noqa: ANN401
+        load_plugins()
+        if compiler := templates():
+            compiler.prepare(*given[1:3])
+        return usual(self, *given, **named)
+
+    StrategyBase._queue_task = queue_task
+
+
+def _wait_for_places(places: workers.Places) -> None:
+    """Sleep until there is a free place, before Ansible forks a worker."""
+    usual = StrategyBase._queue_task
+
+    def queue_task(self: Any, *given: Any, **named: Any) -> Any:  # noqa: ANN401
+        if listed := getattr(self, "_workers", None):
+            with _as_ansible_error():
+                places.wait_for_one(listed)
+            constants.DEFAULT_INTERNAL_POLL_INTERVAL = workers.poll_seconds(len(listed))
+        return usual(self, *given, **named)
+
+    StrategyBase._queue_task = queue_task
+
+
+def _share_workers(places: workers.Places) -> None:
+    """Let a pool collect the facts of many hosts. It runs when Ansible waits for the results."""
+    from orchestrator.ansible import worker_pool  # noqa: PLC0415 - it needs a known release
+
+    pool = worker_pool.Pool(places)
+    usual_queue, usual_wait = StrategyBase._queue_task, StrategyBase._wait_on_pending_results
+
+    def queue_task(self: Any, *given: Any, **named: Any) -> None:  # noqa: ANN401
+        if pool.takes(job := worker_pool.Job(*given, **named)):
+            pool.add(self, job)
+        else:
+            usual_queue(self, *given, **named)
+
+    def wait_on_pending_results(self: Any, iterator: Any) -> list[Any]:  # noqa: ANN401
+        results: list[Any] = []
+        with _as_ansible_error():
+            pool.run(self, lambda: results.extend(self._process_pending_results(iterator)))
+        return [*results, *usual_wait(self, iterator)]
+
+    StrategyBase._queue_task = queue_task
+    StrategyBase._wait_on_pending_results = wait_on_pending_results
+
+
+@contextmanager
+def _as_ansible_error() -> Iterator[None]:
+    try:
+        yield
+    except workers.WorkerDiedError as error:
+        raise AnsibleError(str(error)) from None

@@ -1,0 +1,92 @@
+"""Runs the real Ansible with more hosts than forks. All hosts are this machine."""
+
+import sys
+from importlib.metadata import version
+from pathlib import Path
+
+import pytest
+import yaml
+
+from orchestrator.ansible import content, preloading
+from orchestrator.ansible.run import Order, Runner
+
+pytestmark = pytest.mark.timeout(300)
+with_pool = pytest.mark.skipif(
+    not version("ansible-core").startswith(preloading.KNOWN_RELEASES), reason="another Ansible"
+)
+
+FACTS, DEBUG = "ceph_orchestrator.ceph.ceph_host_info", "ansible.builtin.debug"
+FILTER = """
+import os, pathlib, time
+
+LOG = pathlib.Path(__file__).with_name("log")
+
+def note(host, fault, colour):
+    if fault == "dies":
+        os.kill(os.getpid(), 9)
+    while fault == "waits" and not (LOG.exists() and LOG.read_text().count("\\n") == 2):
+        time.sleep(0.1)
+    with LOG.open("a") as log:
+        print(host, colour, os.getpid(), file=log)
+    return 0
+
+class FilterModule:
+    def filters(self):
+        return {"note": note}
+"""
+
+
+@pytest.fixture
+def play(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
+    """Return a function that runs one task on three hosts with one fork. Host `a` has a fault."""
+    (tmp_path / "filter_plugins").mkdir()
+    (tmp_path / "filter_plugins" / "noting.py").write_text(FILTER)
+    monkeypatch.setattr(content, "playbook", lambda name: tmp_path / name)
+
+    def run(action: str, fault: str = "", **order):
+        local = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
+        hosts = {"a": {"fault": fault, "colour": "red"}, "b": {}, "c": {}}
+        inventory = tmp_path / "inventory.yml"
+        inventory.write_text(yaml.safe_dump({"all": {"vars": local, "hosts": hosts}}))
+        noted = "{{ inventory_hostname | note(fault | default(''), hostvars.a.colour) }}"
+        task = {action: {"timeout" if action == FACTS else "verbosity": noted}}
+        plays = [{"hosts": "all", "gather_facts": False, "tasks": [task]}]
+        (tmp_path / "play.yml").write_text(yaml.safe_dump(plays))
+        runner = Runner(
+            inventories=(inventory,),
+            artifacts=tmp_path / "runs",
+            on_progress=lambda _progress: None,
+            canceled=lambda: False,
+        )
+        return runner.run(Order(playbook="play.yml", extra={}, forks=1, **order))
+
+    return run
+
+
+def log(folder: Path) -> list[list[str]]:
+    return [line.split() for line in (folder / "filter_plugins" / "log").read_text().splitlines()]
+
+
+@with_pool
+def test_one_worker_collects_the_facts_of_each_host_with_its_own_variables(play, tmp_path):
+    outcome = play(FACTS)
+    assert outcome.ok, outcome.failures
+    worker = log(tmp_path)[0][2]
+    assert log(tmp_path) == [[host, "red", worker] for host in "abc"]
+
+
+def test_other_tasks_get_a_new_worker_for_each_host(play, tmp_path):
+    assert play(DEBUG).ok
+    assert len({worker for _host, _colour, worker in log(tmp_path)}) == 3
+
+
+def test_a_slow_host_gives_its_place_to_the_others(play, tmp_path):
+    assert play(FACTS, "waits", slow_after=0.5).ok
+    assert [host for host, _colour, _worker in log(tmp_path)][-1] == "a"
+
+
+@pytest.mark.parametrize("action", [FACTS, DEBUG])
+def test_a_killed_worker_fails_the_run(play, action):
+    (failure,) = play(action, "dies").failures
+    assert "worker of Ansible" in failure.message
+    assert "has died" in failure.message
