@@ -152,7 +152,7 @@ $(READY): pyproject.toml | packages
 	@echo 'installing the Python packages into .venv'
 	$(PYTHON) -m venv .venv
 	.venv/bin/python -m pip install --quiet --disable-pip-version-check --upgrade 'pip>=25.1'
-	.venv/bin/python -m pip install --quiet --disable-pip-version-check --editable '.[kubernetes]' --group dev
+	.venv/bin/python -m pip install --quiet --disable-pip-version-check --no-compile --editable '.[kubernetes]' --group dev
 	mkdir -p $(dir $(COLLECTION))
 	ln -sfn $(CURDIR) $(COLLECTION)
 	rm -f .venv/ready-*

@@ -24,6 +24,16 @@ done
 # Debian starts these with the host. A test that needs an NFS server starts it.
 rm -f "$root"/etc/systemd/system/*.wants/nfs-* "$root"/etc/systemd/system/*.wants/rpcbind.*
 
+# The mgr of Ceph 20 writes a crash report for each module that lacks NOTIFY_TYPES: 21 at each start.
+# To post them costs more processor time than the start itself. An empty list means the same.
+modules=/usr/share/ceph/mgr
+if [ -d "$root$modules" ]; then
+  sed -i '/^class MgrModule(/a\    NOTIFY_TYPES = []' "$root$modules/mgr_module.py"
+  # Debian does not compile these files, and the mgr may not store their code. So each of its 30
+  # interpreters would compile them again at each start.
+  chroot "$root" python3 -m compileall -qq "$modules"
+fi
+
 # Look at the host's own disks at boot, not at every device of the machine.
 install -d "$root/etc/systemd/system/systemd-udev-trigger.service.d"
 cat > "$root/etc/systemd/system/systemd-udev-trigger.service.d/lab.conf" <<'UNIT'

@@ -1,6 +1,7 @@
 """Runs kubectl, in the same version as the servers."""
 
 import json
+import os
 import time
 from pathlib import Path
 from typing import Any
@@ -13,7 +14,8 @@ from lab.proc import LabError
 def run(kubeconfig: Path, *words: str, stdin: str | None = None, timeout: float = 120) -> str:
     """Run kubectl and return its output. If it fails, raise LabError with its error output."""
     command = [str(binaries.path("kubectl")), f"--kubeconfig={kubeconfig}", *words]
-    return proc.run(command, stdin=stdin, timeout=timeout)
+    # kubectl ends soon, so it needs no garbage collection. That saves processor time.
+    return proc.run(command, env={**os.environ, "GOGC": "off"}, stdin=stdin, timeout=timeout)
 
 
 def get(kubeconfig: Path, *words: str) -> dict[str, Any]:
