@@ -69,7 +69,7 @@ test: ## run all checks except test-long: linters, unit tests and real clusters
 test-fast: ## run the linters and all tests that need no hosts
 	@$(MAKE) lint
 	@$(MAKE) packages PACKAGES='$(TEST_PACKAGES)'
-	pytest -m 'not e2e and not kubernetes and not packaging' --numprocesses auto
+	pytest -m 'not e2e and not kubernetes and not packaging and not long' --numprocesses auto
 
 # To read all tests takes a while, so each command names the folders that can have its tests.
 test-hosts:
