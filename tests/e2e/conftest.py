@@ -10,17 +10,12 @@ from tests.e2e.site import Done, Site, checked, lab_of, remove, thrown_away
 RELEASES = ("20", "16")
 LONG_ON_16 = (
     "test_applications.py",
-    "test_config.py",
-    "test_osd_updates.py",
     "test_passwords.py",
-    "test_services.py",
-    "test_spare_osds.py",
     "test_an_empty_workstation_picks_the_cluster_up",
     "test_daemons_stopped_by_hand_are_started_again",
     "test_the_collections_playbook_finds_nothing_to_do",
-    "test_what_is_removed_by_hand_comes_back",
 )
-"""Files, and tests, that show the same on both releases and take minutes."""
+"""These files and tests take minutes and are the same on both releases, so on 16 they are long."""
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:

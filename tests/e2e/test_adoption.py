@@ -111,6 +111,7 @@ def test_the_first_run_changes_nothing_that_runs(hosts: Site, found: Found) -> N
     assert hosts.ssh("ceph-2", "cat /var/lib/ceph-orchestrator/as-found/ceph.conf") == conf
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("writing")
 def test_take_options_moves_them_to_the_mons(hosts: Site) -> None:
     checked(clusters.adopt(hosts, with_options(hosts).parent, "--take-options"))
@@ -121,6 +122,7 @@ def test_take_options_moves_them_to_the_mons(hosts: Site) -> None:
     assert clusters.options(hosts)["osd/osd_max_scrubs"] == scrubs(hosts) == "2"
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("writing")
 def test_release_leaves_everything_as_it_was_found(hosts: Site, found: Found) -> None:
     checked(hosts.orchestrator("release"))

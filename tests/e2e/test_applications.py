@@ -134,6 +134,7 @@ spec: {store: objects, displayName: New}
 ADMIN = "radosgw-admin --rgw-realm=objects --rgw-zonegroup=objects --rgw-zone=objects --uid=theirs"
 
 
+@pytest.mark.long
 def test_what_others_made_is_changed_only_with_consent(site: Site, manifest: Path) -> None:
     def settings() -> tuple[int, str, str]:
         return (

@@ -16,6 +16,8 @@ from tests.packaging.conftest import BIN, Environment, call, environment
 from tests.packaging.test_collection import OLDEST
 from tests.waiting import eventually
 
+pytestmark = pytest.mark.long
+
 
 @pytest.fixture(scope="module")
 def lone() -> Iterator[Site]:
@@ -103,7 +105,6 @@ def until_another(site: Site, failed: str) -> None:
     )
 
 
-@pytest.mark.long
 def test_two_mgrs_of_one_host_serve_at_ports_of_their_own(lone: Site) -> None:
     """Two mgrs on the same host must listen on different ports.
 

@@ -144,6 +144,7 @@ DAMAGES = (
 )
 
 
+@pytest.mark.long
 def test_what_is_removed_by_hand_comes_back(site: Site) -> None:
     (user,) = site.ceph("auth", "get", "osd.0")
     for host, command, _ in DAMAGES:

@@ -17,7 +17,7 @@ from tests.e2e.site import BIN, Site, call, checked
 from tests.e2e.web import answer, served
 from tests.waiting import eventually
 
-pytestmark = pytest.mark.usefixtures("built")
+pytestmark = [pytest.mark.usefixtures("built"), pytest.mark.long]
 
 MARKER = "secret-marker-4711.example"
 PASSWORD = "Given-marker-4712"  # noqa: S105 - of a throw-away cluster

@@ -81,8 +81,8 @@ def name_of(chain: tuple[tuple[Cut, float], ...]) -> str:
     return "-then-".join(f"{cut.__name__}-{moment}" for cut, moment in chain)
 
 
-SHORT = (0, 5, 8)
-"""The chains with each kind of interruption, early and late. `make test-long` runs the rest."""
+SHORT = (0,)
+"""The chains that `make test` runs. `make test-long` runs all chains."""
 
 
 @pytest.mark.parametrize(

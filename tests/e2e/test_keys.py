@@ -14,6 +14,8 @@ from tests.e2e import cuts
 from tests.e2e.site import Site, checked, thrown_away
 from tests.waiting import eventually
 
+pytestmark = pytest.mark.long
+
 HOSTS = ("ceph-1", "ceph-2", "ceph-3")
 POOL = {"replicated": {"size": 3}, "parameters": {"pg_num": "1", "pg_autoscale_mode": "off"}}
 MADE, STORED = "Write the new keys into the keyrings", "End the old keys"
@@ -131,7 +133,6 @@ def test_all_keys_are_rotated_while_a_client_writes(cluster: Site) -> None:
     assert_daemons_can_log_in_again(cluster, "osd.0", "osd.1", "osd.2", "mgr.a")
 
 
-@pytest.mark.long
 def test_runs_that_are_killed_lock_nobody_out(cluster: Site) -> None:
     wanted = manifest(cluster, next_generation(cluster))
     osd = cluster.ceph("osd", "ls-tree", "ceph-1")[0]
@@ -152,7 +153,6 @@ def test_runs_that_are_killed_lock_nobody_out(cluster: Site) -> None:
     assert_hosts_have_only_valid_keys(cluster)
 
 
-@pytest.mark.long
 def test_a_host_that_goes_off_gets_its_keys_when_it_is_back(cluster: Site) -> None:
     """A host that goes down must get its new keys when it is back.
 
@@ -179,7 +179,6 @@ def test_a_host_that_goes_off_gets_its_keys_when_it_is_back(cluster: Site) -> No
     assert_hosts_have_only_valid_keys(cluster)
 
 
-@pytest.mark.long
 def test_an_osd_whose_key_was_changed_in_ceph_comes_back(cluster: Site) -> None:
     osd = cluster.ceph("osd", "ls-tree", "ceph-1")[0]
     cluster.ssh("ceph-1", f"systemctl stop ceph-osd@{osd}; ceph auth rotate osd.{osd}")
@@ -192,7 +191,6 @@ def test_an_osd_whose_key_was_changed_in_ceph_comes_back(cluster: Site) -> None:
     assert_daemons_can_log_in_again(cluster, "osd.0", "osd.1", "osd.2")
 
 
-@pytest.mark.long
 def test_mds_and_gateways_get_new_keys_and_the_mds_stays_active(cluster: Site) -> None:
     shell, generation = partial(cluster.ssh, "ceph-1"), next_generation(cluster)
     server, gateway = {"activeCount": 1, "activeStandby": True}, {"port": 8000, "instances": 2}
@@ -215,7 +213,6 @@ def test_mds_and_gateways_get_new_keys_and_the_mds_stays_active(cluster: Site) -
     assert_daemons_can_log_in_again(cluster, *daemons)
 
 
-@pytest.mark.long
 def test_a_running_osd_takes_keys_of_other_types(cluster: Site) -> None:
     osd = f"osd.{cluster.ceph('osd', 'ls-tree', 'ceph-1')[0]}"
     cluster.ssh("ceph-1", "ceph mon set auth_allowed_ciphers aes,aes256k")
@@ -228,7 +225,6 @@ def test_a_running_osd_takes_keys_of_other_types(cluster: Site) -> None:
         assert_daemons_can_log_in_again(cluster, osd)
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("release", ["18", "16"])
 def test_older_releases_rotate_what_they_can_and_name_the_rest(release: str) -> None:
     with thrown_away(f"keys-{release}", "--hosts", "1", "--disks", "1", ceph=release) as site:

@@ -9,6 +9,8 @@ import pytest
 from tests.e2e.mons import converged, hosts_of, manifest, mons, until_quorum
 from tests.e2e.site import Site, checked, thrown_away
 
+pytestmark = pytest.mark.long
+
 HOSTS = 4
 
 
@@ -75,7 +77,6 @@ WORDS = {"confirmation": "yes-really-destroy-data"}
 LEFT = "cd /var/lib/ceph; ls -d mon/*ceph-* crash/2* /etc/ceph/*.keyring 2>/dev/null; true"
 
 
-@pytest.mark.long  # test_disks.py and test_trust.py delete clusters too
 def test_a_confirmed_deletion_clears_hosts_that_hold_only_what_was_put_aside(four: Site) -> None:
     """Deletion must also clean ceph-3, which has no daemon but a replaced mon's store."""
     assert "removed-ceph-c-" in four.ssh("ceph-3", LEFT)

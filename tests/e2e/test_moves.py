@@ -14,6 +14,8 @@ import pytest
 from tests.e2e.site import Site, checked, thrown_away
 from tests.waiting import eventually
 
+pytestmark = pytest.mark.long
+
 
 @pytest.fixture(scope="module")
 def pair() -> Iterator[Site]:
@@ -142,7 +144,6 @@ def outdated(pair: Site) -> Site:
     return pair
 
 
-@pytest.mark.long
 def test_no_osd_restarts_without_cephs_consent_and_new_ones_are_made(outdated: Site) -> None:
     before = starts(outdated)
     letter = outdated.lab("add-disk", "ceph-1").strip().rpartition("-")[2]
@@ -156,7 +157,6 @@ def test_no_osd_restarts_without_cephs_consent_and_new_ones_are_made(outdated: S
     assert before.items() <= after.items()
 
 
-@pytest.mark.long
 def test_the_role_asks_again_at_the_moment_of_use(outdated: Site) -> None:
     before = starts(outdated)
     numbers = {"osd_restarts": [number(unit) for unit in before]}
@@ -184,7 +184,6 @@ def together(found: dict[int, int]) -> list[set[int]]:
     return batches
 
 
-@pytest.mark.long
 def test_osds_restart_in_the_batches_that_ceph_allows(outdated: Site) -> None:
     before, groups = starts(outdated), sharing(outdated)
     outdated.ssh("ceph-1", "ceph osd pool set strict min_size 1")

@@ -9,6 +9,8 @@ import yaml
 from tests.e2e.site import Done, Site, checked
 from tests.waiting import eventually
 
+pytestmark = pytest.mark.long
+
 SMALL = 0.001
 
 

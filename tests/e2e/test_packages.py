@@ -11,6 +11,8 @@ import pytest
 
 from tests.e2e.site import Done, Site, checked, thrown_away
 
+pytestmark = pytest.mark.long
+
 FUNCTIONS = Path(__file__).with_name("tiny_packages.sh").read_text()
 DEBS = "dpkg-query --show --showformat='${db:Status-Abbrev}${Version},' ceph-common ceph-mon"
 PROCESSES = "systemctl show --value --property MainPID ceph-mon@a other"
@@ -73,7 +75,6 @@ def test_a_killed_upgrade_is_completed_and_restarts_only_other_services(host: Si
     assert other_now != other
 
 
-@pytest.mark.long
 def test_a_mirror_needs_the_right_key(host: Site) -> None:
     shell(host, "from_debian gpg gpg-agent; serve_signed_debs")
     mirror = {"url": "http://127.0.0.1:8000", "suite": "./"}
@@ -85,7 +86,6 @@ def test_a_mirror_needs_the_right_key(host: Site) -> None:
     assert shell(host, DEBS) == "ii 18.2.3-1,ii 18.2.3-1,"
 
 
-@pytest.mark.long
 def test_dnf_installs_and_upgrades_without_a_restart(host: Site) -> None:
     shell(host, "from_debian dnf rpm createrepo-c; make_rpms; mv /usr/bin/apt-get /root")
     before = shell(host, PROCESSES)

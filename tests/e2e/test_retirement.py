@@ -70,6 +70,7 @@ def test_a_new_disk_gets_the_id_of_the_one_that_it_replaces(site: Site) -> None:
     assert verdict(site, "ceph-2", "a")["code"] == "RemovedOsd"
 
 
+@pytest.mark.long
 def test_maintenance_is_for_one_host_and_ends_when_it_is_back(site: Site) -> None:
     wait_until_clean(site)
     osd = osd_on(site, "ceph-3")

@@ -11,7 +11,7 @@ import pytest
 from tests.e2e.site import Site, checked
 from tests.waiting import eventually
 
-pytestmark = pytest.mark.usefixtures("built")
+pytestmark = [pytest.mark.usefixtures("built"), pytest.mark.long]
 
 RULES = "/etc/logrotate.d/00-ceph-orchestrator"
 TIMER = "ceph-orchestrator-logrotate.timer"
@@ -78,7 +78,6 @@ def test_logs_are_rotated_once_and_a_limit_holds_without_a_restart(site: Site) -
     assert "CPUQuotaPerSecUSec=1.500000s" in shown
 
 
-@pytest.mark.long
 def test_crashes_are_kept_for_the_wanted_days(site: Site) -> None:
     """Crash reports must be removed after the configured number of days.
 

@@ -9,7 +9,7 @@ import pytest
 from tests.e2e.site import BIN, ROOT, Site, call, checked
 from tests.waiting import eventually
 
-pytestmark = pytest.mark.usefixtures("built")
+pytestmark = [pytest.mark.usefixtures("built"), pytest.mark.long]
 
 
 def spare(site: Site) -> list[int] | None:

@@ -25,6 +25,8 @@ from tests.e2e.cuts import HUNG_SECONDS, Cutter, begin, end_all, processes
 from tests.e2e.site import Site, checked, thrown_away
 from tests.waiting import eventually
 
+pytestmark = pytest.mark.long
+
 SEED = int(os.environ.get("ORCHESTRATOR_SEED", "0")) or random.SystemRandom().randrange(1, 10**6)
 OTHER = "other-state"
 HOSTS = ("ceph-1", "ceph-2", "ceph-3")
@@ -159,9 +161,7 @@ GROWTH: list[dict[str, Any]] = [
 CONFIRMED = {"cleanupPolicy": {"confirmation": "yes-really-destroy-data"}}
 
 
-@pytest.mark.parametrize(
-    ("cuts", "from_nothing"), [(4, False), pytest.param(50, True, marks=pytest.mark.long)]
-)
+@pytest.mark.parametrize(("cuts", "from_nothing"), [(4, False), (50, True)])
 def test_killed_runs_leave_no_process_and_a_correct_status(
     trio: Site, cuts: int, *, from_nothing: bool
 ) -> None:
@@ -282,7 +282,6 @@ def test_plan_and_check_change_nothing(trio: Site) -> None:
 VOLUME = "/usr/sbin/ceph-volume"
 
 
-@pytest.mark.long
 def test_a_failed_host_is_named_with_task_and_reason_and_the_others_go_on(trio: Site) -> None:
     two = storage("lab-disk-a", "lab-disk-b")
     whole = manifest(trio, "whole", mon={"count": 3}, mgr={"count": 2}, storage=two)

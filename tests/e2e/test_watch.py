@@ -17,6 +17,8 @@ from tests.e2e import service
 from tests.e2e.site import BIN, ROOT, Site, thrown_away
 from tests.waiting import eventually
 
+pytestmark = pytest.mark.long
+
 UNIT = ROOT / "deploy" / "systemd" / "orchestrator@.service"
 PROGRAM = "/opt/ceph-orchestrator/bin/orchestrator"
 

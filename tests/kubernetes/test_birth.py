@@ -18,7 +18,7 @@ from tests.kubernetes import footprint
 from tests.kubernetes.quorum import watched
 from tests.kubernetes.site import MANIFESTS, TOOLBOX, Site, until
 
-pytestmark = pytest.mark.kubernetes
+pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
 EXAMPLE: dict[str, Any] = yaml.safe_load(demo.EXAMPLE.read_text())
 DISKS = EXAMPLE["spec"]["storage"]["devices"]

@@ -22,7 +22,7 @@ from tests.applications.buckets import SEVEN, claim, storage_class
 from tests.kubernetes.site import Site
 from tests.waiting import eventually
 
-pytestmark = pytest.mark.kubernetes
+pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
 STORE, CLASS, PHOTOS, SHARED, GUEST = guides.with_single_copies(guides.manifests("buckets.md"))
 TENANT = ("--namespace", "default")
@@ -144,7 +144,6 @@ def test_claims_that_cannot_be_served_say_why_and_change_nothing(served):
     assert len(admin(served, "bucket", "list")) == 2
 
 
-@pytest.mark.long
 def test_a_claim_for_the_bucket_of_another_learns_only_its_own_failure(served):
     apply(served, *(claim(name, "bucket", bucketName="archive") for name in ("thief", "robber")))
     asked = partial(told, served, "obc", "thief", *TENANT)
@@ -155,7 +154,6 @@ def test_a_claim_for_the_bucket_of_another_learns_only_its_own_failure(served):
     assert "archive" in admin(served, "bucket", "list")
 
 
-@pytest.mark.long
 def test_the_secret_and_the_config_map_are_repaired(served):
     before = variables(served, "photos")
     edit = json.dumps({"data": {"BUCKET_NAME": "archive"}})
@@ -167,7 +165,6 @@ def test_the_secret_and_the_config_map_are_repaired(served):
     eventually(lambda: variables(served, "photos") == before, pause=1)
 
 
-@pytest.mark.long
 def test_a_claim_without_a_record_is_left_alone_as_one_that_rook_has_bound(served):
     record = "ceph-orchestrator/made/ObjectBucketClaim/default/photos"
     served.toolbox("ceph", "config-key", "rm", record)

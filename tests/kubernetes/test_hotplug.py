@@ -12,7 +12,7 @@ from tests.e2e.contents import filesystem
 from tests.kubernetes import footprint
 from tests.kubernetes.site import Site, until
 
-pytestmark = pytest.mark.kubernetes
+pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
 NODE = "node-2"
 BY_ID = "/dev/disk/by-id/lab-disk-{}"
@@ -101,7 +101,6 @@ def empty(site: Site, letter: str) -> bool:
     return bool(one["empty"])
 
 
-@pytest.mark.long
 def test_a_disk_that_holds_something_is_looked_at_and_left_as_it_is(
     built: Site, lab: Cluster, awaited: int
 ):

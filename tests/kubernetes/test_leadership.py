@@ -77,6 +77,7 @@ def started(site: Site) -> set[str]:
     return {one["metadata"]["name"] for one in events if one["involvedObject"].get("kind") == "Job"}
 
 
+@pytest.mark.long
 def test_when_the_leader_is_killed_the_other_replica_takes_over_and_changes_nothing(built: Site):
     built.kubectl("scale", demo.OPERATOR, "--replicas=2")
     built.kubectl("rollout", "status", demo.OPERATOR, "--timeout=360s", timeout=400)

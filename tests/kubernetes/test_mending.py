@@ -104,6 +104,7 @@ def test_edited_objects_are_restored(built: Site) -> None:
     built.healthy()
 
 
+@pytest.mark.long
 def test_a_lost_map_of_mons_is_made_again(built: Site) -> None:
     before, data = pods(built), built.get(ENDPOINTS)["data"]
     patch(built, ENDPOINTS, metadata={"finalizers": None})
@@ -114,13 +115,8 @@ def test_a_lost_map_of_mons_is_made_again(built: Site) -> None:
     built.healthy()
 
 
-@pytest.mark.parametrize(
-    "kind",
-    [
-        pytest.param("mgr", marks=pytest.mark.long),
-        "osd",
-    ],
-)
+@pytest.mark.long
+@pytest.mark.parametrize("kind", ["mgr", "osd"])
 def test_a_deployment_that_was_deleted_or_edited_runs_again(built: Site, kind: str) -> None:
     name = built.names("deployments", f"app=rook-ceph-{kind}")[-1]
     was = built.get(f"deployment/{name}")
@@ -175,6 +171,7 @@ def test_a_deployment_with_the_label_is_left_as_it_is(built: Site) -> None:
     built.healthy()
 
 
+@pytest.mark.long
 def test_a_cluster_with_the_label_is_left_as_it_is(built: Site) -> None:
     patch(built, CLUSTER, metadata={"labels": {SKIP: ""}})
     until(lambda: told(built, "ReconcileSkipped"), SECONDS, "the event says so")
@@ -190,6 +187,7 @@ def told(site: Site, reason: str) -> bool:
     return any(one["reason"] == reason for one in site.get("events")["items"])
 
 
+@pytest.mark.long
 def test_two_clusters_in_a_namespace_harm_neither(built: Site) -> None:
     before = pods(built)
     spec = built.get(CLUSTER)["spec"]

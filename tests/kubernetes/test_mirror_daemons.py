@@ -6,7 +6,7 @@ from tests import guides
 from tests.kubernetes.deletion import apply
 from tests.kubernetes.site import Site, until
 
-pytestmark = pytest.mark.kubernetes
+pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
 RESOURCES = ("cephrbdmirror/images", "cephfilesystemmirror/files")
 DEPLOYMENTS = ["rook-ceph-fs-mirror", "rook-ceph-rbd-mirror-a"]

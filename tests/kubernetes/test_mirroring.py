@@ -14,7 +14,7 @@ from tests.kubernetes.site import Site, until
 from tests.kubernetes.test_resources import assert_hidden, secret
 from tests.waiting import eventually
 
-pytestmark = [pytest.mark.kubernetes, pytest.mark.usefixtures("mirrored")]
+pytestmark = [pytest.mark.kubernetes, pytest.mark.usefixtures("mirrored"), pytest.mark.long]
 
 VMS, TENANT = "cephblockpool/vms", "cephblockpoolradosnamespace/tenant"
 PROJECTS, ARCHIVE = "cephfilesystem/projects", "cephfilesystem/archive"
@@ -88,7 +88,6 @@ def test_the_status_has_rooks_fields(built: Site) -> None:
     assert status(built, PROJECTS)["mirroringStatus"]["lastChecked"]
 
 
-@pytest.mark.long
 def test_a_peer_waits_for_its_secret_and_is_then_imported(built: Site) -> None:
     """A filesystem can be the peer of another one in the same cluster."""
     sending = deepcopy(SENDING_FILESYSTEM)
@@ -106,7 +105,6 @@ def test_a_peer_waits_for_its_secret_and_is_then_imported(built: Site) -> None:
     assert_hidden(built, secret(built, "fs-peer-token-archive")["token"])
 
 
-@pytest.mark.long
 def test_mirroring_ends_with_its_secret_and_its_status(built: Site) -> None:
     for name in (TENANT, VMS):
         built.kubectl("patch", name, "--type", "merge", "--patch", '{"spec": {"mirroring": null}}')

@@ -9,7 +9,7 @@ import pytest
 from tests.integration.apiserver.monitoring import DEFINITION
 from tests.kubernetes.site import Site, until
 
-pytestmark = pytest.mark.kubernetes
+pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
 KIND = "customresourcedefinition/servicemonitors.monitoring.coreos.com"
 

@@ -10,7 +10,7 @@ from lab.kubernetes.cluster import Cluster
 from tests.kubernetes.outage import CHECK_SECONDS, in_quorum, lose_a_node, mons
 from tests.kubernetes.site import Site, until
 
-pytestmark = pytest.mark.kubernetes
+pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
 MISSED_SECONDS = CHECK_SECONDS + 40.0
 OPTION, VALUE = "mon_max_pg_per_osd", "321"

@@ -17,7 +17,7 @@ from tests.applications import sites, use
 from tests.kubernetes.site import Site, until
 from tests.waiting import eventually
 
-pytestmark = [pytest.mark.kubernetes, pytest.mark.usefixtures("created")]
+pytestmark = [pytest.mark.kubernetes, pytest.mark.usefixtures("created"), pytest.mark.long]
 
 SERVICE = "rook-ceph-rgw-paris-s3"
 ADMIN = ("radosgw-admin", "--rgw-realm=world", "--rgw-zonegroup=europe", "--rgw-zone=paris")

@@ -55,6 +55,7 @@ def scale(site: Site, count: int, *words: str) -> None:
     site.kubectl("scale", "deployment", *words, f"--replicas={count}")
 
 
+@pytest.mark.long
 def test_dependents_block_a_deletion_and_nothing_is_touched(
     built: Site, lab: Cluster, kept: dict[str, Any]
 ) -> None:
@@ -81,6 +82,7 @@ def test_dependents_block_a_deletion_and_nothing_is_touched(
     until(lambda: built.ceph("health")["status"] == "HEALTH_OK", 60, "Ceph is healthy")
 
 
+@pytest.mark.long
 def test_without_confirmation_objects_go_and_no_byte_of_the_nodes_changes(
     built: Site, lab: Cluster, kept: dict[str, Any]
 ) -> None:
@@ -101,6 +103,7 @@ def test_without_confirmation_objects_go_and_no_byte_of_the_nodes_changes(
     assert footprint.folders(lab) == kept["folders"]
 
 
+@pytest.mark.long
 def test_a_new_cluster_on_old_data_is_refused_with_a_reason(
     built: Site, lab: Cluster, kept: dict[str, Any]
 ) -> None:
@@ -123,6 +126,7 @@ def test_a_new_cluster_on_old_data_is_refused_with_a_reason(
     assert footprint.all_disks(lab) == kept["disks"]
 
 
+@pytest.mark.long
 def test_a_confirmed_deletion_of_the_refused_one_keeps_the_old_data(
     built: Site, lab: Cluster, kept: dict[str, Any]
 ) -> None:
@@ -134,6 +138,7 @@ def test_a_confirmed_deletion_of_the_refused_one_keeps_the_old_data(
     assert {name: after.get(name) for name in kept["folders"]} == kept["folders"]
 
 
+@pytest.mark.long
 def test_with_its_secret_and_its_map_the_old_cluster_comes_back(
     built: Site, kept: dict[str, Any]
 ) -> None:
@@ -157,9 +162,10 @@ def restored(raw: dict[str, Any]) -> dict[str, Any]:
 
 
 def test_with_confirmation_only_this_clusters_disks_and_folders_are_cleared(
-    built: Site, lab: Cluster, kept: dict[str, Any]
+    built: Site, lab: Cluster
 ) -> None:
-    kept["osds"] = ours = {name for name, image in footprint.images(lab) if holds_osd(image)}
+    fsid = built.ceph("status")["fsid"]
+    ours = {name for name, image in footprint.images(lab) if holds_osd(image)}
     foreign_disk(lab, "node-1")
     strange = {
         "node-1": "mon-z/data",
@@ -188,7 +194,7 @@ def test_with_confirmation_only_this_clusters_disks_and_folders_are_cleared(
                 assert file.read(4096) == bytes(4096), name
     assert footprint.folders(lab, *strange.values()) == folders
     left = {name.partition(":")[2] for name in footprint.folders(lab)}
-    assert not [name for name in left if kept["fsid"] in name or name.startswith("mon-a/")]
+    assert not [name for name in left if fsid in name or name.startswith("mon-a/")]
 
 
 def holds_osd(image: Path) -> bool:

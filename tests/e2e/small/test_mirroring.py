@@ -30,6 +30,8 @@ from tests.applications.mirroring import (
 from tests.e2e.site import checked
 from tests.e2e.small_clusters import SmallCluster
 
+pytestmark = pytest.mark.long
+
 DAEMONS = guides.manifests("mirror-daemons.md")
 RECEIVING = [*DAEMONS, POOL, NAMESPACE, FILESYSTEM]
 SENDING = [*DAEMONS, SENDING_POOL, NAMESPACE, SENDING_FILESYSTEM]
@@ -159,7 +161,6 @@ def _info(cluster: SmallCluster, place: str) -> dict[str, Any]:
     return dict(json.loads(cluster.ssh(f"rbd mirror pool info {place} --format json")))
 
 
-@pytest.mark.long
 @pytest.mark.usefixtures("tokens")
 def test_only_our_schedules_leave_and_what_is_lost_comes_back(east: SmallCluster) -> None:
     east.ssh("rbd mirror snapshot schedule add -p vms 5h")
@@ -181,7 +182,6 @@ def test_only_our_schedules_leave_and_what_is_lost_comes_back(east: SmallCluster
     assert [one["direction"] for one in _info(east, "vms")["peers"]] == ["rx-tx"]
 
 
-@pytest.mark.long
 @pytest.mark.usefixtures("tokens")
 def test_mirroring_does_not_end_while_an_image_is_mirrored(west: SmallCluster) -> None:
     done = west.orchestrator("run", documents=[*DAEMONS, _with(POOL)])
@@ -190,7 +190,6 @@ def test_mirroring_does_not_end_while_an_image_is_mirrored(west: SmallCluster) -
     assert _info(west, "vms")["mode"] == "image"
 
 
-@pytest.mark.long
 @pytest.mark.usefixtures("tokens")
 def test_mirroring_by_hand_is_not_changed_without_words(east: SmallCluster) -> None:
     pool = {**POOL, "metadata": {**POOL["metadata"], "name": "by-hand"}}
@@ -210,7 +209,6 @@ def test_mirroring_by_hand_is_not_changed_without_words(east: SmallCluster) -> N
     assert (after_silence, at_the_end) == ("pool", "disabled")
 
 
-@pytest.mark.long
 def test_a_token_with_a_new_key_is_imported_but_not_that_of_another_cluster(
     east: SmallCluster, west: SmallCluster, tokens: dict[str, dict[str, str]]
 ) -> None:

@@ -16,6 +16,8 @@ from tests.e2e.site import checked
 from tests.e2e.small_clusters import SmallCluster
 from tests.waiting import eventually
 
+pytestmark = pytest.mark.long
+
 UNIT, OUTPUT = "event-receiver", "/run/received-events"
 ZONE = [f"--rgw-{part}=buckets" for part in ("realm", "zonegroup", "zone")]
 CLEARTEXT = {"rgw_allow_notification_secrets_in_cleartext": "true"}
@@ -127,7 +129,6 @@ def test_a_removed_label_removes_only_its_own_configuration(east, manifests, upl
     assert configured(uploads) == ["changes", "of-the-application"]
 
 
-@pytest.mark.long
 def test_changes_arrive_and_what_others_made_is_not_taken(east, manifests, uploads):
     configure(uploads, "pictures")
     east.write_inventory(ceph_secrets={"kafka-login": events.LOGIN | {"password": "changed"}})
