@@ -16,7 +16,7 @@ from orchestrator.ansible import processes
 
 KEPT_RUNS = 20
 MOST_REPORTED = 200
-"""The maximum number of playbook runs whose artifacts are kept for the HTML report."""
+"""The maximum number of playbook runs whose log files are kept for the HTML report."""
 
 _KEPT_LINES = 50
 

@@ -77,10 +77,10 @@ def update_facts(facts: Facts, outcome: Outcome) -> Facts:
 
 
 def with_offers(facts: Facts, asked: Iterable[HostName], outcome: Outcome) -> Facts:
-    """Return a copy of `facts` that includes what each host's package repositories offer.
+    """Return a copy of `facts` with the results of the package repository queries.
 
-    Only the hosts in `asked` are updated from `outcome`. If a host reported nothing about
-    its repositories, it gets the error "no answer" instead.
+    `asked` lists the hosts that were queried. Only these hosts are updated. A host that
+    sent no result gets the error "no answer".
     """
     silence = Offers(error="no answer")
     return facts.merged(

@@ -31,7 +31,10 @@ from orchestrator.model.plan import (
 )
 
 REMOVING = frozenset({DaemonType.MON, DaemonType.MGR, DaemonType.OSD})
-"""The daemon types whose own Ansible role removes them. The role `daemon` removes the rest."""
+"""The daemon types that are removed by their own Ansible role.
+
+All other daemon types are removed by the role `daemon`.
+"""
 
 
 def variables_by_host(step: PlainStep, facts: Facts) -> dict[HostName, dict[str, Any]]:  # noqa: PLR0911 - one for each kind of step

@@ -7,9 +7,10 @@ from contextlib import contextmanager
 from orchestrator.ansible.variables import Variables
 
 PARTS = 3
-"""The lock is renewed after a third of its lifetime.
+"""The number of times that the cluster lock is renewed within its lifetime.
 
-So the lock survives one failed renewal, for example during a mon restart.
+With three renewals, the lock does not expire if one renewal fails, for example during a
+mon restart.
 """
 
 Renew = Callable[[Variables, Callable[[], bool]], None]

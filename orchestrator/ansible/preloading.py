@@ -1,8 +1,10 @@
-"""Does once in Ansible's main process what each of its workers would repeat.
+"""Loads plugins and compiles templates in Ansible's main process, to save time.
 
-Ansible forks a worker for each task and host. The worker loads plugins and compiles the task's
-templates, and all that is lost when it ends. Templates are only compiled here, never rendered. So
-no lookup runs and no secret is read. The code stays in memory.
+Ansible forks a new worker for each task and host. Without this module, every worker
+would repeat this work.
+
+Templates are only compiled here, never rendered, so no lookup runs and no secret is
+read. The compiled code stays in memory.
 """
 
 import importlib
@@ -12,7 +14,11 @@ from types import CodeType
 from typing import Any
 
 KNOWN_RELEASES = ("2.19.",)
-"""Compiled templates need private parts of Ansible. Other releases compile in each worker."""
+"""The Ansible releases for which we compile templates in advance.
+
+This uses private APIs of Ansible. With other releases, each worker compiles its own
+templates.
+"""
 
 _PLUGINS = (
     ("action", "ansible.legacy.normal"),
@@ -29,7 +35,10 @@ _OWN_SYNTAX = "#jinja2:"
 
 
 def load_plugins() -> None:
-    """Load what nearly every worker needs. If that fails, the worker loads it or reports it."""
+    """Load the plugins and Python modules that nearly every Ansible worker needs.
+
+    If a plugin fails to load here, the worker tries again and reports any error.
+    """
     from ansible.plugins import loader  # noqa: PLC0415 - only Ansible's process has it ready
 
     for kind, name in _PLUGINS:
@@ -43,7 +52,11 @@ def load_plugins() -> None:
 
 
 def precompile() -> "Templates | None":
-    """Return None if the workers of this Ansible have to compile their templates themselves."""
+    """Turn on the compiling of templates in advance, and return the `Templates` object.
+
+    Returns None if we don't support this for the installed Ansible release. Each worker
+    then compiles its own templates.
+    """
     from ansible import release  # noqa: PLC0415
 
     with suppress(ImportError, AttributeError):
@@ -52,7 +65,7 @@ def precompile() -> "Templates | None":
 
 
 class Templates:
-    """Compiles templates ahead, and makes Ansible use that code."""
+    """Compiles Jinja templates in advance, and makes Ansible use the compiled code."""
 
     def __init__(self) -> None:
         from ansible._internal._templating import _engine  # noqa: PLC0415 - may be missing
@@ -75,7 +88,7 @@ class Templates:
         _engine.TemplateEngine._compile_template = compile_template  # noqa: SLF001
 
     def prepare(self, task: Any, variables: Mapping[str, Any]) -> None:  # noqa: ANN401
-        """Compile the templates of a task, and those that describe the connection."""
+        """Compile the templates in a task's arguments and in the `ansible_*` variables."""
         if task is self._task:
             return
         self._task = task
@@ -86,7 +99,10 @@ class Templates:
                 self._code[text] = self._compile(text)
 
     def _compile(self, text: str) -> CodeType | None:
-        """Return None for a text with a mistake. The worker then reports it, as usual."""
+        """Compile one template. Returns None if the template is untrusted or invalid.
+
+        Ansible's worker then handles the template as usual, and reports any error.
+        """
         if not self._is_trusted(text):
             return None
         with suppress(Exception), self._context(escape_backslashes=True):
@@ -96,7 +112,10 @@ class Templates:
 
 
 def templates_in(value: object) -> Iterator[str]:
-    """Yield all texts in `value` that are templates in the usual syntax."""
+    """Yield each string in a nested value that contains `{{`.
+
+    Strings that start with `#jinja2:` are skipped, because they set their own syntax.
+    """
     if isinstance(value, str):
         if "{{" in value and not value.startswith(_OWN_SYNTAX):
             yield value

@@ -1,9 +1,13 @@
 """Finds the processes of an Ansible run, even after the orchestrator itself was killed.
 
-A process group isn't enough to find them. Ansible's main process ignores SIGHUP, and
-each of its workers has its own session. So each process gets a token in its environment.
-The main process also writes its pid and start time to a file before it execs Ansible.
-The start time is needed because pids are reused.
+The processes are identified in two ways:
+
+- Each process has a token in its environment.
+- The main process writes its pid and start time to a file before it execs Ansible. The
+  start time is needed because pids are reused.
+
+A process group would not be enough, because each Ansible worker has its own session,
+and Ansible's main process ignores SIGHUP.
 """
 
 import json
@@ -47,9 +51,10 @@ class Processes:
     def noted(self, run: str, private: Path | None = None) -> Iterator["Run"]:
         """Register an Ansible run and its private directory on disk while the block runs.
 
-        If this process is killed, the next orchestrator ends the run and removes the directory. If
-        the block raises an exception, the run's processes are killed immediately. After a normal
-        exit, the ssh connections stay open for the next run.
+        - If the block ends normally, the ssh connections stay open for the next run.
+        - If the block raises an exception, the run's processes are killed immediately.
+        - If this process is killed, the next orchestrator process stops the run and removes
+          the directory.
         """
         found = self._register_run(run, private)
         try:

@@ -1,8 +1,10 @@
 """Starts Ansible. No other module does this.
 
-Each run has a private directory (0700, in memory) for its variables, its inventory and
-its events. So no event is lost when a disk is full. The directory is removed when the
-run ends, and only the artifacts stay. The artifacts hold no secrets, because tasks with
+Each run has a private directory (mode 0700) for its variables, inventory and events.
+This directory is in memory, so a full disk cannot cause lost events. It is removed when
+the run ends.
+
+Only the run's log files (artifacts) stay. They hold no secrets, because tasks with
 secrets have `no_log`.
 """
 
@@ -57,9 +59,10 @@ CANCEL_SECONDS = 1
 LISTING_SECONDS = 30.0
 LOOKING_FORKS = 25
 SLOW_SECONDS = 5.0
-"""A host that needs longer than this to gather facts no longer counts against `forks`.
+"""The time after which a host counts as slow while facts are gathered.
 
-Ansible can then start on the next host.
+Ansible then starts on the next host, even if this exceeds its limit of parallel hosts
+(`forks`).
 """
 
 FEWEST_FORKS, MOST_FORKS = 5, 50
@@ -98,9 +101,10 @@ class Order:
     limit: Sequence[str] | None = None
     forks: int
     slow_after: float = math.inf
-    """The seconds after which a slow host no longer counts against `forks`.
+    """The number of seconds after which a host counts as slow.
 
-    Ansible then starts another worker for the next host, which needs more memory.
+    Ansible then starts an extra worker for the next host, even if this exceeds `forks`.
+    Each extra worker needs memory.
     """
 
     check: bool = False
@@ -241,8 +245,8 @@ class Runner:
     def apply(self, variables: Variables, *, check: bool = False) -> Outcome:
         """Run the playbook of one step on its hosts.
 
-        If this machine is suspended until the cluster lock expires, somebody else may take the
-        lock. The run is then cancelled, so that two runs never work at the same time.
+        The playbook is cancelled if another run takes the cluster lock. This can happen if
+        the lock expires while this machine is suspended.
         """
         others: list[Lock] = []
 

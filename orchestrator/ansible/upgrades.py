@@ -47,14 +47,15 @@ def _restart_variables(step: Step, facts: Facts) -> dict[str, Any]:
 
 
 def _variables_for_next_part(step: Step, facts: Facts) -> dict[str, Any]:
-    """Return variables that prepare the OSD upgrade during the last mon or mgr upgrade.
+    """Return the variables that make a mon or mgr upgrade prepare the OSD upgrade.
 
-    They make the playbook ask Ceph which OSDs may stop. The OSD upgrade can then start
-    without gathering facts again. The result is empty unless the step upgrades the last
-    outdated mon or the last outdated mgr.
+    The result is empty unless the step upgrades the last outdated mon or mgr.
 
-    After the last mon is upgraded, a mgr restarts by itself if its host has a new major
-    release. So the OSDs may be next. The variables also list these mgrs.
+    With these variables, the playbook asks Ceph which OSDs may stop. The OSD upgrade can
+    then start without gathering facts again.
+
+    The variables also list the mgrs that will restart by themselves after the last mon is
+    upgraded. A mgr does this if its host has a new major release of Ceph.
     """
     kind = DaemonType.MON if isinstance(step, MonStep) else DaemonType.MGR
     version = facts.hosts[step.changes[0].host or step.admin_host].ceph_version

@@ -187,9 +187,10 @@ def _targets(step: PlainStep) -> tuple[HostName, ...]:
 def _ceph_reporting_host(step: PlainStep, facts: Facts) -> dict[HostName, dict[str, Any]]:
     """Choose the leader mon's host to report Ceph's state after the step.
 
-    Returns `{host: {"facts_speaks": True}}` for an ObjectStep, or for a step that only
-    restarts OSDs. These steps change no mon, so facts from the other mon hosts are not
-    needed. The result is empty for other steps, in Kubernetes, or without a reachable leader.
+    One host is enough if the step changes no mon. This applies to an ObjectStep and to a
+    step that only restarts OSDs. The result is then `{host: {"facts_speaks": True}}`.
+
+    The result is empty for other steps, in Kubernetes, or if the leader is unreachable.
     """
     if not (isinstance(step, ObjectStep) or (isinstance(step, OsdStep) and step.only_restarts)):
         return {}

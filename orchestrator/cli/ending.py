@@ -66,11 +66,11 @@ def report_user_errors(command: Callable[P, R]) -> Callable[P, R]:
 
 
 SHOWN_AFTER_FAILURE = ("OsdNotBack", "MgrNotBack", "TakeoverRefused")
-"""The codes of the "blocked" messages that are still shown after a failed run.
+"""The codes of the plan's "blocked" messages that are still shown after a failed run.
 
-OsdNotBack and MgrNotBack are shown because the run may have caused them.
-TakeoverRefused is shown because the run fails if the takeover of an S3 user is refused.
-The user should then see the other refused takeovers too.
+- OsdNotBack and MgrNotBack: the run itself may have caused these problems.
+- TakeoverRefused: a run fails when it may not take over an existing S3 user. The
+  messages then show which other takeovers were refused too.
 """
 
 

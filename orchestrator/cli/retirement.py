@@ -27,9 +27,9 @@ Propose = Callable[[Facts], Proposal]
 
 SHORTEST_PAUSE, LONGEST_PAUSE = 2.0, 30.0
 STALLED_SECONDS = 120.0
-"""`--wait` gives up if the request has been stalled for this many seconds.
+"""How long `--wait` keeps waiting when an OSD or host request is stuck.
 
-A request is stalled if the plan has no steps and no obstacle that ends by itself.
+A request is not stuck while the plan has steps or waits for a temporary problem to end.
 """
 
 STUCK = frozenset({"OsdDataCannotMove", "OsdNotStopped"})
@@ -163,8 +163,8 @@ class _Session:
     def work(self) -> Result:
         """Reconcile the cluster once, and return the result.
 
-        With `--wait`, repeat until the request is done, cannot continue, or times out. The
-        cluster lock is not held between runs, while Ceph moves data.
+        With `--wait`, repeat until the request (such as an OSD drain) is done, is stuck, or
+        times out. Between two runs, the cluster lock is released while Ceph moves data.
         """
         began = hopeful = time.monotonic()
         while True:

@@ -43,7 +43,7 @@ RESYNC_SECONDS = 600
 LATE_SECONDS = 30
 FIRST_PAUSE, LONGEST_PAUSE = 0.5, 10.0
 QUIET_SECONDS = 60.0
-"""The count of 410 Gone errors is reset after this long without such an error."""
+"""The counter of HTTP 410 (Gone) errors is reset if none occurs for this many seconds."""
 
 TRIED_BEFORE_LISTING = 3
 

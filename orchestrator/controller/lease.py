@@ -1,11 +1,11 @@
 """Makes sure that only the operator that holds the Kubernetes Lease does any work.
 
-We use the election rules of the kubernetes client (`try_acquire_or_renew`). We don't use
-the client's own loop, because it can't be stopped and can't release the Lease.
+We use the election rules of the kubernetes client (`try_acquire_or_renew`). We don't
+use the client's own loop, because it can't be stopped and can't release the Lease.
 
-If this process was suspended for too long, another operator may have taken the Lease. So
-the holder checks the time since its last renewal. It also asks the API server before
-each step that changes something.
+Another operator may take the Lease while this process is suspended. To detect this, we
+check the time since our last renewal. We also confirm the Lease with the API server
+before each step that changes something.
 """
 
 import threading

@@ -291,7 +291,8 @@ class Manager:
     def _queue_other_clusters(self, key: ClusterKey) -> None:
         """Queue a reconcile pass for the other CephClusters in this cluster's namespace.
 
-        A namespace allows only one CephCluster, so this cluster may have blocked the others.
+        They may have been blocked by this cluster, because a namespace allows only one
+        CephCluster.
         """
         for other in tuple(self.managed_clusters):
             if other.namespace == key.namespace and other != key:
@@ -305,8 +306,8 @@ class Manager:
     def _on_discovery(self, change: News, raw: Raw) -> None:
         """Queue a reconcile pass for all clusters, because the disks of a node have changed.
 
-        This does not shorten the backoff after a failure, because the failed pass itself may
-        have changed the disks.
+        If a cluster's last pass failed, the new pass still waits for the backoff. The failed
+        pass itself may have caused the disk change.
         """
         del change, raw
         for key in tuple(self.managed_clusters):

@@ -24,9 +24,9 @@ from orchestrator.stores import StoreError
 
 Raw = Mapping[str, Any]
 SLACK = 0.25
-"""A health check may run early by this fraction of its interval.
+"""The fraction of its interval by which a health check may run early.
 
-So checks that are due at about the same time can share one request to Ceph.
+This lets checks that are due at about the same time share one request to Ceph.
 """
 
 UNREADABLE = "the mons' answer is not understood"

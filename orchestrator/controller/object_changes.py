@@ -1,8 +1,11 @@
 """Decides which changes of Kubernetes objects need a reconcile pass.
 
-A watch repeats events and also reports our own writes. After a reconnect, it may show a
-re-created object under the old name. So only the uid and selected fields are compared.
-The `*_view` functions select these fields for each kind.
+Not every watch event is a real change: a watch repeats events and also reports our own
+writes. We therefore compare only selected fields of each object. The `*_view` functions
+select these fields for each kind.
+
+We also compare the uid, to detect an object that was re-created under the same name
+while the watch was disconnected.
 
 This module does no I/O.
 """

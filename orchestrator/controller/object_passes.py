@@ -157,12 +157,14 @@ class ObjectPasses:
         free: Sequence[Found],
         deleted: int,
     ) -> float | None:
-        """Create or update child resources in Ceph, and remove the deleted resources from Ceph.
+        """Create, update and remove child resources in Ceph, then write the status of each.
 
-        `deleted` is the number of deleted resources. `free` lists the deleted resources that no
-        other resource needs. One playbook run does all the work. Then the status of each
-        resource is written. Returns the seconds until the next reconcile pass, or None after a
-        failure.
+        One playbook run makes all changes.
+
+        - `deleted`: the number of resources that users have deleted
+        - `free`: the deleted resources that can be removed, because nothing depends on them
+
+        Returns the seconds until the next reconcile pass, or None after a failure.
         """
         valid = [one for one in to_apply if self._validate(one) and self._add_finalizer(one)]
         if not free and not valid:
@@ -350,10 +352,10 @@ def _fresh_or_same(old: Found, fresh: Mapping[str, Found]) -> Found:
 
 
 def _is_new_work(due: ObjectStep | None, done: ObjectStep) -> bool:
-    """Return whether there is a next step that changes only things the last step did not.
+    """Return whether the next step (`due`) and the last step (`done`) change different things.
 
-    For example, a bucket notification can be created only after the last step has created
-    its bucket.
+    Returns False if there is no next step. For example, the result is True if the last step
+    created a bucket and the next step creates a notification for that bucket.
     """
     subjects = {one.subject for one in done.changes}
     return due is not None and subjects.isdisjoint(one.subject for one in due.changes)

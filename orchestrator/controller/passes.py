@@ -162,7 +162,10 @@ class Passes:
         return tuple(sorted(key_of(one).name for one in found if uid_of(one) != managed.uid))
 
     def _owns_ceph_cluster(self, managed: ManagedCluster) -> bool:
-        """Return whether the namespace's Ceph cluster belongs to this CephCluster or to none."""
+        """Return whether this CephCluster resource owns the Ceph cluster in its namespace.
+
+        The result is also True if the Ceph cluster has no owner.
+        """
         return owns_ceph_cluster(self.connection, managed.key.namespace, managed.uid)
 
     def _report_invalid_spec(self, managed: ManagedCluster, raw: Object, text: str) -> Verdict:

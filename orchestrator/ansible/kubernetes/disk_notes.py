@@ -85,11 +85,12 @@ def possible_osd_nodes(
 ) -> list[Host]:
     """Return the nodes that may have OSDs on their disks, now or later.
 
-    If Ceph has not answered (`asked=False`), the result is empty, because OSDs need a mon
-    quorum.
+    There are two special cases:
 
-    During cluster deletion, only the cleanup policy matters. If the policy wipes the disks,
-    the result has every node that the cluster may have used. Otherwise the result is empty.
+    - The cluster is being deleted. If the cleanup policy wipes the disks, return every node
+      that the cluster may have used. Otherwise return no nodes.
+    - The cluster is not being deleted, but Ceph has not answered (`asked=False`). Return no
+      nodes, because OSDs need a mon quorum.
     """
     deleting = "deletionTimestamp" in cluster["metadata"]
     spec = _spec(cluster)

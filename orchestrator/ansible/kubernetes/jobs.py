@@ -65,7 +65,10 @@ It must be able to run on every node on which the cleanup Job can run.
 
 APPS = ",".join(one.labels["app"] for one in (PREPARE, CLEANUP))
 DEADLINE_SECONDS = 1800
-"""Kubernetes ends the Job's pod after this time, so that no pod stays if the operator is killed."""
+"""The time after which Kubernetes ends the Job's pod.
+
+This removes the pod even if the operator was killed.
+"""
 
 OVERWRITE_SECONDS = 30 * 24 * 3600
 """The deadline of a pod that overwrites whole disks. Overwriting a large disk once takes days."""

@@ -85,8 +85,8 @@ def from_other_clusters(
 ) -> list[dict[str, str]]:
     """Return the mon data directories that belong to other clusters.
 
-    `secret` holds the fsid and the mon key of our own cluster. A directory with this fsid or
-    this key is not returned. It was left by an interrupted attempt to create our own cluster.
+    A directory belongs to our own cluster if its fsid or its mon key matches `secret`. An
+    interrupted attempt to create our cluster can leave such a directory behind.
     """
     fsid, key = _own_fsid_and_key_digest(secret)
     return [

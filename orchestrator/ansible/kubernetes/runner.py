@@ -52,7 +52,10 @@ from orchestrator.planning.services import read_affinity
 Raw = Mapping[str, Any]
 
 LASTING_SECONDS = 20.0
-"""If a disk scan takes longer than this, the state of the pods and of Ceph is read again."""
+"""The time after which a disk scan counts as slow.
+
+After a slow scan, the state of the pods and of Ceph is read again.
+"""
 
 NEED_DISKS: Mapping[str, Purpose] = {
     "osd.yml": jobs.PREPARE,
@@ -351,9 +354,10 @@ class ClusterRunner:
         return reports.add_foreign_mons(outcome, names, others)
 
     def _is_secret_lost(self) -> bool:
-        """Return whether the mon Secret is missing although the CephCluster's status has an fsid.
+        """Return whether the cluster was created earlier, but its mon Secret is now missing.
 
-        Returns False if the user has set the annotation that allows a new cluster.
+        An fsid in the CephCluster's status shows that the cluster was created. Returns False
+        if the user has set the annotation that allows a new cluster.
         """
         raw = self._cluster()
         fsid = ((raw.get("status") or {}).get("ceph") or {}).get("fsid")
