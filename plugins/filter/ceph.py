@@ -59,8 +59,8 @@ def addressed(
 def mon_host(members: Iterable[Mapping[str, Any]]) -> str:
     """Return the value of Ceph's option `mon_host`: the addresses of all mons.
 
-    During an address change, a mon still listens on its old addresses, which are in the
-    field `heard`. So `heard` is used before `addrs`. A mon without addresses is left out.
+    Use a mon's field `heard` if it is set, or else `addrs`. `heard` has the old addresses,
+    on which the mon still listens during an address change. Skip mons without addresses.
     """
     listed = (member.get("heard") or member["addrs"] for member in members)
     return ",".join(addrs for addrs in listed if addrs)
@@ -114,11 +114,13 @@ def booting(
     restarted: Iterable[str] = (),
     booted: Mapping[str, int] | None = None,
 ) -> list[dict[str, Any]]:
-    """Add the field `booted_after` to each OSD, for the readiness check.
+    """Add the field `booted_after`, an OSD map epoch, to each OSD.
 
-    An OSD counts as ready only if it booted after this OSD map epoch. `booted` maps OSD ids to
-    the epoch of their previous boot. Each OSD in `restarted`, such as "osd.3", gets that epoch.
-    All other OSDs get -1, so any boot counts.
+    The readiness check accepts an OSD only if it booted after this epoch. A restarted OSD
+    gets the epoch of its previous boot. All other OSDs get -1, so any boot counts.
+
+    - `restarted`: the names of the restarted OSDs, such as "osd.3"
+    - `booted`: the epoch of the previous boot, by OSD id
     """
     epochs = {f"osd.{osd}": epoch for osd, epoch in (booted or {}).items()}
     last = {name: epochs.get(name, -1) for name in restarted}
@@ -130,12 +132,14 @@ def classed(
     classes: Mapping[str, Mapping[str, Any]],
     known: Mapping[str, str] | None = None,
 ) -> list[dict[str, Any]]:
-    """Add the options for its device class to each OSD.
+    """Give each OSD the options of its device class.
 
-    `classes` maps device classes to options. Its key "" has the default options.
+    `classes` has the options by device class, and the default options under the key "".
+    An OSD's class is the first of these values that is set:
 
-    `known` maps OSD ids to their current class in Ceph. If an OSD is not in `known`, its field
-    `device_class` is used. If that is empty too, the class is the disk type: hdd or ssd.
+    1. its current class in Ceph, which `known` has by OSD id
+    2. its field `device_class`
+    3. its disk type: hdd or ssd
     """
     if not classes:
         return [dict(osd) for osd in osds]
@@ -163,10 +167,10 @@ def with_keys(
 def with_objects(
     entries: Iterable[Mapping[str, Any]], daemons: Iterable[Mapping[str, Any]]
 ) -> list[dict[str, Any]]:
-    """Copy the field `object` from each daemon to the entry at the same list index.
+    """Copy the field `object` from `daemons[i]` to `entries[i]`, if the daemon has this field.
 
-    The field describes the Kubernetes resource that owns the daemon, such as the CephFilesystem
-    of an MDS. If a daemon has no such field, its entry stays unchanged.
+    The field describes the Kubernetes resource that owns the daemon, such as the
+    CephFilesystem of an MDS.
     """
     return [
         {**entry, **({"object": daemon["object"]} if daemon.get("object") else {})}

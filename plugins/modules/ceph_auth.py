@@ -190,9 +190,10 @@ def observe(client: CephClient, entities: Sequence[str]) -> dict[str, User]:
 
 
 def _newest_key(entity: str, found: Mapping[str, Any]) -> str:
-    """Return the user's key. For a daemon with a keyring, prefer the pending key.
+    """Return the user's key. For a daemon with a keyring, return the pending key if it has one.
 
-    With the old key, rewriting the daemon's keyring would undo a running key rotation.
+    A pending key exists during a key rotation. Writing the old key to the daemon's keyring
+    would undo that rotation.
     """
     pending = found.get("pending_key") if entity.startswith(_ROTATED_DAEMONS) else ""
     return str(pending or found["key"])
@@ -399,10 +400,10 @@ def _set_generations(
 def _record_adopted_users(
     client: CephClient, users: Sequence[Mapping[str, Any]], current: Mapping[str, User]
 ) -> None:
-    """Store a note in the cluster for each adopted Ceph user (option `taken_over`).
+    """Store in the cluster which Ceph users were adopted (option `taken_over`).
 
-    The note contains a digest of the user's key. So the note does not apply to a later user
-    with the same name.
+    A digest of each user's key is stored too. This prevents confusion with a later user
+    that has the same name.
     """
     for entity in (user["entity"] for user in users if user["taken_over"]):
         text = f"{made_objects.TAKEN}{owned.digest(current[entity].key)}"

@@ -170,10 +170,9 @@ def parse_settings(entries: Sequence[Mapping[str, Any]]) -> Changes:
 
 
 def mark_secrets_hidden(settings: Mapping[Setting, Wanted], record: owned.Owned) -> Changes:
-    """Return the settings, with each current or former secret marked as hidden in the output.
+    """Return the settings, with each secret option marked as hidden in the output.
 
-    An option counts as a secret if its name suggests so, or if our ownership record lists it as a
-    secret.
+    An option is secret if its name suggests so, or if we set it as a secret earlier.
     """
     names = record.secret_names()
     return {
@@ -249,8 +248,8 @@ def record_planned_changes(
 ) -> None:
     """Add the options that we are about to set, and their old values, to the ownership record.
 
-    The ownership record lists the options that we manage. Secrets are added even if they do not
-    change, because later runs use the record to check that a secret is still the same.
+    The ownership record lists the options that we manage. Unchanged secret options are
+    added too, so that later runs can detect a change of their values.
     """
     for setting, wish in settings.items():
         if wish.value is None or not wish.owned:
@@ -283,9 +282,10 @@ def roll_back_refused(
     current: Mapping[Setting, str],
     failures: Failures,
 ) -> None:
-    """Undo the changes that Ceph refused in our record of the options that we manage.
+    """Roll back the ownership record for each change that Ceph refused.
 
-    If it is unknown whether Ceph applied a change, the entry in the record stays.
+    The ownership record lists the options that we manage. A failed change is not rolled
+    back if Ceph may have applied it.
     """
     for setting, failure in failures.items():
         if failure.refused and setting in current:

@@ -149,7 +149,7 @@ def application_keyrings(entries: list[dict[str, Any]]) -> list[managed_file.Man
 
 
 def record_files(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
-    """Return the files that record the original content of each service's keyrings."""
+    """Return one backup file per service, with the original content of its keyrings."""
     kept = [entry for entry in entries if entry["state"] == "present"]
     found = [
         keyring_record.build_record_file(
@@ -181,8 +181,8 @@ def keyrings_to_restore(entries: list[dict[str, Any]]) -> list[managed_file.Mana
 def paths_to_remove(entries: list[dict[str, Any]]) -> list[str]:
     """List the paths of the keyring files to remove.
 
-    The file that saves their original content is not listed, because this task may run
-    again. That file is removed later, together with the service.
+    The backup of the original keyrings is not listed, because a rerun of this task needs it.
+    The backup is removed later, together with the service.
     """
     staying = {file.path for file in keyrings_to_restore(entries)}
     paths = [entry["path"] for entry in entries if entry["state"] == "absent"]

@@ -131,14 +131,15 @@ class Writer:
         self.written: list[str] = []
 
     def once(self, body: dict[str, Any], *, users: bool = False) -> None:
-        """Create a Secret or ConfigMap, or add its missing data keys.
+        """Create a Secret or ConfigMap, or add its missing data keys. Existing values never change.
 
-        Existing values never change. Missing metadata is added too:
+        Also add this metadata if it is missing:
 
         - the ownerReference, so that a manually restored object is deleted with the cluster
-        - our label on a ConfigMap from Rook, so that we notice changes to it
+        - our label on a ConfigMap from Rook, so that we notice changes to the ConfigMap
 
-        Pass `users=True` for an object that users manage. Missing metadata then causes no update.
+        `users=True` means that users manage the object. Such an object is updated only if data
+        keys are missing.
         """
         live = self._api.get(body["kind"], body["metadata"]["name"]) or {}
         held = live.get("data") or {}

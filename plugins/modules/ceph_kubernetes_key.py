@@ -77,10 +77,10 @@ _IDENTITY_FIELDS = {"mon.": ("mon-secret",), identity.ADMIN: ("ceph-secret", "ad
 def secret_names(user: str) -> list[str]:
     """List the Secrets that contain a Ceph user's key, in the order of writing.
 
-    The first use of a new key makes the old key invalid. So the Secret that the operator
-    reads comes first. Otherwise the operator could lose access to Ceph.
+    The operator's own Secret comes first, so that the operator keeps its access to Ceph:
+    the old key stops working as soon as anyone uses the new key.
 
-    An OSD has no Secret: its pod asks Ceph for the key.
+    Return [] for an OSD, because its pod gets the key from Ceph.
     """
     own = identity.keyring_name(user)
     if user in _IDENTITY_FIELDS:

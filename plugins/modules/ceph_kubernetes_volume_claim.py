@@ -122,10 +122,10 @@ class Keeper:
             self._create(kubernetes_claim_job.job(self._cluster, job, data, self._fsid, program))
 
     def note(self, order: Mapping[str, Any]) -> None:
-        """Annotate a PVC with its cluster and OSD, and remove the CephCluster as its owner.
+        """Annotate a PVC with its cluster and OSD, and remove its CephCluster ownerReference.
 
-        Remove this owner from Rook's Secret with the encryption key too. Without that
-        Secret, the data on the PVC could not be read.
+        Also remove that ownerReference from Rook's Secret with the encryption key. The Secret
+        must survive the deletion of the cluster, or the data on the PVC becomes unreadable.
         """
         osd = order.get("osd")
         if secret := self._key_secret(order["name"]):

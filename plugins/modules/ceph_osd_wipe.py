@@ -97,8 +97,8 @@ def volumes_to_wipe(volumes: Mapping[str, Sequence[str]], given: Mapping[str, An
 def devices_to_wipe(found: Sequence[devices.Device], given: Mapping[str, Any]) -> list[str]:
     """Return the paths of the devices whose BlueStore label has the OSD's uuid.
 
-    Unless `given["data"]` is true, return only DB and WAL devices: their labels have no OSD
-    id.
+    The data device is included only if `given["data"]` is true. It is recognized by the OSD
+    id in its label. The labels of DB and WAL devices have no OSD id.
     """
     return [
         one.path

@@ -114,9 +114,10 @@ class Namespaces:
         self.done: list[str] = []
 
     def keep(self, pool: str, name: str) -> None:
-        """Create the RADOS namespace if it is missing, and note this in the config-key store.
+        """Create the RADOS namespace if it is missing, and register it in the config-key store.
 
-        The note contains the pool id, so it does not apply to a later pool with the same name.
+        The config-key entry includes the pool id. This prevents confusion with a later pool
+        that has the same name.
         """
         if pool not in self._pools:
             if not self._check:

@@ -40,10 +40,10 @@ def remove_daemons(
     *,
     check: bool = False,
 ) -> list[str]:
-    """Delete the daemons' Kubernetes objects, wait for their pods to end, and list the actions.
+    """Delete the daemons' Kubernetes objects and wait for their pods to end.
 
-    If a mon keeps its data, it may come back. So its Service and its entry in the mon endpoints
-    ConfigMap are not deleted.
+    Return the actions taken. A mon that keeps its data may be started again later, so it
+    also keeps its Service and its entry in the mon endpoints ConfigMap.
     """
     wanted = [one for daemon in daemons for one in _objects(daemon)]
     there = [(kind, name) for kind, name in wanted if api.get(kind, name) is not None]

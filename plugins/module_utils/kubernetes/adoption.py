@@ -1,10 +1,11 @@
 """Adopts Deployments that Rook created, without restarting their pods.
 
-Rook's pods run the same daemons as our pods. At adoption, each Deployment is compared once with
-the manifest. After that, we detect manifest changes and manual edits in the usual way.
+Rook's pods run the same daemons as our pods. So an adopted Deployment keeps Rook's pod
+template until the desired pod changes. Until then, Rook can also take the Deployment
+back without a restart.
 
-Rook's pod template stays until the desired pod changes. So Rook can take the Deployment back
-without a restart.
+Each Deployment is compared with the manifest once, at adoption. Later manifest changes
+and manual edits are detected as for any other Deployment.
 
 The functions in this file do no I/O.
 """
@@ -91,8 +92,8 @@ def with_rooks_template(live: Mapping[str, Any] | None, wanted: Object) -> Objec
 def adopt_node_service(live: Mapping[str, Any] | None, wanted: Object, container: str) -> Object:
     """Return the desired Deployment of a crash collector or metrics exporter.
 
-    Keep Rook's pod template if its settings match the desired ones. Tolerations are not
-    compared, because Rook copies them only from the daemons on the same node.
+    Keep Rook's pod template if its settings match the desired settings. Ignore tolerations,
+    which may differ: Rook uses only the tolerations of the daemons on the same node.
     """
     if live and is_unmanaged(live) and set(differences(live, wanted, container)) <= {"tolerations"}:
         return _with_adopted_template(live, wanted)

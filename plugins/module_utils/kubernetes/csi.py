@@ -126,9 +126,9 @@ def _merged_config_json(
 ) -> str:
     """Return the CSI config as JSON: our entry, plus the other entries that already exist.
 
-    Rook adds entries, for example for RADOS namespaces. A volume can only be mounted while the
-    entry with its clusterID exists. All entries of this cluster get the given mon addresses.
-    Entries of other clusters do not change.
+    The other entries must stay, because mounting a volume needs the entry with its
+    clusterID. For example, Rook adds entries for RADOS namespaces. The mon addresses are
+    updated only in the entries of this cluster.
     """
     own = json.loads(cluster_config_json(cluster, mons))
     others = [

@@ -55,9 +55,9 @@ if TYPE_CHECKING:
 kind_of, id_of = kubernetes_maintenance.kind_of, kubernetes_maintenance.id_of
 MISSING = "inactive"
 STALE = "stale"
-"""A suffix for the configuration hash (`record`) in a daemon's report.
+"""A suffix that marks a daemon as needing only a new pod.
 
-The suffix means that the daemon only needs a new pod.
+It is added to the configuration hash (the field `record`) in the daemon's report.
 """
 
 _DIGEST = re.compile(r"sha256:[0-9a-f]{64}")
@@ -165,9 +165,9 @@ def data_dirs(snapshot: Known) -> list[str]:
 
 
 def _node(snapshot: Known, deployment: Mapping[str, Any], kind: str) -> str:
-    """Return the daemon's node.
+    """Return the name of the node on which the daemon runs.
 
-    Most mons and OSDs stay on one node. Other daemons belong to the node where their pod runs now.
+    Most mons and OSDs are pinned to a node. For other daemons, use the pod's current node.
     """
     pinned = kubernetes_cluster.pinned_node(_pod_spec(deployment))
     if pinned:
@@ -222,8 +222,8 @@ def _pod_spec(deployment: Mapping[str, Any]) -> Mapping[str, Any]:
 def _mons_without_deployment(snapshot: Known, node: str) -> Iterator[Object]:
     """Report the node's mons that are in the endpoints ConfigMap but have no Deployment.
 
-    Skip mons that were never in quorum. Exception: report them during cluster deletion, because
-    they may have left a store on the node.
+    A mon that was never in quorum is reported only while the cluster is being deleted,
+    because the mon may have left data on the node.
     """
     made = {id_of(one) for one in snapshot.deployments if kind_of(one) == "mon"}
     for mon in snapshot.mons.mons.values():
@@ -237,11 +237,14 @@ def _mons_without_deployment(snapshot: Known, node: str) -> Iterator[Object]:
 def _was_ever_in_quorum(snapshot: Known, mon: str) -> bool:
     """Return whether a mon was ever in quorum, or may have been.
 
-    This is true if the mon is in Ceph's monmap, or if its id is at most maxMonId. If an
-    existing cluster has neither a readable monmap nor a maxMonId, it is true for every mon.
+    Return True in these cases:
 
-    An entry in the endpoints ConfigMap proves nothing, because mons are listed there
-    before they are created.
+    - The mon is in Ceph's monmap.
+    - The mon's id is at most maxMonId.
+    - The cluster once had a quorum, but its monmap and maxMonId are both unknown.
+
+    The mon list in the endpoints ConfigMap is not used, because a mon is added to that
+    list before the mon is created.
     """
     if _is_member(snapshot, mon) or letters.place(mon) <= snapshot.mons.highest:
         return True
@@ -554,10 +557,10 @@ def _lowest_daemon_id(snapshot: Known, kind: str) -> str:
 
 
 def _missing_config_maps(snapshot: Known, kind: str) -> list[str]:
-    """Report whether the mon endpoints ConfigMap or the ceph.conf ConfigMap is missing.
+    """For a mon, return a message for each of the two shared ConfigMaps that is missing.
 
-    Return one message per missing ConfigMap. All daemons need both, but they are created together
-    with the mons. So the result is [] for any other daemon type.
+    These are the mon endpoints ConfigMap and the ceph.conf ConfigMap. Return [] for other
+    daemon types. All daemons need these ConfigMaps, but only the mon setup creates them.
     """
     needed = (kubernetes_identity.ENDPOINTS, kubernetes_identity.OVERRIDE)
     lost = [name for name in needed if name not in snapshot.maps] if kind == "mon" else []

@@ -42,9 +42,10 @@ def with_last_applied(wanted: Object) -> Object:
 
 
 def _without_cluster_ip(wanted: Object) -> Object:
-    """Return the object as it is stored in the `last-applied` annotation: without clusterIP.
+    """Return the object without `spec.clusterIP`, for the `last-applied` annotation.
 
-    clusterIP is only set to restore a lost address, so a later run must not compare it.
+    We set clusterIP only when we recreate a lost Service with its old address. Later runs
+    do not set it, and must not treat that as a change.
     """
     spec = {key: value for key, value in (wanted.get("spec") or {}).items() if key != "clusterIP"}
     return {**wanted, "spec": spec} if spec else wanted
@@ -83,8 +84,8 @@ def paths_to_update(live: Mapping[str, Any], wanted: Object) -> list[str]:
     The selector is ignored, because it is immutable. Quantities such as `1Gi` and `1024Mi`
     count as equal.
 
-    If a field was removed from `wanted`, only the `last-applied` annotation shows the change.
-    So the annotation's path is listed if nothing else differs.
+    If only the `last-applied` annotation differs, return the path of this annotation.
+    This happens when a field was removed from the desired object.
     """
     found = differences(live, with_last_applied(wanted))
     note = f".metadata.annotations.{APPLIED}"

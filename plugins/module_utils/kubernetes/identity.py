@@ -342,10 +342,10 @@ def read_identity(mon_secret: Mapping[str, Any] | None) -> Identity:
 
 
 def with_credentials(current: Identity, credentials_secret: Mapping[str, Any] | None) -> Identity:
-    """Return the cluster's fsid and keys, and fill in the Ceph user if its key is missing.
+    """Return the cluster's identity, with the Ceph user and key filled in if the key is missing.
 
-    The user's name and key then come from the Secret `rook-ceph-operator-creds`. Older
-    versions of Rook's import script create this Secret for an external cluster.
+    Both values come from the Secret `rook-ceph-operator-creds`. Older versions of Rook's
+    import script create this Secret for an external cluster.
     """
     given = secret_values(credentials_secret)
     user, key = given.get("userID", ""), given.get("userKey", "")

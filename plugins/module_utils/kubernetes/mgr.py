@@ -42,9 +42,8 @@ def deployment(
 ) -> Object:
     """Return the Deployment of a mgr.
 
-    The parameter `sidecar_source` is the source code of the sidecar that labels the active mgr's
-    pod. The given node is only the planned one. Kubernetes may move the mgr to another node,
-    because the mgr stores nothing on its node.
+    `sidecar_source` is the source code of the sidecar that labels the active mgr's pod.
+    The pod is not pinned to `node`, because a mgr stores no data on its node.
     """
     mgr = str(daemon["id"])
     data = f"/var/lib/ceph/mgr/ceph-{mgr}"

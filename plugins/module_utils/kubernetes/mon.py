@@ -200,9 +200,11 @@ def _arguments(cluster: Cluster, mon: str, fsid: str, address: str) -> list[str]
 def _address_arguments(cluster: Cluster, daemon: Mapping[str, Any], address: str) -> list[str]:
     """Return the command-line arguments that set the mon's addresses.
 
-    On the host network, the mon has one address. On the pod network, it advertises its Service IP
-    and binds to its pod IP. A msgr2-only mon also gets port 3300 in the bind address. Dual-stack
-    clusters get no port, because we know no syntax for that case.
+    On the host network, the mon has one address. On the pod network, it advertises its
+    Service IP and binds to its pod IP.
+
+    If the mon uses only msgr2, port 3300 is added to the pod IP. This is skipped in
+    dual-stack clusters, because we know no syntax that works there.
     """
     own = f"--public-addr={address}"
     if cluster.host_network:

@@ -31,9 +31,11 @@ def with_store(
 ) -> tuple[Object, Object | None]:
     """Return the mon's description, and the PVC to create for the mon (or None).
 
-    If the mon uses a PVC, its description gets the field `claim`. A mon never moves to
-    another store, so only a mon that was never in quorum gets a new PVC. Rook does not pin
-    its mons on PVCs to a node, and these mons stay unpinned.
+    If the mon uses a PVC, its description gets the field `claim`. Existing mons keep their
+    setup:
+
+    - A mon that was ever in quorum keeps its store and gets no new PVC.
+    - A mon that Rook created on a PVC stays free to run on any node.
     """
     mon = str(daemon["id"])
     name = kubernetes_cluster.deployment_name("mon", mon)

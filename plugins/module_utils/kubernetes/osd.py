@@ -204,8 +204,8 @@ def _growth_container(
 ) -> Object:
     """Return the init container that expands the OSD after its devices have grown.
 
-    The container runs our script. The script calls ceph-bluestore-tool only if the tool
-    cannot destroy data in the added space.
+    The container runs our script `ceph-osd-grow`. The script calls ceph-bluestore-tool only
+    if that is safe, because the tool could destroy data in the added space.
     """
     text = next((one for path, one in programs.items() if path.endswith("/ceph-osd-grow")), "")
     return {

@@ -321,9 +321,9 @@ def settings_hash(cluster: Cluster, kind: str, held: str = "") -> str:
 
     A Deployment with a different hash is outdated.
 
-    `held` is the hash of the existing Deployment. Earlier operator releases computed the
-    hash without normalizing quantities such as `1024Mi`. If `held` is the old-style hash
-    of the same settings, return `held`, so that the Deployment stays up to date.
+    `held` is the hash of the existing Deployment. Return `held` if it is the old-style hash
+    of the same settings, so that the Deployment does not count as outdated. Old-style hashes
+    come from operator releases that did not normalize quantities such as `1024Mi`.
     """
     shape = _pod_settings(cluster, kind)
     return held if held == _hash(shape) else _hash(kubernetes_quantities.normalize_resources(shape))

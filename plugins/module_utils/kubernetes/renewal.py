@@ -48,7 +48,8 @@ _TOLD = ("encrypted", "device-class", "device-type", "rook.io/operator-namespace
 _BOUND = "--public-bind-addr="
 """The prefix of the argument that makes a mon bind to its pod's address.
 
-This argument is ignored when pods are compared, because only some releases add a port to it.
+Some releases add a port to this argument and others do not. To avoid needless restarts,
+the argument is ignored when pods are compared.
 """
 
 
@@ -139,10 +140,10 @@ def _container(container: Mapping[str, Any]) -> Object:
 def _without_admin_keyring(
     volumes_or_mounts: Sequence[Mapping[str, Any]] | None,
 ) -> list[Mapping[str, Any]]:
-    """Return a pod's volumes or mounts without the admin's keyring, so that pods can be compared.
+    """Return a pod's volumes or mounts without the admin keyring, for comparing pods.
 
-    Older OSD pods lack this keyring, and that alone must not restart them. They get it when they
-    are replaced for another reason. An OSD uses the keyring to fetch its rotated key from Ceph.
+    New OSD pods use this keyring to fetch a rotated key from Ceph. Older OSD pods lack the
+    keyring, and that difference alone must not restart them.
     """
     return [
         one for one in volumes_or_mounts or () if one["name"] != kubernetes_identity.ADMIN_KEYRING

@@ -403,11 +403,11 @@ def service_facts(snapshot: kubernetes_daemons.Known, node: str, *, first: bool)
 
 
 def _with_orphans(report: Object, snapshot: kubernetes_daemons.Known, node: str) -> Object:
-    """Return a service's facts, with a drift message for each Deployment on a deleted node.
+    """Add a drift message to a service's facts for each of its Deployments on a deleted node.
 
-    The service is the crash collector or the metrics exporter. Only the first ready node
-    that runs the service gets the messages. The next update of the service on that node
-    deletes these Deployments.
+    The service is the crash collector or the metrics exporter. The messages are reported
+    for only one node: the first ready node that runs the service. The task that next updates
+    the service on that node also deletes the leftover Deployments.
     """
     if not snapshot.deleted_nodes:
         return report

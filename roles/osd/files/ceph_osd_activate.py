@@ -181,11 +181,10 @@ def prime(device: str, folder: Path) -> None:
 
 
 def rekey(folder: Path, osd_id: str, uuid: str) -> None:
-    """Write the OSD's current cephx key into the OSD's folder.
+    """Write the OSD's current cephx key into the file `keyring` in the OSD's folder.
 
-    The disk label always has the OSD's first key, even after a rotation. On a host, the
-    Ansible role has saved the new key in this folder. A pod can ask Ceph for the key, as
-    in Rook.
+    The key in the disk label is outdated after a key rotation. On a host, use the key that
+    the Ansible role saved in `keyring.<uuid>`. In a pod, ask Ceph for the key, as Rook does.
     """
     written = folder / f"keyring.{uuid}"
     if ADMIN.is_file() and (told := ask(osd_id)):

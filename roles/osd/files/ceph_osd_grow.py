@@ -152,9 +152,9 @@ def share(volume: dict[str, str]) -> float:
 def grow_volume(name: str, disk: str) -> None:
     """Extend a logical volume after its disk has grown, so that it keeps its share of the disk.
 
-    Other OSDs may use the same disk, and some space may be left free for an OSD that is
-    being replaced. So each volume's share is saved in an LVM tag before the volume group
-    grows.
+    The volume must not take all free space. Other OSDs may use the same disk, and some space
+    may be reserved for a replacement OSD. Each volume's share is saved in an LVM tag before
+    the volume group grows.
     """
     (found,) = report("pv", "vg_name,pv_count,pv_size,dev_size", disk)
     group = found["vg_name"]
@@ -196,8 +196,8 @@ def tool(action: str, folder: Path, *options: str, output: IO[bytes] | None = No
 def has_map_in_database(folder: Path) -> bool:
     """Return whether BlueStore stores its free-space map in RocksDB, as it does on HDDs.
 
-    On other disks, BlueStore saves the map in a file at shutdown. It then refuses to open
-    with the option `MAP_IN_DATABASE`, and this function tests for that.
+    To find out, try to open BlueStore with the option `MAP_IN_DATABASE`. This fails on other
+    disks, where BlueStore saves the map in a file at shutdown.
     """
     try:
         tool("free-score", folder, "--allocator", "block", MAP_IN_DATABASE)
