@@ -69,10 +69,10 @@ def without_grant(policy: Policy, user: str) -> Policy:
 
 
 def replaced(policy: Policy, text: str, guests: Collection[str] = ()) -> Policy:
-    """Return the new policy from `text`, plus the grants for other claims from the old `policy`.
+    """Return the bucket policy in `text`, extended so that other claims keep their access.
 
-    `guests` lists the users of the other claims. The list is needed because a user from
-    `bucketOwner` can have any name.
+    The statements for other claims are copied from the old `policy`. `guests` lists the users
+    of those claims, because a user from `bucketOwner` cannot be recognized by its name.
     """
     wanted = json.loads(text) if text else {"Version": "2012-10-17"}
     own = _statements(wanted)

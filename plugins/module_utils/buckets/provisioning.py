@@ -40,7 +40,10 @@ class Provisioning:
         self._bucket, self._user = self._binding["bucket"], self._binding["user"]
 
     def look(self) -> tuple[User | None, str | None]:
-        """Return the claim's user and the bucket's owner. Raise HostError to refuse the claim."""
+        """Return the claim's user and the bucket's owner.
+
+        Raise HostError if the claim is not allowed to have this user or this bucket.
+        """
         user, owner = self._store.user(self._user), self._store.owner(self._bucket)
         if user is None and not self._binding["own_user"]:
             raise HostError(f"bucketOwner {self._user} is not a user of {self._store.name}")

@@ -34,8 +34,8 @@ class Records:
     def begin(self, binding: Mapping[str, Any]) -> None:
         """Store the claim's bucket and user in the mons.
 
-        If the claim gets a retained bucket, also delete the record that marks the bucket as
-        retained. After that, no other claim can get the bucket.
+        If the claim takes over a bucket that was retained from a deleted claim, also remove the
+        bucket's mark "retained". No other claim can then take the bucket.
         """
         self.write(binding)
         if not binding["granted"]:

@@ -23,8 +23,8 @@ def describe_settings(
 ) -> list[dict[str, str]]:
     """List all settings of the cluster, with a digest in place of each secret value.
 
-    The argument `ownership_record` is our record of the options that we set. A value is also hidden
-    if its digest is listed in `secret_digests`.
+    `ownership_record` lists the options that we set, and says which of them are secret.
+    A value also counts as secret if its digest is in `secret_digests`.
     """
     names = owned.Owned(ownership_record).secret_names()
     return [_describe_setting(one, names, secret_digests) for one in dump]

@@ -85,9 +85,9 @@ class Owned:
                 del kept[section]
 
     def take_back(self, section: str, name: str, old_record: Owned) -> None:
-        """Restore the entry for one setting from `old_record`, an older copy of this object.
+        """Undo the changes to the data that this object stores about one setting.
 
-        If `old_record` has no entry for the setting, remove the entry.
+        The earlier data comes from `old_record`, an older copy of this object.
         """
         self.forget(section, name)
         pairs = (

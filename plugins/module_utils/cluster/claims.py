@@ -1,11 +1,10 @@
 """Implements the lock that lets only one run at a time work on a cluster.
 
-A claim is a stored request for the lock, and its owner is the run that made the request.
+A claim is a stored request for the lock. Ceph's config-key store has no compare-and-swap, so
+each run first writes its own claim and then reads all claims. If two runs compete, at least
+one sees the other's claim and withdraws. So two runs never hold the lock together.
 
-Ceph's config-key store has no compare-and-swap. An owner therefore writes its claim first and then
-reads all claims, so it sees every earlier claim. Two competing owners may both withdraw and try
-again, but they can never both hold the lock. The hosts' clocks decide when a claim expires. The
-mons need synchronized clocks anyway.
+Claims expire by the hosts' clocks, which must be synchronized for the mons anyway.
 """
 
 from __future__ import annotations
@@ -141,10 +140,9 @@ def _try_acquire(store: Store, own_claim: Claim, clock: Callable[[], float]) -> 
 def _blocking_claim(
     claims: Mapping[str, Claim], own_id: str, now: float, granted_claim: Claim | None
 ) -> Claim | None:
-    """Return another owner's lock request that blocks us, or None if there is none.
+    """Return another run's lock request that blocks us, or None if there is none.
 
-    The argument `granted_claim` is our own granted request, if we have one. While it is valid, we
-    ignore pending requests, because their owners see that we hold the lock and wait.
+    If we already hold the lock (`granted_claim`), requests that are only waiting do not block us.
     """
     others = [one for one in claims.values() if one.held or not _is_lock_valid(granted_claim, now)]
     return find_competing_claim(others, own_id, now)

@@ -1,14 +1,16 @@
 """Rotates the keys of Ceph users, and records the progress in the config-key store.
 
-A new key is first a pending key: Ceph accepts both the old and the new key. The old key
-becomes invalid when the new key is committed, or a few seconds after the new key is first
-used.
+A new key starts as a pending key, and Ceph accepts both keys. The old key becomes invalid
+when the new key is committed, or a few seconds after the new key is first used.
 
-A generation is the number of a rotation. A group is a set of users, such as all OSDs.
-During a rotation, each user has a record, such as `keys/osd/osd.3`. Until the user's
-rotation is complete, the record has `oldKey`, a digest that shows whether the key has
-already changed. When a whole group is complete, one record such as `keys/osd` replaces
-the records of its users.
+Terms:
+- generation: the number of a rotation
+- group: a set of users, such as all OSDs
+
+Entries in the config-key store:
+- `keys/osd/osd.3`: the progress of one user. Until the user's rotation is complete, the
+  field `oldKey` has a digest of the old key, to detect whether the key has changed.
+- `keys/osd`: replaces the entries of a group's users when all have their new keys
 """
 
 from __future__ import annotations

@@ -55,12 +55,10 @@ class Record:
     def claim(self, *, exists: bool, differences: Sequence[str] = ()) -> None:
         """Check that we may manage the resource. Call this before changing anything.
 
-        If the resource does not exist yet, write its config-key entry immediately. Later runs
-        then know that we created the resource, even if its creation was interrupted.
-
-        If the resource exists and has no entry, somebody else created it. Raise ForeignError if
-        such a resource differs from the manifest. Otherwise adopt it. `self.taken` is true for
-        every adopted resource.
+        - If the resource does not exist yet, note in the config-key store that we are creating it.
+          Later runs then know who created it, even if this run is interrupted.
+        - If somebody else created it and it differs from the manifest, raise ForeignError.
+        - If somebody else created it and it matches the manifest, adopt it and set `self.taken`.
         """
         if not exists:
             self.write(NEW)

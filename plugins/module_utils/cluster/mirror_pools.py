@@ -183,10 +183,10 @@ class _Peers(mirror_steps.Peers):
         return {**token, "site": token["fsid"]}
 
     def check_sites(self, sites: set[str]) -> None:
-        """Raise HostError if a peer is new and this pool has non-primary images.
+        """Raise HostError if adding a new mirror peer could delete images in this pool.
 
-        rbd-mirror would delete each non-primary image that the new peer does not have. The check
-        is skipped if the pool already receives images from a peer that somebody else added.
+        rbd-mirror deletes each non-primary image that the new peer does not have. The check is
+        skipped if the pool already receives images from a peer that somebody else added.
         """
         ours = self.record.listed("peers")
         known = {self.record.values.get("last_site"), *(one["site"] for one in ours)}

@@ -2,9 +2,8 @@
 
 After that, no other source filesystem can write to the target.
 
-The mgr sets the same mark when it imports a token. We do not use the mgr, because it
-accepts the token only as a command argument. Ceph writes command arguments to its
-audit log.
+The mgr could set this mark too. But we would have to pass the peer's secret token as a
+command argument, and Ceph would write the token to its audit log.
 """
 
 from __future__ import annotations

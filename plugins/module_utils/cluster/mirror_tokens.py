@@ -104,8 +104,8 @@ def create_pool_user(client: CephClient, key_type: str) -> None:
 def lacks_filesystem_caps(client: CephClient, filesystem: str) -> bool:
     """Return whether the Ceph user for mirror peers lacks write access to the filesystem.
 
-    Raise HostError if this user already exists for another purpose. The token contains the
-    user's key, so the peers would get that key.
+    Raise HostError if an application already uses a Ceph user with the same name. Otherwise the
+    bootstrap token would give that application's key to the peers.
     """
     user = _find_user(client, FILESYSTEM_USER)
     caps = [one.strip() for one in user["caps"].get("mds", "").split(",")] if user else []

@@ -76,8 +76,7 @@ def commands(
 def _has_our_rule_or_profile(existing: Pool) -> bool:
     """Return whether the pool has the CRUSH rule or erasure code profile that we give a new pool.
 
-    If it does not, our attempt to create the pool failed, and somebody else has since created a
-    pool with the same name.
+    After an interrupted creation, this shows whether we or somebody else created the pool.
     """
     if existing["erasure_coded"]:
         return bool(existing["profile"] == f"{existing['name']}_ecprofile")
@@ -190,11 +189,10 @@ def _application_commands(wanted: Pool, existing: Pool) -> Iterator[Command]:
 
 
 def _owner_tag_commands(wanted: Pool, existing: Pool, *, new: bool) -> Iterator[Command]:
-    """Yield the command that stores the owner tag in the pool's application metadata.
+    """Yield the command that tags a pool with the name of the resource that owns it.
 
-    The tag names the resource that owns the pool. If an existing pool has no tag, somebody
-    else created it. Such a pool is tagged only if we adopt it. The new tag then contains
-    `=taken`.
+    The tag is stored in the pool's application metadata. A pool that somebody else created gets
+    a tag only when we adopt the pool. That tag contains `=taken`.
     """
     tag, present = wanted["owner"], existing.get("owner")
     taken = "taken" in tag.split("=")[2:]

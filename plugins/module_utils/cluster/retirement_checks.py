@@ -1,8 +1,9 @@
 """Asks Ceph whether an OSD may be destroyed, and whether the daemons of a host may stop.
 
-A request is a config-key entry that asks, for example, to remove an OSD or to put a host
-into maintenance. Each check returns an objection: the reason why the action is not safe.
-The objection is empty only if Ceph clearly confirms that the action is safe.
+Each check returns an objection: a text that says why the action is not safe. The text is
+empty only if Ceph clearly confirms that the action is safe.
+
+In this file, a "request" is a config-key entry that asks for such an action.
 """
 
 from __future__ import annotations
@@ -115,10 +116,10 @@ class Checks:
 
     @cached_property
     def _objection_to_force(self) -> str:
-        """The reason why OSDs must not be destroyed even with `force`, or "" if they may be.
+        """Return why OSDs must not be destroyed even with `force`, or "" if they may be.
 
-        `force` accepts reduced redundancy. It does not accept inactive, stale or unfound data,
-        because a stopped OSD may have the last copy. The OSDs must also pass `ok-to-stop`.
+        `force` allows the loss of redundancy, but not the loss of data. So the OSDs must pass
+        `ok-to-stop`, and no placement group may be inactive, stale or have unfound objects.
         """
         pgmap = self._client.command("status")["pgmap"]
         for one in pgmap.get("pgs_by_state") or ():

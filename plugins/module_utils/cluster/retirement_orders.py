@@ -1,8 +1,8 @@
 """Runs the Ceph commands that remove or replace OSDs, and drain or maintain hosts.
 
-A request is a config-key entry that describes such work. An order is one step of that
-work. Each order reads its request and the OSD map again. So it never affects a new OSD
-that has reused the id, and it destroys nothing after the request was cancelled.
+A "request" is a config-key entry that describes such work, and an "order" is one step of it.
+Before each step, the request and the OSD map are read again. This detects a cancelled request,
+or a new OSD that has reused the id, before anything is destroyed.
 """
 
 from __future__ import annotations
@@ -125,8 +125,8 @@ class Order:
     def set_noout(self) -> None:
         """Set `noout` on the CRUSH bucket of a host in maintenance, unless it is already set.
 
-        First record in the request that we set the flag. Otherwise, after an interruption, the
-        flag would look like somebody else's and would never be removed.
+        Before that, note in the stored maintenance request that we set the flag. Without this note,
+        a run after an interruption would think that an admin set the flag, and never remove it.
         """
         bucket = self._request.get("bucket")
         if bucket and self._request["goal"] == "maintenance" and not self._checks.has_noout(bucket):

@@ -33,8 +33,8 @@ _OBJECTIONS = {
 }
 """Message texts that explain why `ok-to-stop` said no.
 
-Ceph's answer has several lists of placement groups. Each key here is a prefix of the
-name of such a list. The value says what is wrong with the placement groups in that list.
+Ceph's answer has one list of placement groups for each kind of problem. This table maps the
+start of a list's name to a description of that problem.
 """
 
 

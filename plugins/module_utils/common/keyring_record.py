@@ -1,8 +1,8 @@
 """Records which of a service's keyrings we wrote, and what these files contained before.
 
-An administrator may have created the service's keyring before we did. When the service is removed,
-we restore the original file. Early versions wrote no record. The origin of their keyrings is
-unknown, so we treat those keyrings as ours.
+When the service is removed, we use this record to restore a keyring that an administrator had
+created. Early versions of this code wrote no record, so we assume that we created a keyring
+that has none.
 """
 
 from __future__ import annotations

@@ -33,10 +33,10 @@ class HostError(Exception):
 
 @dataclass(frozen=True)
 class ManagedFile:
-    """A file as it should be on the host.
+    """The desired content, mode and owner of a file on the host.
 
-    If `keep` is true, an existing file keeps its mode and owner, and a symbolic link stays.
-    `note` is a second file that records the previous content. It is written first.
+    - `keep`: if the file exists, do not change its mode and owner, and do not replace a symlink
+    - `note`: another file that saves this file's previous content, and is written first
     """
 
     path: str

@@ -1,8 +1,9 @@
 """Records which lines of a host's ceph.conf we wrote, and which lines they replaced.
 
-The file may belong to somebody else, so we restore it when the cluster is removed or handed over.
-Early versions wrote no record. Without a record, we treat lines as ours only if the file starts
-exactly like a ceph.conf that we generate.
+When the cluster is removed or handed over, we use this record to restore the original lines.
+
+Early versions of this code wrote no record. In that case, we assume that we wrote the lines
+only if ceph.conf starts exactly like a file that we generate.
 """
 
 from __future__ import annotations

@@ -22,8 +22,8 @@ def restored(copy: str, present: str, *added: Sections) -> str:
     - `present`: the current text, without the lines that we wrote
     - `added`: more options to set, by section
 
-    If somebody has added comments since the adoption, use the current layout to keep them. If
-    there are no new comments and no option differs, return `copy` unchanged.
+    Exception: if `present` has new comments, its layout is used, so that they are not lost.
+    If neither comments nor options have changed, the result is exactly `copy`.
     """
     wanted = ceph_conf.parse(present)
     for sections in added:

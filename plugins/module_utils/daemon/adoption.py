@@ -137,9 +137,10 @@ def _other_units() -> list[str]:
 
 
 def _drop_ins_with_start_commands() -> list[str]:
-    """List the OSDs' systemd drop-ins that would lose their ExecStartPre commands.
+    """List the OSDs' systemd drop-ins whose ExecStartPre commands our drop-in would cancel.
 
-    Our drop-in resets ExecStartPre. This affects each drop-in whose name sorts before ours.
+    Our drop-in clears ExecStartPre, and systemd reads drop-ins in the order of their names. So
+    only drop-ins whose names sort before ours are affected.
     """
     return sorted(
         str(path)

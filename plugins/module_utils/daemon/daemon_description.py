@@ -47,10 +47,10 @@ StartLimitBurst=100
 
 @dataclass(frozen=True)
 class Step:
-    """A setup command that is skipped if its output path exists, as with Ansible's `creates`.
+    """A setup command that is skipped if the path `creates` exists, as in Ansible.
 
-    If a staging folder is set, the command writes into it, and the new files are then moved to the
-    parent folder. The output path is moved last, so an interrupted step runs again.
+    If `staging` is set, the command writes into that temporary folder. The files are then moved
+    to its parent folder. `creates` is moved last, so an interrupted command runs again.
     """
 
     argv: tuple[str, ...]

@@ -134,12 +134,11 @@ def with_postponed_restart(
 def fill_from_record(daemon: daemon_description.Daemon) -> daemon_description.Daemon:
     """Fill in a daemon's unset settings from the file that records its last setup.
 
-    This is needed only if a person runs the Ansible role by hand. The orchestrator always
-    sets `daemon.record`, a hash of the daemon's description. If this hash is set, the daemon
-    is returned unchanged.
+    This is for people who run the Ansible role by hand. Calls from the orchestrator are
+    recognized by `daemon.record`, a hash of the daemon's description, and are left unchanged.
 
-    If the person changes no setting, the hash is copied from the file too. Otherwise the hash
-    stays empty, so that the orchestrator notices the change.
+    The saved hash is filled in only if the person has changed no setting. An empty hash tells
+    the orchestrator that the daemon was changed by hand.
     """
     found = _read_record(daemon)
     if daemon.record or not found.get("record"):

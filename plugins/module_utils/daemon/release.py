@@ -156,8 +156,8 @@ def _services_started_by_us() -> Iterator[str]:
 def _added_keyrings(record: as_found.Record, new: Collection[str]) -> Iterator[Path]:
     """Yield the paths of the keyrings that were added after the adoption and must be deleted.
 
-    The admin keyring is included only if the host had a mon at the adoption and has no new
-    mon. The host of a new mon may have the only copy of that keyring.
+    The admin keyring stays on a host that had no mon at the adoption. It also stays on a host
+    that got a new mon later, because that host may have the only copy.
     """
     kinds = {name.partition(".")[0] for name in record.daemons}
     had_mon = "mon" in kinds and not any(name.startswith("mon.") for name in new)

@@ -1,8 +1,9 @@
 """Tests and acquires BlueStore's device locks. A held lock shows that an OSD is running.
 
-It is not enough to open a device exclusively, because some releases of Ceph open their devices
-without O_EXCL. These releases take an OFD lock, and older releases take an exclusive flock. We take
-only a shared flock, because udev may hold a shared flock at the same time.
+O_EXCL alone does not detect every OSD, because some releases of Ceph do not use it. They take
+an OFD lock instead or, in older releases, an exclusive flock.
+
+Our own flock is shared, not exclusive, because udev may hold a shared flock at the same time.
 """
 
 from __future__ import annotations

@@ -1,9 +1,10 @@
 """Wipes a device that holds an OSD of the given cluster, as Rook's sanitizeDisks does.
 
-No other device is wiped. The BlueStore label at the start proves who owns the data, so it is wiped
-last. After an interruption, the next run still finds the label and starts again. The device stays
-open from the label check to the last write. During that time, O_EXCL excludes other programs, and
-BlueStore's lock excludes OSDs.
+No other device is wiped. The BlueStore label shows which cluster owns the device. The label is
+wiped last, so that the next run can repeat an interrupted wipe.
+
+From the label check to the last write, the device is open with O_EXCL and BlueStore's lock.
+This keeps out OSDs and other programs.
 """
 
 from __future__ import annotations

@@ -114,7 +114,7 @@ def _active_units(patterns: list[str], errors: list[str]) -> list[str]:
 def _find_ceph_ansible(errors: list[str]) -> Iterator[OtherCluster]:
     """Find the cluster that ceph-ansible runs in containers.
 
-    Its units start containers, although they have the same names as the units of Ceph's packages.
+    ceph-ansible's systemd units have the usual names of Ceph's units, but they start containers.
     """
     every = daemon_types.TYPES.values()
     types = [one for one in every if _starts_container(unit_states.ETC / one.template)]

@@ -1,8 +1,7 @@
 """Checks which peers an out-of-quorum mon cannot reach, for example because of a firewall.
 
-The result shows whether restarting a peer can help. If all peers are reachable, they may be
-ignoring the mon, and a restart helps. If the network is the problem, a restart only risks the
-quorum.
+The result shows whether restarting a peer can help. A restart can help if the peers are
+reachable but ignore the mon. If the network is the problem, a restart only risks the quorum.
 """
 
 from __future__ import annotations

@@ -39,9 +39,9 @@ def as_mon() -> dict[str, str]:
 
 
 def fallback_mon_host() -> dict[str, str]:
-    """If ceph.conf does not name the mons, ask a mon on this host for their addresses.
+    """Ask a mon on this host for the mons' addresses, if ceph.conf lacks them.
 
-    If ceph.conf names them, or if no mon here is in a quorum, the result is empty.
+    Return {} if ceph.conf has the addresses, or if no mon on this host is in a quorum.
     """
     found = "" if _has_ceph_conf_variable() or _has_mon_host() else _mon_host()
     return {"mon_host": found} if found else {}

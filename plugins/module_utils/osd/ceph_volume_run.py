@@ -151,11 +151,10 @@ def _append(text: str) -> None:
 
 @contextlib.contextmanager
 def _unmount_tmpfs_on_exit() -> Iterator[None]:
-    """On exit, unmount each tmpfs that ceph-volume has mounted on an OSD's folder.
+    """Unmount each tmpfs that ceph-volume mounted on an OSD's folder during the `with` block.
 
-    The folder then looks the same before and after a reboot. A tmpfs could hide files of an older
-    OSD with the same id, which would reappear after a reboot. The OSD does not need the tmpfs: each
-    start recreates the folder's content from the BlueStore label.
+    A tmpfs could hide files of an older OSD with the same id until the next reboot. Unmounting is
+    safe, because each start of the OSD recreates the folder's content from the BlueStore label.
     """
     before = count_tmpfs_mounts()
     try:

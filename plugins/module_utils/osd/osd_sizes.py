@@ -1,8 +1,8 @@
 """Detects whether an OSD's device has grown since the OSD started.
 
-At each start of the OSD, the program `ceph-osd-grow` saves the device sizes. It saves
-them even if it fails to grow the OSD. So after one restart the saved sizes are always
-current, and the OSD is not restarted in a loop.
+The current size is compared with the size that the program `ceph-osd-grow` saved at the OSD's
+start. That program saves the size even if it fails to grow the OSD. Otherwise we would
+restart the OSD again and again.
 """
 
 from __future__ import annotations

@@ -37,11 +37,8 @@ class Known:
     """An OSD in the OSD map.
 
     - `new`: whether it is certain that the OSD has never been up
-    - `up_from`: the epoch of the last start under this OSD id. Set only if the OSD is down
-      and has Ceph's state `new`.
-
-    An OSD that reuses an id inherits `up_from` from the old OSD. The method `since()` decides
-    which of the two OSDs started in that epoch.
+    - `up_from`: the epoch in which an OSD with this id last started. That may have been an older
+      OSD with the same id, see `since()`. Set only for a down OSD in Ceph's state `new`.
     """
 
     id: int
@@ -49,10 +46,10 @@ class Known:
     up_from: int = 0
 
     def since(self, epoch: int) -> Known:
-        """Return this OSD, with `new=True` if it only inherited `up_from` from an old OSD.
+        """Return this OSD, marked as never started if its last start was before its creation.
 
-        `epoch` is the OSD map epoch before this OSD was created. A start in that epoch or earlier
-        must belong to an old OSD with the same id.
+        `epoch` is the OSD map epoch just before this OSD was created. A start in that epoch or
+        earlier was the start of an older OSD with the same id.
         """
         return Known(self.id, new=True) if 0 < self.up_from <= epoch else self
 
@@ -130,11 +127,11 @@ def decide_volumes(
 ) -> tuple[tuple[str, ...], tuple[int, ...]]:
     """Decide how to clean up after an attempt to create OSDs on logical volumes.
 
-    Return the uuids of the OSDs to destroy, and the ids of the OSDs to purge from Ceph. The
-    argument `mkfs_finished` says for each local OSD whether its mkfs completed (None: unknown).
+    Return the uuids of the OSDs to destroy, and the ids of the OSDs to purge from Ceph.
+    `mkfs_finished` says for each local OSD whether its mkfs completed (None: unknown).
 
-    If an OSD is missing from the OSD map, it is destroyed only if its mkfs was interrupted. An OSD
-    with a complete mkfs may have held data before somebody removed it from Ceph.
+    An OSD that is missing from the OSD map may still hold data: somebody may have used it and
+    then removed it from Ceph. Such an OSD is destroyed only if its mkfs was interrupted.
     """
     open_ = [uuid for uuid in uuids if not _is_complete(uuid, mkfs_finished, osds_in_map)]
     destroy = tuple(

@@ -56,7 +56,7 @@ def keys_in(user_info: Mapping[str, Any]) -> signing.Keys:
 def find_endpoint(
     ceph: CephClient, store: Mapping[str, Any], namespace: str = "", seconds: float = _WAIT
 ) -> Endpoint:
-    """Return the endpoint of a gateway of the store that answers requests.
+    """Return the endpoint of a working gateway of the object store.
 
     Wait up to `seconds`, because the gateway may still be starting. In Kubernetes,
     `namespace` is the cluster's namespace, and the result is the store's Service.

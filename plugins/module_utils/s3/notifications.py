@@ -42,7 +42,7 @@ def body(one: ET.Element) -> bytes:
 
 
 def find(answer: ET.Element, name: str) -> ET.Element | None:
-    """Find the configuration with this id in the list of a bucket's configurations."""
+    """Find the notification with the id `name` in a bucket's XML list of notifications."""
     every = answer.iter("TopicConfiguration")
     return next((one for one in every if one.findtext("Id") == name), None)
 

@@ -40,10 +40,10 @@ _TRIAL = "ceph-orchestrator-trial"
 
 
 def _require_passwords_over_http(sns: client.Client) -> None:
-    """Raise HostError unless the gateway accepts passwords over HTTP.
+    """Raise HostError if the gateway refuses topic passwords over HTTP.
 
-    A gateway can refuse a password only after the password was sent over the network. So we
-    test the gateway with a dummy password first.
+    The test uses a dummy password. A real password would cross the network unencrypted before
+    the gateway could refuse it.
     """
     attributes = {"push-endpoint": "http://nobody:nothing@trial.invalid"}
     try:

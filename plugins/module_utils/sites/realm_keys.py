@@ -49,7 +49,7 @@ def as_document(keys: Keys) -> dict[str, str]:
 
 
 def in_use(admin: Admin) -> Keys | None:
-    """Return the system key of the first zone that the realm has in this cluster."""
+    """Return the keys that the realm uses: the system key of its first zone in this cluster."""
     local = admin.names("zone")
     for group in Period(admin.find("period", "get") or {}).groups if local else ():
         for name in (one["name"] for one in group["zones"] if one["name"] in local):

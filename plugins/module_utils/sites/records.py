@@ -1,8 +1,9 @@
 """Stores records in the mons for realms, zone groups, zones, and the stores that serve a zone.
 
-The mons cannot list these resources, so a plan knows them only from the records. A
-record consists of parts that are separated by slashes. The first part is a hash of the
-settings, or `new` while a change is unfinished.
+Planning reads these records, because the mons cannot list the resources themselves.
+
+A record is a text with parts separated by slashes. The first part is a hash of the
+resource's settings, or `new` while a change is unfinished.
 """
 
 from __future__ import annotations

@@ -103,9 +103,8 @@ def _leave(admin: Admin, zone: Raw) -> None:
 def _commit_without_zone(admin: Admin) -> None:
     """Commit a period that does not contain this zone.
 
-    `radosgw-admin` can commit only if its own zone is in the local zone group. So we remove
-    the zone from the zone group, prepare the new period, and add the zone again before the
-    commit.
+    `radosgw-admin` refuses to commit if this zone is missing from the local zone group. So the
+    zone is removed only while the new period is prepared, and is added again before the commit.
     """
     if periods.member(admin.query("zonegroup", "get"), admin.zone):
         admin.change("zonegroup", "remove")
@@ -124,12 +123,12 @@ def _remove_pools(
 
 
 def remove_group(admin: Admin, records: Records, leaving: Collection[str]) -> None:
-    """Delete a zone group that has no zones.
+    """Delete a zone group if it has no zones.
 
-    A zone group that still has zones of other clusters stays until the realm is deleted.
+    If it still has zones of other clusters, it stays until the realm is deleted.
 
-    `leaving` has the zones that the same call removes. In check mode, these zones still
-    exist.
+    The zones in `leaving` do not count, because the same task removes them. They must be named
+    because they still exist in check mode.
     """
     group = admin.find("zonegroup", "get")
     if group:

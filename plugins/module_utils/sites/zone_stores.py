@@ -56,10 +56,10 @@ def keep(client: CephClient, parameters: Mapping[str, Any], *, check: bool) -> I
 
 
 def _refusal(store: Mapping[str, Any], pools: Mapping[str, Any]) -> Iterator[str]:
-    """Yield an error message if the last object store of a zone must not be removed.
+    """Yield an error message if the last object store of a zone is still needed.
 
-    Other zones need a gateway in their master zone. Users need a gateway to empty their
-    buckets.
+    Its gateways are needed if the zone is the master of other zones. They are also needed if the
+    zone has the only copy of some buckets, because users must be able to empty these buckets.
     """
     try:
         admin = Admin(store["realm"], store["zonegroup"], store["zone"])

@@ -166,7 +166,10 @@ def refresh(admin: Admin, period: Period, keys: Keys, other_url: str = "") -> No
 
 
 def _join(admin: Admin, group: Raw, endpoints: Sequence[str], *, exists: bool) -> None:
-    """Put the zone into its zone group. A zone group has the endpoints of its master zone."""
+    """Add the zone to its zone group, or update the zone's endpoints.
+
+    If this zone is the group's master, the zone group gets the same endpoints.
+    """
     known, leads = periods.member(group, admin.zone), _leads_group(admin.zone, group)
     told = [f"--endpoints={','.join(endpoints)}"] if endpoints else []
     if not known:
