@@ -113,10 +113,10 @@ class Workstation:
     def request(self, step: Step, *, check: bool = False) -> Outcome:
         """Run a step that stores a user's request, for example to drain an OSD.
 
-        Call `plan` first, because this method uses the facts that `plan` caches. This method
-        then drops the cached facts, because they may be old if the user was slow to confirm.
+        Call `plan` first, because this method uses the facts that `plan` caches. The user may
+        take a long time to confirm the request, so these facts are not reused afterwards.
 
-        No cluster lock is taken, so a request can be stored or cancelled during another run.
+        This method takes no cluster lock. It can store or cancel a request during another run.
         """
         facts = self.world.facts.pop(self.cluster.key)
         found = variables.for_step(step, facts, step.fsid or Fsid(""))
@@ -148,9 +148,9 @@ class Workstation:
         return planning.explain(self.cluster.spec, facts, plan)
 
     def _clear_deleting_status(self) -> None:
-        """Clear the status if it still has the phase Deleting from an interrupted deletion.
+        """Clear the status if an interrupted deletion has left it in the phase Deleting.
 
-        That phase is outdated, because `run` now restores the cluster.
+        The phase is no longer true, because `run` now sets up the cluster again.
         """
         status = self.world.statuses.get(self.cluster.key)
         if status.get("phase") == "Deleting" and not self.cluster.deleting:

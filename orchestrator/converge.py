@@ -84,8 +84,8 @@ def _skip_failed_hosts(result: Result, world: World) -> bool:
 def _skip_failed_changes(result: Result, world: World, earlier_failures: Sequence[Failure]) -> bool:
     """Add a failed step's changes to `world.given_up`, so that they are not tried again.
 
-    Returns False if nothing was added. This happens, for example, if all failures of the step
-    are already in `earlier_failures`. A repeated failure indicates a general problem, such as
+    Returns False if nothing was added. For example, nothing is added if the step only repeats
+    `earlier_failures`. The cause is then probably not the step but a general problem, such as
     a lost connection to the cluster.
     """
     step, outcome = result.step, result.outcome

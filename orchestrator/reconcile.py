@@ -288,9 +288,10 @@ def get_or_gather_facts(
 ) -> tuple[Facts, Outcome | None]:
     """Return the cluster's facts, and the outcome of the Ansible run that gathered them.
 
-    The outcome is None if the facts were cached. During a mon election this retries a few times,
-    because Ceph cannot answer and the plan would be incomplete. The cluster's spec decides whether
-    OSD sizes are queried too.
+    The outcome is None if the facts were cached.
+
+    During a mon election, Ceph cannot answer and the plan would be incomplete. The facts are then
+    gathered again, up to a few times. OSD sizes are gathered only if the spec needs them.
     """
     known = world.facts.get(key)
     if known is not None:
@@ -395,8 +396,8 @@ def _record_lock_state(
 ) -> None:
     """Store in `world.locks` whether we still hold the cluster lock after a playbook run.
 
-    `release_lock` reads this entry later. The playbook of the plan's last step releases the
-    lock by itself.
+    `release_lock` later reads `world.locks` to decide whether to release the lock. That is not
+    needed after the plan's last step, because its playbook releases the lock itself.
     """
     before = world.locks.pop(key, None)
     done = outcome.ok and run_variables.extra["lock_release_hosts"]
@@ -419,8 +420,8 @@ def _end_pass_locked_out(
 ) -> Result:
     """End the reconcile pass as blocked, because somebody else holds the cluster lock.
 
-    The next pass gathers facts again. If the lock spans several hosts, we may already hold it
-    on some hosts. We release it there to avoid a deadlock.
+    We may already have taken the lock on some of the hosts. It is released on these hosts to
+    avoid a deadlock. The next pass gathers facts again.
     """
     if len(run_variables.extra["lock_renewal_hosts"]) > 1:
         world.ansible.release(locking.unlock_variables(run_variables))

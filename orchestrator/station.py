@@ -1,8 +1,8 @@
 """Reconciles a CephCluster in Kubernetes once, from the command line, without the operator.
 
-The command takes the operator's Lease, so that the two never work at the same time. The spec,
-status and identity are in the API server. Only the artifacts of Ansible's runs are stored on this
-machine.
+The command takes the operator's Lease, so it never works at the same time as the operator. The
+cluster's spec, status and identity are stored in the API server. Only Ansible's artifacts are
+stored on the local machine.
 """
 
 import threading

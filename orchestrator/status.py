@@ -1,8 +1,8 @@
 """Builds the `status` field of a CephCluster, in Rook's schema.
 
 The inputs are the spec, the facts, the plan and the outcome of the last Ansible run. Each
-value is read from Ceph's output with its own JMESPath expression. So if one section of that
-output has an unexpected format, only that field is lost.
+status field is read separately from Ceph's output, with a JMESPath expression. If a part of
+the output has an unexpected format, the other fields can still be read.
 
 Conditions follow Rook's rules: Progressing is temporary, and Ready stays once it is
 reached.
@@ -180,8 +180,8 @@ def end_of_pass_condition(
 def _unused_disk_messages(decisions: Iterable[Decision]) -> Iterator[str]:
     """Yield a message for each host on which none of the requested disks is used.
 
-    A host that uses at least one disk gets no message, because a device filter may also match disks
-    that are not meant for Ceph.
+    If a host uses at least one disk, its unused disks are not reported. A device filter may match
+    more disks than the user meant for Ceph.
     """
     by_host: dict[str, list[Decision]] = {}
     for one in decisions:

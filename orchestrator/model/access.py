@@ -68,14 +68,14 @@ class Credentials:
 
 
 Granting = Callable[[Child[Any], Objects, Facts], Access]
-"""A function that returns the `Access` for one resource of a kind."""
+"""A function that returns the connection details (`Access`) for a resource, such as a pool."""
 
 
 def check_user_exists(access: Access, cluster: Cluster) -> Access:
-    """Check that the application's Ceph user exists. If it does, return the input unchanged.
+    """Return `access` unchanged if the application's Ceph user exists.
 
-    Otherwise return an `Access` that has only an error message. The message says that `orchestrator
-    run` creates the user.
+    If the user is missing, return an `Access` with only an error message. The message tells
+    the admin to create the user with `orchestrator run`.
     """
     if access.realm_secret:
         return access

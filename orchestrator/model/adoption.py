@@ -20,13 +20,14 @@ Sections = Mapping[str, Mapping[str, str]]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HostAdoption:
-    """The facts about a host that an adoption and `orchestrator release` need.
+    """The facts about a host that are needed to adopt a cluster, or to undo the adoption.
 
     - `recorded`: the host has a copy of ceph.conf from before the adoption
     - `moved`: options that have moved from ceph.conf to the mons, by section and name
     - `dependent_osds`: OSDs that cannot start without our systemd drop-in
     - `other_units`: enabled units of services that we do not manage, such as NFS
-    - `start_commands`: paths of other OSD drop-ins whose ExecStartPre our drop-in resets
+    - `start_commands`: paths of other systemd drop-ins that set ExecStartPre for OSDs; our
+      drop-in resets that setting
     """
 
     recorded: bool = False

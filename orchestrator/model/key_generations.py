@@ -27,7 +27,10 @@ The keys of MDS daemons and gateways are reported in the status of their own res
 """
 
 CSI_USER = "client.csi-rbd-node"
-"""The Ceph user that represents all CSI users, because their keys are rotated together."""
+"""The CSI user whose key generation is used for all CSI users.
+
+One user is enough, because the keys of all CSI users are rotated together.
+"""
 
 PEER_USER = "client.rbd-mirror-peer"
 """The Ceph user in the peer token. Other clusters use this token to mirror pools."""
@@ -67,9 +70,10 @@ def is_rotating(facts: Facts, *groups: str) -> bool:
 def group_status(facts: Facts, group: str) -> Mapping[str, Any]:
     """Return the `status.cephx` entry for all keys of one daemon type, or for `admin`.
 
-    If we never rotated these keys, the entry comes from the CephCluster's previous status.
-    Rook records its rotations only there. That status has no entries for MDS daemons and
-    gateways. They use the `mgr` entry, because Rook gives them the same key generation.
+    If we never rotated these keys, Rook may have rotated them. The entry is then copied from
+    the CephCluster's previous status, which is the only place where Rook records rotations.
+    For MDS daemons and gateways, the `mgr` entry is copied. They have no entries of their
+    own, and Rook gives them the same key generation as the mgrs.
     """
     listed = group if group in STATUS_FIELDS else "mgr"
     inherited = None if record(facts, listed) else facts.cephx_status.get(STATUS_FIELDS[listed])

@@ -56,8 +56,9 @@ def from_spec(spec: CephClusterSpec) -> dict[str, Any]:
 def for_osd(spec: CephClusterSpec, held: Mapping[str, Any]) -> dict[str, Any]:
     """Return the key store settings for an existing encrypted OSD.
 
-    `held` describes the store that has the OSD's key. If the manifest names another
-    provider, return `held`, because a key is never moved automatically.
+    The argument `held` describes the store that has the OSD's key now. If the manifest names
+    the same provider, return the manifest's settings. Otherwise return `held`, because a key
+    is never moved automatically.
     """
     return from_spec(spec) if held.get("provider") == provider(spec) else dict(held)
 

@@ -1,8 +1,10 @@
 """Builds names of Kubernetes objects that include a node name, exactly as Rook does.
 
-If the result is too long, a hash replaces the node name, as in Rook's `k8sutil.TruncateNodeName`.
-Truncation could give two nodes the same name. A hash is also used if the node name has invalid
-characters: it may come from a label, which allows capitals and underscores.
+If the result is too long, a hash replaces the node name, as in Rook's
+`k8sutil.TruncateNodeName`. Simply cutting the name could give two nodes the same name.
+
+A hash also replaces a node name with invalid characters, such as capitals or underscores.
+Such a name may come from a node label.
 """
 
 import hashlib
@@ -12,8 +14,8 @@ OBJECT_LIMIT = 63
 JOB_LIMIT = 53
 """The maximum length of a Job's name.
 
-It is lower than for other objects, because Kubernetes appends a suffix to name the
-pods.
+The limit is lower than for other objects, because the names of a Job's pods consist of the
+Job's name and a suffix.
 """
 
 PART = "[a-z0-9]([-a-z0-9]*[a-z0-9])?"

@@ -1,8 +1,8 @@
 """Builds `status.mgr`: the active mgr, its host, and the URLs of its modules.
 
-In Kubernetes, a Service always leads to the active mgr. Hosts have no such Service, so other tools
-use these URLs. While no mgr is active, the status keeps the last URLs with `available: false`, so
-that those tools still have a target.
+Other tools use these URLs to find the active mgr on bare hosts. In Kubernetes, a Service does
+that job. While no mgr is active, the status keeps the last URLs and sets `available: false`.
+The tools then still have a URL to try.
 """
 
 from collections.abc import Mapping

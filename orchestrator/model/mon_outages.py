@@ -1,10 +1,11 @@
 """Measures how long each mon has been out of quorum.
 
-Ceph reports only the age of the current quorum. That is a lower bound, because a new quorum begins
-whenever a mon joins or leaves. So `status.mon` also stores when each mon was first seen missing.
+Ceph reports only the age of the current quorum. An outage may be older than that, because a new
+quorum begins whenever any mon joins or leaves. We therefore store in `status.mon` when we first
+saw that a mon was missing.
 
-We use the stored time only if the quorum has not changed since the last check, or if that check was
-within the last minute. Otherwise the mon may have rejoined in between.
+A mon may rejoin and leave again between two checks. So we trust the stored time only if the quorum
+has not changed since the last check, or if the last check was within the last minute.
 """
 
 from collections.abc import Mapping
@@ -14,9 +15,10 @@ from typing import Any
 from orchestrator.model.facts import Cluster, Outage
 
 MOMENT = timedelta(seconds=60)
-"""The longest time between two checks for which a mon's outage counts as continuous.
+"""The longest gap between two checks that still counts as one continuous mon outage.
 
-The mon must be out of quorum in both checks. Rook checks every 45 seconds.
+If a mon is out of quorum in both checks, we assume that it did not rejoin in between. For
+comparison, Rook checks every 45 seconds.
 """
 
 

@@ -188,8 +188,8 @@ class Service:
 class ModuleSetting:
     """A mgr module that must be on or off.
 
-    If a running module listens at a wrong address, `serves` has the correct address. The
-    module is then restarted. In all other cases, `serves` is None.
+    `serves` is normally None. It is set only if the module listens at a wrong address and must
+    restart. It then holds the correct address.
     """
 
     name: str
@@ -383,8 +383,8 @@ class CreationStep(Base):
 class AbsentStep(Base):
     """Removes daemons.
 
-    The step first removes mons from the monmap and deletes keys. Then it stops the daemons. In the
-    opposite order, a stopped mon would still be in the monmap and could break the quorum.
+    The step first removes mons from the monmap and deletes keys. Then it stops the daemons. The
+    order matters, because a stopped mon that is still in the monmap could break the quorum.
 
     - `unmapped`: the mons to remove from the monmap, even if their host is unknown
     - `users`: the Ceph users whose keys are deleted

@@ -10,7 +10,7 @@ ORDER = tuple(DaemonType)
 PAUSE_INTENT = "upgrade/pause"
 """The key under which `orchestrator upgrade pause` stores its request in the mons.
 
-The request's field `before` may name a daemon type.
+If the request's field `before` names a daemon type, the upgrade pauses before that type.
 """
 
 PAUSE_ANNOTATION = "ceph-orchestrator/pause-upgrade"

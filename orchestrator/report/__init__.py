@@ -1,1 +1,1 @@
-"""Builds the HTML report of the last run from its stored record and Ansible's artifacts."""
+"""Builds the HTML report of the last `orchestrator run` from the data that the run saved."""

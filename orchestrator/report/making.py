@@ -1,4 +1,4 @@
-"""Builds the HTML report from the last run's stored record, Ansible artifacts and status."""
+"""Builds the HTML report from last-run.json, Ansible's artifacts and the cluster's status."""
 
 from collections.abc import Mapping
 from datetime import datetime

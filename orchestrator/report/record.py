@@ -1,8 +1,8 @@
-"""The record of one `orchestrator run`, stored for the HTML report. This module does no I/O.
+"""Defines the data that one `orchestrator run` saves for the HTML report.
 
-Ansible's artifacts have only the tasks, their times and hosts. The record adds the reasons for the
-changes, the end of the run, and the state of the hosts. It holds only what `plan`, `run` and
-`status` print too.
+Ansible's artifacts have only the tasks, their times and their hosts. This data adds why each
+change was made, how the run ended, and the state of the hosts. It contains nothing that `plan`,
+`run` and `status` do not also print. This module does no I/O.
 """
 
 from dataclasses import dataclass, replace
@@ -62,9 +62,9 @@ class SeenHost:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Record:
-    """The record of one `orchestrator run`. Times are in ISO 8601.
+    """The data about one `orchestrator run` that is saved for the HTML report.
 
-    The field `left` lists the changes that are still to be done.
+    Times are in ISO 8601. The field `left` lists the changes that are still to be done.
     """
 
     namespace: str

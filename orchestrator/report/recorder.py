@@ -1,7 +1,7 @@
-"""Records a run for the HTML report, and forwards its progress to the progress view.
+"""Saves data about a run for the HTML report, and forwards its progress to the progress view.
 
-The record is written when a playbook begins and when the run ends. If the run is killed, its record
-has no end.
+The data is saved when a playbook begins and when the run ends. If the run is killed, the saved
+data has no end time.
 """
 
 from collections.abc import Callable
@@ -48,7 +48,7 @@ class Recorder:
     def begin(self, cluster: CephCluster) -> None:
         """Start recording a new `orchestrator run`.
 
-        The new record replaces the stored record when the first playbook of this run begins.
+        The saved data of the previous run stays until the first playbook of the new run begins.
         """
         self._planned = ()
         self._record = Record(

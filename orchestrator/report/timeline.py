@@ -13,7 +13,7 @@ from orchestrator.report.tasks import TaskResult, TaskState
 AXIS = 1000.0
 MOST_LANES = 60
 MOST_BARS = 300
-"""The limits for the hosts in the chart, and for the tasks of each host.
+"""The maximum numbers of hosts in the chart, and of task bars for each host.
 
 Further hosts and tasks are only counted.
 """

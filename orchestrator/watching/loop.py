@@ -101,7 +101,10 @@ class Watch:
         return self.signals.ended
 
     def _reconcile_once(self) -> float:
-        """Reconcile once, or print why that is not possible. Return the pause that follows."""
+        """Reconcile once, or print why that is not possible.
+
+        Return the number of seconds to wait before the next run.
+        """
         self._seen = self._glimpse = self._file_fingerprints()
         began = self.ways.clock()
         try:

@@ -105,9 +105,9 @@ def _map_value_schemas(raw: Mapping[str, Any]) -> Iterator[Mapping[str, Any]]:
 
 
 def _use_integer_format(field_schema: dict[str, Any]) -> dict[str, Any]:
-    """Replace the limits of a 32-bit or 64-bit integer with `format: int32` or `int64`.
+    """Replace an integer's `minimum` and `maximum` with `format: int32` or `int64`.
 
-    Narrower limits stay as they are.
+    This applies only to the limits of the 32-bit or 64-bit type. Narrower limits stay.
     """
     field_schema = {key: value for key, value in field_schema.items() if value != ()}
     if field_schema.get("type") != "integer":

@@ -4,9 +4,9 @@ Our rules are attached to the same fields as Rook's rules. They accept every man
 Rook's rules accept. API servers before Kubernetes 1.25 ignore CEL rules, so the parser
 and the planner must not rely on them.
 
-Attach each rule to the most deeply nested field possible. If a stored object already
-breaks a rule, it stays writable only while the rule's field is unchanged. A rule on a
-whole section would therefore block unrelated edits in that section.
+Attach each rule to the smallest possible field, not to a whole section. When a stored
+object already breaks a rule, Kubernetes refuses edits to the field that has the rule. If
+that field is a whole section, unrelated edits in the section are refused too.
 """
 
 from dataclasses import dataclass
@@ -16,7 +16,7 @@ from orchestrator.model.spec import KIND, health, mon
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Validation:
-    """A rule for the field at `path` below `spec`.
+    """A CEL validation rule for the field at `path` below `spec`.
 
     A rule that uses `oldSelf` applies only if the field is set both before and after an update.
     """

@@ -1,8 +1,8 @@
 """Parses and validates CephBlockPools and all other resources except the CephCluster.
 
-A mistake in a resource makes the whole manifest invalid. If the resource's kind is not implemented
-yet, the mistake is harmless and only causes a warning. Files written for Rook therefore work
-unchanged.
+A mistake in a resource makes the whole manifest invalid. Kinds that we do not implement yet
+are an exception: their mistakes only cause warnings. This lets users apply files written for
+Rook without changes.
 """
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
@@ -136,9 +136,9 @@ def parse_one(
 def _all_warnings(
     resource: Object, child: Child[Any], warnings: Collection[Finding]
 ) -> Iterator[Problem]:
-    """Yield the given warnings, then one warning that lists the fields without effect.
+    """Yield a resource's warnings, and add one warning about fields that have no effect.
 
-    That list leaves out fields that already have a warning.
+    The added warning leaves out fields that already have their own warning.
     """
     yield from resource.place.problems(warnings)
     found = (
@@ -160,9 +160,9 @@ def wrong_namespace_warnings(
     selected_cluster: Document,
     source: str,
 ) -> Iterator[Problem]:
-    """Warn about each resource that has no CephCluster.
+    """Warn about each resource that needs a CephCluster in a namespace that has none.
 
-    `documents` has pairs of a document and the namespace in which its cluster should be.
+    Each item of `documents` is a pair: a YAML document and that namespace.
     """
     namespaces = {one.key.namespace for one in clusters}
     for one, expected in documents:

@@ -115,7 +115,10 @@ def select_cluster(documents: tuple[Document, ...], *, source: str, name: str) -
 
 
 def ignored_kind_warnings(documents: Iterable[Document], source: str) -> Iterator[Problem]:
-    """Yield one warning that lists the given documents as ignored, except CephClusters."""
+    """Yield one warning that says that the given YAML documents are ignored.
+
+    CephClusters are not listed in the warning.
+    """
     ignored = [document for document in documents if not document.is_cluster]
     if ignored:
         kinds = ", ".join(

@@ -13,16 +13,16 @@ from orchestrator.model.spec import CephClusterSpec
 
 WITHOUT = ": it has no effect on hosts"
 _ALWAYS = frozenset({"external.enable"})
-"""Fields whose invalid values are always errors, even though hosts do not support the fields.
+"""Fields that are not supported on hosts, but where an invalid value is still an error.
 
-If an invalid `external.enable` were ignored, we would create a new cluster instead of refusing the
-external cluster.
+For example, a user who mistypes the value of `external.enable` wants an external cluster.
+If we ignored the mistake, we would create a new cluster instead.
 """
 _SETTINGS = "config"
 """The field name of the maps that hold OSD settings.
 
-A mistake in such a map always matters, because an unknown key may be a misplaced field
-that selects disks.
+A mistake in such a map is never ignored. An unknown key there may be a wrongly indented
+field that selects disks.
 """
 
 

@@ -17,7 +17,7 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.base import Section
 
 Planning = Callable[[Objects, Facts], ObjectPlan]
-"""A function that plans the work for all resources of a kind."""
+"""A function that plans the work for all resources of one kind, such as CephBlockPool."""
 
 Removing = Callable[[Child[Any], Facts], ObjectPlan]
 """A function that plans what to remove from Ceph after a resource was deleted.
@@ -26,13 +26,13 @@ A plan without changes means that nothing is left to remove.
 """
 
 Made = Callable[[Facts], Iterator[Child[Any]]]
-"""A function that returns the resources that the orchestrator created and that still exist.
+"""A function that lists the existing resources that the orchestrator has created.
 
-It rebuilds these resources from the facts.
+The function builds this list from the gathered facts.
 """
 
 Reported = Callable[[Child[Any], Facts], Mapping[str, Any]]
-"""A function that returns the status fields that are specific to a kind."""
+"""A function that returns the status fields that only one resource kind has."""
 
 
 def _field_of_spec(child: Child[Any], name: str) -> object:

@@ -1,7 +1,8 @@
 """Suggests corrections for unknown fields, and decides which unknown fields are dangerous.
 
-An unknown field usually causes only a warning, because a default applies. It is an error if it
-looks like a restriction on disks or hosts. Ignoring that field would use too many disks.
+An unknown field usually causes only a warning, because a default applies. But an unknown field
+that seems to limit the disks or hosts is an error. If we ignored such a field, Ceph would get
+more disks than the user intended.
 """
 
 from collections.abc import Iterator, Mapping

@@ -1,9 +1,10 @@
-"""Checks the `config` maps of storage. All values are strings, but many must hold numbers.
+"""Checks the `config` maps of `spec.storage`. Their values are strings, often with numbers.
 
-Rook reads an invalid number as 0, and any `encryptedDevice` except "true" as false. So a mistake
-would create an OSD of a wrong size or without encryption. We refuse these values. The maps may also
-have cephadm's device filters, such as `size`. Rook ignores unknown keys, so it still accepts these
-manifests.
+We refuse invalid values, because they could create an OSD with a wrong size or without
+encryption. Rook reads an invalid number as 0, and any `encryptedDevice` except "true" as false.
+
+We also allow cephadm's device filters in these maps, such as `size`. Such a manifest is still
+valid for Rook, which ignores unknown keys.
 """
 
 import math

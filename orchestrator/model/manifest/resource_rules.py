@@ -1,9 +1,10 @@
 """Refuses memory limits that are too low for a daemon to start.
 
-An OSD uses 0.8 of its limit as `osd_memory_target` (`osd_memory_target_cgroup_limit_ratio`). The
-OSD aborts if its target is less than 896 MiB, the minimum of the option. Mons and mgrs have no such
-target. Their limit is refused if it is too low even for the smallest cluster. The message then
-suggests Rook's minimum.
+An OSD aborts if its `osd_memory_target` is below 896 MiB. Ceph sets this target to 0.8 of the
+memory limit (`osd_memory_target_cgroup_limit_ratio`).
+
+For mons and mgrs, Ceph has no such minimum. We refuse a limit that is too low even for the
+smallest cluster, and suggest Rook's minimum.
 """
 
 from collections.abc import Iterator, Mapping

@@ -42,10 +42,10 @@ def apply(
 
 
 def _affects_field(pattern: str, path: Path) -> bool:
-    """Return whether an invalid value at this path affects the field that the pattern describes.
+    """Return whether an invalid value at `path` affects the field that `pattern` names.
 
-    The result is true for the field itself and for its parents. If the pattern ends with
-    `**`, this is also true for its children.
+    This is true if `path` is the field itself or a parent of the field. If the pattern ends
+    with `**`, it is also true if `path` is below the field.
     """
     parts = pattern.split(".")
     below = parts[-1] == "**"

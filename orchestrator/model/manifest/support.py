@@ -220,9 +220,10 @@ GIVEN: Mapping[Platform, Mapping[str, object]] = {
     Platform.HOSTS: SATISFIED,
     Platform.KUBERNETES: {},
 }
-"""For each platform, the field values that the platform always satisfies.
+"""For each platform, the field values that only ask for what the platform does anyway.
 
-An unsupported field causes no warning if it has such a value.
+An example is `hostNetwork: true` on bare hosts. Such a value causes no warning, even if the
+field is not supported.
 """
 
 
@@ -267,8 +268,8 @@ class FieldEffects:
 class _Search:
     """Searches a spec for fields that are set but have no effect.
 
-    A value is not reported if the platform always satisfies it, such as `hostNetwork: true` on bare
-    hosts. The attribute `given` lists these values.
+    Some values only ask for what the platform does anyway, such as `hostNetwork: true` on bare
+    hosts. These values are listed in `given` and are not reported.
     """
 
     acted_on: frozenset[str]

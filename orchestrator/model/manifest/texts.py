@@ -1,6 +1,6 @@
 """Checks all strings in a resource for unreplaced variables and for stray Unicode characters.
 
-These findings take precedence over other errors for the same field, which would be misleading.
+If a field has such a mistake, its other errors are hidden, because they would be misleading.
 """
 
 from collections.abc import Iterable, Iterator, Mapping

@@ -10,7 +10,7 @@ _VARIABLE = re.compile(r"\$\{[^{}]*\}|\$\([A-Z_][A-Z0-9_]*\)|\$[A-Z_][A-Z0-9_]+"
 _NOT_CEPHS = re.compile(r"\$\{[^{}]*[A-Z][^{}]*\}")
 """Finds variables that another tool should have replaced, such as `${NAME}`.
 
-Ceph replaces `$host` and similar variables itself. Their names are in lower case.
+Variables in lower case, such as `$host`, do not match, because Ceph replaces them itself.
 """
 _TEMPLATE = re.compile(r"\{\{.*?\}\}", re.DOTALL)
 _UNQUOTED_TEMPLATE = re.compile(r"^[^#\"'\n]*?(\{\{[^\n]*)", re.MULTILINE)

@@ -1,7 +1,7 @@
 """Converts plain values to pydantic models, and reports all mistakes together.
 
-The rules that compare fields (`rules`) need a valid model. So invalid values are removed
-until the rest is valid. These rules can then also check a manifest that has mistakes.
+Invalid values are reported and then removed, until the rest forms a valid model. The checks in
+the module `rules` need a valid model. In this way they can run even if the manifest has mistakes.
 """
 
 from collections.abc import Iterable, Mapping
@@ -84,7 +84,8 @@ def _empty_value(annotation: Any) -> Any:  # noqa: ANN401 - any type of field
 def _drop_repeated_errors(findings: Iterable[Finding], earlier: Iterable[Finding]) -> list[Finding]:
     """Remove errors that were already reported, and remove follow-up errors.
 
-    A follow-up error is about a whole section in which a field is already reported.
+    An error about a whole section is a follow-up error if a field in that section already has
+    an error.
     """
     found = tuple(findings)
     before = {finding.path for finding in earlier}

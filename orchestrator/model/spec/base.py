@@ -60,8 +60,8 @@ def check_unquoted_values(check: Callable[[str], object]) -> Callable[[object], 
     """Return a validator that applies a string check to unquoted booleans and numbers too.
 
     This gives a better error message. For example, YAML reads `confirmation: yes` as true.
-    Pydantic's type error would only ask for quotes, but "yes" is invalid too. The error from
-    `check` names the valid values instead.
+    Pydantic alone would tell the user to add quotes, although "yes" is also invalid. With this
+    validator, the message lists the valid values.
     """
 
     def judged(value: object) -> object:

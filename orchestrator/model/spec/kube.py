@@ -20,7 +20,7 @@ from orchestrator.model.spec.base import (
 class KubeObject(Section):
     """The base class for standard Kubernetes types in a spec, such as a Toleration.
 
-    If the value is unsupported, the warning names it as a whole instead of listing its fields.
+    If such an object has no effect, the warning names the object and not each of its fields.
     """
 
 

@@ -1,8 +1,7 @@
-"""Evaluates regular expressions in the same way as Rook.
+"""Evaluates regular expressions with the engine RE2, as Rook does.
 
-Rook is written in Go and uses the engine RE2. Python's `re` accepts patterns that RE2 refuses, such
-as look-around and back-references. Then the same filter would select other disks in Kubernetes than
-on bare hosts. So RE2 is used here too.
+Python's `re` accepts patterns that RE2 refuses, such as look-around and back-references. With
+`re`, the same device filter could select different disks in Kubernetes and on bare hosts.
 """
 
 import re
