@@ -99,7 +99,7 @@ def plan(
 
 
 def survey(spec: CephClusterSpec, facts: Facts) -> tuple[Survey, tuple[Reason, ...]]:
-    """Decide for each disk whether it becomes an OSD, and reports the skipped hosts.
+    """Decide for each disk whether it becomes an OSD, and report the skipped hosts.
 
     This works even if the plan is blocked.
     """

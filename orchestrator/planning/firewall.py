@@ -1,7 +1,8 @@
 """Finds ports that Ceph needs but a host's firewall blocks.
 
-With `ceph_firewall: managed`, the roles open a daemon's ports when they set it up. The plan names
-all other closed ports. Without this, mons would wait for each other and nobody would know why.
+With `ceph_firewall: managed`, the Ansible roles open the ports of each daemon that they
+set up. The plan reports the ports that stay closed. Without this report, the user would
+not know why the mons cannot reach each other.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -18,7 +19,7 @@ _WITH_RANGE = (DaemonType.MGR, DaemonType.OSD, DaemonType.MDS)
 
 
 def blocked_ports(host: Host, ports: Iterable[str]) -> tuple[str, ...]:
-    """Filter the given ports, and returns those that the host's firewall blocks.
+    """Return the given ports that the host's firewall blocks.
 
     A port range counts as blocked if any port in it is blocked.
     """

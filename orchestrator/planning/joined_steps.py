@@ -1,8 +1,8 @@
 """Joins the steps that create a new cluster on bare hosts, so that they share one Ansible run.
 
-Each run needs time to start, and to gather facts when it ends. These facts are not needed between
-the steps of a new cluster, because mgrs and OSDs are placed before the mons exist. If the mons get
-no quorum, the run ends on all hosts.
+This saves time, because each Ansible run must start up and gather facts. A new cluster
+needs no new facts between its steps, because the hosts of mgrs and OSDs are chosen in
+advance. If the mons get no quorum, the run ends on all hosts.
 """
 
 from collections.abc import Sequence

@@ -15,10 +15,9 @@ from orchestrator.model.plan import Plan, Reason
 def block_if_locked(plan: Plan, facts: Facts) -> Plan:
     """Return the plan, with its steps removed if somebody else holds the cluster lock.
 
-    The lock then replaces all other reasons in `blocked`, because unfinished work can look like
-    a fault. For example, ceph.conf may name a mon that does not exist yet.
-
-    A converged plan (no steps, nothing blocked) is returned unchanged.
+    The lock is then the only reason in `Plan.blocked`, because the unfinished work of the
+    lock's owner can look like a fault. A plan that has no steps and is not blocked is
+    returned unchanged.
     """
     reasons = foreign_lock_reasons(facts)
     return plan if plan.converged or not reasons else replace(plan, steps=(), blocked=reasons)

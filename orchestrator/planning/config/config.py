@@ -191,7 +191,7 @@ def blocking_reasons(context: Context) -> Iterator[Reason]:
 
 
 def notices(context: Context) -> Iterator[Reason]:
-    """Report options of the manifest that have no effect, and says why."""
+    """Report options of the manifest that have no effect, and say why."""
     yield from moved_options.unapplied(context, "cmdline", "env", "override")
     yield from moved_options.remembered(context)
     yield from mon_release.notices(context)
@@ -221,9 +221,9 @@ def _differing_settings(
 def _would_change_clients(context: Context, setting: ConfigSetting, current: Current) -> bool:
     """Return whether `setting` would add `rbd_default_map_options` to an adopted cluster.
 
-    This applies only if the mons had no v1 address at the adoption. `spec.network` implies
-    the option, but the cluster's clients have worked without it. Return False if
-    `cephConfig` or the config database has the option.
+    `spec.network` implies this option. But if the mons had only v2 addresses before the
+    adoption, the clients already work without the option. Return False for all other
+    clusters, and if `cephConfig` or the config database already has the option.
     """
     named = {option_key("global", name) for name in context.spec.ceph_config.get("global", {})}
     return (
@@ -359,10 +359,10 @@ def _unset(option: ConfigOption, current: Current) -> Change:
 
 
 def _release_change(option: ConfigOption, current: Current) -> Change:
-    """Return the plan entry that says that the orchestrator no longer manages `option`.
+    """Return a plan entry that says that the orchestrator no longer manages `option`.
 
-    Nothing is changed in Ceph. Either somebody else has set or unset the option, or a run
-    was interrupted before it set the option.
+    Nothing is changed in Ceph. This entry is used if somebody else has set or unset the
+    option, or if a run was interrupted before it set the option.
     """
     value = current.get(_key(option))
     fate = "it is not set"

@@ -1,7 +1,8 @@
 """Finds options in the manifest that must be skipped, because OSDs would remove them again.
 
-Since Ceph 17, the mClock scheduler of the OSDs sets the recovery limits itself. It removes custom
-limits from the mons' config database, so every run would set them again.
+Since Ceph 17, the mClock scheduler of the OSDs removes custom recovery limits from the
+mons' config database. If these options were not skipped, every run would set them
+again.
 """
 
 from collections.abc import Iterator, Mapping, Sequence

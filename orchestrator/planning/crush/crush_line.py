@@ -1,9 +1,10 @@
 """The line `crush_location` in ceph.conf, which says where a host's OSDs are in the CRUSH map.
 
-When an OSD starts, it moves to its `crush_location`. The line in ceph.conf overrides the mons'
-config database and any location hook. So the line is not added if an admin has set the location in
-the database or with a hook. For OSDs that are already in the CRUSH map, the line names their
-current location.
+When an OSD starts, it moves to its `crush_location`. For OSDs that are already in the
+CRUSH map, the line names their current location.
+
+The line is not added if an admin has set the location in the mons' config database or
+with a location hook, because the line would override the admin's choice.
 """
 
 from collections.abc import Iterator, Mapping

@@ -1,9 +1,10 @@
 """Finds the bucket in the CRUSH map that belongs to each host.
 
-The bucket that contains a host's OSDs belongs to that host, even if the inventory uses another
-name. Ceph names a new bucket after the short name of the machine. The orchestrator usually uses the
-full inventory name. Two hosts never share a bucket: otherwise several copies of the same data could
-be on one host.
+A host owns the bucket that contains its OSDs, even if their names differ. For example,
+Ceph uses the short hostname, but the orchestrator usually uses the full inventory name.
+
+Two hosts never share a bucket. Otherwise several copies of the same data could be on
+one host.
 """
 
 from collections import Counter

@@ -93,10 +93,10 @@ def data_amount_text(facts: Facts, osds: Collection[OsdId]) -> str:
 
 
 def conflicts(spec: CephClusterSpec, buckets: Buckets) -> dict[HostName, str]:
-    """Find new hosts with conflicting topology labels, and gives the reason for each.
+    """Find new hosts with conflicting topology labels, and give the reason for each.
 
-    The labels may conflict with the CRUSH map or with the labels of other hosts. For example, one
-    rack cannot be in two zones, and a rack cannot have the name of a zone.
+    The labels may conflict with the CRUSH map or with the labels of other hosts. For
+    example, one rack cannot be in two zones, and a rack cannot have the name of a zone.
     """
     hosts = buckets.facts.hosts.values()
     types = {root(spec): "root", **{buckets.of(host): "host" for host in hosts}}

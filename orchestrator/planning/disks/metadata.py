@@ -55,9 +55,10 @@ Draft = tuple[Decision, OsdSettings]
 def check_metadata_devices(
     metadata: Metadata, tree: Tree, fsid: Fsid | None, drafts: Sequence[Draft]
 ) -> Iterator[Decision]:
-    """Check the metadata device of each selected disk, and yields the updated decisions.
+    """Check the metadata device of each selected disk, and yield the updated decisions.
 
-    A disk is skipped if its metadata device cannot be used. The decision then has the reason.
+    A disk is skipped if its metadata device cannot be used. The decision then has the
+    reason.
     """
     missing = next(_missing_devices(metadata, drafts), "")
     conflicts = _conflicts(metadata, drafts)

@@ -115,10 +115,10 @@ def _is_disk_of(request: OsdRequest, decision: Decision) -> bool:
 
 
 def _awaits_disk(request: OsdRequest, cluster: Cluster, host: Host) -> bool:
-    """Return whether `request` replaces an OSD on this host, and no new OSD has its id yet.
+    """Return whether an OSD replacement (`request`) on this host still needs a new disk.
 
-    Also true if an interrupted preparation has taken the id, because that preparation is rolled
-    back and repeated.
+    A disk is needed until a new OSD has the id of the old OSD. An OSD whose preparation was
+    interrupted does not count, because that preparation is rolled back and repeated.
     """
     if request.goal is not OsdGoal.REPLACE or request.done or request.host != host.name:
         return False

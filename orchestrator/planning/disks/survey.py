@@ -166,8 +166,8 @@ class Survey:
         """The names in `storage.devices` that match a disk on at most half of the hosts.
 
         Such a name, for example a WWN, is probably not meant for the other hosts. A name that
-        matches no disk is a mistake, and is normally left out. While a host is unreachable,
-        that name is included, because the disk may be in that host.
+        matches no disk is included only while a host is unreachable, because the disk may be in
+        that host.
         """
         listed = {one.fullpath or one.name for one in self.spec.storage.devices}
         hosts = [host for host in self.hosts if self.selector(host)] if listed else []

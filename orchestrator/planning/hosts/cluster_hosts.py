@@ -77,8 +77,8 @@ class _Inventory:
     def identified(self, host: Host) -> Host:
         """Return `host`, marked as unreachable if its inventory name is `localhost`.
 
-        That name means a different machine on each workstation. It is accepted in
-        Kubernetes, in a single-host cluster, and if the machine has no other hostname.
+        `localhost` means a different machine on each workstation. The name is still accepted in
+        Kubernetes, in a single-host cluster, or if the machine has no other hostname.
         """
         named = is_localhost(host.hostname) or not host.hostname
         if (

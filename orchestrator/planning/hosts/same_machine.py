@@ -1,8 +1,8 @@
 """Finds machines that have two names in the inventory, for example one name for each network.
 
-The disks of such a machine would be used twice. No mon could get an address there, because two
-hosts seem to have the same address. So no new cluster is created on such hosts. In an existing
-cluster, only the first name is used.
+Such a machine looks like two hosts with the same address and the same disks. It could
+not get a mon, and its disks would be used twice. So no new cluster is created on such a
+machine. An existing cluster uses only the machine's first name.
 """
 
 from collections.abc import Iterator, Sequence

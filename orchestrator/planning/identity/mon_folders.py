@@ -1,8 +1,8 @@
 """Finds mon data of another cluster on the nodes that would get the mons of a new cluster.
 
-This only concerns Kubernetes. A new mon does not start if its folder has the data of another
-cluster's mon. So no cluster is created before somebody moves that folder away. If no new mon needs
-the folder, the folder can stay, but an annotation in the manifest must name the other cluster.
+This only concerns Kubernetes. If a new mon needs the folder with that data, the user
+must move the folder away before the cluster is created. Otherwise the folder can stay,
+but the user must name the other cluster in an annotation in the manifest.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -33,8 +33,8 @@ def leftover_data_reasons(
 ) -> Iterator[Reason]:
     """Report other clusters whose leftover mon data blocks the creation of the new mons.
 
-    The user may choose to ignore some clusters (`tolerated_fsids`). These are reported only if a
-    new mon needs the same folder.
+    The user wants to ignore the clusters in `tolerated_fsids`. Such a cluster is reported
+    only if a new mon needs the folder that holds the leftover data.
     """
     places = {(mon.host, mon.name) for mon in mons}
     found: dict[Fsid, list[Folder]] = {}

@@ -159,10 +159,10 @@ def ids_on_unreachable_hosts(context: Context) -> set[str]:
 
 
 def _exists(mgr: Daemon) -> bool:
-    """Return whether the mgr exists: it has data, is running, or was set up by us.
+    """Return whether the mgr has data, is running, or was set up by the orchestrator.
 
-    A systemd unit name alone is not enough. A mgr that only lacks its keyring exists too: it is
-    repaired, not replaced.
+    A mgr with only a systemd unit name does not count. A mgr that only lacks its keyring
+    counts, so that it is repaired instead of replaced.
     """
     return mgr.data or mgr.running or bool(mgr.record)
 
@@ -257,14 +257,13 @@ def _ids_with_key(facts: Facts) -> set[str]:
 
 
 def _ids_in_use(facts: Facts) -> set[str]:
-    """Return the mgr ids that are in use.
+    """Return the mgr ids that are in use. A new mgr must not get one of them.
 
-    A new mgr must not get one of them. Mgrs on hosts that are unreachable or not in the
-    inventory count too, because they may come back. These mgrs are found by their cephx
-    keys. The mgr map is only a fallback, because it still lists a removed mgr for some
+    Ceph's list of cephx keys also reveals mgrs on hosts that are unreachable or not in the
+    inventory. The mgr map is only a fallback, because it still lists a removed mgr for some
     seconds.
 
-    If only a systemd unit name is left of a mgr, its id is free once all hosts answer.
+    If all hosts answer, and only the systemd unit name is left of a mgr, its id is free.
     """
     if unfinished_creation.has_only_run_mons(facts):
         return _existing_ids(facts)  # no mgr has used any of the keys

@@ -73,10 +73,10 @@ def _restart_if_url_differs(
 
 
 def expected_endpoint(context: Context, cluster: Cluster, name: str) -> Service | None:
-    """Return the port and the path that the web server of a module should use.
+    """Return the port and the path that the web server of a mgr module should use.
 
-    Return None if somebody has set options of this module outside the manifest, only for
-    the active mgr. Then the module's URL is not checked.
+    Return None if the active mgr has its own options for this module, and these options do
+    not come from the manifest. Then the module's URL is not checked.
     """
     active, prefix = cluster.mgr.active, f"mgr/{name}/"
     options = {(one.section, one.name): one.value for one in config.manifest_settings(context)}

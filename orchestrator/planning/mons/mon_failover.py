@@ -61,9 +61,9 @@ def pause_before_next_run(
 ) -> float:
     """Return the seconds until the next run, so that a failed mon is replaced in time.
 
-    `usual` is the normal pause. A mon may fail at any moment, so the pause is limited to
-    half of the failover timeout. The replacement is then announced early. With one or two
-    mons there is no such limit, because a failure leaves no quorum that could replace a mon.
+    The normal pause (`usual`) is limited to half of the failover timeout, so that a failure
+    is noticed and announced early. This limit does not apply to a cluster with one or two
+    mons, because a failure there leaves no quorum that could replace a mon.
     """
     if left := _seconds_left(spec, facts) if facts else {}:
         return _pause_in_outage(usual, min(left.values()), min(run_seconds, LONGEST_LOOK))
@@ -74,12 +74,9 @@ def pause_before_next_run(
 def _pause_in_outage(usual: float, seconds_left: float, look_seconds: float) -> float:
     """Return the seconds until the next run while a mon is out of quorum.
 
-    A run should start when the failover timeout ends. No earlier run should still be busy
-    then.
-
-    `look_seconds` is the time needed to collect facts. It is subtracted from
-    `seconds_left`, because Ceph reports the outage before the run waits for the unreachable
-    host.
+    The pause is chosen so that a run is ready to replace the mon when the failover timeout
+    ends, in `seconds_left` seconds. That run starts `look_seconds` earlier, because it
+    needs this time to collect facts. Earlier runs must be finished by then.
     """
     until_timeout = max(0.0, seconds_left - look_seconds)
     pause = min(usual, OUTAGE_PAUSE)

@@ -230,7 +230,7 @@ class Places:
 
     @property
     def doubt(self) -> Reason | None:
-        """Says that no mon can get an address, because several networks are possible.
+        """The error that no mon can get an address, because several networks are possible.
 
         None if the network of the mons is clear.
         """

@@ -61,11 +61,10 @@ def _hosts_by_address(facts: Facts) -> Mapping[str, HostName]:
 def _find_host(
     facts: Facts, hosts_by_address: Mapping[str, HostName], mon: PlacedMon
 ) -> HostName | None:
-    """Return the host of the mon.
+    """Return the host of the mon. Return None if the host is unknown or does not answer.
 
-    Return None if the host is unknown or does not answer. The host is found by the mon's
-    address, even if another host has mon data with the same name. If no host has the
-    address, the host is found by the mon's data. Then exactly one host must have that data.
+    First look for the host that has the mon's address. If there is no such host, look for
+    the host that has the mon's data. Return None if several hosts have that data.
     """
     host = (
         facts.hosts.get(hosts_by_address[mon.address]) if mon.address in hosts_by_address else None

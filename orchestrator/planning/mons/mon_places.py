@@ -72,7 +72,7 @@ class Mons:
 
 
 def locate(spec: CephClusterSpec, facts: Facts, identity: Known | Fresh) -> Mons:
-    """Find the hosts of existing mons, and chooses hosts for new ones."""
+    """Find the hosts of existing mons, and choose hosts for new mons."""
     found = (
         _mons_of_new_cluster(Places(spec=spec, facts=facts))
         if isinstance(identity, Fresh)
@@ -101,8 +101,8 @@ def _mark_mons_without_data(facts: Facts, mons: Mons) -> Mons:
 def _mons_of_new_cluster(places: Places) -> Mons:
     """Return the mons of a new cluster.
 
-    An interrupted run may have created some mons already. Placement ignores these mons, so that it
-    chooses the same hosts again.
+    An interrupted run may have created some mons already. The hosts are chosen as if these
+    mons did not exist, so that the same hosts are chosen again.
     """
     if places.doubt:
         return Mons(blocked=(places.doubt,))

@@ -24,7 +24,10 @@ from orchestrator.planning.mons.monmap_order import Remove
 def step(
     facts: Facts, fsid: Fsid | None, mons: Mons, move: Remove, admin_host: HostName
 ) -> AbsentStep:
-    """Remove one mon from the monmap, and then stops its daemon if its host answers."""
+    """Return the step that removes one mon from the monmap, and then stops its daemon.
+
+    The daemon is stopped only if its host answers.
+    """
     mon = move.mon
     host = facts.hosts.get(mon.host) if mon.host else None
     here = host is not None and host.reachable and _has_mon(host, mon)
@@ -74,8 +77,8 @@ def leftover_removal_steps(
 def _is_leftover(mons: Mons, host: Host, mon: Daemon, fsid: Fsid | None) -> bool:
     """Return whether `mon` on `host` is a leftover that must be removed.
 
-    Return False if the cluster has a mon with the same name on an unknown host: both may be
-    the same mon.
+    Return False if the cluster has a mon with the same name whose host is unknown, because
+    that may be this mon.
     """
     known = (*mons.wanted, *mons.removed)
     if any(one.name == mon.id and one.host in (host.name, None) for one in known):

@@ -189,11 +189,11 @@ def _repairs(facts: Facts, fsid: Fsid | None, mons: Mons) -> Batches:
 
 
 def _is_upgraded_last(facts: Facts, mon: PlacedMon) -> bool:
-    """Return whether this mon is the leader on a bare host, and so must be upgraded last.
+    """Return whether this mon must be upgraded last, because it is the leader on a bare host.
 
-    When the leader starts with a new Ceph release, it changes the list of mgr modules. This
-    makes all mgrs restart. A mgr on a mon's host then runs the new version too. That mgr
-    must not connect to an old mon, so the other mons are upgraded first.
+    When the leader starts with a new Ceph release, all mgrs restart, because the list of
+    mgr modules changes. A mgr on the leader's host then runs the new release, and must not
+    connect to an old mon.
     """
     return any(
         daemon.upgrade_to and daemon.mon_state == "leader" and not host.pods

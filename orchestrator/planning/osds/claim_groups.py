@@ -100,6 +100,9 @@ def _new_osd(
 
 
 def is_purged(context: Context, osd: ClaimedOsd) -> bool:
-    """Return whether Ceph has listed its OSDs, and this OSD is not among them."""
+    """Return whether the OSD was purged, which means that Ceph no longer lists it.
+
+    Return False if Ceph's list of OSDs is unknown.
+    """
     known = context.known_osds
     return known is not None and (osd.id not in known or known[osd.id].uuid != osd.uuid)

@@ -15,12 +15,11 @@ from orchestrator.planning.context import Context
 
 
 def find_outdated_keys(context: Context, host: Host) -> Mapping[OsdId, bool]:
-    """Return the host's OSDs that have an outdated cephx key.
+    """Find the host's OSDs with an outdated cephx key, and say whether each must restart now.
 
-    Each OSD maps to True if it must restart now. An OSD must restart if Ceph says that it is
-    down, because then the old key no longer works. This also applies to a stopped unit,
-    because systemd may start the unit again before the step runs. An OSD that is up can work
-    with the old key for some time, so it need not restart now.
+    An OSD that is up maps to False, because it can use the old key for some time. An OSD
+    that is down maps to True, even if its unit is stopped: systemd may start the unit again
+    before the step runs.
     """
     cluster, known = context.facts.cluster, context.known_osds or {}
     if cluster is None:

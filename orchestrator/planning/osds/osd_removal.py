@@ -57,11 +57,11 @@ def _is_down_and_out(osd: Osd) -> bool:
 
 
 def needed_osds(context: Context, host: Host, present: Mapping[OsdId, str]) -> dict[OsdId, str]:
-    """Filter the OSDs found on the host, and returns those that should run.
+    """Return the OSDs on the host that should run.
 
-    An OSD is left out if it is down, out and safe to destroy, and its Deployment is old enough to
-    be removed. If Ceph does not report whether an OSD is safe to destroy, an existing Deployment
-    stays, but a missing Deployment is not created.
+    An OSD is left out if it is down, out and safe to destroy, and its Deployment is old
+    enough to be removed. If Ceph does not report whether an OSD is safe to destroy, the OSD
+    is included only if it already has a Deployment.
     """
     found = unneeded_osds(context)
     idle = _osds_of_unknown_safety(context, present) | set(found)

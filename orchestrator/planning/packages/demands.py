@@ -46,9 +46,9 @@ def find_demands(wanted: Objects, facts: Facts) -> Iterator[Demand]:
 def _managed_hosts(facts: Facts) -> list[Host]:
     """Return the reachable hosts on which we may install packages, except those in maintenance.
 
-    A host may lack both Ceph and the inventory variable `ceph_packages`. Such a host is
-    included only if the cluster is new, or if we have installed packages on some host.
-    Otherwise admins install the packages, and may have left the host out on purpose.
+    A host that has neither Ceph nor the inventory variable `ceph_packages` is a special
+    case. It is included only if the cluster is new, or if we have installed packages on any
+    host. In other clusters, admins install the packages themselves.
     """
     hosts = facts.hosts.values()
     requests = retirement.host_requests(facts)
@@ -74,8 +74,9 @@ def _is_new(facts: Facts) -> bool:
 def _cluster_version(asked: Tag, facts: Facts) -> Tag:
     """Return the Ceph version to install on a host that joins the cluster.
 
-    It is the oldest version of any mon, because no daemon may be newer than the mons. Without mons,
-    it is the newest installed version that matches `asked`, or else `asked` itself.
+    This is the version of the oldest mon, because no daemon may be newer than the mons. If
+    there are no mons, use the newest installed version that matches the requested version
+    (`asked`). If there is no such version either, return `asked`.
     """
     mons = facts.daemons(DaemonType.MON)
     running = versions(mon.version or host.ceph_version for host, mon in mons)
@@ -107,10 +108,11 @@ def _host_demand(joining: Demand, asked: Tag, facts: Facts) -> Demand | None:
 
 
 def _has_turn(host: Host, upgrade: Upgrade) -> bool:
-    """Return whether the upgrade is not blocked, and has reached a daemon type that `host` runs.
+    """Return whether it is this host's turn to get the new packages of an upgrade.
 
-    Packages are not installed earlier, because a daemon that crashes would restart with a newer
-    version than the mons. A host without daemons gets its packages after the mons.
+    The upgrade must not be blocked, and must have reached a daemon type that the host runs.
+    With an earlier installation, a crashed daemon would restart with a newer version than
+    the mons. A host without daemons gets its packages after the mons.
     """
     first = min((ORDER.index(one.type) for one in host.daemons), default=1)
     return not upgrade.obstacles and first <= ORDER.index(upgrade.current)

@@ -109,9 +109,9 @@ def _others_not_offered(demand: Demand) -> list[str]:
 
 
 def _without_ganesha(found: Sequence[Demand]) -> Iterator[Demand]:
-    """Yield the remaining installations for hosts that cannot get NFS-Ganesha.
+    """Yield the package installations with NFS-Ganesha left out.
 
-    The installation of Ceph does not wait for NFS-Ganesha.
+    This lets hosts install Ceph even if they cannot get NFS-Ganesha.
     """
     for demand in found:
         rest = replace(demand, programs=tuple(p for p in demand.programs if p != needs.GANESHA))

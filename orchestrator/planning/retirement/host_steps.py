@@ -148,10 +148,10 @@ def _mds_removal(plan: Plan, host: Host, facts: Facts, cluster: Cluster) -> Iter
 
 
 def _is_spare(mds: Daemon, facts: Facts, cluster: Cluster) -> bool:
-    """Return whether the MDS can be removed without leaving a filesystem rank unserved.
+    """Return whether the filesystems keep working if this MDS is removed.
 
-    All ranks must be active, and the MDS must hold no rank or have a standby. While ranks or other
-    MDS are missing, only a stopped MDS can be removed.
+    Return True if the MDS is not active, or if a standby can take over. But while any rank
+    is not active or too few other MDS daemons run, return True only for a stopped MDS.
     """
     if cluster.filesystems is None or any(len(f.active) < f.ranks for f in cluster.filesystems):
         return not mds.running

@@ -27,8 +27,8 @@ def hide_out_of_service(facts: Facts) -> Facts:
 def _without_starts(facts: Facts) -> Facts:
     """Return the facts with all stopped daemons marked, so that they are not started.
 
-    Any of these daemons may have been stopped on purpose. This case is common, because Ceph
-    answers slowly just after somebody has stopped a mon for maintenance.
+    An admin may have stopped these daemons on purpose, for example for maintenance. Ceph
+    often answers too slowly to confirm this just after a mon was stopped.
     """
     hosts = {
         name: replace(host, daemons=tuple(map(_left_alone_if_stopped, host.daemons)))

@@ -57,8 +57,8 @@ def _domains(cluster: Cluster, rule: CrushRule, osds: Sequence[Osd]) -> set[str]
 def _lacking_space(cluster: Cluster, staying: Sequence[Osd]) -> str:
     """Return a message if the OSDs in `staying` would become too full for backfill, else empty.
 
-    Their capacity is estimated from the CRUSH weights. The totals of `ceph df` cover only OSDs that
-    are `in`.
+    The capacity of these OSDs is estimated from the total in `ceph df` and from their share
+    of the CRUSH weight of all OSDs that are `in`.
     """
     before = sum(cluster.crush_weights.get(osd.id, 0.0) for osd in cluster.osds if osd.in_)
     after = sum(cluster.crush_weights.get(osd.id, 0.0) for osd in staying)

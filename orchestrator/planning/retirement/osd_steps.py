@@ -120,10 +120,10 @@ def _units_of_purged_osds(facts: Facts, osds: Sequence[RetiringOsd]) -> Iterator
 
 
 def _newly_found_disks(osd: RetiringOsd) -> Iterator[Work]:
-    """Yield the work that updates the list of disks in the request of a removed OSD.
+    """Yield the work that updates the stored list of a removed OSD's disks.
 
-    A disk may have been absent, or had another path, when the request was made. After a wipe, only
-    this list identifies the disk.
+    When the admin asked for the removal, a disk may have been absent or had another path.
+    The list must be correct, because nothing else identifies the disk after it is wiped.
     """
     request = osd.request
     if request.goal is OsdGoal.REMOVE and osd.old is None and osd.host:

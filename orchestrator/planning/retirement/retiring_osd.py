@@ -65,11 +65,9 @@ class RetiringOsd:
     def wanted_weight(self) -> float | None:
         """The CRUSH weight to set. None if the present weight stays.
 
-        An OSD that is being removed gets the weight 0, so that its data moves only once.
-        An OSD that is only `out` still adds to the weight of its host, so the purge would
-        move data again.
-
-        If the OSD is not being removed, a weight of 0 is reset to the original weight.
+        An OSD that is being removed gets the weight 0. Otherwise data would move twice: when
+        the OSD is marked `out`, and again when the purge lowers the weight of its host. Any
+        other OSD with the weight 0 gets its original weight back.
         """
         now = self.cluster.crush_weights.get(self.request.id)
         if self.request.goal is OsdGoal.REMOVE:
@@ -92,8 +90,9 @@ class RetiringOsd:
     def should_run(self) -> bool:
         """Whether the OSD is up, or must be started because Ceph still needs its data.
 
-        An OSD that was stopped before the request may have a failing disk, so it is started only if
-        data is unavailable. Failed systemd units and Kubernetes Deployments are never started.
+        If the OSD was already down before the admin asked to retire it, its disk may be
+        failing. Such an OSD is started only if data is unavailable. An OSD in Kubernetes, or an
+        OSD whose systemd unit has failed, is never started.
         """
         if self.old and self.old.up:
             return True

@@ -116,8 +116,8 @@ def _work_by_host(
 def _wanted_state(context: Context, service: Service, *, present: bool) -> Iterator[WantedService]:
     """Yield the state that the manifest wants for this service.
 
-    The PodDisruptionBudgets also depend on the state of the cluster. If that state is unknown,
-    there is no result.
+    For the PodDisruptionBudgets, yield nothing while the state of the cluster is unknown,
+    because the budgets depend on that state.
     """
     if service.name == CSI:
         yield _wanted_csi_state(context, present=present)
@@ -128,10 +128,10 @@ def _wanted_state(context: Context, service: Service, *, present: bool) -> Itera
 
 
 def _wanted_csi_state(context: Context, *, present: bool) -> WantedService:
-    """Return the wanted state of the service that creates Ceph users for CSI drivers.
+    """Return the desired state of the service that creates Ceph users for CSI drivers.
 
-    The service's configuration hash omits the key type for new users. So a change of that type
-    alone does not replace existing keys.
+    The key type for new users is not part of the service's configuration hash. This way,
+    existing keys are not replaced if only that key type changes.
     """
     spec, cluster = context.spec, context.facts.cluster
     one = service_from_spec(spec, CSI, present=present)

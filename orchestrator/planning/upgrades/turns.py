@@ -91,8 +91,8 @@ def _with_daemons(facts: Facts, mark: Callable[[Host, Daemon], Daemon]) -> Facts
 def _hold_for_unknown_image(_host: Host, daemon: Daemon) -> Daemon:
     """Forbid the restart of an MDS or gateway while the image's Ceph version is unknown.
 
-    These daemons have their own reconcile pass. That pass may run while a new image is still
-    being pulled, and would upgrade them too early.
+    These daemons are reconciled separately from the cluster. Without this rule, they could
+    be upgraded too early, while the new image is still being pulled.
     """
     return replace(daemon, held=bool(daemon.version) and daemon.type not in CORE)
 
@@ -100,8 +100,8 @@ def _hold_for_unknown_image(_host: Host, daemon: Daemon) -> Daemon:
 def _hold_without_quorum(host: Host, daemon: Daemon, wanted: Version) -> Daemon:
     """Return the daemon, with `held` set to forbid a restart that would upgrade it.
 
-    Used while Ceph does not answer. Then it is unknown which daemons may be upgraded.
-    A broken daemon is not held: its repair may start it with the new version.
+    While Ceph does not answer, it is unknown which daemons may be upgraded. A broken daemon
+    may still restart for a repair, even if it then runs the new version.
     """
     works = daemon.running_seconds >= 0 and daemon.keyring and not daemon.drifted
     changes = (

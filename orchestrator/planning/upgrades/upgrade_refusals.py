@@ -115,7 +115,10 @@ def _refuse_if_unmanaged_daemons(
 
 
 def _services_of_others(facts: Facts) -> Iterator[str]:
-    """Yield the sections of `ceph versions` that list more daemons than we would upgrade."""
+    """Yield the daemon types that have daemons which the orchestrator would not upgrade.
+
+    For these types, `ceph versions` counts more daemons than the orchestrator manages.
+    """
     daemons = ((host, one) for host in facts.hosts.values() for one in host.daemons)
     ours = Counter(one.type.about.service for host, one in daemons if parts.is_managed(host, one))
     for name in facts.cluster.versions if facts.cluster else ():

@@ -1,9 +1,11 @@
 """Removes temporary Ceph users that remain after an interrupted OSD preparation.
 
-A preparation creates `client.bootstrap-osd` and `client.ceph-orchestrator-osd` together. At the
-end, it removes them in that order. Another tool may also own `client.bootstrap-osd`, so this user
-is touched only while `client.ceph-orchestrator-osd` exists. If `client.bootstrap-osd` existed
-before the preparation, it stays and gets its old caps back. The old caps are stored in the cluster.
+A preparation creates `client.bootstrap-osd` and `client.ceph-orchestrator-osd`, and
+removes them in that order when it ends.
+
+`client.bootstrap-osd` may belong to another tool, so it is touched only while the
+second user exists. If it existed before the preparation, it stays and gets back its old
+caps, which are stored in the cluster.
 """
 
 from collections.abc import Iterator, Sequence

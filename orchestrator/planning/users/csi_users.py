@@ -1,9 +1,11 @@
 """Users of Ceph's CSI drivers: the type of their keys, and which types the mons must accept.
 
-Since 19.2.6 and 20.2.4, Ceph creates keys of the type aes256k. Linux before 7.0 cannot use such
-keys, so it could not mount volumes. Therefore new users get keys of the type aes, unless the
-manifest says otherwise. An existing key is replaced only if the manifest asks for another type or
-a higher generation. Then a new user is created, as in Rook. Mounted volumes keep using the old one.
+Since 19.2.6 and 20.2.4, Ceph creates keys of the type aes256k. Linux before 7.0 cannot
+mount volumes with such keys. So new users get keys of the type aes, unless the manifest
+says otherwise.
+
+If the manifest asks for another key type or a higher key generation, a new user is
+created, as in Rook. Mounted volumes keep using the old user.
 """
 
 import re
@@ -91,8 +93,8 @@ def _rotation_reasons(spec: CephClusterSpec, cluster: Cluster) -> Iterator[str]:
 def key_type(spec: CephClusterSpec) -> str:
     """Return the type of keys for new CSI users.
 
-    It is the type in the manifest. If there is none, it is aes, which every kernel can use. If the
-    manifest forbids aes, it is aes256k.
+    Use the type that the manifest sets. The default is aes, which every kernel can use, or
+    aes256k if the manifest forbids aes.
     """
     cephx = spec.security.cephx
     allowed = cephx.allowed_ciphers or TYPES
@@ -110,12 +112,12 @@ def settings(spec: CephClusterSpec, cluster: Cluster | None) -> dict[str, object
 
 
 def _ciphers(spec: CephClusterSpec, cluster: Cluster | None) -> list[str]:
-    """Return the cephx key types that the mons must accept.
+    """Return the cephx key types that the mons must accept, or nothing if no change is needed.
 
-    The result is empty if nothing must change. If the manifest has no `allowedCiphers`, all
-    types are allowed, as in Rook. That causes a health warning, so it is done only when a
-    key must be created. A type that the mons already accept is never removed, because
-    existing keys may use it.
+    If the manifest has no `allowedCiphers`, all types are allowed, as in Rook. This happens
+    only when a key must be created, because allowing all types causes a health warning.
+
+    A type that the mons already accept is never removed, because existing keys may use it.
     """
     listed = spec.security.cephx.allowed_ciphers or ()
     if not listed and not _needs_new_key(spec, cluster):
