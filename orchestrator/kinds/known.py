@@ -22,10 +22,10 @@ def records(kind: str, cluster: Cluster | None) -> dict[str, str]:
 
 
 def valid_text(record: str, pool: Pool | None) -> str | None:
-    """Return the text of a stored record without the pool id at its end.
+    """Return the `<text>` part of a value `<text>-<pool id>` that we stored in the mons.
 
-    Return None if that id is not the id of `pool`. In that case the original pool was
-    deleted, together with everything in it.
+    Return None if `pool` is missing or has a different id. The value is then outdated,
+    because the pool that it refers to was deleted.
     """
     text, _, pool_id = record.rpartition("-")
     return text if pool and pool_id == str(pool.id) else None

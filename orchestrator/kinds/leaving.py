@@ -1,8 +1,9 @@
 """Plans `orchestrator delete`, which deletes pools and other resources of a cluster on hosts.
 
-The user must name each resource. Removing it from the manifest does not delete it, because a lost
-line must never delete data. The plan only shows a notice with the delete command. We delete only
-resources that we created.
+The user must name each resource in the command. We delete only resources that we created.
+
+If a resource is only removed from the manifest, the plan shows a notice with the delete
+command. The resource stays, because a line that is removed by mistake must never delete data.
 """
 
 from collections.abc import Iterator, Sequence

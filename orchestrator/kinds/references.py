@@ -7,8 +7,9 @@ from typing import Any
 def referenced_names(value: Any) -> Iterator[str]:  # noqa: ANN401 - JSON
     """Yield the names of the resources that a field of a spec refers to.
 
-    A string is itself the name. In a mapping or a list, the names are the values of the `*PoolName`
-    fields. A mapping with only a `name` is a reference too.
+    - For a string, yield the string.
+    - For a mapping whose only key is `name`, yield that name.
+    - For other mappings and for lists, yield the values of the `*PoolName` fields in them.
     """
     if isinstance(value, str):
         yield value

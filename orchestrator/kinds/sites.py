@@ -1,7 +1,7 @@
 """Finds the realm, zone group and zone of an object store that names a CephObjectZone.
 
-The mons cannot list realms, zone groups and zones. So the role that creates one also stores a
-record in the mons.
+Ceph's mons know nothing about realms, zone groups and zones. To find them later, the
+Ansible roles store a record in the mons for each realm, zone group or zone they create.
 """
 
 from collections.abc import Iterator
@@ -111,11 +111,12 @@ def of_store(store: str, cluster: Cluster | None, wanted: Objects | None = None)
 
 
 def meta_pool(store: str, cluster: Cluster | None) -> str:
-    """Return the name of the pool that shows whether the store's users and topics still exist.
+    """Return the name of the pool that we use to detect that an object store was deleted.
 
-    If this pool is deleted, our records of these users and topics become invalid. The pool
-    is normally `<store>.rgw.meta`. For a store in a CephObjectZone it is `.rgw.root`,
-    because such a zone may use any pools.
+    The pool is normally `<store>.rgw.meta`. For a store in a CephObjectZone it is
+    `.rgw.root`, because such a zone may use any pools.
+
+    If this pool is deleted, we assume that the store's users and topics are gone too.
     """
     return ROOT if of_store(store, cluster) else f"{store}.rgw.meta"
 

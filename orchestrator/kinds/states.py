@@ -19,7 +19,7 @@ from orchestrator.model.outcome import Failure
 from orchestrator.model.plan import Change, Reason
 
 NOT_EMPTY = "is not empty"
-"""The text in a failure message if an Ansible role refused to remove something with data."""
+"""The text that shows that an Ansible role refused to remove a resource that still has data."""
 
 READY = "Ready"
 DEPENDENTS = "DeletionIsBlocked"
@@ -211,8 +211,8 @@ def _conditions(
 ) -> Iterator[tuple[str, str, str, str]]:
     """Yield (type, status, reason, message) for each status condition of a resource.
 
-    `before` has the previous conditions. If one of them blocked the resource's deletion and
-    no longer applies, it is yielded with the status `False`.
+    `before` has the previous conditions. If a previous condition said that the deletion is
+    blocked, and this is no longer true, that condition is yielded with the status `False`.
     """
     yield READY, str(state.phase is Phase.READY), REASONS[state.phase], state.message
     held = {one[0] for one in state.held}

@@ -13,9 +13,15 @@ from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 
 ANNOTATION, CONSENT = "ceph-orchestrator/take-over", "yes-change-its-settings"
 TAKEN = "taken-"
-"""The prefix of a record in `Cluster.made` that marks a resource that we took over."""
+"""The prefix that marks a resource as taken over, in the records that we store in the mons.
+
+`Cluster.made` has these records.
+"""
 NEW = "new"
-"""The word that replaces the settings hash in a stored record while a creation is unfinished."""
+"""The value that the mons store for a resource while its creation is unfinished.
+
+After the creation, a hash of the resource's settings replaces this value.
+"""
 
 
 def is_allowed(child: Child[Any]) -> bool:
@@ -82,9 +88,9 @@ def refuse_if_different(
 
 
 def skip_deletion_plan(cluster: Cluster, reason_if_unknown: Reason) -> ObjectPlan:
-    """Return a plan that deletes nothing, for a resource that we did not create or take over.
+    """Return a plan that deletes nothing, for a resource that we do not own.
 
-    If the ownership records could not be read from the mons, we may still own the resource.
-    The plan is then blocked with the reason `reason_if_unknown`.
+    If the mons could not tell us which resources we own, the plan is blocked with
+    `reason_if_unknown`.
     """
     return ObjectPlan(blocked=(reason_if_unknown,) if cluster.made is None else ())

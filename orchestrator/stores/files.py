@@ -1,7 +1,8 @@
-"""The state of a cluster on the workstation: `$XDG_STATE_HOME/orchestrator/<namespace>/<name>/`.
+"""Stores a cluster's state on the workstation, in `$XDG_STATE_HOME/orchestrator/`.
 
-Only the user can read these files. A crash never leaves half a file. The files may be deleted: the
-hosts know the identity of the cluster, and facts are read again.
+Each cluster has a folder `<namespace>/<name>/`. Only the user can read the files, and
+they are written atomically. It is safe to delete them, because the cluster's identity
+and facts can be read from the hosts again.
 """
 
 import fcntl

@@ -1,8 +1,7 @@
 """Finds the binding of an ObjectBucketClaim: the bucket and the user that it has or will get.
 
-The mons store a record for each claim that we have worked on. A claim that Rook has
-bound has no record, only an ObjectBucket. When the record or the ObjectBucket exists,
-the StorageClass is no longer needed.
+We store each binding in the mons. If Rook has bound the claim, the binding is only in
+the claim's ObjectBucket. The StorageClass is needed only until the binding is stored.
 """
 
 from collections.abc import Iterator, Mapping
@@ -18,7 +17,7 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child
 
 RETAINED = "RetainedBucket"
-"""The record type for a bucket that still exists after its claim was deleted."""
+"""The type under which the mons store a bucket that remains after its claim was deleted."""
 
 _ROOKS_USERS = ("obc-", "ceph-user-")
 """The name prefixes of the users that Rook creates for claims.
@@ -31,14 +30,14 @@ Claim = Child[ClaimSpec]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Binding:
-    """A claim's bucket and user. This is also the form of its record.
+    """The bucket and the user of an ObjectBucketClaim. The mons store these fields.
 
-    - `granted`: the bucket existed before, and the claim has only access to it
+    - `granted`: the bucket existed before the claim, and the claim only got access to it
     - `own_user`: False if `bucketOwner` names the user
     - `ready`: the user and the bucket exist
     - `config`: the digest of each value of `additionalConfig` that was applied
-    - `host`, `port`: where applications were told to find the bucket
-    - `file`: the digest of the file with the seven variables
+    - `host`, `port`: the bucket's address, as it was given to applications
+    - `file`: the digest of the file that gives applications the bucket's address and keys
     """
 
     store: str
@@ -146,12 +145,13 @@ def _parse(text: str) -> Binding | None:
 def _of_object_bucket(found: ObjectBucket, asked: BucketClass | None) -> Binding:
     """Return the binding (bucket and user) that an ObjectBucket describes.
 
-    Rook does not store whether the claim only got access to an existing bucket ("granted").
-    So we read that from the StorageClass.
+    Rook does not store the field `granted`, which means that the claim only got access to
+    an existing bucket. We choose its value as follows:
 
-    If the StorageClass is gone and `bucketOwner` names the user, we assume "granted",
-    because that user may have other buckets. For any other user we do not need to guess,
-    because the Ansible module deletes a bucket only if that user owns it.
+    - If the StorageClass exists: True if the StorageClass names this bucket.
+    - Otherwise, if `bucketOwner` names the user: True, because the user may have other buckets.
+    - Otherwise, for a user that Rook created: False. This is safe, because the Ansible
+      module deletes a bucket only if this user owns it.
     """
     user = found.state["cephUser"]
     own_user = user.startswith(_ROOKS_USERS) and not found.state.get(additional_config.OWNER)

@@ -1,8 +1,8 @@
 """Reads the StorageClass, ObjectBucket, Secret and ConfigMap of an ObjectBucketClaim.
 
-A tenant can edit the claim, its Secret and its ConfigMap. So these three objects never
-decide which bucket or user a bound claim has. Only an admin can edit the StorageClass
-and the ObjectBucket.
+For a bound claim, we never take the bucket or the user from the claim, its Secret or
+its ConfigMap, because a tenant can edit these objects. Only an admin can edit the
+StorageClass and the ObjectBucket.
 """
 
 import hashlib
@@ -22,7 +22,7 @@ DIGEST = "ceph-orchestrator/digest"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BucketClass:
-    """A StorageClass. `bucket` is an existing bucket to which its claims get access."""
+    """A StorageClass for buckets. If `bucket` is set, claims get access to that existing bucket."""
 
     name: str
     provisioner: str
@@ -54,11 +54,12 @@ class ObjectBucket:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Context:
-    """The context of a claim.
+    """The Kubernetes objects and settings that are needed to plan an ObjectBucketClaim.
 
     - `object_bucket`: the claim's own ObjectBucket
-    - `taken`: the kinds of objects that have a name that the claim needs, but belong to others
-    - `has_keys`: whether the claim's Secret is there and unchanged
+    - `taken`: the kinds, such as Secret, for which an unrelated object already has the
+      name that the claim needs
+    - `has_keys`: whether the claim's Secret exists and is unchanged
     - `config_map`: the data of the claim's ConfigMap
     """
 

@@ -91,7 +91,10 @@ def _outdated_kinds(claim: Claim, binding: Binding) -> Iterator[str]:
 
 
 _COMPARED = ("HOST", "NAME", "PORT")
-"""We do not compare the region, because releases of Rook write different regions."""
+"""The `BUCKET_*` variables that are compared to detect a change.
+
+The region is left out, because different releases of Rook write different regions.
+"""
 
 
 def _object_input(

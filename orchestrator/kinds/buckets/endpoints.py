@@ -14,9 +14,11 @@ Endpoint = tuple[str, str]
 def choose(store: Child[ObjectStoreSpec], present: Endpoint, facts: Facts) -> Endpoint:
     """Return the host and port at which applications reach the claim's bucket.
 
-    Keep the `present` endpoint if it still leads to the store, because applications have
-    already read it. For a new store on hosts, host and port are empty. The Ansible module
-    then finds a gateway.
+    `present` is the endpoint that applications use now. It is returned if it still leads to
+    the object store.
+
+    Outside Kubernetes, a new store has no known endpoint yet. Host and port are then empty,
+    and the Ansible module finds a gateway.
     """
     known = list(_endpoints(store, facts))
     short = present[0].removesuffix(".cluster.local"), present[1]

@@ -11,7 +11,7 @@ from xml.etree import ElementTree as ET
 _ROOT = "LifecycleConfiguration"
 
 _LISTS = ("Rules", "Tags", "Transitions", "NoncurrentVersionTransitions")
-"""The JSON fields that are lists. In XML, each item has the list's name without the last letter."""
+"""The JSON fields that are lists. In XML, each item has the singular name, such as `Rule`."""
 
 _CONDITIONS = ("ObjectSizeGreaterThan", "ObjectSizeLessThan", "Prefix", "Tag", "Tags")
 
@@ -37,7 +37,10 @@ _FIELDS = {
     "Tag": ("Key", "Value"),
     "Transition": ("Date", "Days", "StorageClass"),
 }
-"""The fields of each section. An element that is not a section has a single value."""
+"""The fields that are allowed in each section of a lifecycle document.
+
+A field that is not a key of this dict holds a single value.
+"""
 
 
 def as_xml(document: object) -> str:

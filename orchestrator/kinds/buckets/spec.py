@@ -8,7 +8,7 @@ from orchestrator.model.crd.status import Condition
 from orchestrator.model.spec.base import Int32, Int64, Section, StringMap
 
 FreeMap = Annotated[StringMap, WithJsonSchema({"type": "object"})]
-"""Rook's CRDs accept values of any type here, so our CRDs must accept them too."""
+"""A map of strings whose CRD schema accepts values of any type, as Rook's CRDs do."""
 
 
 class ClaimSpec(Section):

@@ -37,8 +37,7 @@ def plan_files(
 ) -> Files:
     """Plan the keyring files of one Ceph user.
 
-    `entity` is the user's name. `existing_user` is the existing user, or None if it does not exist
-    yet.
+    `entity` is the user's name. `existing_user` is None if the user is not in Ceph yet.
     """
     path = client.annotations.get(PATH) or f"/etc/ceph/ceph.{entity}.keyring"
     words = re.split(r"[,\s]+", client.annotations.get(HOSTS, ""))

@@ -1,7 +1,7 @@
 """Plans the work for CephFilesystemSubVolumeGroups. Each group waits for its filesystem.
 
-We store a record in the mons for each group that we create. Only a mgr can list the groups, and
-with these records we can gather facts without a mgr.
+Only a mgr can list the subvolume groups. To gather facts without a mgr, we store a
+record in the mons for each group that we create.
 """
 
 from collections.abc import Iterator, Mapping

@@ -66,8 +66,8 @@ class Daemons:
     adopted: tuple[str, ...] = ()
     """The ids of the adopted MDS daemons, which somebody else set up and named.
 
-    These daemons are the first to count towards the required number of MDS. Their options
-    are not changed.
+    They count towards the required number of MDS before any other daemon does. We do not
+    change their options.
     """
 
     @cached_property
@@ -176,8 +176,8 @@ class Daemons:
     def is_upgrade(self) -> bool:
         """Whether the MDS daemons are being upgraded. Ceph then requires a single active MDS.
 
-        This stays true while the upgrade is paused, if the daemons have mixed versions. Daemons on
-        unreachable hosts count too, because they may still have the old version.
+        During a paused upgrade, this is true if the daemons run different versions. An MDS on
+        an unreachable host is assumed to run the old version.
         """
         upgrade = self.facts.upgrade
         if upgrade is None:

@@ -15,12 +15,12 @@ from orchestrator.model.plan import Reason
 
 
 class Renamed:
-    """Compares the names in the manifest with the pools that the filesystem has.
+    """Compares the pool names in the manifest with the pools that the filesystem has.
 
     - `left`: data pools of the filesystem that the manifest no longer names
     - `new`: data pools in the manifest that the filesystem does not have
 
-    If there are both, the user has perhaps only renamed a pool.
+    If both lists have entries, the user has perhaps only renamed a pool.
     """
 
     def __init__(
@@ -72,12 +72,12 @@ def refuse_if_reordered(
 ) -> tuple[Reason, ...]:
     """Return a blocking reason if unnamed entries of `dataPools` seem to be reordered.
 
-    An unnamed entry gets its pool by position. For example, the first entry of the filesystem
-    `files` means the pool `files-data0`. This entry counts as moved if all of these are true:
+    The position of an unnamed entry decides its pool. In the filesystem `files`, the first
+    entry describes the pool `files-data0`. We assume a reordering if all of this is true:
 
     - The entry's settings do not match `files-data0`.
-    - They match another numbered pool, such as `files-data1`.
-    - `files-data1` has no entry, or only an unnamed entry whose settings do not match.
+    - The settings match another numbered pool, such as `files-data1`.
+    - No other entry names `files-data1`, or matches it by both position and settings.
     """
     numbered = re.compile(rf"{re.escape(filesystem.name)}-data\d+")
     there = [

@@ -1,7 +1,7 @@
 """Decides on which hosts the mirror daemons of one type run, and which daemons need a repair.
 
-Two daemons may use the same key at the same time. So when a daemon must leave its host,
-we first start a daemon with the same id on another host.
+To move a daemon, we first start a second daemon with the same id on the new host. This
+works because two mirror daemons may use the same key at the same time.
 """
 
 from collections.abc import Iterator

@@ -92,7 +92,8 @@ def after_deletion(target: Target, facts: Facts) -> dict[str, dict[str, Any]]:
 def join(plans: Iterable[ObjectPlan]) -> ObjectPlan:
     """Merge several plans into one plan.
 
-    Only the first plan may have `hosts`, or Ansible roles other than `mirroring`.
+    All plans after the first may use only the Ansible role `mirroring`, and must not set
+    `hosts`.
     """
     first, *others = every = list(plans)
     variables: dict[str, Any] = {}

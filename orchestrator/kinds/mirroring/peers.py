@@ -45,7 +45,10 @@ def from_daemons(pool: str, wanted: Objects, facts: Facts) -> list[str]:
 
 
 def daemon_reasons(child: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]:
-    """Yield a reason for each peer Secret of a CephRBDMirror that no pool imports."""
+    """Yield a problem for each peer Secret of a CephRBDMirror that cannot be used.
+
+    Such a Secret has no token, or does not name a CephBlockPool with mirroring enabled.
+    """
     pools = [
         one.spec.name or one.key.name
         for one in wanted.of("CephBlockPool")

@@ -16,10 +16,10 @@ def existing(facts: Facts) -> Pool | None:
 
 
 def record(settings_hash: str, facts: Facts) -> str:
-    """Return the text to store in the mons for an object in the pool `.nfs`.
+    """Return the text `<settings hash>-<pool id>`, to be stored in the mons.
 
-    The text is the hash of the settings, followed by the pool's id. So the text becomes
-    invalid if the pool is deleted and created again.
+    The text describes one object in the pool `.nfs`. If the pool is deleted and created
+    again, the pool gets a new id, and the stored text no longer matches.
     """
     pool = existing(facts)
     return f"{settings_hash}-{pool.id if pool else 'none'}"

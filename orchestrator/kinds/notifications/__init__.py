@@ -22,8 +22,8 @@ def _cluster_of_topic(raw: Raw | None, _around: Surroundings) -> str:
 def _cluster_of_notification(raw: Raw, around: Surroundings) -> str:
     """Return the namespace of the cluster that has the notification's topic.
 
-    If a new notification has no topic, return `rook-ceph`. The cluster in that namespace
-    then reports the mistake.
+    If the topic of a new notification is not found, return `rook-ceph`, so that the cluster
+    in that namespace reports the missing topic.
     """
     namespace, name = text_at(raw, "metadata", "namespace"), text_at(raw, "spec", "topic")
     found = _cluster_of_topic(around.get(records.TOPIC, namespace, name), around)

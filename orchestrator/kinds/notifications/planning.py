@@ -145,8 +145,8 @@ class _Notification:
     def removals(self) -> Iterator[Work]:
         """Yield a removal for each bucket that must no longer have this notification.
 
-        A bucket keeps its notifications if its claim is still stored in the mons but has no
-        valid manifest.
+        Skip a bucket if the manifest of its ObjectBucketClaim is missing or invalid, but the
+        mons still store the claim.
         """
         joined, described = self._buckets(self._joined), self._buckets(self._claims)
         claimed = {(one.store, one.bucket) for _, _, one in bindings.all_recorded(self.facts)}

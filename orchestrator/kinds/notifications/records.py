@@ -1,7 +1,7 @@
-"""Reads the records that we store for topics and notifications from the gathered facts.
+"""Reads which topics and notifications we have set up, from our records in the mons.
 
-Topics and notifications are in the metadata pool of their object store. So a record is
-ignored after that pool was deleted.
+A record is ignored if the metadata pool of its object store was deleted, because Ceph
+stored the topic or notification in that pool.
 """
 
 from collections.abc import Iterator

@@ -1,8 +1,10 @@
 """Plans the gateways of an object store that somebody else has built.
 
 Adopted gateways keep their names and options. They are started, repaired and upgraded,
-but never removed. The manifest can add gateways to the same zone, if it sets the same
-realm and names every option that is specific to the adopted gateways.
+but never removed.
+
+The manifest can add gateways to the same zone. It must then set the same realm, and
+every option that is specific to the adopted gateways.
 """
 
 from collections.abc import Iterator
@@ -57,9 +59,8 @@ class AdoptedGateways(Gateways):
     def _conf_options(self) -> dict[str, str]:
         """The ceph.conf options for new gateways of an adopted store.
 
-        Realm and zone group are included only if the manifest sets them. Our default for both
-        is the store's name, which would be wrong here. An adopted zone usually has no realm, or
-        it uses other names.
+        Realm and zone group are included only if the manifest sets them. We do not default them
+        to the store's name, because an adopted zone usually has no realm or uses other names.
         """
         usual = super()._conf_options.items()
         given = options.given_options(self.spec)
@@ -101,10 +102,10 @@ class AdoptedGateways(Gateways):
     def _lacking_options(self, adopted: FoundGateway) -> list[str]:
         """Return the names of missing or conflicting options that block a new gateway.
 
-        The new gateway is compared with the existing gateway `adopted`:
+        `adopted` is an existing gateway. The rules are:
 
-        - It needs a value for each option in `adopted.own_options`.
-        - It must not have a different realm or zone group.
+        - The new gateway needs a value for each option in `adopted.own_options`.
+        - Its realm and zone group, if set, must be the same as those of `adopted`.
         - If `adopted` serves only TLS, the manifest must set `rgw_frontends`.
         """
         new, theirs = self._conf_options, adopted.options

@@ -73,12 +73,12 @@ def _removal(child: Child[ObjectStoreSpec], what: dict[str, Any], cluster: Clust
 def _pools_to_delete(store: str, manifest_pools: list[str], cluster: Cluster) -> list[str]:
     """Return the names of the pools to delete together with an object store.
 
-    `manifest_pools` has the store's pools from the manifest. A pool that no longer exists is
-    included, because its CRUSH rule may remain. A pool that the store does not own is never
-    included.
+    The result has these pools from `manifest_pools`:
 
-    If the pool `<store>.rgw.meta` is missing, we cannot check whether the store has buckets. In
-    that case, a pool that we took over is included only if it is empty.
+    - Pools that we created for the store.
+    - Pools that no longer exist, because their CRUSH rules may remain.
+    - Pools that the store took over. If `<store>.rgw.meta` is missing, we cannot check for
+      buckets, so such a pool must then be empty.
     """
     there = {pool.name for pool in cluster.pools or ()}
     own = {
@@ -92,8 +92,8 @@ def _pools_to_delete(store: str, manifest_pools: list[str], cluster: Cluster) ->
 def _unsupported_store_reason(store: str) -> Reason:
     """Return the reason why we refuse to delete a store that only Rook could have created.
 
-    Such a store has `spec.sharedPools`, or is in a zone for which the mons have no record
-    from us. We cannot check whether such a store still has buckets.
+    Such a store has `spec.sharedPools`, or is in a zone that we have never set up. We cannot
+    check whether such a store still has buckets.
     """
     text = (
         f"object store {store}: it has spec.sharedPools, or a zone that was never Ready here. So "

@@ -94,7 +94,8 @@ def of_zone(zone: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]
 def _moved(child: Child[Any], word: int, parent: str, facts: Facts) -> Iterator[Reason]:
     """Refuse to move a zone group to another realm, or a zone to another zone group.
 
-    `word` is the index of the parent's name in the record that the mons store for `child`.
+    `parent` is the realm or zone group in the manifest. `word` is the position of the
+    current parent in `sites.Record.words`.
     """
     record = sites.records(child.key.kind, facts.cluster).get(child.key.name)
     if record and record.finished and record.words[word] != parent:
@@ -119,7 +120,10 @@ def wait_for(subject: str, kind: str, name: str, wanted: Objects, facts: Facts) 
 
 
 def of_store(store: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]:
-    """Yield the reasons why a store cannot use the zone in `spec.zone`, or create its own zone."""
+    """Yield the reasons why an object store cannot get its zone.
+
+    That zone is `spec.zone`, or by default a zone with the store's name.
+    """
     name, zone, cluster = store.key.name, store.spec.zone.name, facts.cluster
     subject, record = f"object store {name}", sites.records(ZONE, cluster).get(zone)
     if (served := _served_zone(name, facts)) and served != (zone or name):

@@ -41,10 +41,10 @@ def rule_steps(spec: PoolSpec) -> tuple[str, ...]:
 
 
 def in_stretch_mode(spec: PoolSpec, cluster: Cluster | None) -> PoolSpec:
-    """In a stretch cluster, return the spec with the failure domains of the stretch rule.
+    """Return the pool spec, adapted to the CRUSH rule of a stretch cluster.
 
-    With any other rule, a site could have too few copies to work alone. In other clusters the spec
-    is not changed.
+    The pool gets the failure domains of that rule, so that each site has enough copies to
+    work alone. If the cluster is not a stretch cluster, the spec is returned unchanged.
     """
     rules = cluster.crush_rules if cluster and cluster.tiebreaker else ()
     rule = next((one for one in rules if one.name == stretch.RULE and one.steps), None)

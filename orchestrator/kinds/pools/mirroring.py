@@ -159,7 +159,7 @@ def _schedules(listed: Iterable[SnapshotSchedule]) -> list[dict[str, str]]:
 def _with_peers(wanted: Objects, kind: str) -> list[Child[Any]]:
     """Return all resources of a kind, including the resources that this run does not handle.
 
-    Several resources may name the same pool.
+    The caller needs all of them, because several resources may name the same pool.
     """
     return [
         one

@@ -1,7 +1,7 @@
 """Plans the work for CephBlockPoolRadosNamespaces. Each RADOS namespace waits for its pool.
 
-We store a record in the mons for each namespace that we create. With these records we can gather
-facts without `rbd`, which must read a pool to list its namespaces.
+`rbd` must read a pool to list its namespaces. To gather facts without `rbd`, we store a
+record in the mons for each namespace that we create.
 """
 
 from collections.abc import Iterator

@@ -1,8 +1,7 @@
 """Owner tags of pools. A tag names the resource that created the pool or took it over.
 
-The tag is stored in the pool's application metadata, so it is deleted with the pool. A
-new pool has no such metadata yet. So the mons store the tag until the creation of the
-pool is complete.
+The tag is stored in the pool's application metadata, so it is deleted with the pool.
+While a pool is being created, it has no such metadata, and the mons store the tag instead.
 """
 
 from collections.abc import Iterator
@@ -24,9 +23,9 @@ def build_tag(kind: str, name: str, *, stays: bool = False) -> str:
 def interrupted_creation_tag(pool: Pool, cluster: Cluster) -> str:
     """Return the owner tag of a pool whose creation was interrupted, or else "".
 
-    While we create a pool, its tag is stored in the mons. The tag may remain there after a
-    failure. Somebody else may then create a pool with the same name. So the tag counts only
-    if the pool follows our naming:
+    The mons store the tag while we create the pool. If the creation failed, somebody else
+    may have created a pool with the same name since then. To exclude such a pool, the tag
+    is returned only if the pool has the names that we would choose:
 
     - A replicated pool has the CRUSH rule `<pool>`.
     - An erasure coded pool has the profile `<pool>_ecprofile`.

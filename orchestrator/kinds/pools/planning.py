@@ -145,8 +145,8 @@ class _Judged:
     def _compare(self, existing: Pool, cluster: Cluster) -> None:
         """Compare the existing pool with the manifest, and update the planned changes.
 
-        A lack of OSDs blocks these changes only if the pool gets a new CRUSH rule, which moves its
-        data.
+        If the cluster has too few OSDs for the pool, the plan normally shows only a notice. But
+        if the pool needs a new CRUSH rule, the changes are blocked, because data would move.
         """
         wanted, owner = self.wanted, owners.next_tag(self.wanted.owner, existing, cluster)
         self.wanted = replace(wanted, owner=owner)

@@ -85,8 +85,8 @@ def _check_replicas_per_domain(spec: PoolSpec) -> Iterator[Finding]:
 def _check_sub_failure_domain(spec: PoolSpec) -> Iterator[Finding]:
     """Refuse a `subFailureDomain` that is the same as `failureDomain`.
 
-    Both fields default to `host`. So the check applies only if the manifest sets both fields, or if
-    `replicasPerFailureDomain` is above 1.
+    The check applies only if the manifest sets both fields, or if `replicasPerFailureDomain`
+    is above 1. Otherwise it would refuse the defaults, which are both `host`.
     """
     copies, below = spec.replicated, spec.replicated.sub_failure_domain
     two_steps = (copies.replicas_per_failure_domain or 1) > 1

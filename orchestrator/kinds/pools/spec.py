@@ -187,6 +187,10 @@ class PoolSpec(Section):
 
 
 class BlockPoolSpec(PoolSpec):
-    """A pool. `name` is only for Ceph's own pools: Kubernetes refuses a name such as `.mgr`."""
+    """The fields of a CephBlockPool.
+
+    `name` is only for Ceph's own pools, such as `.mgr`. Kubernetes does not allow their
+    names in `metadata.name`.
+    """
 
     name: Literal[".rgw.root", ".nfs", ".mgr"] | None = None

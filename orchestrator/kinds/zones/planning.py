@@ -49,8 +49,8 @@ def _module_input(
 ) -> dict[str, Any]:
     """Return the zone as input for the Ansible module `ceph_object_zone`.
 
-    If no endpoints are known yet, the zone keeps its current endpoints. The hash of the
-    endpoints in the zone's stored record does not change either.
+    If no endpoints are known yet, the zone keeps its current endpoints, and the mons keep
+    the stored hash of these endpoints.
     """
     endpoints = list(zone.spec.custom_endpoints) or stores.zone_endpoints(site.zone, wanted, facts)
     stored = sites.records(ZONE, facts.cluster).get(site.zone)

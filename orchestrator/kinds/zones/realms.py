@@ -98,9 +98,9 @@ def changes_for(child: Child[Any], record: str, why_new: str, facts: Facts) -> I
 def join(plans: Sequence[ObjectPlan]) -> ObjectPlan:
     """Merge the plans of several resources into one plan.
 
-    The Ansible role `pools` always comes first, even if it has no work here. Another kind
-    may add pools to the same run. These pools must exist before `radosgw-admin` runs,
-    because it would create missing pools with its own settings.
+    The Ansible role `pools` always comes first, because `radosgw-admin` would create missing
+    pools with its own settings. The role is listed even if these plans need no pools,
+    because the plan of another kind may add pools to the same run.
     """
     roles: dict[str, dict[str, list[Any]]] = {pools.ROLE: {}, ROLE: {}}
     changes = tuple(change for one in plans for change in one.changes)

@@ -24,7 +24,10 @@ class ZoneGroupSpec(Section):
 
 
 class ZoneSpec(Section):
-    """A zone: one cluster's copy of the objects. Pools that it does not describe must exist."""
+    """A zone: one cluster's copy of the objects.
+
+    If the manifest does not describe the zone's pools, they must exist already.
+    """
 
     zone_group: str
     custom_endpoints: tuple[str, ...] = ()

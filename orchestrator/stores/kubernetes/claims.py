@@ -38,8 +38,8 @@ def release(connection: Connection, claim: Object) -> None:
 def _delivered(connection: Connection, kind: Kind, claim: Object) -> Object | None:
     """Return the Secret or ConfigMap that belongs to a bucket claim, or None.
 
-    An object that has the claim's name but no owner counts too. After `kubectl delete
-    --cascade=orphan`, the object has no owner but still has our finalizer.
+    An object without an owner is returned too, if it has the claim's name. `kubectl delete
+    --cascade=orphan` leaves such an object, which still has our finalizer.
     """
     key = key_of(claim)
     found = connection.get(kind, key.namespace, key.name)

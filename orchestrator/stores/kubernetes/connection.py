@@ -1,10 +1,10 @@
 """Reads and writes objects in an API server as dictionaries, with the dynamic client.
 
-The client's typed models aren't used: they refuse answers of real servers, such as `null` in place
-of a list.
+We avoid the client's typed models, because they reject some answers of real servers,
+such as `null` in place of a list.
 
-The import of the kubernetes client takes a second. So only modules that always need the client
-import it, and other commands start faster.
+Importing the kubernetes client takes a second. To keep other commands fast, import it
+only in modules that always need it.
 """
 
 import json
@@ -32,7 +32,10 @@ Object = dict[str, Any]
 
 CONNECT_SECONDS, ANSWER_SECONDS = 5.0, 30.0
 MOST_CONNECTIONS = 64
-"""Each informer keeps one connection open. Connections above this number are closed after use."""
+"""The number of connections to the API server that may stay open.
+
+Each informer needs one open connection. Additional connections are closed after use.
+"""
 
 FORBIDDEN, NOT_FOUND, CONFLICT, GONE, BROKEN = 403, 404, 409, 410, 500
 NO_CACHE = "/dev/null/none"

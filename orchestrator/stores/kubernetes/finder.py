@@ -14,10 +14,11 @@ from orchestrator.stores.kubernetes.clusters import key_of
 from orchestrator.stores.kubernetes.connection import Connection, ForbiddenError, Kind, Object
 
 CLUSTER_NAMESPACE = "ceph-orchestrator/cluster-namespace"
-"""The annotation that stores the namespace of the cluster that set an object's finalizer.
+"""The annotation that stores the namespace of an object's CephCluster.
 
-It is for objects outside the cluster's namespace. Such an object normally finds its
-cluster through other objects, but a user may delete those objects first.
+It is for objects in other namespaces, and names the cluster that set their finalizer.
+We normally find the cluster by following the object's references. The annotation still
+works after a user has deleted the referenced objects.
 """
 
 Listing = dict[tuple[str, str], Object]
@@ -62,7 +63,10 @@ class Finder:
         return [raw for raw in listed if self.cluster_namespace(kind, raw) == self.namespace]
 
     def everywhere(self, kind: TableKind) -> list[Object]:
-        """Return all objects of a kind that may be in any namespace, from all clusters."""
+        """Return the objects of this kind from all namespaces and all clusters.
+
+        This is for kinds whose objects may be outside their cluster's namespace.
+        """
         return list(self._of_table(kind, self.namespace).values())
 
     def cluster_namespace(self, kind: TableKind, raw: Object) -> str:

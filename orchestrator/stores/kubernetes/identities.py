@@ -1,9 +1,11 @@
 """Reads the identity of a Ceph cluster from Rook's Secret and ConfigMap.
 
-The role `mon` creates both objects. The Secret exists before the first mon, so an interrupted
-creation continues with the same fsid. If the ConfigMap has a highest mon id (`maxMonId`), the mons
-were once in quorum, as in Rook. If the Secret is lost, the fsid in the status of the CephCluster
-still shows that there was a cluster.
+The Ansible role `mon` creates both objects.
+
+- The Secret has the fsid. It is written before the first mon is created, so an
+  interrupted creation continues with the same fsid.
+- If the ConfigMap has a highest mon id (`maxMonId`), the mons were once in quorum, as in Rook.
+- If the Secret is lost, the fsid is read from the status of the CephCluster.
 """
 
 import base64
@@ -40,7 +42,7 @@ class IdentityObjects:
     connection: Connection
 
     def remembered(self, key: ClusterKey) -> StoredIdentity | None:
-        """Return the identity, or None.
+        """Return the cluster's fsid and whether its mons were ever in quorum, or None.
 
         Raises StoreError if the fsid in the Secret isn't a UUID.
         """

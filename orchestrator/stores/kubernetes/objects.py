@@ -223,8 +223,10 @@ class Objects:
     def put(self, found: Found, state: State) -> bool:
         """Write the state into the object's status. Return whether the status has changed.
 
-        A change of only the polled fields (`Kind.polled`) does not count. Nothing is written if
-        the object was edited since it was read, because the state belongs to the old spec.
+        The result ignores changes of the fields in `Kind.polled`, which are refreshed regularly.
+
+        If the object was edited since we read it, nothing is written, because `state` describes
+        the old spec.
         """
         read = found.raw.get("status") or {}
         if self._status(found, state, read) == read:
@@ -296,8 +298,8 @@ def _dependents_anywhere(
 ) -> Iterator[str]:
     """Yield the names of the objects of kind `other` that refer to `resource`.
 
-    An object in another namespace is named as `namespace/name`. If the kind of `resource`
-    may itself be in any namespace, only objects in the same namespace count.
+    Objects in other namespaces are included, as `namespace/name`, only if `resource` is of a
+    kind that must be in its cluster's namespace.
     """
     key, reference = resource.child.key, resource.kind.needed_by[other.name]
     for one in every:
