@@ -31,7 +31,7 @@ POLL_SECONDS_FOR_EACH_WORKER = 0.001
 CHECK_SECONDS = 0.2
 
 
-class Worker(Protocol):
+class Worker(Hashable, Protocol):
     @property
     def sentinel(self) -> int: ...
 
