@@ -1,4 +1,4 @@
-"""Handles signals while a block of code runs. All programs here use this module."""
+"""Installs temporary handlers for Unix signals. All programs of this project use it."""
 
 import signal
 from collections.abc import Callable, Iterator, Sequence
@@ -9,10 +9,10 @@ from contextlib import contextmanager
 def temporary_handler(
     signal_numbers: Sequence[int], on_signal: Callable[[int], None]
 ) -> Iterator[None]:
-    """Install a callback as the handler of the given signals while the block runs.
+    """Handle the given Unix signals with `on_signal`, inside a `with` statement.
 
-    At the end of the block, the old handlers are restored. A signal may interrupt the main thread
-    anywhere, so the callback must do no more than set simple values.
+    The old handlers are restored afterwards. `on_signal` must only set simple values,
+    because a signal can interrupt the main thread at any point.
     """
     before = [
         signal.signal(number, lambda found, _frame: on_signal(found)) for number in signal_numbers

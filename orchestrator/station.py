@@ -52,10 +52,10 @@ class Wanted:
     - `manifest`: the CephCluster from the user's manifest
     - `children`: the manifest's other resources, such as CephBlockPools
     - `key`: the namespace and name of the CephCluster, if there is no manifest
-    - `preview`: if True, the manifest's spec replaces the spec from Kubernetes, in memory
-      only. If False, the two specs must be equal.
+    - `preview`: if True, use the manifest's spec without writing it to Kubernetes. If False,
+      the manifest's spec must equal the spec in Kubernetes.
 
-    Without `manifest` and `key`, Kubernetes must have exactly one CephCluster.
+    If neither `manifest` nor `key` is given, Kubernetes must have exactly one CephCluster.
     """
 
     manifest: CephCluster | None = None
@@ -105,9 +105,9 @@ def _find_cluster(connection: Connection, key: ClusterKey | None, namespace: str
 
 
 REQUESTED = "orchestrator.ceph.io/requested"
-"""The CephCluster annotation that holds the time of the last OSD or host request.
+"""The CephCluster annotation that says when a user last ran a command such as an OSD drain.
 
-An OSD drain is an example of such a request.
+Commands for OSDs and for hosts update it, so that the operator reconciles the cluster.
 """
 
 RunnerFor = Callable[[Settings, Callable[[], bool]], AnsibleFor]
@@ -156,17 +156,18 @@ class Station(Workstation):
     def plan(self) -> tuple[Plan, Outcome | None]:
         """Return the plan that `run()` would apply now.
 
-        If somebody else holds the Lease, this uses the last known state of the disks. A new disk
-        scan would disturb the Jobs of the Lease's holder.
+        While another process holds the operator's Lease, the disks are not scanned, because a
+        scan would disturb the Jobs of that process. The plan then uses the last known state
+        of the disks.
         """
         with _hold_lease_if_free(self.lease, self.managed.rights.token):
             return Workstation.plan(self)
 
     def _apply_unlocked(self, found: Variables, *, check: bool) -> Outcome:
-        """Run a playbook without taking the Lease.
+        """Run a playbook without taking the operator's Lease.
 
-        After a successful real run, update an annotation of the CephCluster, so that the operator
-        starts a reconcile pass.
+        If the playbook succeeds, update an annotation of the CephCluster. This makes the
+        operator reconcile the cluster. In check mode, the annotation is not updated.
         """
         outcome = self.managed.beside.inner.apply(found, check=check)
         if outcome.ok and not check:
@@ -176,9 +177,9 @@ class Station(Workstation):
         return outcome
 
     def rehearse(self) -> tuple[tuple[Step, Outcome], ...]:
-        """Run all steps in check mode.
+        """Run all steps of the plan in Ansible's check mode.
 
-        This needs the Lease, because check mode uses the same pods as a run.
+        This takes the operator's Lease, because check mode and real runs use the same pods.
         """
         with _hold_lease(self.lease, self.managed.rights.token):
             return Workstation.rehearse(self)
@@ -190,7 +191,7 @@ def build_station(
     view: ProgressView,
     runner_for: RunnerFor,
 ) -> Station:
-    """Build the workstation for a CephCluster in Kubernetes."""
+    """Build the Station object, which runs CLI commands for a CephCluster in Kubernetes."""
     connection = connect(settings.kubeconfig)
     given = selection.object(connection, settings.namespace)
     of_operator = operator_settings.read(settings.environment)
@@ -260,10 +261,10 @@ def _merged_children_lister(
 
 
 def _verdict_to_result(verdict: Verdict, key: ClusterKey) -> Result:
-    """Convert the operator's Verdict on a reconcile pass to a Result for the command line.
+    """Convert the operator's result type (Verdict) to the command line's type (Result).
 
-    If the pass ended before it could reconcile, the Result has a blocked plan that gives the
-    reason.
+    A reconcile pass can stop before its real work begins. The Result then has the reason in
+    `plan.blocked`.
     """
     if verdict.result is not None:
         return verdict.result
@@ -284,9 +285,10 @@ def _ignore_outcome(key: ClusterKey, outcome: Outcome) -> None:
 
 @contextmanager
 def _hold_lease(lease: Lease, token: Token) -> Iterator[None]:
-    """Hold the Lease within a block. Raises StoreError if somebody else has it.
+    """Hold the operator's Lease inside a `with` statement.
 
-    If the Lease is lost, the run is cancelled.
+    Raises StoreError if another process holds the Lease. If the Lease is lost later, the
+    run is cancelled.
     """
     if not lease.confirm():
         raise BusyError(
@@ -313,9 +315,9 @@ def _hold_lease(lease: Lease, token: Token) -> Iterator[None]:
 
 @contextmanager
 def _hold_lease_if_free(lease: Lease, token: Token) -> Iterator[None]:
-    """Hold the Lease while the block runs, if the Lease is free.
+    """Hold the operator's Lease inside a `with` statement, if the Lease is free.
 
-    If somebody else holds the Lease, the block runs without it.
+    If another process holds the Lease, the body of the `with` statement still runs.
     """
     with _hold_lease(lease, token) if lease.confirm() else nullcontext():
         yield

@@ -4,8 +4,8 @@ The inputs are the spec, the facts, the plan and the outcome of the last Ansible
 status field is read separately from Ceph's output, with a JMESPath expression. If a part of
 the output has an unexpected format, the other fields can still be read.
 
-Conditions follow Rook's rules: Progressing is temporary, and Ready stays once it is
-reached.
+The conditions behave as in Rook. The condition `Progressing` is temporary. The condition
+`Ready` stays in the status after it was first set.
 """
 
 import math
@@ -99,7 +99,10 @@ def running_step_condition(step: Step, *, deleting: bool = False) -> Condition:
 
 
 def _step_message(step: Step) -> str:
-    """Return Rook's status message for a running step. It names each OSD that restarts."""
+    """Return Rook's status message for a running step.
+
+    If the step restarts OSDs, the message lists these OSDs.
+    """
     hosts = step.hosts if isinstance(step, OsdStep) else ()
     named = [f'{PROCESSING} {osd} on node "{one.host}"' for one in hosts for osd in one.restarts]
     return ", ".join(named) or MESSAGES[type(step)]
@@ -178,10 +181,10 @@ def end_of_pass_condition(
 
 
 def _unused_disk_messages(decisions: Iterable[Decision]) -> Iterator[str]:
-    """Yield a message for each host on which none of the requested disks is used.
+    """Yield a message for each host that uses none of the disks in the manifest.
 
-    If a host uses at least one disk, its unused disks are not reported. A device filter may match
-    more disks than the user meant for Ceph.
+    A host that uses at least one disk gets no message. Some unused disks are normal, because
+    a device filter can match more disks than the user wanted.
     """
     by_host: dict[str, list[Decision]] = {}
     for one in decisions:
@@ -260,7 +263,8 @@ def for_invalid_manifest(
 def mark_no_active_run(previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
     """Return the status to show while no run is active.
 
-    A leftover message such as "Configuring Ceph OSDs" is changed to say that no run is active.
+    The stored status may still have a progress message, such as "Configuring Ceph OSDs". Such
+    a message gets the prefix "no run is active".
     """
     message = str(previous.get("message", ""))
     begun = message in MESSAGES.values() or message.startswith(PROCESSING)
@@ -284,8 +288,8 @@ def build_status(
 ) -> dict[str, Any]:
     """Build the complete new status from the previous status and the current facts.
 
-    If `facts` is None, only the condition changes. For example, a step that has just started has no
-    new facts.
+    `facts` is None if there are no new facts, for example at the start of a step. Then only
+    the condition changes.
     """
     final = cluster.deleting or previous.get("phase") == "Deleting"
     if final and condition.type != "Deleting":

@@ -1,7 +1,7 @@
 """Redacts secret keys in the HTML report, and escapes invisible characters.
 
-HTML is escaped by the template, not here. The rule that finds keys is in the Ansible collection,
-because its modules need the rule too.
+The function `redact` comes from the Ansible collection, because the Ansible modules
+must hide secret keys too. This file does not escape HTML. The template does that.
 """
 
 import importlib.util

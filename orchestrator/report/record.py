@@ -1,8 +1,9 @@
 """Defines the data that one `orchestrator run` saves for the HTML report.
 
-Ansible's artifacts have only the tasks, their times and their hosts. This data adds why each
-change was made, how the run ended, and the state of the hosts. It contains nothing that `plan`,
-`run` and `status` do not also print. This module does no I/O.
+The data includes the reason for each change, the result of the run, and the state of
+the hosts. Ansible's artifacts lack this information: they have only tasks, times and
+hosts. The commands `plan`, `run` and `status` also print everything that is saved here.
+This module does no I/O.
 """
 
 from dataclasses import dataclass, replace
@@ -29,7 +30,10 @@ class Ending(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PlaybookRun:
-    """One playbook run and its planned changes. The field `run` names its artifacts directory."""
+    """One run of a playbook, with its planned changes.
+
+    The field `run` is the name of the directory with Ansible's artifacts.
+    """
 
     run: str
     playbook: str
@@ -38,7 +42,7 @@ class PlaybookRun:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SeenDaemon:
-    """A daemon on its host. `state` is its state in systemd and in Ceph, as text."""
+    """One Ceph daemon in the HTML report. `state` is a text such as `running, in quorum`."""
 
     name: str
     running: bool

@@ -1,4 +1,4 @@
-"""Saves data about a run for the HTML report, and forwards its progress to the progress view.
+"""Saves data about a run for the HTML report, and passes progress events on to the console.
 
 The data is saved when a playbook begins and when the run ends. If the run is killed, the saved
 data has no end time.
@@ -22,8 +22,9 @@ from orchestrator.stores import StoreError
 class Recorder:
     """Records one `orchestrator run` for the HTML report.
 
-    Recording starts with `begin()` and stops with `end()`. The commands `plan` and `status` never
-    start it. The callback `known` returns the last known facts, or None.
+    Recording starts with `begin()` and stops with `end()`. The commands `plan` and `status`
+    record nothing. The argument `known` is a function that returns the cluster's latest
+    facts, or None.
     """
 
     def __init__(

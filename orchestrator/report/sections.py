@@ -34,7 +34,10 @@ class TaskRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RunRow:
-    """A table row for one playbook run. The field `known` is false if its artifacts are gone."""
+    """A table row for one playbook run.
+
+    The field `known` is False if Ansible's artifacts for this run were deleted.
+    """
 
     number: int
     name: str
@@ -50,7 +53,7 @@ class RunRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HostCard:
-    """The data that the HTML report shows for one host, including its disks from the status."""
+    """The data that the HTML report shows for one host: its state and its disks."""
 
     seen: SeenHost
     disks: tuple[Mapping[str, Any], ...]
@@ -111,7 +114,8 @@ def slowest_tasks(rows: Sequence[RunRow]) -> tuple[TaskRow, ...]:
 def spans(record: Record, tasks: Tasks) -> tuple[Span, ...]:
     """Return the start and end time of each playbook run.
 
-    The start comes from the timestamp in the run's name. The run ends with its last task.
+    The name of a run begins with a timestamp, which gives the start time. The end time is
+    the end of the last task.
     """
     return tuple(_span(run, tasks.get(run.run, ())) for run in record.runs)
 
@@ -133,7 +137,7 @@ def _parse_start_time(run: str) -> float:
 
 
 def host_cards(record: Record, status: Mapping[str, Any]) -> tuple[HostCard, ...]:
-    """Return a HostCard for each host that appears in the run record or in the device status."""
+    """Return a HostCard for each host in `record.hosts` or in `status.storage.devices`."""
     disks: dict[str, list[Mapping[str, Any]]] = {}
     for one in (status.get("storage") or {}).get("devices") or ():
         disks.setdefault(str(one.get("host", "")), []).append(one)
@@ -156,9 +160,9 @@ def _sort_by_host(record: Record, results: Sequence[TaskResult]) -> list[TaskRes
 
 
 def total_seconds(record: Record, run_spans: Sequence[Span]) -> float:
-    """Return the length of the run in seconds.
+    """Return the duration of the whole `orchestrator run` in seconds.
 
-    If the run has no end, the last known task counts as its end.
+    If no end time was saved, count until the end of the last known task.
     """
     begun = datetime.fromisoformat(record.started).timestamp()
     if record.ended:

@@ -1,7 +1,8 @@
 """Computes the timeline chart of the HTML report: a row for each host, a bar for each task.
 
-Positions are in thousandths of the axis, so the page can have any width. For large clusters, only
-the hosts that failed or worked longest are drawn; the others are counted. This module does no I/O.
+Bar positions go from 0 to 1000 and are not pixels, so the page can have any width.
+In a large cluster, the chart shows only the failed hosts and the slowest hosts, and
+gives the number of the other hosts. This module does no I/O.
 """
 
 from collections.abc import Sequence
@@ -13,9 +14,9 @@ from orchestrator.report.tasks import TaskResult, TaskState
 AXIS = 1000.0
 MOST_LANES = 60
 MOST_BARS = 300
-"""The maximum numbers of hosts in the chart, and of task bars for each host.
+"""The maximum number of task bars that the chart shows for one host.
 
-Further hosts and tasks are only counted.
+Further tasks are only counted. `MOST_LANES` limits the number of hosts in the same way.
 """
 
 THINNEST = 1.5

@@ -54,15 +54,16 @@ class StatusSink(Protocol):
 
 
 class IdentityStore(Protocol):
-    """Stores the fsid of a cluster and whether its mons were ever in quorum. It holds no keys."""
+    """Stores a cluster's fsid, and whether its mons ever had a quorum. It stores no secrets."""
 
     def remembered(self, key: ClusterKey) -> StoredIdentity | None:
-        """Return the cluster's stored identity, or None if its creation has never begun."""
+        """Return the cluster's stored identity, or None if the cluster is completely new."""
 
     def begin(self, key: ClusterKey, fsid: Fsid | None) -> Fsid:
         """Return the fsid for a new cluster.
 
-        The order of preference is the given fsid, the stored fsid, a new UUID.
+        Use the argument `fsid` if it is given. Otherwise use the stored fsid. If there is
+        none, generate a UUID.
         """
 
     def establish(self, key: ClusterKey, fsid: Fsid) -> None:

@@ -123,8 +123,8 @@ class LastRunFile:
 class IdentityFile:
     """The file identity.json, which stores the cluster's fsid.
 
-    It is written before the first mon is created, so an interrupted creation continues with
-    the same fsid.
+    The file is written before the first mon is created. If the cluster's creation is
+    interrupted, the next run reads the fsid from this file and continues.
     """
 
     home: Home
@@ -147,8 +147,9 @@ class IdentityFile:
     def begin(self, key: ClusterKey, fsid: Fsid | None) -> Fsid:
         """Choose the fsid for a new cluster and store it.
 
-        The order of preference is `fsid`, the stored fsid, a new UUID. A stored fsid is skipped if
-        its mons ever had a quorum, because it then belongs to an earlier cluster.
+        Use the argument `fsid` if it is given. Otherwise use the stored fsid, or generate a
+        UUID. The stored fsid is not reused if its mons ever had a quorum, because such an
+        fsid belongs to an earlier cluster.
         """
         stored = self.remembered(key)
         begun = stored.fsid if stored and not stored.established else None
@@ -173,9 +174,9 @@ class IdentityFile:
 
 
 def read_lock_owner(home: Home, key: ClusterKey) -> Owner:
-    """Return this user's identity as the owner of cluster locks.
+    """Return the name and id that identify this user in a cluster lock.
 
-    The owner's id is empty until `ensure_lock_owner` creates one for this cluster.
+    The id is empty until `ensure_lock_owner` has been called for this cluster.
     """
     stored = str(_read(_owner_path(home, key)).get("id", ""))
     name = f"{_user()}@{socket.gethostname()}"
@@ -185,9 +186,9 @@ def read_lock_owner(home: Home, key: ClusterKey) -> Owner:
 
 
 def ensure_lock_owner(home: Home, key: ClusterKey) -> Owner:
-    """Return this user's identity as the owner of cluster locks.
+    """Return the name and id that identify this user in a cluster lock.
 
-    The first call creates the owner's id and stores it.
+    The first call creates the id and stores it.
     """
     if not read_lock_owner(home, key).id:
         _write(_owner_path(home, key), {"id": str(uuid.uuid4())})

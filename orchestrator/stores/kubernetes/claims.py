@@ -23,9 +23,10 @@ Both objects have the label `LABEL`.
 
 
 def release(connection: Connection, claim: Object) -> None:
-    """Delete the claim's ObjectBucket, and remove the finalizers of its Secret and ConfigMap.
+    """Clean up after a deleted ObjectBucketClaim.
 
-    Kubernetes deletes these two together with their owner, the claim.
+    Delete its ObjectBucket, and remove the finalizers from its Secret and ConfigMap.
+    Kubernetes then deletes the Secret and the ConfigMap, because the claim owns them.
     """
     for kind in DELIVERED.values():
         change_finalizers(connection, kind, partial(_delivered, connection, kind, claim), _without)
@@ -38,8 +39,8 @@ def release(connection: Connection, claim: Object) -> None:
 def _delivered(connection: Connection, kind: Kind, claim: Object) -> Object | None:
     """Return the Secret or ConfigMap that belongs to a bucket claim, or None.
 
-    An object without an owner is returned too, if it has the claim's name. `kubectl delete
-    --cascade=orphan` leaves such an object, which still has our finalizer.
+    The object has the same name as the claim. It is also returned if it has no owner at all.
+    This happens after `kubectl delete --cascade=orphan`, and our finalizer must still be removed.
     """
     key = key_of(claim)
     found = connection.get(kind, key.namespace, key.name)

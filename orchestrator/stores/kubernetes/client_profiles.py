@@ -21,10 +21,13 @@ CEPH_CONNECTION = Kind("csi.ceph.io/v1", "CephConnection")
 
 SECRETS = {"rbd": "rook-csi-rbd-provisioner", "cephFs": "rook-csi-cephfs-provisioner"}
 PARTS = {"rbd": "radosNamespace", "cephFs": "subVolumeGroup"}
-"""For each ClientProfile section, the field that names the RADOS namespace or subvolume group."""
+"""Maps `rbd` and `cephFs` to the ClientProfile field that says where volumes are stored."""
 
 MOUNTING = ("kernelMountOptions", "fuseMountOptions")
-"""The mount option fields that a new ClientProfile copies from the cluster-wide ClientProfile."""
+"""The names of the mount option fields in a ClientProfile.
+
+Their values are copied from the cluster-wide ClientProfile.
+"""
 
 UNSERVED = (
     "CSI drivers cannot use its clusterID yet: the server has no ClientProfiles (csi.ceph.io/v1); "
@@ -38,9 +41,10 @@ PATIENCE = timedelta(minutes=1)
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ClientProfiles:
-    """Writes and deletes ClientProfiles.
+    """Writes and deletes the ClientProfile resources of ceph-csi.
 
-    `home` is the operator's namespace. If it is empty, the cluster's namespace is used.
+    They are stored in `home`, the operator's namespace. If `home` is empty, they are stored in
+    the cluster's namespace.
     """
 
     connection: Connection
@@ -125,11 +129,11 @@ class ClientProfiles:
     def forgotten(self, namespace: str, now: datetime) -> bool:
         """Delete the ClientProfile and the CephConnection of a deleted cluster.
 
-        The CephConnection is deleted only when no ClientProfile uses it any more, because the CSI
-        operator needs the CephConnection to finalize a profile.
+        The CephConnection is deleted last, when no ClientProfile uses it. Without the
+        CephConnection, the CSI operator could not finish the deletion of a ClientProfile.
 
-        Returns False while we wait for the CSI operator to finalize a profile (at most
-        `PATIENCE`). In that case, call this method again later.
+        Returns False if the CSI operator is still deleting a ClientProfile. Call this method
+        again later in that case. The waiting ends after the timeout `PATIENCE`.
         """
         home = self.home or namespace
         if not self._is_crd_installed:
@@ -149,7 +153,8 @@ class ClientProfiles:
 def is_up_to_date(existing: Mapping[str, Object], namespace: str, wanted: ClientProfile) -> bool:
     """Return whether the desired ClientProfile exists and is up to date.
 
-    `existing` maps names to all existing ClientProfiles. This avoids one API request per resource.
+    `existing` has all ClientProfiles by name. The caller lists them once, so this function
+    needs no API request.
     """
     live, whole = existing.get(wanted.cluster_id), existing.get(namespace) or {}
     if live is None or live is whole or is_being_deleted(live):
@@ -187,11 +192,11 @@ def _cluster_id_taken_error(wanted: ClientProfile) -> StoreError:
 def _has_same_target(
     existing_spec: Mapping[str, Any], namespace: str, wanted: ClientProfile
 ) -> bool:
-    """Return whether an existing ClientProfile points to the same storage as the desired one.
+    """Return whether an existing ClientProfile points to the same storage as `wanted`.
 
-    It must refer to the same cluster, and must not name a different RADOS namespace or subvolume
-    group. A ClientProfile may have both an `rbd` and a `cephFs` section, so only the desired
-    section is compared.
+    The result is False if it points to another cluster, RADOS namespace or subvolume group.
+    A ClientProfile can have two sections, `rbd` and `cephFs`. Only the section in
+    `wanted.section` is compared.
     """
     part, section = PARTS[wanted.section], existing_spec.get(wanted.section)
     same = section is None or (section.get(part) or "") == wanted.fields[part]

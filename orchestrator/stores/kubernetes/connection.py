@@ -282,9 +282,9 @@ def translate_errors(what: str) -> Iterator[None]:
 
 
 def _error_class(error: Any) -> type[StoreError]:  # noqa: ANN401 - two classes without types
-    """Choose the class of StoreError that fits an error of the client.
+    """Return the StoreError class for an error of the kubernetes client.
 
-    The status 0 means that the certificate was refused.
+    The client reports the HTTP status 0 if a TLS certificate was refused.
     """
     if error.status == CONFLICT:
         return ConflictError

@@ -25,7 +25,7 @@ def children(connection: Connection, namespace: str) -> Iterator[tuple[str, tupl
     """Yield the resources in `namespace` that block a cluster's deletion, grouped by kind.
 
     An item looks like `("CephBlockPools", ("a", "b"))`. Raises StoreError if a kind cannot be
-    listed. That error stops the deletion, because blocking resources may exist.
+    listed. The cluster is then not deleted, because resources of that kind may still exist.
     """
     versions = {kind.api_version for kind in BLOCKING}
     served = {one for version in versions for one in connection.served(version)}
@@ -37,7 +37,7 @@ def children(connection: Connection, namespace: str) -> Iterator[tuple[str, tupl
 
 
 def volumes(connection: Connection, namespace: str) -> tuple[str, ...]:
-    """Return the names of the PersistentVolumes whose data is in the namespace's Ceph cluster."""
+    """Return the names of the PersistentVolumes that use the Ceph cluster in `namespace`."""
     found = connection.list(PERSISTENT_VOLUME)
     return tuple(
         sorted(
@@ -47,10 +47,11 @@ def volumes(connection: Connection, namespace: str) -> tuple[str, ...]:
 
 
 def _is_stored_in_cluster(volume: Mapping[str, Any], namespace: str) -> bool:
-    """Return whether a PersistentVolume is stored in the namespace's Ceph cluster.
+    """Return whether a PersistentVolume uses the Ceph cluster in `namespace`.
 
-    Usually the volume's clusterID equals `namespace`. A volume in a RADOS namespace or subvolume
-    group has a different clusterID, so the namespace of its Secret is checked too.
+    This is true if the volume's clusterID equals `namespace`, or if the volume's Secret is in
+    `namespace`. The second check finds volumes in a RADOS namespace or subvolume group, which
+    have a different clusterID.
     """
     csi = (volume.get("spec") or {}).get("csi") or {}
     attributes = csi.get("volumeAttributes") or {}

@@ -1,7 +1,10 @@
-"""Writes the objects with which Prometheus finds the mgrs of an external cluster.
+"""Writes the Kubernetes objects that let Prometheus scrape an external cluster's mgrs.
 
-These are a Service without pods, its Endpoints with the addresses in the manifest, and a
-ServiceMonitor if the server has that kind. Names and fields are the same as in Rook.
+- a Service without pods
+- an Endpoints object with the mgr addresses from the manifest
+- a ServiceMonitor, if its CRD is installed
+
+Names and fields are the same as in Rook.
 """
 
 from collections.abc import Mapping

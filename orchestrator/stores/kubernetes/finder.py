@@ -16,9 +16,9 @@ from orchestrator.stores.kubernetes.connection import Connection, ForbiddenError
 CLUSTER_NAMESPACE = "ceph-orchestrator/cluster-namespace"
 """The annotation that stores the namespace of an object's CephCluster.
 
-It is for objects in other namespaces, and names the cluster that set their finalizer.
-We normally find the cluster by following the object's references. The annotation still
-works after a user has deleted the referenced objects.
+It is used for objects outside that namespace, such as ObjectBucketClaims. Normally we find
+a claim's cluster through its StorageClass. But a user can delete the StorageClass. The
+annotation then still tells us which cluster set the claim's finalizer.
 """
 
 Listing = dict[tuple[str, str], Object]
@@ -65,7 +65,7 @@ class Finder:
     def everywhere(self, kind: TableKind) -> list[Object]:
         """Return the objects of this kind from all namespaces and all clusters.
 
-        This is for kinds whose objects may be outside their cluster's namespace.
+        Use this for kinds such as ObjectBucketClaim, which can be in any namespace.
         """
         return list(self._of_table(kind, self.namespace).values())
 
@@ -96,8 +96,8 @@ class Finder:
     def _labelled(self, kind: Kind) -> Listing:
         """Return the Secrets or ConfigMaps of all bucket claims, found by their label.
 
-        The result is empty if the operator may not list them. This does no harm, because the
-        list only saves API requests.
+        The result is empty if the operator has no permission to list them. The caller then
+        reads each object separately, which only costs more API requests.
         """
         try:
             return self._list(kind, "", labels=claims.LABEL)
