@@ -61,7 +61,8 @@ sys.exit(not ("200" <= code < "400" or code in fine))
 """
 """The probe script: it sends an HTTP request to the gateway in the same pod.
 
-Its arguments list HTTP error codes that count as success, such as 503 from a busy gateway.
+The arguments are the port, the path and the protocol. Any further arguments are HTTP
+error codes that the probe accepts as success, such as 503 from a busy gateway.
 """
 
 
@@ -76,9 +77,10 @@ def mime_types_name(store: str) -> str:
 def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object:
     """Return the Deployment of an object store's RGW gateways.
 
-    Pass the result of `Cluster.seen_by(daemon)` as `cluster`: it has the CephObjectStore's name
-    and pod settings. `daemon["object"]["gateway"]` has the ports, the number of replicas and
-    the certificate.
+    - `cluster`: must come from `Cluster.seen_by(daemon)`, so that it has the name and the pod
+      settings of the CephObjectStore
+    - `daemon`: has the ports, the number of replicas and the certificate, in
+      `daemon["object"]["gateway"]`
     """
     gateway = daemon["object"]["gateway"]
     keyring = daemon_types.by_name("rgw").secret(str(daemon["id"]))
@@ -186,10 +188,10 @@ def certificate_secret_name(daemon: Mapping[str, Any]) -> str:
 
 
 def with_certificate_type(daemon: Mapping[str, Any], secret: Mapping[str, Any] | None) -> Object:
-    """Return the RGW daemon's description with `certificate_type` added to its gateway settings.
+    """Return a copy of `daemon` with `certificate_type` added to the gateway settings.
 
-    The value names the entry of the TLS Secret that contains the certificate: `tls.crt` or `cert`.
-    Raise HostError if the Secret is missing or incomplete.
+    `certificate_type` is `tls.crt` or `cert`. It says under which name the TLS Secret stores
+    the certificate. Raise HostError if the Secret is missing or incomplete.
     """
     keys = (secret or {}).get("data") or {}
     forms = (_TLS_KEYS, (CERTIFICATE_AND_KEY,))

@@ -33,10 +33,10 @@ The Kubernetes default is five minutes.
 
 
 def placement(cluster: Cluster, daemon_type: str) -> Object:
-    """Return the placement that the manifest has for this type of daemon.
+    """Return the affinities, tolerations and spread constraints for one type of daemon.
 
-    A field for this daemon type overrides the same field under the key `all`. Only tolerations are
-    combined from both.
+    They come from the manifest's `placement`. For example, a field in `placement.mon` overrides
+    that field in `placement.all`. Tolerations are the exception: both lists are combined.
     """
     found = cluster.section("placement")
     general = {} if daemon_type == _ARBITER else found.get("all") or {}
@@ -57,10 +57,10 @@ def placement(cluster: Cluster, daemon_type: str) -> Object:
 
 
 def mon_placement(cluster: Cluster, arguments: str) -> Object:
-    """Return the placement of a mon.
+    """Return the scheduling rules for a mon's pod, normally from `placement.mon`.
 
-    `arguments` may end with the mon's CRUSH location, such as `zone=a`. The tiebreaker mon
-    of a stretch cluster uses the placement `arbiter`, if the manifest defines it.
+    The tiebreaker mon of a stretch cluster uses `placement.arbiter`, if the manifest has it.
+    This mon is recognized by its CRUSH location, such as `zone=a`, at the end of `arguments`.
     """
     zones = cluster.section("mon", "stretchCluster").get("zones") or ()
     arbiters = (str(one["name"]).replace(".", "-") for one in zones if one.get(_ARBITER))

@@ -145,7 +145,7 @@ def _host_network_override(cluster: Cluster, name: str) -> Any:  # noqa: ANN401 
 
 
 def _crash_dir_container(cluster: Cluster, volume_mounts: list[Object]) -> Object:
-    """Return the init container that creates the folder for posted crash reports."""
+    """Return the init container that creates the folder /var/lib/ceph/crash/posted."""
     return {
         **kubernetes_pod.container(cluster, "make-container-crash-dir", volume_mounts),
         "command": ["mkdir", "-p"],
@@ -194,7 +194,7 @@ def port(cluster: Cluster) -> int:
 
 
 def services(cluster: Cluster, name: str) -> list[Object]:
-    """List the Kubernetes Services of a helper service. Only the metrics exporter has one."""
+    """Return a list with the metrics exporter's Service, or [] for the crash collector."""
     if name != EXPORTER:
         return []
     labels = {"app": APPS[name], "rook_cluster": cluster.namespace}
@@ -216,7 +216,7 @@ def services(cluster: Cluster, name: str) -> list[Object]:
 
 
 def deployments_by_node(name: str, deployments: Iterable[Mapping[str, Any]]) -> dict[str, str]:
-    """Map each node to the name of its Deployment of the service `name`, such as `crash`.
+    """Find the Deployments of one service, such as `crash`. Return {node: Deployment name}.
 
     Deployments marked `do-not-reconcile` are skipped.
     """

@@ -48,7 +48,7 @@ def slices(cluster: Cluster, mon_map: MonMap, api_version: str) -> list[Object]:
 def _family(address: str) -> int:
     """Return the IP version of an address: 4 or 6.
 
-    Return 0 for a host name, which mons of an external cluster may have.
+    Return 0 if the address is a host name. An external cluster may use host names for its mons.
     """
     try:
         return ipaddress.ip_address(address).version

@@ -46,10 +46,10 @@ def secret(cluster: Cluster, entry: Mapping[str, Any]) -> Object:
 
 
 def build_replacement(live: Mapping[str, Any], wanted: Object) -> Object:
-    """Return the desired Secret, prepared to replace the existing one.
+    """Return the Secret to write in place of an existing Secret.
 
-    Extra data keys of the existing Secret are dropped. Its extra labels and annotations are
-    preserved, and so is its type, which is immutable.
+    The data comes only from the new Secret. Labels and annotations are merged from both Secrets.
+    The type stays as it is, because Kubernetes does not allow changing it.
     """
     theirs, ours = live["metadata"], wanted["metadata"]
     parts = ("labels", "annotations")
@@ -65,10 +65,10 @@ def differs(live: Mapping[str, Any], wanted: Mapping[str, Any]) -> bool:
 
 
 def owner_uid(live: Mapping[str, Any]) -> str:
-    """Return the uid of the CephClient or other Ceph resource that owns the Secret.
+    """Return the uid of the Secret's owner, such as a CephClient.
 
-    Return "" if no Ceph resource owns the Secret. A CephCluster counts as an owner only
-    for the Secret with its mirroring peer token.
+    Return "" if the owner is not a Ceph custom resource. Also return "" if the owner is a
+    CephCluster, unless the Secret holds the cluster's peer token for mirroring.
     """
     listed = live["metadata"].get("ownerReferences") or ()
     ours = (one for one in listed if one.get("apiVersion") == _VERSION and one.get("controller"))

@@ -122,9 +122,9 @@ class Objects:
 
     @cached_property
     def maps(self) -> frozenset[str]:
-        """The names of the existing ConfigMaps that the cluster needs.
+        """The names of the required ConfigMaps that exist.
 
-        They are read by their names, because Rook's ConfigMaps have no label that selects them.
+        Each ConfigMap is looked up by name, because Rook's ConfigMaps have no label to search for.
         """
         needed = (
             kubernetes_identity.ENDPOINTS,
@@ -240,8 +240,10 @@ def _has_keyring(secret: Mapping[str, Any]) -> bool:
 def collect(parameters: Mapping[str, Any]) -> Object:
     """Gather facts. Return `hosts` (a report per node) and `cluster` (the state from Ceph).
 
-    `cluster` is None without a quorum. The caller may pass the mons' Secret and ConfigMap in
-    `parameters["stored"]`. In that case Kubernetes is not queried, and `hosts` is empty.
+    `cluster` is None if the mons have no quorum.
+
+    To query only Ceph and not Kubernetes, pass the mons' Secret and ConfigMap in
+    `parameters["stored"]`. `hosts` is then empty.
     """
     if "stored" in parameters:
         stored = kubernetes_client_conf.Stored(parameters["stored"])
@@ -302,9 +304,10 @@ def collect(parameters: Mapping[str, Any]) -> Object:
 def cluster_wide_facts(
     snapshot: kubernetes_daemons.Known, nodes: Collection[str], *, first: bool
 ) -> dict[str, Any]:
-    """Report the OSDs that are on none of the given nodes, and the mons' data folders.
+    """Report two cluster-wide facts: the mons' data folders, and the OSDs outside `nodes`.
 
-    Only the first node's report has these facts. For any other node, return {}.
+    These facts are needed only once, so they go into the report of the first node. Return {}
+    if `first` is false.
     """
     if not first:
         return {}
@@ -403,11 +406,11 @@ def service_facts(snapshot: kubernetes_daemons.Known, node: str, *, first: bool)
 
 
 def _with_orphans(report: Object, snapshot: kubernetes_daemons.Known, node: str) -> Object:
-    """Add a drift message to a service's facts for each of its Deployments on a deleted node.
+    """Report leftover crash collector or exporter Deployments whose node was deleted.
 
-    The service is the crash collector or the metrics exporter. The messages are reported
-    for only one node: the first ready node that runs the service. The task that next updates
-    the service on that node also deletes the leftover Deployments.
+    A deleted node has no facts of its own. So the drift messages are added to the facts of the
+    first ready node that runs this service. The next update of the service on that ready node
+    also deletes the leftover Deployments.
     """
     if not snapshot.deleted_nodes:
         return report

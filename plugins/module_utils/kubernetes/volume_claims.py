@@ -28,7 +28,7 @@ SET = "ceph.rook.io/DeviceSet"
 INDEX = "ceph.rook.io/setIndex"
 ID = "ceph.rook.io/DeviceSetPVCId"
 OF_OSD = "ceph.rook.io/pvc"
-"""This label of a Deployment or Job has the name of the OSD's data PVC."""
+"""A label on an OSD's Deployment or Job. Its value is the name of the OSD's data PVC."""
 
 FSID = f"{kubernetes_cluster.GROUP}/fsid"
 """A PVC gets this annotation when we know for sure that the PVC holds data of this cluster."""
@@ -90,9 +90,10 @@ def with_size(live: Mapping[str, Any], size: str) -> Object:
 
 
 def with_note(live: Mapping[str, Any], fsid: str, osd: Mapping[str, Any] | None) -> Object:
-    """Return the PVC with annotations for the cluster's fsid and, if given, for the OSD.
+    """Return the PVC with the cluster's fsid in an annotation.
 
-    Also remove the ownerReference to the CephCluster, which Rook sets.
+    If `osd` is given, store it in a second annotation. Also remove Rook's ownerReference
+    to the CephCluster.
     """
     metadata = live["metadata"]
     notes = {FSID: fsid, **({OSD: json.dumps(osd, sort_keys=True)} if osd else {})}

@@ -33,10 +33,10 @@ if TYPE_CHECKING:
 
 
 def owner_of(live: Object) -> tuple[str, str] | None:
-    """Return the kind and name of the custom resource that this object belongs to, or None.
+    """Return the kind and name of the custom resource behind a COSI or NVMe-oF object.
 
-    The object may come from us or from Rook. The answer is read from the labels, because
-    Rook sets no ownerReference on the Deployment of a COSI driver.
+    Return None for any other object. The answer is read from the labels, because the object may
+    come from Rook. Rook sets no ownerReference on the Deployment of a COSI driver.
     """
     labels = live["metadata"].get("labels") or {}
     component = labels.get("app.kubernetes.io/component")

@@ -1,7 +1,8 @@
-"""Checks which peers an out-of-quorum mon cannot reach, for example because of a firewall.
+"""Finds the other mons that are unreachable from a mon that is out of quorum.
 
-The result shows whether restarting a peer can help. A restart can help if the peers are
-reachable but ignore the mon. If the network is the problem, a restart only risks the quorum.
+The result shows whether it can help to restart another mon. If that mon is reachable but does not
+respond, a restart can help. If the cause is the network, such as a firewall, a restart only puts
+the quorum at risk.
 """
 
 from __future__ import annotations

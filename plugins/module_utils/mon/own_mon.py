@@ -1,7 +1,7 @@
 """Gets connection settings from a local mon if `mon_host` or the admin keyring is missing.
 
-We need a connection before we can repair ceph.conf or the keyring, because the cluster stores our
-lock and the keys.
+To repair ceph.conf or the keyring, we must first connect to Ceph. This is because the keys, and the
+lock that we take before any change, are stored in the Ceph cluster.
 """
 
 from __future__ import annotations

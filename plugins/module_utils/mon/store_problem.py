@@ -1,7 +1,7 @@
-"""Explains why Ceph cannot open a mon's store, and whether that can be repaired.
+"""Explains why Ceph cannot open a mon's store. There are two kinds of problem.
 
-- `refused`: Ceph does not open the store, but somebody can remove the cause, such as a full disk.
-- `broken`: parts of the store are missing or damaged. Only a new store helps.
+- `refused`: the cause can be fixed, for example a full disk.
+- `broken`: parts of the store are missing or damaged. The mon needs a new store.
 """
 
 from __future__ import annotations

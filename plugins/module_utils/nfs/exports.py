@@ -21,10 +21,9 @@ _PLACE = ("filesystem", "path")
 
 
 def document(export: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the export as a document for `ceph nfs export apply`.
+    """Return an NFS export in the JSON format of `ceph nfs export apply`.
 
-    The document is the same as `ceph nfs export create cephfs` would create from these
-    options.
+    The command `ceph nfs export create cephfs` would create the same export.
     """
     rights = {"access_type": "RO" if export["read_only"] else "RW", "squash": export["squash"]}
     clients = [{"addresses": list(export["clients"]), **rights}] if export["clients"] else []

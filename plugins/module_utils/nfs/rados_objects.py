@@ -19,10 +19,10 @@ if TYPE_CHECKING:
 
 _GRACE, _KERBEROS = "grace", "kerberos"
 _EPOCHS = struct.Struct("<QQ")
-"""The binary format of the two epochs in the grace database.
+"""The binary format of the two epochs in NFS Ganesha's grace database.
 
-The first is the current epoch. The second is the epoch whose clients may recover, or 0
-outside a grace period.
+The first is the current epoch. The second is the recovery epoch: during a grace period,
+clients from that epoch may reclaim their state. It is 0 outside a grace period.
 """
 _NEEDS_GRACE, _ENFORCING = 1, 2
 _MOST_SERVERS = 1024

@@ -1,10 +1,16 @@
-"""Builds ceph-volume's command lines, and refuses settings that do not go together.
+"""Builds ceph-volume's command lines, and refuses settings that conflict.
 
-As in Rook, the default mode is raw. LVM is used if an OSD is encrypted, shares its device, has a
-metadata or WAL device, or uses a logical volume. Each command makes one OSD and names all of its
-devices, so ceph-volume cannot choose a different device.
+As in Rook, the default mode is raw. An OSD uses LVM in any of these cases:
 
-Pure: nothing is read or written here.
+- It is encrypted.
+- It shares its device with other OSDs.
+- It has a metadata or WAL device.
+- Its device is a logical volume.
+
+Each command creates one OSD and lists all of its devices, so ceph-volume cannot choose a different
+device.
+
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations

@@ -1,8 +1,9 @@
-"""Runs ceph-volume and keeps its output on the disk, even if this process is interrupted.
+"""Runs ceph-volume and saves its output in a file.
 
-The output goes to a file, because a pipe would break if this process ended. ceph-volume's own log
-contains the keys of OSDs. That log is therefore written to a private folder, and then added to
-Ceph's log without the keys.
+Unlike a pipe, a file still receives the output if our process is interrupted.
+
+ceph-volume also writes a log, which contains the secret keys of OSDs. So this log first goes to a
+private folder. We then copy it to Ceph's log folder, with the keys hidden.
 """
 
 from __future__ import annotations
@@ -151,10 +152,11 @@ def _append(text: str) -> None:
 
 @contextlib.contextmanager
 def _unmount_tmpfs_on_exit() -> Iterator[None]:
-    """Unmount each tmpfs that ceph-volume mounted on an OSD's folder during the `with` block.
+    """On exit, unmount each new tmpfs that ceph-volume has mounted on an OSD's folder.
 
-    A tmpfs could hide files of an older OSD with the same id until the next reboot. Unmounting is
-    safe, because each start of the OSD recreates the folder's content from the BlueStore label.
+    The folder may hold files of an older OSD with the same id. The tmpfs would hide these files
+    until the next reboot. Unmounting is safe: at each start, the new OSD's files are recreated
+    from its BlueStore label.
     """
     before = count_tmpfs_mounts()
     try:

@@ -22,9 +22,10 @@ _SECONDS = 5.0
 def collect(
     parameters: Mapping[str, Any], prepared_devices: Collection[str]
 ) -> list[dict[str, Any]]:
-    """List the cluster's OSDs on this host, with the requested settings of their devices.
+    """List the cluster's OSDs on this host.
 
-    `prepared_devices` lists the devices that this run prepared. Their OSDs are marked as `new`.
+    Each OSD includes the settings requested for its device, such as the device class. An OSD is
+    marked as `new` if its device is in `prepared_devices`.
     """
     found = devices.collect(_SECONDS)
     on_volumes = prepare_orders.list_lvm_osds() if lvm_list.may_hold_osds(found) else []
@@ -110,6 +111,6 @@ def _unit(osd: Mapping[str, Any]) -> str:
 def _folder_uuid(osd: Mapping[str, Any]) -> str:
     """Return the OSD uuid stored in /var/lib/ceph/osd/ceph-<id>/fsid.
 
-    The folder may belong to another OSD, because two disks may have the same OSD id.
+    Two disks may hold OSDs with the same id. The uuid shows which of these OSDs uses the folder.
     """
     return managed_file.read(f"/var/lib/ceph/osd/ceph-{osd['id']}/fsid").strip()

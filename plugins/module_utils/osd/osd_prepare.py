@@ -88,7 +88,10 @@ def _try_lock(descriptor: int) -> bool:
 
 
 class Osds:
-    """Lists and purges OSDs. The client's caps allow it to purge only OSDs that were never up."""
+    """Lists and purges OSDs through a Ceph client with limited permissions.
+
+    The client can purge an OSD only if the OSD has never been up.
+    """
 
     def __init__(self, client: CephClient) -> None:
         self._client = client
@@ -162,10 +165,10 @@ def prepare_all(
 def _check_and_prepare(
     entry: Mapping[str, Any], orders: prepare_orders.Orders, osds: Osds, lock: int
 ) -> str:
-    """Prepare one device. Return the reason if this failed, otherwise "".
+    """Prepare one device for OSDs. Return an error message, or "" on success.
 
-    The device is checked again first, because it may have changed since it was chosen. The last
-    check comes right before ceph-volume writes to the device.
+    The device may have changed since it was chosen. So it is checked at the start, and once
+    more right before ceph-volume writes to it.
     """
     try:
         seen = blank.inspect_device(entry["path"])

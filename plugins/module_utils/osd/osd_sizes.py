@@ -1,8 +1,9 @@
 """Detects whether an OSD's device has grown since the OSD started.
 
-The current size is compared with the size that the program `ceph-osd-grow` saved at the OSD's
-start. That program saves the size even if it fails to grow the OSD. Otherwise we would
-restart the OSD again and again.
+At each start of an OSD, the program `ceph-osd-grow` expands the OSD and saves the device's size.
+This module compares the saved size with the current size.
+
+The size is saved even if the expansion fails. Otherwise we would restart the OSD again and again.
 """
 
 from __future__ import annotations

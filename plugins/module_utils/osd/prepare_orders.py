@@ -1,8 +1,8 @@
-"""Chooses the command with which ceph-volume prepares a device, or refuses the device.
+"""Chooses the ceph-volume command that prepares a device, or refuses the device.
 
-With LVM, a disk may already hold some of its planned OSDs. A metadata or WAL device may
-already serve other OSDs. All these OSDs must belong to this cluster, and the devices
-must hold nothing else.
+With LVM, a device does not have to be blank. A data disk may already hold some of its planned OSDs.
+A metadata or WAL device may already serve other OSDs. But a device is refused if it holds anything
+other than OSDs of this cluster.
 """
 
 from __future__ import annotations

@@ -1,8 +1,12 @@
 """Records each attempt to prepare an OSD device, so that a later run can clean up safely.
 
-The record is written before ceph-volume starts, and proves that the device was blank. A second file
-has ceph-volume's output, which names the OSDs that it created. Both files survive an interruption
-at any point. They are removed when the attempt is complete or cleaned up.
+Each attempt has two files:
+
+- The record is written before ceph-volume starts. It proves that the device was blank.
+- The output of ceph-volume shows which OSDs were created.
+
+Both files survive an interruption at any point. They are removed after the attempt has succeeded,
+or after the cleanup.
 """
 
 from __future__ import annotations
@@ -31,8 +35,10 @@ _NEW_VOLUME = re.compile(r"\blvcreate .*?-n (osd-[a-z]+-[0-9a-f-]{36}) (\S+)")
 class Record:
     """One attempt to create OSDs on one device.
 
-    - `by_id`, `size`: the device's stable path and size, by which a later run recognizes it
-    - `epoch`: the OSD map epoch before the attempt, if ids of destroyed OSDs are reused
+    - `by_id`, `size`: the device's stable path and its size. A later run uses both to
+      recognize the device.
+    - `epoch`: the OSD map epoch before the attempt. It is set only if the attempt is to reuse
+      the ids of destroyed OSDs.
     """
 
     name: str

@@ -93,9 +93,10 @@ def _read_osd_map(uuids: Collection[str], osd_map: Map) -> dict[str, prepare_ver
 
 
 def inspect_device(record: prepare_records.Record) -> prepare_verdict.Found:
-    """Inspect the device of a recorded OSD preparation.
+    """Inspect the device on which an earlier attempt tried to create an OSD.
 
-    If its size differs from the recorded size, it is another disk, and the result is "not present".
+    If the device's size has changed since the attempt, we assume that it is a different disk.
+    The original device is then reported as not present.
     """
     device = record.device_now()
     try:
@@ -162,8 +163,8 @@ def _has_uuid(descriptor: int, position: int, uuids: Collection[str]) -> bool:
 def clear_folders(uuids: Collection[str], failed_uuids: Collection[str], device: str) -> None:
     """Clean up the folders that an OSD preparation left in /var/lib/ceph/osd.
 
-    Unmount the tmpfs of each given OSD, unless a running OSD uses it. Delete only the folders of
-    failed OSDs. The argument `failed_uuids` lists their uuids.
+    For each OSD in `uuids`, unmount the tmpfs on its folder, unless a running OSD uses the tmpfs.
+    For each OSD in `failed_uuids`, also delete the folder.
     """
     for folder in _folders():
         for _turn in range(ceph_volume_run.count_tmpfs_mounts()[str(folder)]):
@@ -184,10 +185,10 @@ def _folders() -> Iterator[Path]:
 
 
 def _belongs_to_attempt(folder: Path, uuids: Collection[str], device: str) -> bool:
-    """Return whether an OSD folder belongs to the preparation attempt that created these uuids.
+    """Return whether an OSD folder belongs to one of the OSDs in `uuids`.
 
-    If mkfs has not yet written a uuid into the folder, check instead whether the folder's `block`
-    symlink points to the attempt's device.
+    The folder has no uuid until mkfs writes it. In that case, return whether the folder's
+    `block` symlink points to `device`.
     """
     uuid = managed_file.read(str(folder / "fsid")).strip()
     if uuid:
