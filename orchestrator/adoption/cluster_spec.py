@@ -1,6 +1,7 @@
 """Builds the spec of a CephCluster from the facts of a running cluster.
 
-A field is set explicitly if its default could turn a feature on or off.
+The spec sets a field explicitly if leaving it out could turn a feature on or off in
+the cluster.
 """
 
 import re
@@ -73,12 +74,12 @@ def _options_from_ceph_conf(facts: Facts) -> Iterator[tuple[str, str, str]]:
 def _options_to_preserve(
     spec: Fields, facts: Facts, cluster: Cluster
 ) -> Iterator[tuple[str, str, str]]:
-    """Yield (section, name, value) for Ceph options that must be listed in `cephConfig`.
+    """Yield the Ceph options that `cephConfig` must list, so that they keep their values.
 
-    Without such an entry, the next run would change the option. There are two cases:
+    Each item is (section, name, current value). An option is at risk in two cases:
 
-    - A field of `spec` implies a value that differs from the current value.
-    - An earlier manifest set the option, but `spec` does not. The run would remove it.
+    - A field of `spec` would set the option to a different value.
+    - An earlier manifest set the option, but `spec` does not. The next run would remove it.
     """
     try:
         wanted = config.settings_from_spec(

@@ -47,9 +47,10 @@ def find_refusals(facts: Facts, *, take_options: bool) -> Iterator[Reason]:
 
 
 def _other_tools(host: Host, cluster: Cluster | None) -> Iterator[Reason]:
-    """Yield a refusal if another tool, such as cephadm, has Ceph daemons on the host.
+    """Yield a refusal if another tool, such as cephadm, manages Ceph daemons on the host.
 
-    Stopped daemons of a different cluster are ignored if the cluster to adopt has a quorum.
+    There is one exception: stopped daemons that belong to a different cluster. They are
+    ignored, but only while the mons of the cluster being adopted have a quorum.
     """
     for one in host.other_clusters:
         if cluster is None or one.running or one.fsid == cluster.fsid:

@@ -114,10 +114,12 @@ def _object_stores(facts: Facts, cluster: Cluster) -> Iterator[Document]:
 
 
 def _common_options(found: list[found_gateways.FoundGateway]) -> dict[str, str]:
-    """Return the gateway-specific options that have the same value in all given gateways.
+    """Return the Ceph options that all given RGW gateways share, with their values.
 
-    Gateways that are added later need these options too. Secrets and empty values are left
-    out. So are values with characters that are special in ceph.conf, such as `#` or quotes.
+    Only gateway-specific options count. New gateways will need these options too.
+
+    The result has no secrets and no empty values. It also has no values that contain a
+    special character of ceph.conf, such as `#` or a quote.
     """
     return {
         name: value

@@ -36,8 +36,8 @@ def keep_exact_resources(
 ) -> tuple[list[Document], list[str]]:
     """Select the resources whose manifests match the running cluster exactly.
 
-    Return two lists: these resources, and a note with the reason for each omitted resource.
-    `main` is the CephCluster.
+    Return two lists. The first has the selected resources. The second says why each of the
+    other resources was left out. The argument `main` is the CephCluster manifest.
     """
     kept: dict[tuple[str, str], Document] = {}
     notes = []
@@ -70,8 +70,11 @@ def _objections(main: Document, resource: Document, facts: Facts) -> Iterator[st
 def _is_harmless(change: Change) -> bool:
     """Return whether a planned change is allowed in the first run after `orchestrator adopt`.
 
-    An allowed change writes configuration files, marks something as managed by the
-    orchestrator, or sets up the crash collector.
+    Three kinds of change are allowed:
+
+    - writing configuration files
+    - marking something as managed by the orchestrator
+    - setting up the crash collector
     """
     return (
         change.reason == NOT_SET_UP

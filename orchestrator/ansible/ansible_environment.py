@@ -78,9 +78,9 @@ LISTING = {
     "ANSIBLE_INVENTORY_EXPORT": "False",
     "ANSIBLE_VERBOSITY": "0",
 }
-"""Settings that make `ansible-inventory` print nothing but JSON.
+"""Settings that make `ansible-inventory` print only JSON.
 
-The variables of each host then include the variables of its groups.
+With these settings, the output for each host also includes its group variables.
 """
 
 PLAYS = {
@@ -140,7 +140,7 @@ class AnsibleEnvironment:
     def _has_ssh_args(self) -> bool:
         """Return whether the user has set `ssh_args`, in ansible.cfg or in the environment.
 
-        An empty value also counts, because it turns off SSH connection sharing.
+        An empty value also counts as set. Users choose it to turn off SSH connection sharing.
         """
         config = self.config
         return "ANSIBLE_SSH_ARGS" in config.environment or (_SSH, "ssh_args") in config.values

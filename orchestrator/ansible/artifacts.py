@@ -83,8 +83,8 @@ def _open_private(path: str, flags: int) -> int:
 def rotate(folder: Path, active_runs: Iterable[str]) -> None:
     """Remove the folders of old runs.
 
-    The newest runs, the active runs (`active_runs`) and the runs in the last report are kept.
-    Several processes may do this at the same time, so a folder may be gone already.
+    Keep the newest runs, the active runs, and the runs that appear in the last report.
+    It is no error if another process has already removed a folder.
     """
     kept = {*active_runs, *_runs_in_report(folder.with_name("last-run.json"))}
     try:

@@ -16,7 +16,7 @@ NAME = "ansible.cfg"
 YES = frozenset({"1", "on", "t", "true", "y", "yes"})
 
 Key = tuple[str, str]
-"""A section of ansible.cfg, and the name of an option in it."""
+"""Identifies one option in ansible.cfg, as the pair (section, option name)."""
 
 
 class ConfigError(InventoryError):

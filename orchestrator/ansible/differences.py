@@ -1,7 +1,7 @@
-"""Turns the `diff` of an Ansible task into texts that can be compared.
+"""Turns the `diff` of an Ansible task into a "before" text and an "after" text.
 
-A `diff` has the content of a file before and after the task, or two mappings. If a task
-handles keys, Ansible hides its `diff`. Then only the number of such changes is known.
+A `diff` holds two versions of a file or of a mapping. Ansible hides the `diff` of a task
+that handles secrets, such as Ceph keys. For these tasks, only the number of changes is known.
 
 This module does no I/O.
 """

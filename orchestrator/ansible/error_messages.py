@@ -96,10 +96,11 @@ def _parse_failure_message(path: str, stderr: str, lines_of: Lines) -> str:
 
 
 def _relevant_plugin_error(path: str, stderr: str) -> str:
-    """Find in Ansible's stderr the error of the plugin that handles this inventory file.
+    """Return the one useful error from Ansible's stderr about an inventory file.
 
-    The file's `plugin` key selects the plugin. Without that key, the file extension selects the
-    YAML or the INI plugin.
+    Ansible tries several inventory plugins, and each prints its own error. If the file has a
+    `plugin` key, use the error of that plugin. Otherwise use the error of the YAML plugin or the
+    INI plugin, depending on the file extension.
     """
     reasons = dict(_plugin_errors(stderr))
     named = reasons.pop("auto", "")

@@ -83,7 +83,8 @@ class Fold:
     def _read_totals(self, data: Mapping[str, Any]) -> None:
         """Read the totals that Ansible reports at the end of a run.
 
-        They tell which hosts failed. They also count the changes whose results were hidden.
+        The totals show which hosts failed and how many changes each host had. This number includes
+        the tasks that hide their output because they handle secrets.
         """
         self.lost = frozenset({*data.get("failures", {}), *data.get("dark", {})})
         self.changed = max(self.changed, sum(data.get("changed", {}).values()))

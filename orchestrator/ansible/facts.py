@@ -77,10 +77,10 @@ def update_facts(facts: Facts, outcome: Outcome) -> Facts:
 
 
 def with_offers(facts: Facts, asked: Iterable[HostName], outcome: Outcome) -> Facts:
-    """Return a copy of `facts` with the results of the package repository queries.
+    """Return a copy of `facts` that includes what the hosts' package repositories offer.
 
-    `asked` lists the hosts that were queried. Only these hosts are updated. A host that
-    sent no result gets the error "no answer".
+    Only the hosts in `asked` are updated. If such a host sent no result, it gets the error
+    "no answer".
     """
     silence = Offers(error="no answer")
     return facts.merged(
@@ -91,8 +91,8 @@ def with_offers(facts: Facts, asked: Iterable[HostName], outcome: Outcome) -> Fa
 def _updated_host(old: Host, outcome: Outcome, offers: Offers | None) -> Host:
     """Return the host's new facts from the outcome of a playbook run.
 
-    `offers` is a fallback. It is used if the outcome does not say what the host's package
-    repositories offer.
+    The facts include the packages that are available in the host's repositories. If the outcome
+    lacks this information, the argument `offers` is used instead.
     """
     host = _host_from_outcome(_member(old), outcome)
     return replace(host, packages=replace(host.packages, offers=host.packages.offers or offers))
@@ -186,12 +186,13 @@ def parse_host(name: HostName, raw: Mapping[str, Any]) -> Host:
 
 
 def fallback_reporting_host(outcome: Outcome) -> HostName | None:
-    """Choose a fallback host to report Ceph's state, if no host has reported it in this run.
+    """Choose another host to report Ceph's state, if no host has reported it yet.
 
     Usually the host of the leader mon reports the state. But that host may be unreachable,
-    may fail to gather facts, or may be missing from the inventory. The fallback is any host
-    with a mon in quorum. Returns None if the state is already known, or if there is no
-    fallback host.
+    may fail to gather facts, or may be missing from the inventory. Then any other host can be
+    chosen if its mon is in the quorum.
+
+    Returns None if the state is already known, or if no host is suitable.
     """
     if not outcome.ok and not outcome.unreachable and outcome.playbook != "facts.yml":
         return None  # the facts after a failed step are not used
@@ -218,8 +219,9 @@ def reported_cluster_state(outcome: Outcome) -> Cluster | None:
 def parse_cluster(raw: Mapping[str, Any]) -> Cluster | None:
     """Parse the `cluster` result of `ceph_host_info`. Invalid sections are left out.
 
-    Returns None if the list of mons can't be read or lacks a mon of the quorum. With such a list,
-    the plan would create or remove mons by mistake.
+    Returns None if the list of mons is unreadable or incomplete. It is incomplete if a member of
+    the quorum is missing from it. A wrong list would make the plan create or remove mons by
+    mistake.
     """
     known = {one.name for one in fields(Cluster)}
     values = {key: value for key, value in raw.items() if key in known and value is not None}

@@ -31,9 +31,9 @@ from orchestrator.model.plan import (
 )
 
 REMOVING = frozenset({DaemonType.MON, DaemonType.MGR, DaemonType.OSD})
-"""The daemon types that are removed by their own Ansible role.
+"""The daemon types that have their own Ansible role for removing a daemon.
 
-All other daemon types are removed by the role `daemon`.
+The general role `daemon` removes the daemons of all other types.
 """
 
 

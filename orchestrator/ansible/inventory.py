@@ -177,9 +177,10 @@ def _natural_sort_key(name: str) -> list[tuple[int, str]]:
 
 
 def step_inventory(variables: Variables) -> dict[str, Any]:
-    """Make the inventory that a step adds to the user's inventory.
+    """Build the extra Ansible inventory for one step of the plan.
 
-    It has the group of hosts that the step works on, and the variables of each host.
+    Ansible reads it in addition to the user's inventory. It defines the variables of each host,
+    and a group with the step's target hosts.
     """
     hosts = {str(name): dict(values) for name, values in variables.hosts.items()}
     targets: dict[str, dict[str, Any]] = {str(name): {} for name in variables.targets}

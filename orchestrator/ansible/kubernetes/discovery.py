@@ -1,7 +1,8 @@
 """Decides whether to scan a node's disks again, based on the discovery daemon's report.
 
-An added or wiped disk triggers a scan. A removed or newly used disk does not. As in Rook,
-the report only triggers scans. It never decides which disks are used.
+A new scan is needed when a disk was added or wiped. No scan is needed when a disk was
+removed, or when an empty disk got data. As in Rook, the report only triggers scans. It
+never decides which disks become OSDs.
 
 This module does no I/O.
 """

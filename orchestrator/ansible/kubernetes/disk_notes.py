@@ -60,9 +60,9 @@ NO_NOTE = Note(basis=Basis(), report={})
 def node_states(
     all_nodes: Sequence[nodes.Node], spec: Raw, discovery_reports: Mapping[str, Discovered]
 ) -> dict[HostName, Basis]:
-    """Return each node's current state, which shows whether its cached disk scan is outdated.
+    """Return the current state of each node, to check whether its cached disk scan is outdated.
 
-    The discovery reports are keyed by the name of the Node object.
+    The keys of `discovery_reports` are the names of Kubernetes Node objects.
     """
     return {
         node.member.name: Basis(
@@ -85,12 +85,11 @@ def possible_osd_nodes(
 ) -> list[Host]:
     """Return the nodes that may have OSDs on their disks, now or later.
 
-    There are two special cases:
+    The result is empty while Ceph has not answered (`asked=False`), because OSDs need a mon
+    quorum.
 
-    - The cluster is being deleted. If the cleanup policy wipes the disks, return every node
-      that the cluster may have used. Otherwise return no nodes.
-    - The cluster is not being deleted, but Ceph has not answered (`asked=False`). Return no
-      nodes, because OSDs need a mon quorum.
+    While the cluster is being deleted, only its cleanup policy matters. If the policy wipes the
+    disks, return every node that the cluster may have used. Otherwise return no nodes.
     """
     deleting = "deletionTimestamp" in cluster["metadata"]
     spec = _spec(cluster)
@@ -108,10 +107,10 @@ def possible_osd_nodes(
 
 
 def _may_be_used(node: Host, cluster: Raw) -> bool:
-    """Return whether the cluster may have used this node.
+    """Return whether the Ceph cluster may have used this node.
 
-    This is true if the node has a mon or an OSD, or if the cluster tolerates the node's
-    taints. For example, it is usually false for a control plane node.
+    A node counts if it has a mon or an OSD. It also counts if no taint keeps the cluster's pods
+    away from it. For example, a control plane node usually does not count, because of its taint.
     """
     of_scan = jobs.tolerations(cluster["spec"], jobs.LAST_SCAN)
     allowed = [Toleration.model_validate(one) for one in of_scan]

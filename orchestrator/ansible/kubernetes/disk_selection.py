@@ -12,9 +12,9 @@ from typing import Any
 from orchestrator.model.names import HostName
 
 SELECTION = ("useAllDevices", "deviceFilter", "devicePathFilter")
-"""The fields of `storage` and `storage.nodes` that select disks.
+"""The fields of `storage` and `storage.nodes` that decide which disks are used.
 
-The fields `devices` and `config` also select disks, but they are handled separately.
+This list leaves out `devices` and `config`, because separate code handles these two fields.
 """
 
 OF_CEPH = frozenset({"crushRoot", "deviceClass", "initialWeight", "primaryAffinity"})

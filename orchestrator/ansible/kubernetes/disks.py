@@ -61,7 +61,7 @@ class Disks:
 
     @contextmanager
     def staying(self) -> Iterator[None]:
-        """Keep the disk scan pods running until the block ends, so that steps can reuse them."""
+        """Keep the disk scan pods running inside a `with` statement, so steps can reuse them."""
         self._staying = True
         try:
             yield
@@ -77,8 +77,8 @@ class Disks:
     ) -> Iterator[dict[HostName, str]]:
         """Start pods for a disk scan on the given nodes, and yield the pod name for each node.
 
-        The pods are deleted afterwards. Inside a `staying()` block, however, they keep running
-        for the next step.
+        Normally the pods are deleted afterwards. Inside `with staying():`, they keep running, so
+        that the next step can reuse them.
         """
         pods = dict[HostName, str]()
         try:
@@ -132,10 +132,10 @@ class Disks:
         }
 
     def _reusable_pods(self, names: list[HostName], purpose: Purpose) -> dict[HostName, str]:
-        """Return the pods of the last disk scan that can be reused on the given nodes.
+        """Return the pods of the last disk scan, if they can be reused on all given nodes.
 
-        Pods are reused only to prepare OSDs (`jobs.PREPARE`), and only if each of the nodes still
-        has a running pod. Otherwise the result is empty.
+        Reuse has two conditions. The purpose must be to prepare OSDs (`jobs.PREPARE`), and every
+        node must still have its running pod. Otherwise the result is empty.
         """
         left = {name: self._stayed[name] for name in names if name in self._stayed}
         if purpose is not jobs.PREPARE or len(left) < len(names):
@@ -267,7 +267,8 @@ _APP = "ceph-orchestrator-devices"
 def _is_of_node(raw: Raw) -> bool:
     """Return whether a Job or pod works on the disks of a node, and not on a PVC.
 
-    Jobs for PVCs have the same label `app`, but they run independently and end by themselves.
+    Both kinds of Job have the same `app` label, so that label cannot tell them apart. A Job for a
+    PVC runs independently and ends by itself.
     """
     return "ceph.rook.io/pvc" not in (raw["metadata"].get("labels") or {})
 

@@ -1,8 +1,10 @@
 """Builds the Ansible inventory for a step in Kubernetes, with the nodes as hosts.
 
-The tasks for a node run in the operator. If they need the node's disks, they run in the
-pod of a Job on that node. One more host stands for the operator itself. The tasks of this
-host talk to Ceph and to the API server.
+Most tasks for a node run in the operator's pod. Tasks that need the node's disks run in a
+Job's pod on that node.
+
+The inventory also has one extra host, which represents the operator. Ansible uses this
+host for tasks that talk to Ceph or to the API server.
 
 This module does no I/O.
 """
@@ -27,9 +29,10 @@ def step_inventory(
     allow_loop_devices: bool = False,
     secrets: Mapping[str, Mapping[str, str]] | None = None,
 ) -> dict[str, Any]:
-    """Build the Ansible inventory for one step.
+    """Build the Ansible inventory for one step of the plan.
 
-    If the step needs a node's disks, the mapping `pods` names the pod in which its tasks run.
+    `pods` maps a node to a pod that can access its disks. The tasks for such a node run in that
+    pod.
     """
     named = {
         str(name): {**values, **connection_variables(cluster, pods.get(name, ""))}

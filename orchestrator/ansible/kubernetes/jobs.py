@@ -46,9 +46,10 @@ PREPARE = Purpose(
     beside=("all", "osd"),
 )
 BEGIN = replace(PREPARE, beside=_MONS_AND_OSDS, looks_for_mons=True)
-"""The Job for a node that will get an initial mon. It searches for mon data of other clusters.
+"""The Job that searches a node for mon data of other clusters.
 
-Its pod keeps running and is reused for the node's disk scan.
+It runs on the nodes that will get the first mons of a new cluster. After the search, its
+pod keeps running and is reused for the node's disk scan.
 """
 
 CLEANUP = Purpose(
@@ -60,7 +61,7 @@ CLEANUP = Purpose(
 LAST_SCAN = replace(PREPARE, beside=(*CLEANUP.beside, CLEANUP.key))
 """The Job that scans a node's disks before the cleanup Job runs.
 
-It must be able to run on every node on which the cleanup Job can run.
+It has all tolerations of the cleanup Job, because both Jobs must reach the same nodes.
 """
 
 APPS = ",".join(one.labels["app"] for one in (PREPARE, CLEANUP))
@@ -71,7 +72,7 @@ This removes the pod even if the operator was killed.
 """
 
 OVERWRITE_SECONDS = 30 * 24 * 3600
-"""The deadline of a pod that overwrites whole disks. Overwriting a large disk once takes days."""
+"""The time limit for a pod that overwrites whole disks. On a large disk, one pass takes days."""
 
 WAITING = (
     "install -d -o ceph -g ceph -m 0770 /run/ceph; "
@@ -92,9 +93,9 @@ Object = dict[str, Any]
 
 
 def job(cluster: Mapping[str, Any], node: str, purpose: Purpose = PREPARE) -> Object:
-    """Make the Job for one node.
+    """Build the Job that gives access to the disks of one node.
 
-    `cluster` is the CephCluster. Its key `operator` has the operator's settings.
+    `cluster` is the CephCluster object. The operator's settings are in `cluster["operator"]`.
     """
     metadata, spec = cluster["metadata"], cluster.get("spec") or {}
     own = {**purpose.labels, "rook_cluster": metadata["namespace"]}

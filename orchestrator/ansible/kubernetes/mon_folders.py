@@ -85,8 +85,8 @@ def from_other_clusters(
 ) -> list[dict[str, str]]:
     """Return the mon data directories that belong to other clusters.
 
-    A directory belongs to our own cluster if its fsid or its mon key matches `secret`. An
-    interrupted attempt to create our cluster can leave such a directory behind.
+    Directories of our own cluster are left out. They can exist if an earlier attempt to create
+    the cluster was interrupted. They are recognized by the fsid or the mon key in `secret`.
     """
     fsid, key = _own_fsid_and_key_digest(secret)
     return [

@@ -1,8 +1,9 @@
 """Turns the nodes of a Kubernetes cluster into hosts of an inventory.
 
-As in Rook, the host name comes from the label kubernetes.io/hostname, unless
-ROOK_CUSTOM_HOSTNAME_LABEL names another label. A NotReady node counts as unreachable, not
-as a node without daemons. A cordoned node has a taint, so it gets no new daemons.
+- As in Rook, the host name comes from the label kubernetes.io/hostname. The setting
+  ROOK_CUSTOM_HOSTNAME_LABEL can choose a different label.
+- A NotReady node counts as unreachable. We do not assume that its daemons are gone.
+- A cordoned node has a taint, so it gets no new daemons.
 
 This module does no I/O.
 """

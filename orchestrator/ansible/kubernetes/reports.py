@@ -14,7 +14,10 @@ from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Failure, Outcome
 
 LOOK = "facts.yml"
-"""The playbook name in an Outcome with gathered facts. It is used even if Ansible did not run."""
+"""The playbook name that marks an Outcome as the result of gathering facts.
+
+An Outcome gets this name even if the facts were gathered without Ansible.
+"""
 
 REACHING = "Reach the disks of the node"
 """The task name that is shown for a failure that happened before the first task."""
@@ -54,9 +57,9 @@ def _cached_disk_fields(note: Note) -> dict[str, Any]:
 
 
 def missing_report_failures(names: Sequence[HostName], outcome: Outcome) -> tuple[Failure, ...]:
-    """Return a Failure for each of the given nodes that sent no report.
+    """Return a Failure for each given node that sent no report.
 
-    If the whole run failed, these failures get the message of that run.
+    If the Ansible run failed as a whole, each Failure gets the run's error message.
     """
     said = {failure.host: failure.message for failure in outcome.failures}
     whole = "; ".join(text for host, text in said.items() if host not in names)
@@ -72,10 +75,10 @@ def add_foreign_mons(
     names: Iterable[HostName],
     mons_by_node: Mapping[HostName, list[dict[str, str]]],
 ) -> Outcome:
-    """Add the mon data directories of other clusters to the nodes' reports.
+    """Add to each node's report the mon data that other clusters have left on the node.
 
-    The argument `mons_by_node` has the search result for each node. If a requested node has no
-    result, its search failed, and the node is marked as unreachable.
+    `names` lists the nodes that were searched, and `mons_by_node` has the results. A node without
+    a result is marked as unreachable, because its search failed.
     """
     told = {
         name: {**report, "host": {**report["host"], "other_mons": mons_by_node[name]}}
@@ -93,9 +96,9 @@ def add_foreign_mons(
 
 
 def mark_failed_scans(outcome: Outcome, failures: Sequence[Failure]) -> Outcome:
-    """Mark each host whose disk scan failed as unreachable.
+    """Mark a host as unreachable if its disk scan failed.
 
-    Otherwise the plan would treat these disks as empty.
+    Otherwise the plan would assume that the host's disks are empty.
     """
     doubtful = {
         failure.host: _mark_unreachable(outcome.reports[failure.host], failure)
