@@ -85,8 +85,8 @@ def identity(environment: Mapping[str, str]) -> str:
 def runner_for(settings: Settings, alone: Callable[[], bool] = lambda: True) -> AnsibleFor:
     """Return a factory that creates the Ansible runner for a CephCluster.
 
-    The callback `alone()` returns False if another process may be working on the cluster. The
-    runner then gathers facts without starting Jobs.
+    `alone` is a callback. It returns False if another process may be working on the
+    cluster. In that case, the runner starts no Kubernetes Jobs when it gathers facts.
     """
 
     def made(source: OneCluster, callbacks: Callbacks) -> ClusterAnsible:
@@ -327,10 +327,10 @@ def _log_step_start(plan: Plan, step: Step) -> None:
 
 
 def _lock_owner(uid: str) -> Owner:
-    """Return the owner for the cluster locks that this operator takes.
+    """Return the identity under which this operator locks the cluster.
 
-    All operators of a cluster use the same owner, because the Lease lets only one of them
-    work at a time.
+    All operator pods use the same identity for one cluster. This is safe, because the
+    Lease lets only one pod work at a time.
     """
     return Owner(name="operator", id=hashlib.sha256(uid.encode()).hexdigest()[:16])
 

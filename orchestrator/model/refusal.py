@@ -1,7 +1,7 @@
 """Reads and writes `status.storage.restartsRefusedSince`.
 
-This is the time when Ceph began to refuse all OSD restarts. A later run uses it to know how long
-the OSDs have waited.
+The field holds the time when Ceph began to refuse all OSD restarts. From this time, a
+later run computes how long the OSDs have waited for their restart.
 """
 
 from collections.abc import Mapping

@@ -5,11 +5,12 @@ from dataclasses import dataclass
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DaemonResources:
-    """The memory and CPU limits and requests of a daemon.
+    """The memory and CPU settings of a daemon, from `resources` in the manifest.
 
-    Memory is in bytes, and CPU time is in thousandths of a CPU. 0 means no limit. On a
-    host, a request reserves nothing. The memory request is the amount that an OSD tries to
-    use.
+    Memory is in bytes. CPU time is in thousandths of a CPU. 0 means no limit.
+
+    On a host, `memory_request` reserves no memory. It only tells an OSD how much memory to
+    aim for.
     """
 
     memory_limit: int = 0

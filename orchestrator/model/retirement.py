@@ -51,14 +51,16 @@ class OsdRequest:
 
     The request stays stored after it is `done`, so that we recognise the OSD's old disk.
 
-    - `uuid`: identifies the OSD, because Ceph gives the id of a removed OSD to the next new one
-    - `bucket`, `weight`, `was_in`, `was_up`: its CRUSH host, weight and state before the request
-    - `disks`: maps the path of each data device to its WWN or serial number, which may be empty
-    - `size`: the bytes of its data device; 0 if the device was not found
-    - `database`, `database_mb`: whether its database may be on another device, and the database
-      size
+    - `uuid`: identifies the OSD. The id is not enough, because Ceph reuses ids.
+    - `bucket`, `weight`: the OSD's CRUSH host and CRUSH weight before the request
+    - `was_in`, `was_up`: the OSD's state before the request
+    - `disks`: the WWN or serial number of each data device, by path; a value may be empty
+    - `size`: the size of the data device in bytes; 0 if the device was not found
+    - `database`: whether the OSD's database may be on a separate device
+    - `database_mb`: the size of the database
     - `force`: do not wait until all copies of the data exist again
-    - `zap`, `wiped`: whether the user wants its devices wiped, and whether that was done
+    - `zap`: whether the user asked to wipe the OSD's devices
+    - `wiped`: whether the devices were wiped
     """
 
     id: OsdId
@@ -151,7 +153,7 @@ def host_request(facts: Facts, host: HostName) -> HostRequest | None:
 
 
 def unreadable_request_keys(facts: Facts) -> list[str]:
-    """Return the keys in `Cluster.intents` of OSD and host requests that are invalid."""
+    """Return the key of each invalid OSD request or host request in `Cluster.intents`."""
     read: tuple[Request, ...] = (*osd_requests(facts), *host_requests(facts))
     stored = {key for key in _intents(facts) if key.startswith(("osd/", "host/"))}
     return sorted(stored - {one.key for one in read})
@@ -181,9 +183,9 @@ def is_drained(facts: Facts, host: HostName) -> bool:
 
 
 def host_refusal(facts: Facts, host: HostName) -> str:
-    """Return the reason why a drained host or a host in maintenance gets no new daemons.
+    """Return why the host must not get new daemons: it is drained, or in maintenance.
 
-    Return "" for any other host.
+    Return "" if the host is in service.
     """
     request = host_request(facts, host)
     if request is None or request.goal is HostGoal.RETURN:

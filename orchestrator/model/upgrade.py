@@ -45,10 +45,11 @@ class Duration:
 class Part:
     """The progress of the upgrade for all daemons of one type.
 
-    - `waiting`: the names of the daemons that do not have the target version yet
-    - `unseen`: the number of other such daemons that only Ceph reports, for example because
-      their hosts are unreachable
-    - `absent`: the number of upgraded daemons that Ceph does not report with the target version
+    - `waiting`: the names of the daemons that still have an old version
+    - `unseen`: how many more daemons have an old version according to Ceph. We did not
+      find these daemons, for example because their hosts are unreachable.
+    - `absent`: how many daemons were upgraded, but are not yet back in Ceph with the new
+      version
     """
 
     type: DaemonType

@@ -104,7 +104,8 @@ class VolumeClaim:
 def osd_uuids(claims: Iterable[VolumeClaim] | None) -> frozenset[str]:
     """Return the uuids of the OSDs on PersistentVolumeClaims.
 
-    The uids of the claims are included, because a new OSD uses its claim's uid as its uuid.
+    A new OSD takes the Kubernetes `uid` of its claim as its uuid. So the result also
+    contains the `uid` of each OSD claim.
     """
     of_sets = [one for one in claims or () if one.device_set]
     made = (one.osd.uuid for one in of_sets if one.osd)

@@ -7,11 +7,11 @@ from dataclasses import dataclass
 class Workload:
     """A Deployment that runs a program other than a Ceph daemon, such as the COSI driver.
 
-    - `kind`, `owner`: the kind and the name of the resource that it belongs to
-    - `record`: a hash of the description that we last applied
-    - `held`: whether it has the label `do-not-reconcile`
-    - `drifted`: what is missing, or was edited by hand
-    - `problem`: why its pod is not ready; empty if it is ready
+    - `kind`, `owner`: the kind and the name of the resource that owns the Deployment
+    - `record`: a hash of the settings that we last applied
+    - `held`: whether the Deployment has the label `do-not-reconcile`
+    - `drifted`: the parts that are missing or were edited by hand
+    - `problem`: why the pod is not ready; empty if the pod is ready
     """
 
     name: str

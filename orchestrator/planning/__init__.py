@@ -69,11 +69,12 @@ def plan(
 ) -> Plan:
     """Plan all steps that bring the cluster to the state in the manifest, in order.
 
-    `Plan.blocked` says what prevents further steps. If `deleting` is true, the steps remove
-    the cluster from the hosts. The cluster's data is removed only if the manifest confirms
-    that. `despite` lists the fsids of other clusters that must not block a new cluster.
+    If some steps are not possible now, `Plan.blocked` gives the reasons.
 
-    An upgrade is planned only if the facts come from `turns.mark_daemons_for_upgrade`.
+    - `facts`: to plan an upgrade, pass them through `turns.mark_daemons_for_upgrade` first
+    - `deleting`: plan the removal of the cluster from the hosts. The data is removed only
+      if the manifest has the cleanup confirmation.
+    - `despite`: fsids of other clusters; create a new cluster even if these are found
     """
     stop = tuple(_refusal_reasons(spec, facts, deleting=deleting))
     if stop:
@@ -101,7 +102,7 @@ def plan(
 def survey(spec: CephClusterSpec, facts: Facts) -> tuple[Survey, tuple[Reason, ...]]:
     """Decide for each disk whether it becomes an OSD, and report the skipped hosts.
 
-    This works even if the plan is blocked.
+    This function also works when `plan` can plan no steps.
     """
     usable, excluded = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(facts))
     known = frozenset(reason.host for reason in excluded)
@@ -133,10 +134,10 @@ def _plan_create_or_update(
     excluded: Collection[HostName | None],
     tolerated_fsids: Collection[Fsid],
 ) -> Plan:
-    """Return the plan for a cluster that is created or changed, but not deleted.
+    """Return the plan that creates or updates the cluster.
 
-    `excluded` names hosts that another cluster or another tool uses. Nothing is done on these
-    hosts, and they need not answer.
+    The hosts in `excluded` belong to another cluster or another tool. The plan does not
+    change these hosts, and they may be unreachable.
     """
     candidates = host_choice.eligible_hosts(facts, DaemonType.MON)
     contacts = [host for host in candidates if host.name not in excluded]
@@ -227,9 +228,11 @@ def _plan_steps_in_order(
 def _plan_without_quorum(mon_plan: Plan, facts: Facts) -> Plan:
     """Return the plan for a cluster whose mons have no quorum.
 
-    The plan has only the steps for mons. Later steps need data from Ceph, which does not
-    answer without a quorum. `admin_host` is set to None, so that no steps for pools are
-    planned. Those steps would otherwise try to create pools that already exist.
+    The plan has only the steps for mons. All other steps need data from Ceph, and Ceph
+    does not answer without a quorum.
+
+    For example, existing pools would look missing and would be created again. To prevent
+    steps for pools, `admin_host` is set to None.
     """
     mon_plan = replace(mon_plan, admin_host=None)
     if mon_plan.steps:

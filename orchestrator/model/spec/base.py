@@ -36,8 +36,8 @@ _RE2_LACKS = "write it without look-around, back-references and possessive repet
 class Section(BaseModel):
     """The base class for all sections of a spec.
 
-    Pydantic reports every unknown field as an error. The manifest parser then decides whether to
-    show only a warning.
+    Pydantic reports every unknown field as an error. The manifest parser may turn such an
+    error into a warning.
     """
 
     model_config = ConfigDict(
@@ -82,9 +82,9 @@ def zero_means(default: int) -> AfterValidator:
 
 @dataclass(frozen=True, slots=True)
 class Matching:
-    """A validator that checks that a whole string matches a regular expression of the CRD.
+    """A validator for strings: the whole string must match a regular expression from the CRD.
 
-    `message` describes the pattern in words.
+    `message` is the error text. It describes the expected format in words.
     """
 
     pattern: str

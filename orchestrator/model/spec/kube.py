@@ -1,6 +1,7 @@
-"""The parts of the spec that are Kubernetes objects, checked as strictly as by Rook's CRD.
+"""Models for the Kubernetes types in the spec, such as tolerations and resource limits.
 
-They describe where pods run and which resources they get.
+These types say where pods run and which resources the pods get. The validation is as
+strict as in Rook's CRD.
 """
 
 from collections.abc import Mapping
@@ -20,7 +21,8 @@ from orchestrator.model.spec.base import (
 class KubeObject(Section):
     """The base class for standard Kubernetes types in a spec, such as a Toleration.
 
-    If such an object has no effect, the warning names the object and not each of its fields.
+    If the orchestrator ignores such an object, the user gets one warning for the whole
+    object, and not one warning per field.
     """
 
 

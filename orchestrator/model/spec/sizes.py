@@ -1,7 +1,7 @@
 """Sizes of devices, in the format of cephadm's drive groups: `480G`, `1T:4T`, `:10G`, `40G:`.
 
-Units are decimal, as on the label of a drive. A single size matches every drive that rounds to it,
-because no drive has exactly 480,000,000,000 bytes.
+Units are decimal, as on the label of a drive. No drive has exactly 480,000,000,000
+bytes, so `480G` matches every drive from 479.5 to 480.5 GB.
 """
 
 import re

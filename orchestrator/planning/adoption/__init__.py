@@ -1,1 +1,4 @@
-"""Plans the adoption of a cluster built by others, and `orchestrator release`."""
+"""Plans the adoption of a cluster that another tool built.
+
+It also plans `orchestrator release`, which undoes the adoption.
+"""

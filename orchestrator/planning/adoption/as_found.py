@@ -17,7 +17,8 @@ DEFAULTS: Mapping[str, str] = {
 }
 """Ceph's default values of some mgr module options.
 
-They are not set in an adopted cluster, because that would restart the mgr modules.
+In an adopted cluster, we do not write these defaults to the config database. Writing
+them would restart the mgr modules.
 """
 
 _OWN_USERS = ("mgr.", "osd.", "mds.", "client.rgw.", "client.admin", CRASH)
@@ -70,10 +71,10 @@ def had_only_v2(cluster: Cluster | None) -> bool:
 
 
 def keeps_caps(facts: Facts, user: AuthEntity) -> bool:
-    """Return whether the caps of `user` must stay as they were before the adoption.
+    """Return whether the caps of `user` date from before the adoption, and so must stay.
 
-    This is the case if any user of the same type had these caps when the cluster was
-    adopted.
+    Caps are compared per type of user. For example, `osd.3` keeps its caps if any OSD had
+    the same caps at the time of the adoption.
     """
     if found := stored_record(facts.cluster):
         return user.caps in found.get("caps", {}).get(_kind_of(user), ())

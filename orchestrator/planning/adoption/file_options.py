@@ -1,7 +1,8 @@
 """Decides which options can move from ceph.conf to the mons' config database.
 
-An option moves only if every daemon has the same value afterwards as before. All lines that set the
-option move together, because a line that stays would override the database.
+An option moves only if the move does not change its value for any daemon. If several
+lines of ceph.conf set the option, they all move together. A remaining line would
+override the database.
 """
 
 import re
@@ -48,7 +49,10 @@ def sections_of(daemon: Daemon) -> tuple[str, ...]:
 
 
 def options_in_files(facts: Facts) -> list[FileOption]:
-    """Return the options in ceph.conf on hosts with daemons, except those that match `is_local`."""
+    """Return the options from the ceph.conf files of all hosts that have daemons.
+
+    Options that must always stay in ceph.conf, such as `fsid`, are left out.
+    """
     hosts = [host for host in facts.hosts.values() if host.daemons]
     found: dict[str, dict[str, str]] = {}
     for host in hosts:
@@ -99,10 +103,10 @@ def _keeps_value(
 
 
 def value_for(daemon: Daemon, *sources: Mapping[str, str]) -> str | None:
-    """Return the value of one option for `daemon`.
+    """Return the value that `daemon` gets for one option, or None if it gets no value.
 
-    Return None if no source sets the option for it. Each source maps section names to the
-    option's value. Earlier sources have priority.
+    Each of the `sources` holds the option's values by section, such as
+    `{"global": "1", "osd": "2"}`. The first source with a value for the daemon wins.
     """
     found = (one[name] for one in sources for name in sections_of(daemon) if name in one)
     return next(found, None)

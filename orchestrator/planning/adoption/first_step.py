@@ -20,11 +20,13 @@ RECORD = Change(
 
 
 def prepend_adoption_step(plan: Plan, facts: Facts) -> Plan:
-    """Return the plan with a first step that saves an adopted cluster's original state.
+    """Add a first step to the plan that saves the original state of an adopted cluster.
 
-    The step stores the mon addresses and caps, and copies each host's ceph.conf, unless that is
-    done already. A host without daemons, such as a client, is included only if the plan changes
-    that host. If the original state is not fully known, the plan is blocked instead.
+    The step stores the mon addresses and the caps. It also makes a copy of each host's
+    ceph.conf. Nothing is saved twice. On a host without daemons, such as a client, the
+    copy is made only if the plan changes that host.
+
+    If a part of the original state is unknown, return a plan without steps that says why.
     """
     if plan.first is None or not plan.fsid or not as_found.is_adopted(facts):
         return plan

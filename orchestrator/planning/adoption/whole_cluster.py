@@ -1,4 +1,4 @@
-"""Finds daemons that Ceph knows and that are on no host of the inventory."""
+"""Finds the daemons of a cluster that are missing from the inventory's hosts."""
 
 from collections.abc import Iterator
 

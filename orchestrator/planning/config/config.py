@@ -1,9 +1,13 @@
 """Decides which options are set, changed and unset in the mons' config database.
 
-The options in `cephConfig` always get the values in the manifest. Rook's defaults are set only in a
-new cluster: if an admin later turns off mon_allow_pool_delete, for example, it stays off. When an
-option is removed from the manifest, it is unset, or gets the value that it had before. If somebody
-else has changed the option since, it stays as it is.
+The options in `cephConfig` always get the values in the manifest.
+
+Rook's defaults are set only in a new cluster. For example, if an admin later turns off
+`mon_allow_pool_delete`, the option stays off.
+
+An option that is removed from the manifest gets its original value back. If there was
+no original value, the option is unset. But if somebody else has changed the option in
+the meantime, their value stays.
 """
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
@@ -72,11 +76,13 @@ def settings_from_spec(
     mgrs: mgr_ports.Places = NOWHERE,
     lacked: Collection[str] = (),
 ) -> tuple[ConfigSetting, ...]:
-    """Return the options that the manifest asks for, sorted by section and name.
+    """Return the Ceph options that the manifest asks for, sorted by section and name.
 
-    They come from `cephConfig` and from other fields, such as `spec.network`. If both set the same
-    option, `cephConfig` wins. The list `lacked` has options that the mons' Ceph release does not
-    support. These options are left out unless `cephConfig` sets them.
+    Some options are written in `cephConfig`. Others follow from fields such as
+    `spec.network`. In a conflict, `cephConfig` wins.
+
+    `lacked` lists the options that the mons are too old to support. Such an option is
+    returned only if it is written in `cephConfig`.
     """
     meant = network_options.settings(spec, mons).items()
     found: dict[Key, str] = {key: value for key, value in meant if key[1] not in lacked}
@@ -183,7 +189,12 @@ def steps(context: Context) -> Iterator[ConfigStep]:
 
 
 def blocking_reasons(context: Context) -> Iterator[Reason]:
-    """Report options that ceph.conf overrides, missing secrets, and misordered full ratios."""
+    """Report the problems that prevent the manifest's Ceph options from being applied.
+
+    - A ceph.conf overrides an option.
+    - A secret is missing.
+    - The full ratios are in the wrong order.
+    """
     yield from overruled.reasons(overruled.find_overrides(context, _required_settings(context)))
     yield from moved_options.unapplied(context, "file")
     yield from secrets.resolve_options(context).reasons()
@@ -219,11 +230,13 @@ def _differing_settings(
 
 
 def _would_change_clients(context: Context, setting: ConfigSetting, current: Current) -> bool:
-    """Return whether `setting` would add `rbd_default_map_options` to an adopted cluster.
+    """Return whether `setting` would add `rbd_default_map_options` without need.
 
-    `spec.network` implies this option. But if the mons had only v2 addresses before the
-    adoption, the clients already work without the option. Return False for all other
-    clusters, and if `cephConfig` or the config database already has the option.
+    Normally, `spec.network` causes this option to be set. An adopted cluster does not need
+    it if the mons had only v2 addresses before the adoption. Its clients already work
+    without the option.
+
+    Return False if the option is already in `cephConfig` or in the config database.
     """
     named = {option_key("global", name) for name in context.spec.ceph_config.get("global", {})}
     return (
@@ -258,11 +271,11 @@ def _current_values(cluster: Cluster | None) -> Current:
 
 
 def _has_wanted_value(current: str | None, setting: ConfigSetting, owned: Owned) -> bool:
-    """Return whether the option already has the wanted value.
+    """Return whether the option's `current` value in Ceph matches `setting`.
 
-    `current` is the present value in Ceph. Secrets are compared by digest. Ceph may normalize a
-    secret when it stores it. So two digests are recorded: one of the value that we sent, and one of
-    the value that Ceph stored.
+    Secrets are compared by their hashes. Ceph may reformat a secret when it stores it,
+    which changes the hash. So we keep two hashes: one of the value that we sent, and one
+    of the value that Ceph stored.
     """
     if current is None:
         return False
@@ -359,10 +372,11 @@ def _unset(option: ConfigOption, current: Current) -> Change:
 
 
 def _release_change(option: ConfigOption, current: Current) -> Change:
-    """Return a plan entry that says that the orchestrator no longer manages `option`.
+    """Return a plan entry to tell the user that we no longer manage `option`.
 
-    Nothing is changed in Ceph. This entry is used if somebody else has set or unset the
-    option, or if a run was interrupted before it set the option.
+    The entry changes nothing in Ceph. It is used in two cases:
+    - Somebody else has set or unset the option.
+    - An earlier run was interrupted before it could set the option.
     """
     value = current.get(_key(option))
     fate = "it is not set"

@@ -1,8 +1,10 @@
 """Moves options from the ceph.conf of adopted hosts to the mons' config database.
 
-A line moves if `cephConfig` has the same section, name and value. A running daemon keeps the value
-from ceph.conf until it restarts, and ignores the database. So later changes of the option are also
-set directly in the running daemon.
+A line of ceph.conf moves if `cephConfig` has the same section, name and value.
+
+Until a daemon restarts, it keeps the value from ceph.conf and ignores the database. So
+if the manifest later changes a moved option, we also set the new value directly in the
+running daemon.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -56,9 +58,10 @@ def steps(context: Context) -> Iterator[AdoptionStep]:
 
 
 def unapplied(context: Context, *sources: str) -> Iterator[Reason]:
-    """Report running daemons in which another value overrides an option of the manifest.
+    """Report running daemons that do not use the manifest's value of an option.
 
-    Only values from `sources` count. These are keys of `ORIGINS`, such as `file` or `env`.
+    A daemon is reported only if its present value comes from one of the `sources`, such as
+    `file` (ceph.conf) or `env` (the environment). `ORIGINS` lists all sources.
     """
     found: dict[tuple[str, RunningOption, str], list[str]] = {}
     for host in context.facts.hosts.values():

@@ -21,8 +21,8 @@ _FIRST, _MENDED = (19, 2, 0), (19, 2, 4)
 def workaround_settings(context: Context) -> Iterator[ConfigSetting]:
     """Yield the setting that turns off `bluestore_elastic_shared_blobs`, if it is needed.
 
-    The setting is needed before Ceph 19.2.0 to 19.2.3 creates an OSD. If somebody has
-    already set this option, the option keeps its value.
+    It is needed when a new OSD is planned on a host with a faulty Ceph version (19.2.0 to
+    19.2.3). If somebody has already set the option, nothing is yielded.
     """
     hosts = context.facts.hosts
     makers = (

@@ -14,12 +14,13 @@ _RELEASE = re.compile(r"ceph version \S+ \(\S*\) ([a-z]+)\b")
 
 
 def release_to_require(cluster: Cluster | None) -> str:
-    """Return the new value for `require-osd-release`.
+    """Return the new value for `require-osd-release`, or "" if the value must not change.
 
-    The result is empty if the current value stays. The value changes only if all OSDs and
-    mons run the same newer release. It does not change while an OSD is `in` but `down`:
-    that OSD may have an older release, and must be able to start again. Release names are
-    in alphabetical order, so they are compared as strings.
+    The value changes when all OSDs and mons run one release that is newer than the value.
+    Ceph names its releases in alphabetical order, so the names are compared as strings.
+
+    The value does not change while an OSD is `in` but `down`. That OSD may have an older
+    release, and must be able to start again.
     """
     if cluster is None or not cluster.required_osd_release or "osds" in cluster.unanswered:
         return ""

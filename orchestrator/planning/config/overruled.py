@@ -38,7 +38,10 @@ Lines = Mapping[Line, Sequence[HostName]]
 
 
 def find_overrides(context: Context, wanted: Sequence[ConfigSetting]) -> Lines:
-    """Find ceph.conf options that override the manifest's settings, and the hosts of each."""
+    """Find the lines of ceph.conf that override settings of the manifest.
+
+    The result maps each line to the hosts that have this line.
+    """
     found: dict[Line, list[HostName]] = {}
     for host in context.facts.hosts.values():
         for line in dict.fromkeys(_overrides_on_host(host, wanted)):
@@ -71,10 +74,11 @@ def _pair_with_setting(
     candidates: Sequence[ConfigSetting],
     sections_by_priority: Sequence[str],
 ) -> Line:
-    """Pair an option from ceph.conf with one of the manifest's settings for that option.
+    """Choose the manifest setting to compare with one line of ceph.conf, and return both.
 
-    A setting with the same value is preferred, so that no difference is reported. Otherwise the
-    result has the setting that the daemon would use without ceph.conf.
+    The manifest may set the same option in several sections; these are the `candidates`.
+    If a candidate has the same value as the line, choose it, so that no conflict is
+    reported. Otherwise choose the candidate with the highest priority for the daemon.
     """
     found = sorted(
         candidates,
