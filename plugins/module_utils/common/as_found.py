@@ -59,8 +59,10 @@ def read() -> Record | None:
 def had_keyring(path: str) -> bool:
     """Return whether this keyring file already existed when the host was adopted.
 
-    Return False if the host was not adopted. Return True if the file with the host's
-    original state cannot be read.
+    Callers do not delete such a keyring. Return False if the host was not adopted.
+
+    The answer comes from a file that was saved during the adoption. If that file cannot be
+    read, return True, so that no keyring is deleted by mistake.
     """
     try:
         record = read()

@@ -155,11 +155,13 @@ def decode_output(raw: bytes) -> str:
 def call_for_each(
     items: Iterable[str], function: Callable[[str], Any], timeout: float, workers: int = 1
 ) -> dict[str, Any]:
-    """Call a function for every item in child processes, and map each item to its result.
+    """Call a function once per item, in child processes. Return a dict of item to result.
 
-    If a call fails, its result is the exception. If it times out, its result is a TimeoutError. The
-    argument `workers` is the normal number of child processes. For each slow item, one more child
-    process is started.
+    If a call fails, its result is the exception. If a call times out, its result is a
+    TimeoutError.
+
+    Normally `workers` child processes run. When a call is slow, an extra child process is
+    started, so that the other items do not have to wait.
     """
     return _Pool(items, function, timeout, workers).run()
 

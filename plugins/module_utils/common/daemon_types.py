@@ -23,18 +23,19 @@ ANY = "*"
 class DaemonType:
     """The names and ports of one type of Ceph daemon.
 
-    In all names except `name`, a `*` stands for the daemon's id.
+    Several fields are patterns, such as `ceph-mds@*.service`. The `*` is the daemon's id.
 
     - `name`: Ceph's name for the type, such as `mds`
-    - `folders`: the daemons' data folders below /var/lib/ceph
-    - `entities`: the daemons' sections in ceph.conf and, except for mons, also their cephx users
-    - `deployments`: the daemons' Deployments in Kubernetes
+    - `folders`: the pattern for data folders below /var/lib/ceph
+    - `entities`: the pattern for sections in ceph.conf. Except for mons, it is also the
+      pattern for cephx users.
+    - `deployments`: the pattern for Kubernetes Deployments
     - `own_secret`: whether each daemon's keyring is in a separate Secret
-    - `aliased`: whether the unit file has an alias that fits only one daemon. `systemctl enable`
-      refuses such units.
+    - `aliased`: whether the systemd unit file has an alias that is valid for only one daemon.
+      `systemctl enable` refuses such units.
     - `own_target`: whether Ceph's packages have a systemd target for this type
-    - `needs_record`: whether to report only the daemons that we have set up. We leave the other
-      daemons to their administrator.
+    - `needs_record`: if true, the host's facts list a daemon only if we have set it up.
+      The administrator manages the other daemons of this type.
     """
 
     name: str

@@ -1,8 +1,10 @@
-"""Records which of a service's keyrings we wrote, and what these files contained before.
+"""Records which keyring files we wrote for a service, and their previous content.
 
-When the service is removed, we use this record to restore a keyring that an administrator had
-created. Early versions of this code wrote no record, so we assume that we created a keyring
-that has none.
+We may overwrite a keyring that an administrator created. When the service is removed,
+we restore that keyring from the record.
+
+Early versions of this code wrote no record. So if a keyring is not in the record, we
+assume that we created the keyring.
 """
 
 from __future__ import annotations
@@ -27,10 +29,10 @@ _MODE = 0o600
 
 @dataclass(frozen=True)
 class Entry:
-    """What we know about one keyring file.
+    """Our change to one keyring file.
 
-    `wrote` is the digest of the text that we wrote, or "" if the file was already right. `before`
-    is the text that we replaced, or None if there was no file.
+    - `wrote`: the digest of the text that we wrote, or "" if the file needed no change
+    - `before`: the previous text of the file, or None if the file did not exist
     """
 
     wrote: str = ""

@@ -35,8 +35,8 @@ class HostError(Exception):
 class ManagedFile:
     """The desired content, mode and owner of a file on the host.
 
-    - `keep`: if the file exists, do not change its mode and owner, and do not replace a symlink
-    - `note`: another file that saves this file's previous content, and is written first
+    - `keep`: if true, an existing file keeps its mode and owner, and a symlink is not replaced
+    - `note`: a backup file with the previous content. The backup is written first.
     """
 
     path: str
@@ -133,10 +133,10 @@ def uid_and_gid(owner: str) -> tuple[int, int]:
 def conf_file(
     path: str, settings: Mapping[str, Any], defaults: Mapping[str, Any] | None = None
 ) -> ManagedFile:
-    """Return the host's ceph.conf with the given settings applied. Other lines stay unchanged.
+    """Return the host's ceph.conf with `settings` applied. Other lines stay unchanged.
 
-    A setting with an empty value changes nothing. A default is used only if the file does not set
-    that option yet.
+    Settings with an empty value are ignored. An option from `defaults` is added only if
+    ceph.conf does not have that option yet.
     """
     text = read(path)
     there = ceph_conf.parse(text)

@@ -23,10 +23,10 @@ _TIMEOUT_TOO_SHORT = "gives the start of an OSD 90 s, and opening volumes can ta
 class Record:
     """The data that we saved on the host when we set up a daemon or a service.
 
-    - `text`: the hash of its description, or "" if we never set it up
-    - `files`: the digest of each file that we wrote, by path
-    - `damage`: why the saved data cannot be read
-    - `was_on`: whether its unit was enabled or active before our setup (None: unknown)
+    - `text`: a hash of the settings that we applied, or "" if there was no setup
+    - `files`: maps the path of each file that we wrote to the file's digest
+    - `damage`: an error message, if the saved data cannot be read
+    - `was_on`: whether the systemd unit was enabled or active before our setup (None: unknown)
     """
 
     text: str = ""
@@ -88,10 +88,10 @@ def _state(path: Path, digest: str) -> str:
 
 
 def _needs_timeout(content: bytes) -> bool:
-    """Return whether an OSD's drop-in file for systemd lacks a timeout that it needs.
+    """Return whether a start timeout must be added to an OSD's systemd drop-in.
 
-    If the host has logical volumes, the OSD needs a longer start timeout, because opening them can
-    take long.
+    Opening logical volumes can be slow. So on a host with logical volumes, an OSD needs more
+    time to start than systemd allows by default.
     """
     if _PREPARES_OSD not in content or _HAS_TIMEOUT in content:
         return False

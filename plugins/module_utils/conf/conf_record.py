@@ -1,9 +1,9 @@
-"""Records which lines of a host's ceph.conf we wrote, and which lines they replaced.
+"""Records our changes to a host's ceph.conf: each new line, and the line that it replaced.
 
 When the cluster is removed or handed over, we use this record to restore the original lines.
 
-Early versions of this code wrote no record. In that case, we assume that we wrote the lines
-only if ceph.conf starts exactly like a file that we generate.
+Early versions of this code wrote no record. Without a record, we look at the beginning of
+ceph.conf. We treat the lines as ours only if the file begins like our generated files.
 """
 
 from __future__ import annotations
@@ -75,10 +75,11 @@ def revert_our_lines(text: str) -> str:
 
 
 def remove_daemon_options(text: str, settings: Mapping[str, Sequence[str]]) -> str:
-    """Remove the options of removed daemons from the text of ceph.conf.
+    """Delete options from the text of ceph.conf after their daemons were removed.
 
-    `settings` lists the options by section. Only lines that we wrote are removed. If the host has
-    no record of our lines, all listed options are removed, because no daemon reads them any more.
+    `settings` lists the options by section. Normally an option is deleted only if we wrote it.
+    A file on the host tells us which options we wrote. If that file is missing, all listed
+    options are deleted, because no daemon reads them any more.
     """
     if Path(PATH).exists():
         known = _entries(text)

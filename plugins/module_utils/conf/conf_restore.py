@@ -22,8 +22,9 @@ def restored(copy: str, present: str, *added: Sections) -> str:
     - `present`: the current text, without the lines that we wrote
     - `added`: more options to set, by section
 
-    Exception: if `present` has new comments, its layout is used, so that they are not lost.
-    If neither comments nor options have changed, the result is exactly `copy`.
+    Somebody may have added comments since the adoption. To keep these comments, the result
+    then has the layout of `present`. If no comment and no option has changed, the result is
+    exactly `copy`.
     """
     wanted = ceph_conf.parse(present)
     for sections in added:

@@ -93,7 +93,10 @@ def files_without(moved: Mapping[str, Mapping[str, str]]) -> list[managed_file.M
 
 
 def daemons() -> dict[str, str]:
-    """Map the name of each daemon with a folder on this host to its uuid. Only OSDs have one."""
+    """Return the daemons that have a data folder on this host, as a dict of name to uuid.
+
+    Only OSDs have a uuid. Other daemons get "".
+    """
     found = {}
     for kind in daemon_types.TYPES.values():
         for folder in found_daemons.DATA.glob(kind.folders):
@@ -137,10 +140,11 @@ def _other_units() -> list[str]:
 
 
 def _drop_ins_with_start_commands() -> list[str]:
-    """List the OSDs' systemd drop-ins whose ExecStartPre commands our drop-in would cancel.
+    """List the systemd drop-ins of OSDs that conflict with our own drop-in.
 
-    Our drop-in clears ExecStartPre, and systemd reads drop-ins in the order of their names. So
-    only drop-ins whose names sort before ours are affected.
+    Our drop-in clears all earlier ExecStartPre commands. systemd reads drop-ins in
+    alphabetical order. So another drop-in conflicts if it sets ExecStartPre and its file name
+    sorts before ours.
     """
     return sorted(
         str(path)

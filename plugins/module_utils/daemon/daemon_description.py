@@ -49,8 +49,9 @@ StartLimitBurst=100
 class Step:
     """A setup command that is skipped if the path `creates` exists, as in Ansible.
 
-    If `staging` is set, the command writes into that temporary folder. The files are then moved
-    to its parent folder. `creates` is moved last, so an interrupted command runs again.
+    `staging` is an optional temporary folder for the command's files. When the command has
+    succeeded, the files are moved one folder up. `creates` is moved last. So after an
+    interruption `creates` is missing, and the command runs again.
     """
 
     argv: tuple[str, ...]

@@ -52,7 +52,7 @@ class State:
 
 @dataclass
 class Changes:
-    """The changes to apply on the host, in the order of the fields."""
+    """The changes to make on the host. They are applied from the first field to the last."""
 
     files: list[ManagedFile] = field(default_factory=list)
     folders: list[daemon_description.Daemon] = field(default_factory=list)
@@ -132,13 +132,14 @@ def with_postponed_restart(
 
 
 def fill_from_record(daemon: daemon_description.Daemon) -> daemon_description.Daemon:
-    """Fill in a daemon's unset settings from the file that records its last setup.
+    """Complete a daemon's settings with the values that were saved at its last setup.
 
-    This is for people who run the Ansible role by hand. Calls from the orchestrator are
-    recognized by `daemon.record`, a hash of the daemon's description, and are left unchanged.
+    This helps a person who runs the Ansible role by hand and omits some settings. The
+    orchestrator always sets `daemon.record`, a hash of the daemon's description. If this hash
+    is set, the daemon is returned unchanged.
 
-    The saved hash is filled in only if the person has changed no setting. An empty hash tells
-    the orchestrator that the daemon was changed by hand.
+    If the person changes no setting, the result gets the saved hash. Otherwise the hash stays
+    empty. The orchestrator then sees that the daemon was changed by hand.
     """
     found = _read_record(daemon)
     if daemon.record or not found.get("record"):
@@ -241,10 +242,10 @@ def _apply_unit_changes(changes: Changes) -> None:
 
 
 def _enable(units: Sequence[str]) -> None:
-    """Enable `units`, so that they start at boot.
+    """Enable the systemd units, so that they start at boot.
 
-    `systemctl enable` refuses units that have an alias. They get the same symlink from `systemctl
-    add-wants`.
+    `systemctl enable` refuses units that have an alias. For these units we run
+    `systemctl add-wants`, which also creates the symlink for the start at boot.
     """
     found = {unit: daemon_types.parse_unit_name(unit) for unit in units}
     kinds = {unit: daemon_types.by_name(one[0]) for unit, one in found.items() if one}

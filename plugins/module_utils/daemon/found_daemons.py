@@ -119,10 +119,11 @@ def _needs_record(daemon: Daemon) -> bool:
 
 
 def _show_after_start(names: set[str]) -> dict[str, unit_states.Unit]:
-    """Wait up to 20 s until no mon is starting, then return the states of the systemd units.
+    """Return the states of the systemd units. If a mon is starting, first wait up to 20 s.
 
-    The wait helps to detect a damaged mon store. A mon with such a store crashes a few seconds
-    after each start, and systemd restarts it. We can inspect the store only between two starts.
+    The wait helps to detect a damaged mon store. With a damaged store, the mon crashes a few
+    seconds after each start, and systemd restarts it. We can inspect the store only in the
+    pause after a crash.
     """
     limit = time.monotonic() + _STARTING_SECONDS
     states = unit_states.show(names)
@@ -278,11 +279,11 @@ def _read_mon_view(mon: Mon, stopped_mon_ids: set[str]) -> monmap.MonView:
 def fill_osd_uuids(
     daemons: Iterable[Daemon], labels: Iterable[Mapping[str, Any]], fsid: str
 ) -> None:
-    """Fill in the missing uuids of OSDs from the labels on the disks.
+    """Fill in the missing uuids of OSDs from the BlueStore labels on the disks.
 
-    A uuid is missing if the OSD's directory is empty, for example after a reboot. Two clusters on a
-    host may both have an osd.0. A uuid is therefore used only if the labels show exactly one OSD of
-    this cluster with that id.
+    A uuid is missing if the OSD's directory is empty, for example after a reboot. The label is
+    found by the OSD's id and the cluster's fsid, because two clusters on one host may both
+    have an osd.0. If the matching labels have different uuids, nothing is filled in.
     """
     found = list(labels)
     for daemon in daemons:

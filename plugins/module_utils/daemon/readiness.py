@@ -98,11 +98,13 @@ class Hastener:
 
 
 def hasten_election_once(mon_id: str) -> None:
-    """Start a new mon election if the first election after a mon's restart is stuck.
+    """Start a new election if a restarted mon is stuck in its first election.
 
     Another mon can miss the first vote of the restarted mon. Ceph then has no quorum for 5
-    seconds. Only one new election is started. If an election must wait for a dead mon, more
-    new elections would delay it.
+    seconds. A new election shortens this time.
+
+    We try this only once. An election may also be slow because it waits for a dead mon, and
+    each new election would start that wait again.
     """
     wait_until_ready(lambda: check_local_quorum([mon_id], ""), _ELECTION_SECONDS)
     view = _read_mon_view(mon_id)

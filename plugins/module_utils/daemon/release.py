@@ -39,10 +39,11 @@ CRASH_KEYRING = "/etc/ceph/ceph.client.crash.keyring"
 
 @dataclass(frozen=True)
 class Changes:
-    """The changes to apply on the host, in the order of the fields.
+    """The changes to make on the host. They are applied from the first field to the last.
 
-    `forget` lists our record files. They are deleted last, so that an interrupted
-    `orchestrator release` can continue.
+    `forget` lists the files that describe our setup and the host's original state. These files
+    are deleted last, because `orchestrator release` needs them to continue after an
+    interruption.
     """
 
     files: list[managed_file.ManagedFile]
@@ -61,9 +62,10 @@ class Changes:
 def changes(returning: Sections, *, mons_changed: bool) -> Changes:
     """Return the changes that undo the adoption of this host.
 
-    `returning` has the options that move from the mons back into ceph.conf. A host that
-    joined the cluster after the adoption has no saved state, so it keeps its ceph.conf and
-    its keyrings.
+    `returning` has the options that move from the mons' config database back into ceph.conf.
+
+    If the host joined the cluster after the adoption, there is no original state to restore.
+    Its ceph.conf and its keyrings then stay unchanged.
     """
     record = as_found.read()
     osds = adoption.dependent_osds(record or as_found.Record())
@@ -106,11 +108,11 @@ def _conf(
 ) -> managed_file.ManagedFile:
     """Return the ceph.conf that stays on the host after `orchestrator release`.
 
-    `returning` has the options that move from the mons back into ceph.conf. Other lines that
-    we wrote are removed, except for:
+    The options in `returning` move from the mons' config database back into the file. The
+    lines that we wrote are removed, with two exceptions:
 
-    - the sections of the daemons in `new`, which were created after the adoption
-    - the mon addresses, if `mons_changed` is true
+    - Daemons that were created after the adoption (`new`) keep their sections.
+    - The mon addresses stay if `mons_changed` is true.
     """
     text = managed_file.read(cluster.CONF)
     present = conf_record.revert_our_lines(text) if Path(conf_record.PATH).exists() else text
@@ -156,8 +158,12 @@ def _services_started_by_us() -> Iterator[str]:
 def _added_keyrings(record: as_found.Record, new: Collection[str]) -> Iterator[Path]:
     """Yield the paths of the keyrings that were added after the adoption and must be deleted.
 
-    The admin keyring stays on a host that had no mon at the adoption. It also stays on a host
-    that got a new mon later, because that host may have the only copy.
+    The admin keyring is not deleted in two cases:
+
+    - The host had no mon when it was adopted.
+    - The host got a new mon after the adoption.
+
+    Such a host may have the only copy of the admin keyring.
     """
     kinds = {name.partition(".")[0] for name in record.daemons}
     had_mon = "mon" in kinds and not any(name.startswith("mon.") for name in new)

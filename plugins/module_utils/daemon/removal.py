@@ -53,7 +53,7 @@ class State:
 
 @dataclass
 class Changes:
-    """The changes to apply on the host, in the order of the fields."""
+    """The changes to make on the host. They are applied from the first field to the last."""
 
     stop: list[str] = field(default_factory=list)
     disable: list[str] = field(default_factory=list)

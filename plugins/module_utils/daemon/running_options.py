@@ -1,6 +1,7 @@
 """Asks running daemons which of their config options are set locally.
 
-The value of such an option comes neither from the mons nor from Ceph's defaults.
+An option is set locally if its value comes from ceph.conf or the command line, for example.
+Values from the mons' config database and Ceph's defaults are not local.
 """
 
 from __future__ import annotations
@@ -34,10 +35,10 @@ _SECONDS = 2.0
 
 
 def collect(daemons: Iterable[str]) -> dict[str, dict[str, dict[str, str]]]:
-    """Map each daemon to the config options that are set locally for it.
+    """Return the locally set config options of each daemon, such as those from ceph.conf.
 
-    The value of such an option comes neither from the mons nor from Ceph's defaults. A
-    daemon that does not answer in time is left out.
+    Values from the mons' config database and Ceph's defaults are not included. A daemon that
+    does not answer in time is left out.
     """
     until, found = time.monotonic() + _SECONDS, {}
     for name in daemons:
@@ -76,8 +77,8 @@ def _value_or_digest(name: str, value: object) -> str:
 def _ask(daemon: str, command: Mapping[str, Any]) -> Any:  # noqa: ANN401 - JSON
     """Send a command to the daemon's admin socket. Return the answer or raise HostError.
 
-    Each matching socket is tried, because the name of an RGW socket contains a process id,
-    and sockets of dead processes may remain.
+    An RGW can have several socket files: the file name contains the process id, and files of
+    dead processes may remain. So we try each file until the daemon answers.
     """
     kind, _, daemon_id = daemon.partition(".")
     stem, problem = f"ceph-{daemon_types.by_name(kind).entity(daemon_id)}", "no admin socket"

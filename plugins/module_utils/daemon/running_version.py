@@ -17,10 +17,10 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import 
 
 
 def ask_daemon(kind: str, daemon_id: str) -> str:
-    """Return a version such as `20.2.4`, or "" if the daemon does not answer.
+    """Return the daemon's Ceph version, such as `20.2.4`, or "" if it does not answer.
 
-    Each matching admin socket is tried, because the name of an RGW socket contains a process
-    id, and sockets of dead processes may remain.
+    An RGW can have several admin socket files: the file name contains the process id, and
+    files of dead processes may remain. So we try each file until the daemon answers.
     """
     entity = daemon_types.by_name(kind).entity(daemon_id)
     own = re.compile(rf"ceph-{re.escape(entity)}(\.\d+\.\d+)?\.asok")

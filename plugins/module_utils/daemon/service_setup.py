@@ -39,11 +39,14 @@ _FOLDER_MODE = 0o750
 
 @dataclass(frozen=True)
 class Service:
-    """A role's description of one service: a packaged systemd unit or a periodic command.
+    """An Ansible role's description of one service on a host.
+
+    A service is either a systemd unit from a package or a command that runs at intervals.
 
     - `every`: the command's interval in seconds
     - `present`: false if the service must be removed
-    - `as_found`: on removal, leave the unit on if it was enabled or active before our setup
+    - `as_found`: applies when the service is removed. If true, do not stop or disable a unit
+      that was already enabled or active before our setup.
     """
 
     name: str
@@ -149,11 +152,11 @@ class State:
 
 @dataclass
 class Changes:
-    """The changes to apply on the host, in the order of the fields.
+    """The changes to make on the host. They are applied from the first field to the last.
 
-    `notes` has one file for each packaged systemd unit that we set up for the first time.
-    The file saves whether the unit was already enabled or active. So we must write the file
-    before we enable the unit.
+    `notes` lists files that save the original state of systemd units: was the unit enabled or
+    active? Such a file is written when we first set up a unit from a package. It must be
+    written before we enable the unit, because enabling changes that state.
     """
 
     stop: list[str] = field(default_factory=list)

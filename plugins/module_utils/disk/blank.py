@@ -175,9 +175,10 @@ def _drop_cache(device: str) -> None:
 
 
 def _label_of_disk(device: str) -> bluestore_label.Label | None:
-    """Read the BlueStore label of the disk to which a partition belongs.
+    """Read the BlueStore label of a partition's parent disk.
 
-    If an OSD uses the whole disk, the kernel may see partitions that don't really exist.
+    An OSD may use the whole parent disk. The kernel can mistake the OSD's data for a partition
+    table, and then shows partitions that do not exist.
     """
     disk = _disk_of(device)
     return bluestore_label.read(disk) if disk else None

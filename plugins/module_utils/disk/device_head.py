@@ -22,8 +22,9 @@ _CHUNK = 1 << 18
 def drop_cache(descriptor: int) -> None:
     """Drop the kernel's cached data of a device, so that the next read comes from the disk.
 
-    The kernel keeps this cache while a program has the device open. It does not notice if the disk
-    is changed over another path, from another host or through LVM.
+    The kernel keeps this cache while a program has the device open. The cache becomes stale if
+    the disk is written in another way: through a second device path, from another host or
+    through LVM.
     """
     os.posix_fadvise(descriptor, 0, 0, os.POSIX_FADV_DONTNEED)
 
