@@ -17,7 +17,7 @@ CLUSTER_NAMESPACE = "ceph-orchestrator/cluster-namespace"
 """The annotation that stores the namespace of an object's CephCluster.
 
 It is used for objects outside that namespace, such as ObjectBucketClaims. Normally we find
-a claim's cluster through its StorageClass. But a user can delete the StorageClass. The
+a claim's cluster through its ObjectBucket or StorageClass. But a user can delete both. The
 annotation then still tells us which cluster set the claim's finalizer.
 """
 
