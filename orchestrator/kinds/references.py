@@ -1,15 +1,16 @@
-"""Finds the resources that a field of a spec refers to."""
+"""Finds references to other resources in a spec, such as the pool in `blockPoolName`."""
 
 from collections.abc import Iterator
 from typing import Any
 
 
 def referenced_names(value: Any) -> Iterator[str]:  # noqa: ANN401 - JSON
-    """Yield the names of the resources that a field of a spec refers to.
+    """Yield the resource names in the value of one spec field.
 
-    - For a string, yield the string.
-    - For a mapping whose only key is `name`, yield that name.
-    - For other mappings and for lists, yield the values of the `*PoolName` fields in them.
+    - `"data"` gives `data`.
+    - `{"name": "data"}` gives `data`, if `name` is the only key.
+    - Other mappings and lists are searched for keys that end in `PoolName`. For example,
+      `[{"dataPoolName": "data"}]` gives `data`.
     """
     if isinstance(value, str):
         yield value

@@ -1,7 +1,7 @@
-"""Finds the realm, zone group and zone of an object store that names a CephObjectZone.
+"""Finds the realm, zone group and zone of an object store that refers to a CephObjectZone.
 
-Ceph's mons know nothing about realms, zone groups and zones. To find them later, the
-Ansible roles store a record in the mons for each realm, zone group or zone they create.
+Ceph's mons do not track realms, zone groups or zones. So when our Ansible roles create one of
+these, they also store a record of it in the mons. This module reads those records.
 """
 
 from collections.abc import Iterator
@@ -15,7 +15,7 @@ from orchestrator.model.objects import Child, Objects
 
 REALM, GROUP, ZONE = "CephObjectRealm", "CephObjectZoneGroup", "CephObjectZone"
 STORE = "ZoneStore"
-"""The type of the records in the mons that say which zone an object store serves."""
+"""A type of record in the mons. Each such record maps an object store to its zone."""
 ROOT = ".rgw.root"
 """The pool that holds the realms and zones. All object stores share this pool."""
 
@@ -28,20 +28,20 @@ class Site:
 
     @property
     def as_input(self) -> dict[str, str]:
-        """The three names as options of an Ansible module."""
+        """The names of the realm, the zone group and the zone, as options of an Ansible module."""
         return {"realm": self.realm, "zonegroup": self.zonegroup, "zone": self.zone}
 
 
 @dataclass(frozen=True, slots=True)
 class Record:
-    """The record that the mons store for a realm, a zone group, a zone, or a store in a zone.
+    """Our record in the mons of a realm, a zone group, a zone, or an object store in a zone.
 
     The parts of the record (`words`) depend on the kind:
 
     - Realm: a hash of its settings.
-    - Zone group: a hash and its realm.
-    - Zone: a hash, its realm, its zone group, and a hash of its endpoints.
-    - Store: its realm, its zone group and its zone.
+    - Zone group: the word `made`, and its realm.
+    - Zone: a hash of its settings, its realm, its zone group, and a hash of its endpoints.
+    - Object store: its realm, its zone group and its zone.
     """
 
     words: tuple[str, ...]
@@ -57,9 +57,10 @@ class Record:
 
 
 def records(kind: str, cluster: Cluster | None) -> dict[str, Record]:
-    """Return the records that the mons store for one kind of resource, by name.
+    """Return our records in the mons for one resource kind. The keys are the resource names.
 
-    Ignore records that were written before the pool `.rgw.root` was deleted.
+    If the pool `.rgw.root` was deleted, all realms and zones were deleted with it. So records
+    from before that deletion are ignored.
     """
     root, found = known.pools(cluster).get(ROOT), {}
     for name, stored in known.records(kind, cluster).items():
@@ -70,10 +71,15 @@ def records(kind: str, cluster: Cluster | None) -> dict[str, Record]:
 
 
 def records_in_stores(kind: str, cluster: Cluster | None) -> Iterator[tuple[str, str, bool]]:
-    """Yield the records that the mons store for things in object stores, such as users.
+    """Yield our records in the mons for one kind of RGW resource, such as users or topics.
 
-    Each result is (name, text, whether we took it over). The name begins with `<store>/`.
-    Records of a deleted store are skipped.
+    Each item is a tuple of three values:
+
+    - the resource's name, which begins with `<store>/`
+    - the text of the record
+    - True if somebody else created the resource and we took it over
+
+    The records of a deleted object store are skipped.
     """
     pools, pool_of = known.pools(cluster), cache(partial(meta_pool, cluster=cluster))
     for name, stored in known.records(kind, cluster).items():
@@ -90,8 +96,8 @@ def find(kind: str, name: str, wanted: Objects) -> Child[Any] | None:
 def of_zone(zone: str, cluster: Cluster | None, wanted: Objects | None = None) -> Site | None:
     """Return the names of a zone, its realm and its zone group.
 
-    The names come from the zone's record in the mons. While the zone's creation or change
-    is unfinished, the names in the manifest are preferred.
+    Normally, the names come from our record of the zone in the mons. While the zone is still
+    being created or changed, the names come from the manifests if possible.
     """
     record = records(ZONE, cluster).get(zone)
     recorded = Site(record.words[1], record.words[2], zone) if record else None
@@ -103,7 +109,10 @@ def of_zone(zone: str, cluster: Cluster | None, wanted: Objects | None = None) -
 
 
 def of_store(store: str, cluster: Cluster | None, wanted: Objects | None = None) -> Site | None:
-    """Return the zone that a store serves. None for a store that has a zone of its own."""
+    """Return the realm, zone group and zone of an object store.
+
+    Return None if the store does not use a CephObjectZone.
+    """
     if record := records(STORE, cluster).get(store):
         return of_zone(record.words[-1], cluster, wanted) or Site(*record.words)
     child = find("CephObjectStore", store, wanted) if wanted else None
@@ -111,18 +120,21 @@ def of_store(store: str, cluster: Cluster | None, wanted: Objects | None = None)
 
 
 def meta_pool(store: str, cluster: Cluster | None) -> str:
-    """Return the name of the pool that we use to detect that an object store was deleted.
-
-    The pool is normally `<store>.rgw.meta`. For a store in a CephObjectZone it is
-    `.rgw.root`, because such a zone may use any pools.
+    """Return the name of a pool that shows whether an object store still exists.
 
     If this pool is deleted, we assume that the store's users and topics are gone too.
+
+    The pool is normally `<store>.rgw.meta`. A store in a CephObjectZone may use pools with
+    any names, so the result for such a store is `.rgw.root`.
     """
     return ROOT if of_store(store, cluster) else f"{store}.rgw.meta"
 
 
 def kind_with_name(name: str, cluster: Cluster | None, wanted: Objects | None = None) -> str:
-    """Return the kind of the realm, zone group or zone with this name, or "" if none exists."""
+    """Look for a zone, zone group or realm with this name, and return its kind.
+
+    An example result is `CephObjectZone`. Return "" if nothing has this name.
+    """
     for kind in (ZONE, GROUP, REALM):
         if name in records(kind, cluster) or (wanted and find(kind, name, wanted)):
             return kind

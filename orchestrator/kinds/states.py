@@ -19,7 +19,7 @@ from orchestrator.model.outcome import Failure
 from orchestrator.model.plan import Change, Reason
 
 NOT_EMPTY = "is not empty"
-"""The text that shows that an Ansible role refused to remove a resource that still has data."""
+"""Part of an Ansible role's error message: the resource has data, so it was not removed."""
 
 READY = "Ready"
 DEPENDENTS = "DeletionIsBlocked"
@@ -47,9 +47,9 @@ REASONS = {
 class State:
     """The state of one resource, such as a CephBlockPool.
 
-    - `fields`: the status fields that are specific to the resource's kind
-    - `held`: the status conditions that say whether the resource's deletion is blocked, each
-      as (type, is blocked, reason, message)
+    - `fields`: the status fields that only this kind of resource has
+    - `held`: status conditions about the deletion of the resource. Each condition is a tuple
+      (type, blocked, reason, message). `blocked` is True if something prevents the deletion.
     """
 
     phase: Phase
@@ -171,10 +171,13 @@ def _join_messages(reasons: Iterable[Reason]) -> str:
 
 
 def _explain_pending_changes(changes: Sequence[Change], failures: Sequence[Failure]) -> str:
-    """Return a message that explains why planned changes are still not applied after a run.
+    """Return a message that explains why a run did not apply some planned changes.
 
-    The message lists the failures that are about these changes. If there are none, it lists all
-    failures of the run. If nothing failed, it lists the changes themselves.
+    The message is the first of these lists that is not empty:
+
+    1. the run's failures that are about these changes
+    2. all failures of the run
+    3. the changes themselves
     """
     told = [part for failure in failures for part in failure.message.split("; ")]
     own = [part for part in told if _is_about(part, changes)]
@@ -211,8 +214,8 @@ def _conditions(
 ) -> Iterator[tuple[str, str, str, str]]:
     """Yield (type, status, reason, message) for each status condition of a resource.
 
-    `before` has the previous conditions. If a previous condition said that the deletion is
-    blocked, and this is no longer true, that condition is yielded with the status `False`.
+    `before` has the conditions of the previous status. They are needed to reset an outdated
+    condition: `DeletionIsBlocked` changes to `False` when nothing prevents the deletion any more.
     """
     yield READY, str(state.phase is Phase.READY), REASONS[state.phase], state.message
     held = {one[0] for one in state.held}

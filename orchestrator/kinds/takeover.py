@@ -1,7 +1,8 @@
 """Rules for taking over pools and other Ceph resources that somebody else created.
 
-A resource is taken over if its settings match the manifest, or if an annotation allows changing
-them. The takeover is recorded, so later edits of the manifest apply as usual.
+We take over a resource if its settings match the manifest. If they differ, the user must allow
+the takeover with an annotation. We record each takeover, so later edits of the manifest need no
+annotation.
 """
 
 from collections.abc import Iterable
@@ -13,9 +14,9 @@ from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 
 ANNOTATION, CONSENT = "ceph-orchestrator/take-over", "yes-change-its-settings"
 TAKEN = "taken-"
-"""The prefix that marks a resource as taken over, in the records that we store in the mons.
+"""The prefix of a resource's record in the mons if we took the resource over.
 
-`Cluster.made` has these records.
+The records are in `Cluster.made`.
 """
 NEW = "new"
 """The value that the mons store for a resource while its creation is unfinished.
@@ -30,9 +31,10 @@ def is_allowed(child: Child[Any]) -> bool:
 
 
 def module_option(child: Child[Any]) -> dict[str, bool]:
-    """Return the Ansible module option `take_over`, if the resource's annotation allows it.
+    """Return `{"take_over": True}` if the resource's annotation allows a takeover, else {}.
 
-    This is for modules that compare the existing settings with the manifest themselves.
+    Some Ansible modules need this option, because they do their own comparison of the existing
+    settings with the manifest.
     """
     return {"take_over": True} if is_allowed(child) else {}
 
@@ -88,9 +90,9 @@ def refuse_if_different(
 
 
 def skip_deletion_plan(cluster: Cluster, reason_if_unknown: Reason) -> ObjectPlan:
-    """Return a plan that deletes nothing, for a resource that we do not own.
+    """Return a plan that deletes nothing, because we do not own the resource.
 
-    If the mons could not tell us which resources we own, the plan is blocked with
-    `reason_if_unknown`.
+    Our records in the mons say which resources we own. If these records could not be read,
+    the plan is marked as blocked, with the reason `reason_if_unknown`.
     """
     return ObjectPlan(blocked=(reason_if_unknown,) if cluster.made is None else ())

@@ -1,6 +1,7 @@
-"""Plans the Secrets in Kubernetes from which applications read the keys of their users.
+"""Plans the Kubernetes Secrets that give applications the keys of their Ceph or RGW users.
 
-A plan never contains a key, because facts have only digests. The Ansible role adds the real keys.
+A plan never contains a key, because the gathered facts have only a digest of each key. The
+Ansible role adds the real keys when it writes the Secrets.
 """
 
 from collections.abc import Iterable, Mapping
@@ -15,13 +16,14 @@ from orchestrator.planning.options import option_values
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Wanted:
-    """The Secret that one Ceph or RGW user should have.
+    """The Kubernetes Secret that one Ceph or RGW user should have.
 
-    - `texts`: maps a field of the Secret to its public value
-    - `keys`: maps a field of the Secret to the name of a secret key; the Ansible role uses
-      this name to look up the real key
-    - `digests`: maps the name of a secret key to its digest, if Ceph reported that key
-    - `others_stay`: whether the resource owns more Secrets, such as the keyrings of its daemons
+    - `texts`: the fields that are not confidential, with their values
+    - `keys`: the confidential fields. Each value is only the name of a key. The Ansible role
+      replaces the name with the real key.
+    - `digests`: the digest of each key that Ceph reported, by the name of the key
+    - `others_stay`: if True, the owner's other Secrets are not removed. For example, the owner
+      may also have Secrets with the keyrings of its daemons.
     """
 
     name: str
@@ -100,8 +102,8 @@ def _owner(child: Child[Any]) -> dict[str, str]:
 def _is_up_to_date(existing: UserSecret, wanted: Wanted) -> bool:
     """Return whether the existing Secret has the desired values.
 
-    If the digest of a key is unknown, check instead that nobody changed the Secret since we
-    wrote it.
+    Keys are compared by their digests. If Ceph did not report a key, we have no digest for
+    it. Then the key counts as correct if nobody has edited the Secret since we wrote it.
     """
     digests = {name: wanted.digests.get(key, "") for name, key in wanted.keys.items()}
     values = {**wanted.texts, **digests}

@@ -21,8 +21,8 @@ def plan_each(
 ) -> ObjectPlan:
     """Plan each resource with `plan_one`, and merge the plans.
 
-    On hosts, nothing is planned. There, each resource gets a notice that ends with the text
-    in `instead`.
+    Outside Kubernetes, nothing is planned, and each resource only gets a notice. `instead` is
+    the end of that notice. It tells the user about an alternative.
     """
     staying = [one for one in children if not one.deleting]
     if not facts.in_kubernetes:
@@ -70,9 +70,10 @@ def existing(child: Child[Any], facts: Facts) -> dict[str, Workload]:
 def plan(
     child: Child[Any], wanted: Sequence[Entry], facts: Facts, *, may_restart: bool = True
 ) -> ObjectPlan:
-    """Plan the workloads in `wanted`, and the removal of the resource's other workloads.
+    """Plan to create or update the Deployments in `wanted`.
 
-    The plan waits until the pods are ready.
+    The resource's other Deployments are removed. When no changes are left, the plan reports
+    that it is waiting until the pods are ready.
     """
     there = existing(child, facts)
     due = list(_due(child, wanted, there, may_restart=may_restart))

@@ -14,20 +14,21 @@ from orchestrator.model.objects import Child, Objects
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Access:
-    """What an application needs to use one resource, such as a pool, without the secrets.
+    """The details that an application needs to use one resource, such as a pool.
 
-    The secrets are read from the cluster in a later step.
+    This class holds no secret keys. They are read from the cluster in a later step.
 
     - `user`: the user whose key is read, such as `client.app`
-    - `store`: the object store, if `user` is a user of an object store; empty for a user of Ceph
+    - `store`: the object store of an RGW user; empty for a Ceph user
     - `realm`: the `realm` and `zonegroup` of an adopted object store
-    - `realm_secret`: the name of the Secret with the keys, if `user` is a realm
+    - `realm_secret`: set only for a realm: the name of the Secret with the realm's keys. `user`
+      is then the name of the realm.
     - `values`: other values that the application needs, such as the name of a `pool`
-    - `variables`: for a bucket claim, the environment variables that go with the two keys
-    - `peer`: if set, it selects a mirror peer token, which is read instead of the user's key
+    - `variables`: the environment variables of a bucket claim, except its access key and secret key
+    - `peer`: if set, a mirror peer token is read instead of the user's key; `peer` says which token
     - `example`: a command that works with these credentials
-    - `problem`: why the resource is not usable yet, and how to fix that; if set, all other fields
-      are empty
+    - `problem`: why the resource is not usable yet, and how to fix that. If `problem` is set, all
+      other fields are empty.
     """
 
     user: str = ""

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 
 INTENT = "adoption/cluster"
-"""The key under which the mons store the cluster's state from before the adoption."""
+"""The key of a record in the mons. The record describes the cluster before its adoption."""
 
 DAEMONS = "ceph-orchestrator/adopted-daemons"
 """The annotation that lists the adopted daemons of a filesystem or an object store.

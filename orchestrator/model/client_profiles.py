@@ -11,7 +11,7 @@ from typing import Any
 from orchestrator.model import kube_names
 
 IMPLICIT = "<implicit>"
-"""As `spec.name` of a CephBlockPoolRadosNamespace, this selects the pool's default namespace."""
+"""The `spec.name` with which a CephBlockPoolRadosNamespace selects the default namespace."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,4 +1,7 @@
-"""Reads the annotation that allows a new cluster on hosts that another cluster has used."""
+"""Reads the annotation `new-cluster-despite`.
+
+With it, the user allows a new cluster on hosts that still have data or daemons of an old cluster.
+"""
 
 import re
 import uuid

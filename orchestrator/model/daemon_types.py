@@ -41,19 +41,18 @@ class DaemonType(StrEnum):
 class Description:
     """The fixed properties of a daemon type. In names, `*` stands for the daemon's id.
 
-    - `singular` is the name for one daemon in messages, such as "an OSD".
-    - `units` are the systemd units, `folders` the folders of the data, `entities` the Ceph users.
-    - `service` is the type's name in Ceph's service map. It is empty for types that are
-      not listed there.
-    - `group` is the inventory group whose hosts may run daemons of this type.
-    - `ports` must be open in a firewall.
-    - `caps` are the caps of the Ceph users. Changed caps are reset to these values.
-    - `placement` and `resources` are this type's keys in `spec.placement` and `spec.resources`.
-    - Memory is in MiB. A limit below `least_memory` is refused, and the message suggests
-      `enough_memory`. A limit below `usual_memory` causes a warning.
-    - `kept` means that we set up and upgrade these daemons as part of the CephCluster.
-      For other types, the CephCluster's plan only detects and lists the daemons, and removes them
-      with the cluster.
+    - `singular`: the text for one daemon in messages, such as "an OSD"
+    - `units`, `folders`, `entities`: the names of the systemd unit, data folder and Ceph user
+    - `service`: the type's name in Ceph's service map; empty if the map does not list the type
+    - `group`: the inventory group whose hosts may run daemons of this type
+    - `ports`: the ports that must be open in a firewall
+    - `caps`: the caps of the daemon's Ceph user. If somebody changes them, we reset them.
+    - `placement`, `resources`: this type's keys in `spec.placement` and `spec.resources`
+    - `least_memory` (MiB): a lower memory limit is refused
+    - `enough_memory` (MiB): the limit that we suggest when we refuse a limit
+    - `usual_memory` (MiB): a lower memory limit causes a warning
+    - `kept`: True if the CephCluster's plan sets up and upgrades these daemons. If False, that
+      plan only detects and lists the daemons, and removes them when the cluster is removed.
     """
 
     singular: str
@@ -196,9 +195,9 @@ DESCRIPTIONS: Mapping[DaemonType, Description] = {
 
 
 def find_by_resources_key(key: str) -> Description | None:
-    """Look up the daemon type for a key of `spec.resources`. Return its description, or None.
+    """Return the description of the daemon type for a key of `spec.resources`, or None.
 
-    OSDs also have a key for each device class, such as `osd-ssd`.
+    For example, the keys `osd` and `osd-ssd` both give the description of OSDs.
     """
     name = "" if key == _SIDECAR else key.partition("-")[0]
     return next((one.about for one in DaemonType if name in one.about.resources), None)

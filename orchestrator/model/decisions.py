@@ -30,13 +30,13 @@ class Mode(StrEnum):
 class WantedDevice:
     """A blank device on which we will create OSDs, with the settings for these OSDs.
 
-    - `database_size_mb`: 0 means that the metadata device is shared evenly
+    - `database_size_mb`: 0 means that the OSDs get equal shares of the metadata device
     - `wal_size_mb`: 0 means the default size
     - `initial_weight`, `primary_affinity`: numbers as written in the manifest; if they are empty,
       Ceph's defaults apply
-    - `osd_ids`: the ids of destroyed OSDs that the new ones take over
-    - `size`: the device size in bytes, set only if the device has no persistent path; we use it to
-      detect that the path now points to a different device
+    - `osd_ids`: ids of destroyed OSDs; the new OSDs reuse these ids
+    - `size`: the device size in bytes. It is set only if the device has no persistent path. A path
+      such as `/dev/sdb` may later point to another device, and a different size shows this.
     """
 
     path: str

@@ -1,7 +1,7 @@
-"""Plans the work for CephBlockPoolRadosNamespaces. Each RADOS namespace waits for its pool.
+"""Plans the work for CephBlockPoolRadosNamespaces. A pool is created before its namespaces.
 
-`rbd` must read a pool to list its namespaces. To gather facts without `rbd`, we store a
-record in the mons for each namespace that we create.
+We store a record in the mons for each RADOS namespace that we create. Fact gathering reads
+these records. It avoids `rbd namespace list`, because that command must read from the pool.
 """
 
 from collections.abc import Iterator

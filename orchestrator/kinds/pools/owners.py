@@ -1,7 +1,9 @@
-"""Owner tags of pools. A tag names the resource that created the pool or took it over.
+"""Owner tags of pools, such as `CephFilesystem=files`.
 
-The tag is stored in the pool's application metadata, so it is deleted with the pool.
-While a pool is being created, it has no such metadata, and the mons store the tag instead.
+The tag says which resource created the pool or took it over. The tag is stored in the pool's
+application metadata, so it is deleted with the pool.
+
+A new pool has no application metadata yet. Until it does, we store the tag in the mons.
 """
 
 from collections.abc import Iterator
@@ -23,12 +25,12 @@ def build_tag(kind: str, name: str, *, stays: bool = False) -> str:
 def interrupted_creation_tag(pool: Pool, cluster: Cluster) -> str:
     """Return the owner tag of a pool whose creation was interrupted, or else "".
 
-    The mons store the tag while we create the pool. If the creation failed, somebody else
-    may have created a pool with the same name since then. To exclude such a pool, the tag
-    is returned only if the pool has the names that we would choose:
+    We store the tag in the mons before the pool is complete. If our attempt fails, somebody
+    else may later create a pool with the same name. That pool must not get our tag. So the
+    tag is returned only if the pool looks like a pool that we create:
 
-    - A replicated pool has the CRUSH rule `<pool>`.
-    - An erasure coded pool has the profile `<pool>_ecprofile`.
+    - A replicated pool `data` uses the CRUSH rule `data`.
+    - An erasure coded pool `data` uses the profile `data_ecprofile`.
     """
     own = pool.profile == f"{pool.name}_ecprofile" if pool.erasure_coded else pool.rule == pool.name
     return takeover.stored_record(f"NewPool/{pool.name}", cluster) if own else ""
@@ -45,11 +47,9 @@ def current_tag(pool: Pool, cluster: Cluster) -> str:
 
 
 def is_foreign(expected_tag: str, pool: Pool, cluster: Cluster) -> bool:
-    """Return whether the pool has no owner, or a different owner than expected.
+    """Return whether the pool's owner is missing or differs from the owner in `expected_tag`.
 
-    `expected_tag` is the expected owner tag.
-
-    Ceph's own pools, such as `.mgr`, are never foreign: any resource may configure them.
+    Always False for Ceph's built-in pools, such as `.mgr`. Any resource may configure them.
     """
     return not pool.name.startswith(".") and _parse_owner(
         current_tag(pool, cluster)
@@ -59,8 +59,8 @@ def is_foreign(expected_tag: str, pool: Pool, cluster: Cluster) -> bool:
 def next_tag(resource_tag: str, pool: Pool, cluster: Cluster) -> str:
     """Return the owner tag that an existing pool should have after this run.
 
-    `resource_tag` is the tag of the resource that describes the pool. If another resource owns the
-    pool, the current tag is kept.
+    `resource_tag` identifies the resource that asks for the pool, such as `CephBlockPool=data`.
+    If the pool already has a different owner, the pool keeps its current tag.
     """
     found, taken = current_tag(pool, cluster), f"{resource_tag}={_TAKEN}"
     if _parse_owner(found) == _parse_owner(resource_tag):
@@ -78,7 +78,7 @@ def managed_pools(kind: str, name: str, cluster: Cluster) -> tuple[Pool, ...]:
 
 
 def created_pools(kind: str, name: str, cluster: Cluster) -> tuple[Pool, ...]:
-    """Return the pools that we created for the resource, without the pools that it took over."""
+    """Return the pools that we created for the resource. Taken-over pools are left out."""
     return tuple(pool for pool in managed_pools(kind, name, cluster) if not was_taken_over(pool))
 
 
@@ -97,7 +97,10 @@ def is_disposable(pool: Pool, cluster: Cluster) -> bool:
 
 
 def creator_names(kind: str, cluster: Cluster) -> Iterator[str]:
-    """Yield the names of the resources of one kind for which we created at least one pool."""
+    """Yield the name of each resource of this kind that owns a pool created by us.
+
+    For the kind `CephFilesystem`, a pool with the tag `CephFilesystem=files` gives `files`.
+    """
     found = (
         _parse_owner(current_tag(pool, cluster))
         for pool in cluster.pools or ()

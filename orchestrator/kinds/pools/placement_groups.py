@@ -37,7 +37,10 @@ class Budget:
         return max(0, self._pg_num(spec, existing) * _copies(spec, existing) - now)
 
     def reserve(self, name: str, spec: PoolSpec, existing: Pool | None) -> tuple[Reason, ...]:
-        """Add a pool to the total. If it does not fit, add nothing and return the reason."""
+        """Add a pool's PG replicas to the cluster's total.
+
+        If the total would exceed `mon_max_pg_per_osd`, add nothing and return the reason.
+        """
         more = self.needed(spec, existing)
         excess = self.excess(f"pool {name} (pg_num {self._pg_num(spec, existing)})", more)
         if not excess:
@@ -45,9 +48,10 @@ class Budget:
         return excess
 
     def excess(self, pools_label: str, added_replicas: int) -> tuple[Reason, ...]:
-        """Return a reason if the added PG replicas would exceed `mon_max_pg_per_osd`.
+        """Return a reason to refuse the added PG replicas if they exceed `mon_max_pg_per_osd`.
 
-        `pools_label` names the pools in the message, such as "all planned pools".
+        The limit applies to the existing and the added replicas together. `pools_label` is the
+        text for the pools in the message, such as "all planned pools".
         """
         each = (self._used + added_replicas) // self._osds
         limit = _int_or_default(self._options.get("mon_max_pg_per_osd"), MOST_PGS)

@@ -1,6 +1,6 @@
 """Plans which pools must be created or changed.
 
-The plan refuses a pool that could never work, because Ceph itself does not check this.
+Ceph accepts even a pool that can never work. So we check each pool, and refuse such pools.
 """
 
 from dataclasses import dataclass, replace
@@ -46,7 +46,7 @@ class WantedPool:
     owner: str = ""
     statistics: bool | None = None
     take_over: bool = False
-    """Whether the settings of a pool that somebody else created may be changed."""
+    """Whether we may change the pool's settings even if somebody else created the pool."""
 
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
@@ -112,9 +112,9 @@ def plan_pools(wanted: list[WantedPool], cluster: Cluster | None) -> ObjectPlan:
 def _reserve_placement_groups(
     planned_pools: list["_Judged"], existing_pools: dict[str, Pool], budget: Budget
 ) -> int:
-    """Block each planned pool that would exceed Ceph's limit `mon_max_pg_per_osd`.
+    """Refuse each planned pool that would exceed Ceph's limit `mon_max_pg_per_osd`.
 
-    Returns how many placement group replicas the unblocked pools add.
+    Return the number of PG replicas that the accepted pools add to the cluster.
     """
     added = 0
     for one in planned_pools:
@@ -145,8 +145,8 @@ class _Judged:
     def _compare(self, existing: Pool, cluster: Cluster) -> None:
         """Compare the existing pool with the manifest, and update the planned changes.
 
-        If the cluster has too few OSDs for the pool, the plan normally shows only a notice. But
-        if the pool needs a new CRUSH rule, the changes are blocked, because data would move.
+        The cluster may have too few OSDs for the pool. Normally, this only causes a notice. But
+        a change that needs a new CRUSH rule is then refused, because it would move data.
         """
         wanted, owner = self.wanted, owners.next_tag(self.wanted.owner, existing, cluster)
         self.wanted = replace(wanted, owner=owner)
@@ -168,10 +168,10 @@ class _Judged:
 def differences(
     wanted: WantedPool, existing: Pool, cluster: Cluster
 ) -> tuple[list[Change], list[Reason]]:
-    """Compare an existing pool with its manifest.
+    """Return the differences between an existing pool and its manifest, as two lists.
 
-    Returns two lists: the differences that a run would fix, and those that would remain. If the
-    existing pool has no application, the application is not compared.
+    A run can fix the differences in the first list, but not those in the second list. The
+    pool's application, such as `rbd`, is compared only if the existing pool has one.
     """
     application = wanted.application if existing.applications else ""
     changed = [

@@ -19,7 +19,7 @@ from orchestrator.model.plan import Action, Change, ObjectPlan
 
 VARIABLE = "pools_removed"
 FORCED = "rook.io/force-deletion"
-"""If a deleted resource has this annotation, its RBD images are deleted too, as in Rook."""
+"""Rook's annotation that forces a deletion: the resource's RBD images are deleted too."""
 
 
 def plan(child: Child[BlockPoolSpec], facts: Facts) -> ObjectPlan:
@@ -83,9 +83,10 @@ def created_block_pools(facts: Facts) -> Iterator[Child[BlockPoolSpec]]:
 
 
 def _has_leftovers(name: str, cluster: Cluster) -> bool:
-    """Return whether the pool or its CRUSH rule still exists. The rule is removed last.
+    """Return whether the pool or its CRUSH rule still exists.
 
-    If another pool uses the rule, the rule stays and does not count.
+    The rule can exist without the pool, because we remove the pool first. The rule is
+    ignored if another pool uses it, because we do not remove it then.
     """
     pools = cluster.pools or ()
     if any(pool.name == name for pool in pools):

@@ -1,7 +1,7 @@
-"""Finds fields of a pool that are valid alone, but not together.
+"""Finds invalid combinations of a pool's fields, such as replication with erasure coding.
 
-Rook refuses such manifests too. The failure domains and roots in a manifest are not compared with
-the CRUSH map here.
+Rook refuses these combinations too. This module does not check that the failure domain and the
+CRUSH root exist in the cluster.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -148,7 +148,10 @@ def check_against_cluster(spec: PoolSpec, cluster: CephClusterSpec) -> Iterator[
 
 
 def _warn_overridden_fields(spec: PoolSpec) -> Iterator[Finding]:
-    """Warn if a newer field overrides an older one, for example `maxSize` and `maxBytes`."""
+    """Warn about a field that is overridden by a newer field.
+
+    For example, `maxBytes` has no effect if `maxSize` is also set.
+    """
     for path, parameter, value in (
         (("compressionMode",), "compression_mode", spec.compression_mode),
         (("replicated", "targetSizeRatio"), "target_size_ratio", spec.replicated.target_size_ratio),

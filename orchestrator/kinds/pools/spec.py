@@ -189,8 +189,8 @@ class PoolSpec(Section):
 class BlockPoolSpec(PoolSpec):
     """The fields of a CephBlockPool.
 
-    `name` is only for Ceph's own pools, such as `.mgr`. Kubernetes does not allow their
-    names in `metadata.name`.
+    `name` is only for Ceph's built-in pools, such as `.mgr`. They need this field because
+    Kubernetes does not allow a leading dot in `metadata.name`.
     """
 
     name: Literal[".rgw.root", ".nfs", ".mgr"] | None = None

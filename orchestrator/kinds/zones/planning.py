@@ -18,7 +18,7 @@ from orchestrator.planning.options.records import config_hash
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     """Return the plan for all CephObjectZones.
 
-    The zones of the first zone group come first, because that zone group is the master.
+    The first zone group in the manifests is the master, so its zones are planned first.
     """
     groups = {one.key.name: index for index, one in enumerate(wanted.of(GROUP))}
     children = [one for one in wanted.of(ZONE) if not one.deleting]
@@ -49,8 +49,8 @@ def _module_input(
 ) -> dict[str, Any]:
     """Return the zone as input for the Ansible module `ceph_object_zone`.
 
-    If no endpoints are known yet, the zone keeps its current endpoints, and the mons keep
-    the stored hash of these endpoints.
+    If we do not know the desired endpoints yet, the zone keeps its current endpoints. Their
+    hash in our record in the mons is also unchanged.
     """
     endpoints = list(zone.spec.custom_endpoints) or stores.zone_endpoints(site.zone, wanted, facts)
     stored = sites.records(ZONE, facts.cluster).get(site.zone)

@@ -98,9 +98,11 @@ def changes_for(child: Child[Any], record: str, why_new: str, facts: Facts) -> I
 def join(plans: Sequence[ObjectPlan]) -> ObjectPlan:
     """Merge the plans of several resources into one plan.
 
-    The Ansible role `pools` always comes first, because `radosgw-admin` would create missing
-    pools with its own settings. The role is listed even if these plans need no pools,
-    because the plan of another kind may add pools to the same run.
+    The Ansible role `pools` must run before the role `zones`. Otherwise, `radosgw-admin` would
+    create the missing pools with its own settings.
+
+    `pools` is listed first even if these plans need no pools. This keeps the order right when
+    the plan for another resource kind adds pools to the same run.
     """
     roles: dict[str, dict[str, list[Any]]] = {pools.ROLE: {}, ROLE: {}}
     changes = tuple(change for one in plans for change in one.changes)

@@ -44,10 +44,11 @@ def plan(child: Child[Any], facts: Facts) -> ObjectPlan:
 
 
 def _pools_to_delete(zone: Child[ZoneSpec], cluster: Cluster, *, taken: bool) -> list[str]:
-    """Return the names of the pools that we created for the zone.
+    """Return the names of the pools to delete with the zone.
 
-    If `taken` is true, also return the pools that the zone took over. A pool that no longer
-    exists is included, because its CRUSH rule may remain.
+    These are the pools that we created for the zone. If `taken` is true, taken-over pools are
+    included too. A pool that is already gone is also listed, because its CRUSH rule may still
+    need to be deleted.
     """
     if zone.spec.preserve_pools_on_delete or shared_pools.metadata_pool(zone.spec.shared_pools):
         return []

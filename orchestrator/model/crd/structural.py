@@ -56,9 +56,9 @@ class _Writer:
         self._opened = free_form_paths
 
     def write(self, raw: Mapping[str, Any], path: str) -> dict[str, Any]:
-        """Convert the JSON schema of the field at the given path to a structural schema.
+        """Convert the JSON schema of one field to a structural schema.
 
-        In a path, `[]` means any element and `*` any key.
+        `path` is the field's path. In it, `[]` stands for any list item, and `*` for any map key.
         """
         raw = self._resolve_ref(raw)
         written = _use_integer_format({key: raw[key] for key in _KEPT if key in raw})
@@ -124,8 +124,8 @@ def _use_integer_format(field_schema: dict[str, Any]) -> dict[str, Any]:
 
 
 def _allow_null(field_schema: dict[str, Any]) -> dict[str, Any]:
-    """Allow null for an optional field, with the same meaning as a missing field.
+    """Mark an optional field as `nullable`. Null then means the same as a missing field.
 
-    Null is not added to an `enum` list, because kubectl would refuse the CRD.
+    If the field has an `enum` list, we do not add null to it, because kubectl would refuse the CRD.
     """
     return {**field_schema, "nullable": True}

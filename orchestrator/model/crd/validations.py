@@ -1,12 +1,11 @@
 """The CEL rules (`x-kubernetes-validations`) that validate a CephCluster.
 
-Our rules are attached to the same fields as Rook's rules. They accept every manifest that
-Rook's rules accept. API servers before Kubernetes 1.25 ignore CEL rules, so the parser
-and the planner must not rely on them.
+Our rules are on the same fields as Rook's rules, and are never stricter. API servers before
+Kubernetes 1.25 ignore CEL rules, so the parser and the planner must not rely on them.
 
-Attach each rule to the smallest possible field, not to a whole section. When a stored
-object already breaks a rule, Kubernetes refuses edits to the field that has the rule. If
-that field is a whole section, unrelated edits in the section are refused too.
+Attach each rule to the smallest possible field. The reason: a stored object may already break
+the rule. Kubernetes then refuses edits anywhere inside the field that has the rule. So a rule
+on all of `network` could prevent unrelated edits in `network`.
 """
 
 from dataclasses import dataclass
