@@ -1,9 +1,11 @@
-"""Finds a mon that cannot join the quorum because a peer rejects it, and restarts the peer.
+"""Restarts a mon that keeps another mon out of the quorum.
 
-A mon restarts by itself when its address changes. A peer may keep its connection to the old
-address, and reject the new connection. Then the mon stays in the state `probing` until the peer
-restarts (seen with Ceph 20). A peer is restarted only if it started before the last monmap change.
-So each peer restarts at most once, and no state has to be stored.
+Example (seen with Ceph 20): mon.a gets a new address and restarts. But mon.b keeps its
+connection to the old address, and rejects the new connection. Then mon.a stays in the
+state `probing` until mon.b restarts.
+
+We restart mon.b only if it has been running since before the last monmap change. After
+the restart, this no longer applies. So mon.b restarts only once, and we store no state.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -16,22 +18,24 @@ GRACE = 20.0
 """How many seconds a mon may need after its start to find the other mons."""
 
 SOON = 300.0
-"""The maximum number of seconds between a monmap change and the start of a mon's outage.
+"""Seconds after a monmap change in which we blame that change for a mon's outage.
 
-Only within this time do we suspect that a peer rejects the mon.
+If a mon leaves the quorum later, we do not suspect that another mon rejects it.
 """
 
 SURE = 90.0
-"""How many seconds a mon in a pod must be out of quorum before we suspect its peers.
+"""Seconds that a mon in a pod must be out of quorum before we suspect the other mons.
 
-The mon's node may just have failed. The mon seems to run until Kubernetes notices that.
+We wait because the real cause may be a failed node. Kubernetes needs time to notice
+such a failure. Until then, it reports the pod as running.
 """
 
 PROBING = "probing"
 OUTSIDE = (PROBING, "electing")
-"""The states of a mon whose peers keep it out of the quorum.
+"""The states that a mon shows while other mons keep it out of the quorum.
 
-The mon looks for its peers (`probing`). If it reaches some peers, it starts elections, which fail.
+In `probing`, the mon looks for the other mons. In `electing`, it has reached some mons,
+but its elections fail.
 """
 
 
@@ -87,7 +91,7 @@ def find_rejected_mon(
 
 
 def _is_out_since_map_change(facts: Facts, mon: PlacedMon, age: float) -> bool:
-    """Return whether the mon is running, but left the quorum around the last monmap change."""
+    """Return whether a running mon has been out of quorum since about the last monmap change."""
     outage = facts.outages.get(mon.name)
     running = any(one.running and one.mon_state in OUTSIDE for one in _daemon(facts, mon))
     if outage is None or outage.seconds < _min_outage_seconds(facts, mon):

@@ -1,7 +1,8 @@
-"""Decides where the mons are, where new mons will be, and which mons are removed.
+"""Finds the hosts of existing mons, and decides which mons to add or remove.
 
-All mons in the monmap count, whatever the manifest says. So a mon is not forgotten if its host does
-not answer. The rules of placement choose the hosts of new mons.
+The list of existing mons comes from the monmap, not from the manifest or the hosts. So
+it includes a mon whose host does not answer. New mons get their hosts by the placement
+rules.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -128,9 +129,9 @@ def _mons_of_new_cluster(places: Places) -> Mons:
 
 
 def _reuse_earlier_address(places: Places, mon: PlacedMon) -> PlacedMon:
-    """Give the mon the address that an interrupted run chose, if that is still usable.
+    """Return the mon with its address from an earlier, interrupted run, if still usable.
 
-    Other mons from that run look for the mon at this address.
+    That run may have created other mons already. They expect this mon at the earlier address.
     """
     known = places.begun.get(mon.name, "")
     host = places.facts.hosts.get(mon.host) if mon.host else None
@@ -223,10 +224,10 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
 
 
 def _unreadable_monmap_reason(names: Sequence[str]) -> Reason:
-    """Say that nothing is changed, because the monmap has no readable address for these mons.
+    """Return the message that the addresses of some mons cannot be read from the monmap.
 
-    Every step writes the addresses of the mons into ceph.conf. Without these addresses, nobody
-    would find the mons.
+    This stops all changes, because every step writes the mon addresses into ceph.conf. With
+    an incomplete ceph.conf, clients and daemons would not find the mons.
     """
     listed = ", ".join(f"mon.{name}" for name in names)
     text = f"the monmap has no address for {listed} that can be read; nothing is changed: "
@@ -267,11 +268,11 @@ def _may_change_ports(seats: Seats, mon: PlacedMon) -> bool:
 def _place_next_mon(
     places: Places, seats: Seats, unjoined_mons: Iterator[tuple[str, Host]], names: Iterator[str]
 ) -> PlacedMon | None:
-    """Return the name, host and address of the next new mon.
+    """Return the name, host and address of the next new mon, or None if no host is left.
 
-    Return None if no host is left. Mons that an interrupted run has created come first, and
-    keep their name and host. If an old mon is replaced because of its address, the new mon
-    may use the same host.
+    An interrupted run may have left a mon that never joined the cluster. Such a mon is used
+    first, with its name and host. If an old mon must be replaced because of its address,
+    its host is free for the new mon.
     """
     kept = [mon for mon in seats.members if not _frees_its_host(places, seats, mon)]
     for name, host in unjoined_mons:
@@ -330,10 +331,11 @@ def _too_few_hosts_reason(spec: CephClusterSpec, possible: int) -> Reason:
 
 
 def electing(facts: Facts) -> bool:
-    """Return whether Ceph did not answer because the mons are holding an election.
+    """Return whether a mon election is the reason why queries to Ceph have failed.
 
-    Either a majority of the mons runs and has no leader yet, or the election has only just
-    begun.
+    There are two cases:
+    - Ceph did not answer at all, although a majority of the mons is running.
+    - Some queries failed, and the state of a mon contradicts the reported quorum.
     """
     if facts.cluster:
         return bool(facts.cluster.errors) and _is_quorum_outdated(facts, facts.cluster.quorum_names)
@@ -347,10 +349,10 @@ def electing(facts: Facts) -> bool:
 
 
 def _is_quorum_outdated(facts: Facts, quorum: Collection[str]) -> bool:
-    """Return whether the state of a mon contradicts the quorum that the leader has reported.
+    """Return whether the reported quorum is out of date, judging by each mon's own state.
 
-    The leader notices only after about ten seconds that a mon has stopped. Queries that arrive in
-    this time wait for the election, and they can time out.
+    For example, the quorum still lists a mon that has stopped. The leader needs about ten
+    seconds to notice that. Meanwhile, queries wait for the next election and can time out.
     """
     return any(
         mon.mon_state not in ("leader", "peon") if mon.id in quorum else mon.mon_state == "electing"

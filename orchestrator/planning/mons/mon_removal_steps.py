@@ -75,10 +75,10 @@ def leftover_removal_steps(
 
 
 def _is_leftover(mons: Mons, host: Host, mon: Daemon, fsid: Fsid | None) -> bool:
-    """Return whether `mon` on `host` is a leftover that must be removed.
+    """Return whether `mon` on `host` is no longer part of the cluster and must be removed.
 
-    Return False if the cluster has a mon with the same name whose host is unknown, because
-    that may be this mon.
+    Suppose that the monmap lists mon.a, but we do not know its host. Then a mon.a on any
+    host could be the real one, so the result is False.
     """
     known = (*mons.wanted, *mons.removed)
     if any(one.name == mon.id and one.host in (host.name, None) for one in known):

@@ -1,9 +1,10 @@
-"""Reports mons whose data cannot be read, and creates them again if that is safe.
+"""Reports mons that cannot open their data, and creates them again if that is safe.
 
-Ceph cannot open the data of a mon if the data is damaged or the disk is full. Only damaged data is
-replaced, and only while the other mons have a quorum. It is moved aside, never deleted, and a new
-mon copies everything from the other mons. All other work continues, because the other mons know the
-cluster.
+The cause is damaged data or a full disk. A mon is created again only if its data is
+damaged and the other mons have a quorum. The damaged data is moved aside, never deleted.
+The new mon then copies all data from the other mons.
+
+One broken mon does not stop the rest of the plan, because the other mons still work.
 """
 
 from collections.abc import Iterator
@@ -28,8 +29,8 @@ STARTING_SECONDS = 30.0
 def is_starting(mon: Daemon) -> bool:
     """Return whether the mon's process has just started and does not answer yet.
 
-    The mon's store cannot be examined now, and may be damaged. If the store is damaged,
-    systemd restarts the mon again and again.
+    Such a mon may not be healthy: systemd restarts a mon with damaged data again and again.
+    We cannot check the data while the mon is starting.
     """
     return bool(mon.problem) and 0 <= mon.running_seconds < STARTING_SECONDS
 
@@ -64,10 +65,10 @@ def _needs_recreation(facts: Facts, mon: Daemon) -> bool:
 
 
 def _real_quorum(facts: Facts) -> tuple[str, ...]:
-    """Return the names of the mons in quorum that really work.
+    """Return the names of the mons in quorum, without the mons that do not work.
 
-    Mons that cannot open their data or are just starting are left out. Ceph still lists a
-    mon in the quorum for some seconds after the mon has stopped.
+    A mon does not work if it cannot open its data, or if it is still starting. This filter
+    is needed because Ceph lists a stopped mon in the quorum for some more seconds.
     """
     mons = [mon for _, mon in facts.daemons(DaemonType.MON)]
     stopped = {mon.id for mon in mons if mon.store or is_starting(mon)}

@@ -1,8 +1,10 @@
 """Decides in which order mons are added and removed, so that there is always a majority.
 
-One mon is added or removed at a time. A new mon joins before the mon that it replaces is removed. A
-mon is removed only if the remaining mons in quorum are a majority. 2 mons are never reduced to 1:
-the second mon must agree to its own removal, and Ceph hangs if it cannot.
+- Only one mon is added or removed at a time.
+- To replace a mon, we first add the new mon, and then remove the old mon.
+- A mon is removed only if the remaining mons still have a quorum.
+- We never go from 2 mons to 1. Both mons must agree to that removal, and Ceph hangs if
+  the leaving mon cannot.
 """
 
 from collections.abc import Callable, Iterator, Mapping
@@ -130,9 +132,12 @@ def _removal(seats: Seats, count: int) -> Transition | Reason:
 def _mon_to_remove(seats: Seats) -> PlacedMon:
     """Return the mon to remove first.
 
-    Mons with a fault are removed first, then mons that are out of quorum, then mons that share
-    their host, and then the newest mon. If a new mon has just joined a zone, a faulty mon of that
-    zone goes before other faulty mons.
+    The order of preference is:
+    1. a faulty mon whose zone has just got a new mon
+    2. any other faulty mon
+    3. a mon that is out of quorum
+    4. a mon that shares its host with another mon
+    5. the newest mon
     """
     faulty = [mon for mon in seats.members if mon.name in seats.faults]
     newest = max(seats.members, key=lambda mon: (len(mon.name), mon.name))

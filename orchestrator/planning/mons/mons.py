@@ -189,11 +189,11 @@ def _repairs(facts: Facts, fsid: Fsid | None, mons: Mons) -> Batches:
 
 
 def _is_upgraded_last(facts: Facts, mon: PlacedMon) -> bool:
-    """Return whether this mon must be upgraded last, because it is the leader on a bare host.
+    """Return whether this mon must be upgraded last: it is the leader, and is not in a pod.
 
-    When the leader starts with a new Ceph release, all mgrs restart, because the list of
-    mgr modules changes. A mgr on the leader's host then runs the new release, and must not
-    connect to an old mon.
+    The upgrade of the leader changes the list of mgr modules, and this restarts all mgrs. A
+    mgr on the leader's host comes back with the new Ceph release. It must not connect to a
+    mon with the old release, so the other mons are upgraded first.
     """
     return any(
         daemon.upgrade_to and daemon.mon_state == "leader" and not host.pods
@@ -214,10 +214,11 @@ def _has_failed_restart(facts: Facts, mons: Mons, mon: PlacedMon) -> bool:
 def may_restart(facts: Facts, name: str) -> bool:
     """Return whether the mon may restart now.
 
-    Unless the maintenance of a host prevents it, it may restart in any of these cases:
+    Host maintenance can forbid the restart. Otherwise, one of these conditions is enough:
     - The mon is out of quorum.
-    - The other mons in quorum are still a majority.
-    - All mons are in quorum. This lets a cluster with 1 or 2 mons restart them.
+    - The other mons have a quorum without it.
+    - All mons are in quorum. Without this rule, a cluster with 1 or 2 mons could never
+      restart a mon.
     """
     if facts.cluster is None:
         return True
@@ -280,9 +281,9 @@ def _monmap_change_step(
 
 
 def _restart_of_peer(fsid: Fsid | None, mons: Mons) -> Iterator[MonStep]:
-    """Yield a step that restarts one mon that probably keeps another mon out of the quorum.
+    """Yield a step that restarts a mon, because it seems to keep another mon out of quorum.
 
-    The next reconcile pass checks whether that restart was enough.
+    Only one mon is restarted. The next reconcile pass checks whether that has helped.
     """
     if mons.kept_out is not None and mons.kept_out.certain:
         why = f"mon.{mons.kept_out.mon.name} is kept out"

@@ -29,11 +29,11 @@ def mon_address(
 
 
 def permanent_addresses(host: Host) -> tuple[Interface, ...]:
-    """Return the host's own permanent addresses.
+    """Return the host's own permanent addresses. The address that Ansible uses comes first.
 
-    The address that Ansible uses comes first. The address in the inventory may belong to a
-    NAT gateway. So only addresses that the host itself reports are used. For a node of
-    Kubernetes, the address in the inventory is used too.
+    The addresses are those that the host itself reports. The address in the inventory is
+    not trusted, because it may belong to a NAT gateway. It is added only for a Kubernetes
+    node, or for a host that reports no addresses.
     """
     texts = (host.address, *host.addresses) if host.pods or not host.addresses else host.addresses
     found = [one for one in map(_interface, texts) if one and is_usable(one.ip)]
@@ -47,8 +47,9 @@ def permanent_addresses(host: Host) -> tuple[Interface, ...]:
 def is_reached_on(host: Host, network: Network) -> bool:
     """Return whether Ansible reaches the host through this network.
 
-    The inventory address is checked if the host itself has that address. If not, it may belong to a
-    NAT gateway, and `host.reached_at` (the IP that Ansible connected to) is checked instead.
+    Normally, we check the host's address in the inventory. But behind a NAT gateway, the
+    host does not have that address. Then we check the IP at which Ansible's connection
+    arrived (`host.reached_at`).
     """
     own = {str(one.ip) for one in map(_interface, host.addresses) if one}
     reached = _parse(host.address if host.address in own else host.reached_at)

@@ -1,7 +1,7 @@
-"""Translates `spec.network` into options of Ceph.
+"""Translates `spec.network` into Ceph options.
 
-These are the options that Rook sets, and one for mgrs with `dualStack`. If a field is turned off
-again, its options are unset.
+We set the same options as Rook. With `dualStack`, we may set one more option, for the
+mgrs. If the user turns off a field of `spec.network`, its options are unset.
 """
 
 from collections.abc import Iterable, Mapping
@@ -31,10 +31,11 @@ def settings(spec: CephClusterSpec, mons: Iterable[PlacedMon]) -> Mapping[tuple[
 
 
 def _mgr_family(spec: CephClusterSpec, mons: Iterable[PlacedMon]) -> dict[tuple[str, str], str]:
-    """Return the option that turns off IPv6 for mgrs, if dual-stack mons use only IPv4.
+    """Return the option that turns off IPv6 for mgrs, if they need it.
 
-    A mgr learns its own address from a mon, and only in the mon's IP family. Without this
-    option, the mgr would publish `[::]` as its first address, and no OSD could report to it.
+    They need it if `dualStack` is on and all mons have IPv4 addresses. A mgr learns its own
+    address from a mon, so it learns only its IPv4 address. For IPv6 it would publish `[::]`.
+    OSDs would use that address first, and could not report to the mgr.
     """
     families = {addresses.family_of(mon.address) for mon in mons}
     only_ipv4 = spec.network.dual_stack and families == {"IPv4"}
@@ -58,9 +59,10 @@ def range_options(spec: CephClusterSpec) -> dict[str, str]:
 def bind_options(spec: CephClusterSpec, mons: Iterable[PlacedMon] = ()) -> dict[str, str]:
     """Return the options that make daemons use IPv4, IPv6 or both.
 
-    If the manifest sets no IP family, daemons use IPv6 when all mons have IPv6 addresses. With any
-    other mon addresses, the result is empty, and Ceph defaults to IPv4. If one family is chosen,
-    the second family is turned off, because the hosts may not have it.
+    The manifest decides. If it does not, and all mons have IPv6 addresses, IPv6 is chosen.
+    Otherwise the result is empty, and Ceph uses its default, IPv4.
+
+    Choosing IPv6 turns off IPv4, and the reverse, because the hosts may have only one family.
     """
     if spec.network.dual_stack:
         return {"ms_bind_ipv4": "true", "ms_bind_ipv6": "true"}

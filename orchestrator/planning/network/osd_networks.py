@@ -61,7 +61,11 @@ def _families(spec: CephClusterSpec, ranges: tuple[str, ...]) -> tuple[str, ...]
 
 
 def _is_overridden(network: str, spec: CephClusterSpec, facts: Facts, host: Host) -> bool:
-    """Return whether another option may give the OSDs their address in this network."""
+    """Return whether the OSDs may ignore the manifest's address range for this network.
+
+    They may if the user has set an option such as `public_addr` or `public_network` in
+    another place, for example in `cephConfig` or in ceph.conf.
+    """
     stored = facts.cluster.config if facts.cluster else ()
     sections = (*spec.ceph_config.values(), *host.conf.sections.values())
     names = {name.replace(" ", "_").replace("-", "_") for one in sections for name in one}

@@ -1,7 +1,7 @@
-"""Sets the ratios at which OSDs count as full, if the manifest names them.
+"""Sets the ratios at which OSDs count as full, if the manifest has values for them.
 
-As in Rook, the ratios are in the OSD map, where `ceph osd set-full-ratio` and similar commands set
-them. If a ratio is removed from the manifest, it keeps its last value.
+As in Rook, the ratios are stored in the OSD map, with commands such as
+`ceph osd set-full-ratio`. A ratio that is removed from the manifest keeps its last value.
 """
 
 from collections.abc import Iterator, Mapping
@@ -13,7 +13,7 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.storage import FULL_RATIOS
 
 DIGITS = 6
-"""How many decimal digits of a ratio are compared. Ceph stores ratios less precisely than we do."""
+"""Ratios are rounded to this many decimal digits, because Ceph does not store them exactly."""
 
 Ratios = Mapping[str, float]
 

@@ -1,9 +1,9 @@
 """Chooses ports for the web servers of mgr modules, if several mgrs use the same host.
 
-Standby mgrs run web servers too, so only one mgr can use the port in the manifest. The first mgr of
-a host keeps this port, and each later mgr gets the next one. The port of a later mgr is set in an
-option for this mgr alone, such as `mgr/dashboard/b/ssl_server_port`. Users find the address of the
-active mgr with `ceph mgr services`.
+Standby mgrs run web servers too, so each mgr on a host needs its own port. For example,
+mgr.a keeps port 8443 from the manifest, and mgr.b gets 8444. The option for mgr.b is then
+`mgr/dashboard/b/ssl_server_port`. Users find the address of the active mgr with
+`ceph mgr services`.
 """
 
 from collections.abc import Iterator, Mapping

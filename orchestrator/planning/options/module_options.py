@@ -1,7 +1,8 @@
-"""Options of mgr modules that have their own field in the manifest, such as `spec.dashboard`.
+"""Translates manifest fields such as `spec.dashboard` into options of mgr modules.
 
-The mons store these options, like those in `cephConfig`, before the first mgr starts. As in Rook,
-most options are left out if the manifest asks for Ceph's own default.
+These options are stored in the mons' config database before the first mgr starts, like
+the options in `cephConfig`. As in Rook, most options are not set if their value is
+Ceph's default.
 """
 
 from collections.abc import Collection, Iterator, Mapping
@@ -104,11 +105,11 @@ def _format_bool(*, on: bool) -> str:
 
 
 def module_to_restart(option_name: str, mgrs: Collection[str]) -> str:
-    """Return the mgr module that must restart to read this option.
+    """Return the mgr module that must restart to read this option, or "" if none must.
 
-    The result is empty if no restart is needed. Most options are read only when a module
-    starts. An option for a single mgr counts only if that mgr is in the given list of
-    running mgrs.
+    A module reads most options only when it starts. Some options are for a single mgr, such
+    as `mgr/dashboard/b/ssl`. Such an option needs a restart only if that mgr is running,
+    which means that it is in `mgrs`.
     """
     if not option_name.startswith("mgr/") or option_name.startswith(LIVE):
         return ""

@@ -1,7 +1,8 @@
-"""Mutes health warnings that the manifest names, and unmutes those that it no longer names.
+"""Mutes the health warnings that are listed in the manifest.
 
-As in Rook, a mute is sticky: if the warning ends and comes again, it is still muted. If somebody
-else has muted a warning that the manifest does not name, it stays muted.
+A warning that is removed from the list is unmuted. As in Rook, a mute is sticky: if the
+warning ends and comes again, it is still muted. Warnings that somebody else has muted
+stay muted, unless the manifest asks to unmute them.
 """
 
 from collections.abc import Collection, Iterator

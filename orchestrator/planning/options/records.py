@@ -1,9 +1,11 @@
-"""Computes a daemon's `record`: the hash of the configuration with which it was set up.
+"""Computes the hash of a daemon's configuration. The code calls this hash a `record`.
 
-A later reconcile pass detects changes by comparing this hash with the hash of the desired
-configuration. Rook's last-applied annotation works the same way. The hash covers only
-values that need a restart or a new unit file. It does not cover the list of mons, because
-ceph.conf is compared separately.
+The hash is saved when the daemon is set up. If the desired configuration later has a
+different hash, the daemon needs an update. Rook's last-applied annotation works the same
+way.
+
+The hash covers only values whose change needs a restart or a new unit file. It does not
+cover the list of mons, because ceph.conf is compared separately.
 """
 
 import hashlib

@@ -1,9 +1,11 @@
 """The memory and CPU that daemons may use, from `spec.resources` and from `storage.nodes`.
 
-These values are merged as in Rook and Kubernetes. An OSD learns from its environment how much
-memory it may use. With POD_MEMORY_LIMIT and POD_MEMORY_REQUEST it sets `osd_memory_target` to the
-smaller of two values: the request, and the limit times `osd_memory_target_cgroup_limit_ratio`. As
-in Rook, mons and mgrs get no such target.
+These values are merged as in Rook and Kubernetes.
+
+An OSD gets its memory values in the environment variables POD_MEMORY_REQUEST and
+POD_MEMORY_LIMIT. It then sets its own `osd_memory_target` to
+`min(request, limit * osd_memory_target_cgroup_limit_ratio)`. As in Rook, mons and mgrs
+get no memory target.
 """
 
 from collections.abc import Iterator, Mapping

@@ -71,10 +71,10 @@ def _group(context: Context, name: str, index: int, claims: Mapping[str, VolumeC
 def _new_osd(
     context: Context, claim: VolumeClaim, device_set: StorageClassDeviceSet | None
 ) -> ClaimedOsd | None:
-    """Return the OSD that the Job of this PersistentVolumeClaim has created, or None.
+    """Return the new OSD on this PersistentVolumeClaim, or None if no Job has created it yet.
 
-    The OSD's CRUSH location comes from the node on which the Job ran. A portable OSD has its
-    own host bucket in the CRUSH map, so no data moves when the OSD changes its node.
+    The OSD's CRUSH location comes from the Kubernetes node that ran the Job. A portable OSD
+    gets a CRUSH host bucket of its own. So no data moves when its pod goes to another node.
     """
     job = claim.job
     host = context.facts.hosts.get(HostName(job.node)) if job else None

@@ -1,7 +1,7 @@
 """Decides which OSDs on PersistentVolumeClaims need a Deployment, a repair or a restart.
 
-Their restarts are planned together with the restarts of all other OSDs. So they must also
-pass `ceph osd ok-to-stop`.
+These OSDs follow the same restart rules as all other OSDs: `ceph osd ok-to-stop` must
+allow each restart.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -30,7 +30,8 @@ from orchestrator.planning.placement import device_sets
 class Wanted:
     """The desired state of an OSD on PersistentVolumeClaims.
 
-    `restart_on` has the values that the OSD reads only when it starts.
+    `restart_on` holds the network options and the size of the volumes. If this text changes,
+    the OSD must restart, because it reads these values only when it starts.
     """
 
     group: Group

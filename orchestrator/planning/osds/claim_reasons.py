@@ -15,7 +15,10 @@ from orchestrator.planning.osds import claim_groups, claim_steps
 from orchestrator.planning.osds.claim_groups import Group
 
 PATIENCE_SECONDS = 120.0
-"""How many seconds a Job may wait before we assume that it needs help, such as a free volume."""
+"""Seconds that a Job may wait to start before we report it as stuck.
+
+A Job waits, for example, if no volume is free.
+"""
 
 
 def blocking_reasons(context: Context, groups: Sequence[Group]) -> Iterator[Reason]:

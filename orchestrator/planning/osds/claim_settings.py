@@ -11,7 +11,7 @@ from orchestrator.model.volume_claims import ClaimedOsd
 from orchestrator.planning.placement import device_sets
 
 SLOW = {"osd-recovery-sleep": 0.1, "osd-snap-trim-sleep": 2, "osd-delete-sleep": 2}
-"""Rook's OSD options for `tuneDeviceClass`. They suit volumes that are slower than they seem."""
+"""The OSD options that Rook sets for `tuneDeviceClass`. They are meant for slow volumes."""
 
 FAST = {
     "osd-op-num-threads-per-shard": 2,

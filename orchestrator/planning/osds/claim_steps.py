@@ -22,7 +22,10 @@ from orchestrator.planning.osds.claim_groups import Group
 from orchestrator.planning.placement import device_sets
 
 Work = tuple[tuple[Change, ...], dict[str, Any]]
-"""Some lines of the plan, and the instruction for the role `volume_claims` that applies them."""
+"""A pair: the changes to show in the plan, and the input that tells Ansible to make them.
+
+The input goes to the Ansible role `volume_claims`.
+"""
 
 
 def steps(context: Context, groups: Sequence[Group]) -> Iterator[ClaimStep]:

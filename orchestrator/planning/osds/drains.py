@@ -1,9 +1,10 @@
 """Decides which OSDs Kubernetes may evict from their nodes, so that data stays available.
 
-These are Rook's rules. In a healthy cluster, one OSD may be evicted. If OSDs of a failure domain
-are down and placement groups lack copies, all other OSDs of the same domain may be evicted too. So
-the nodes of this domain can be drained. OSDs of other domains must stay until the placement groups
-have all copies again.
+These are Rook's rules. In a healthy cluster, one OSD may be evicted at a time.
+
+Now suppose that an OSD in rack A is down, and placement groups lack copies. Then all
+OSDs in this failure domain may be evicted, so that its nodes can be drained. OSDs in
+other racks must stay until the placement groups have all their copies again.
 """
 
 from collections.abc import Iterator, Mapping
@@ -18,7 +19,7 @@ from orchestrator.planning.osds import stop_consent
 
 CORDONED = "node.kubernetes.io/unschedulable"
 SETTLING = 60.0
-"""Seconds after which Ceph has certainly noticed the first evictions of a drain."""
+"""Seconds from the start of a node drain until Ceph has surely noticed the evicted OSDs."""
 
 LOOK_SECONDS = 60.0
 """Rook's default interval between two health checks of OSDs, in seconds."""
@@ -28,9 +29,10 @@ LEVELS = (OSD, HOST, *reversed(tuple(topology.LEVELS)))
 """Failure domains, narrowest first."""
 
 WEAK = ("degraded", "undersized", "stale", "down", "incomplete")
-"""Words in the state of a placement group that has fewer copies than it should.
+"""The states that mean that a placement group has too few copies.
 
-A new or moving placement group has all its copies, so no drain waits for it.
+A placement group that is only being created or moved has all its copies. It does not
+delay a node drain.
 """
 
 
@@ -100,8 +102,8 @@ class _Drain:
     def down(self) -> tuple[Osd, ...]:
         """OSDs that should run but are down.
 
-        An OSD counts if it has a Deployment. If a node does not answer, all its OSDs that Ceph
-        knows count too.
+        An OSD should run if it has a Deployment. On a node that does not answer, we assume that
+        every OSD should run.
         """
         facts = self.context.facts
         made = {daemon.id for _, daemon in facts.daemons(DaemonType.OSD)}
@@ -117,7 +119,7 @@ class _Drain:
 
     @property
     def cordoned(self) -> set[str]:
-        """Failure domains with OSDs that are down because somebody drains their node."""
+        """The failure domains in which an OSD is down because its node is being drained."""
         nodes = {
             self.context.survey.buckets.of(host)
             for host in self.context.facts.hosts.values()

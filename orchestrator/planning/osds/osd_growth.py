@@ -12,7 +12,7 @@ def is_due(daemon: Daemon) -> bool:
 
 
 def among(host: Host, osds: Iterable[OsdId]) -> tuple[OsdId, ...]:
-    """Return the OSDs in `osds` that must restart because their device has grown."""
+    """Return those of the given OSDs that need a restart to use an enlarged device."""
     due = {daemon.id for daemon in host.daemons_of(DaemonType.OSD) if is_due(daemon)}
     return tuple(osd for osd in osds if str(osd) in due)
 
