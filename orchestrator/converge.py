@@ -15,10 +15,10 @@ PAUSE_SECONDS = 2.0
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Patience:
-    """How long to wait for a temporary obstacle to end, such as a mon election.
+    """How long to wait for the end of a temporary problem, such as a mon election.
 
-    While we wait, we alternately sleep and gather facts. The timeout `seconds` covers both,
-    because gathering facts may take longer than the sleep.
+    We sleep, read the cluster's state again, and repeat. The timeout `seconds` includes the
+    time for reading, because reading may take longer than the sleep.
     """
 
     seconds: float
@@ -84,9 +84,9 @@ def _skip_failed_hosts(result: Result, world: World) -> bool:
 def _skip_failed_changes(result: Result, world: World, earlier_failures: Sequence[Failure]) -> bool:
     """Add a failed step's changes to `world.given_up`, so that they are not tried again.
 
-    Returns False if nothing was added. For example, nothing is added if the step only repeats
-    `earlier_failures`. The cause is then probably not the step but a general problem, such as
-    a lost connection to the cluster.
+    Returns False if nothing was added. For example, an earlier step may have failed with
+    exactly the same errors (`earlier_failures`). That points to a general problem, such as a
+    lost connection, so we do not give up the changes.
     """
     step, outcome = result.step, result.outcome
     if (
@@ -117,7 +117,10 @@ def _only_tasks_failed(outcome: Outcome) -> bool:
 
 
 def _repeat_passes(key: ClusterKey, world: World, patience: Patience) -> Result:
-    """Reconcile until a pass fails, the plan is blocked permanently, or nothing is left to do."""
+    """Repeat reconcile passes until nothing is left to do.
+
+    Stop early if a pass fails, or if there is a problem that waiting does not solve.
+    """
     waited = 0.0
     looked_again = False
     while True:

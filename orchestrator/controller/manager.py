@@ -53,7 +53,11 @@ The operator's pod gets these settings as environment variables.
 
 OWNED = (DEPLOYMENT, SECRET, CONFIG_MAP, SERVICE, DISRUPTION_BUDGET, CRON_JOB, ENDPOINT_SLICE)
 NOT_EVERYWHERE = (SERVICE_MONITOR,)
-"""The kinds that the operator creates, but whose CustomResourceDefinition may be missing."""
+"""Optional Kubernetes kinds, such as ServiceMonitor.
+
+The operator creates objects of these kinds. But some Kubernetes clusters do not have the
+CustomResourceDefinition.
+"""
 
 _CHILD_KINDS = frozenset(kind.name for kind in CHILDREN if kind.is_kept_in_kubernetes)
 
@@ -85,11 +89,11 @@ MakeManagedCluster = Callable[[Raw], ManagedCluster]
 class ManagerInputs:
     """The dependencies and settings of a Manager. All Managers of a process share them.
 
-    - `namespace`: manage only the CephClusters in this namespace; empty means all
-    - `operator_namespace`: the namespace that holds the discovery daemons' reports
-    - `settings_changed`: is called when the ConfigMap with the operator's settings changes
-    - `awaited_namespaces`: returns the namespaces of the clusters that must still remove
-      their finalizer from deleted objects of the given kind
+    - `namespace`: the Manager handles only CephClusters in this namespace. Empty means all.
+    - `operator_namespace`: the namespace with the reports of the disk discovery daemons
+    - `settings_changed`: a callback for changes of the operator's ConfigMap
+    - `awaited_namespaces`: takes a kind, such as ObjectBucketClaim. Deleted objects of this
+      kind wait for a cleanup by their CephCluster. Returns the namespaces of these clusters.
     """
 
     connection: Connection
@@ -139,7 +143,10 @@ class Manager:
             informer.start()
 
     def stop(self, reason: str) -> bool:
-        """Cancel every run and end all threads. Returns whether all of them ended in time."""
+        """Cancel all reconcile passes and stop all threads.
+
+        Returns whether all threads ended before their timeout.
+        """
         self.queue.close()
         with self._lock:
             managed_clusters = tuple(self.managed_clusters.values())
@@ -159,15 +166,18 @@ class Manager:
         return "" if self.worker.alive else "the dispatcher of passes has ended"
 
     def behind(self) -> str:
-        """Return a message that names the kinds whose informers have not synced yet, or ""."""
+        """Return a message that lists the informers that have not synced yet.
+
+        Returns "" if all informers have synced.
+        """
         names = [str(one.subject.kind) for one in self.informers if not one.synced.is_set()]
         return f"not listed yet: {', '.join(names)}" if names else ""
 
     def _make_pass(self, managed: ManagedCluster, token: Token) -> Verdict:
         """Run a reconcile pass for one CephCluster.
 
-        If MDS daemons or gateways must be upgraded next, also wake the thread that reconciles
-        child resources.
+        A separate thread upgrades the MDS daemons and gateways. Wake that thread if an upgrade
+        has reached these daemons.
         """
         found = self.inputs.make_pass(managed, token)
         upgrade = found.result.plan.upgrade if found.result else None
@@ -306,8 +316,8 @@ class Manager:
     def _on_discovery(self, change: News, raw: Raw) -> None:
         """Queue a reconcile pass for all clusters, because the disks of a node have changed.
 
-        If a cluster's last pass failed, the new pass still waits for the backoff. The failed
-        pass itself may have caused the disk change.
+        This does not shorten the retry delay after a failed pass. The failed pass itself may
+        have changed the disks, and would then repeat without a pause.
         """
         del change, raw
         for key in tuple(self.managed_clusters):
@@ -351,10 +361,10 @@ class Manager:
             self._release_orphans(key_of(raw).namespace)
 
     def _on_child_anywhere(self, kind: kinds.Kind, change: News, raw: Raw) -> None:
-        """Reconcile the child resources of all clusters after one such resource has changed.
+        """Handle a changed resource that can be in any namespace, such as a bucket claim.
 
-        We don't know which cluster the resource belongs to, because the watch returns only its
-        metadata.
+        The watch returns only metadata, so we don't know the resource's CephCluster. Therefore
+        every cluster reconciles its child resources.
         """
         self._wake_all_lanes(change, raw)
         if change is not News.DELETED and is_being_deleted(raw):

@@ -24,9 +24,10 @@ from orchestrator.stores import StoreError
 
 Raw = Mapping[str, Any]
 SLACK = 0.25
-"""The fraction of its interval by which a health check may run early.
+"""How early a health check may run, as a fraction of its interval.
 
-This lets checks that are due at about the same time share one request to Ceph.
+For example, a check with an interval of 60 seconds may run 15 seconds early. It can then
+share one Ceph request with another check.
 """
 
 UNREADABLE = "the mons' answer is not understood"

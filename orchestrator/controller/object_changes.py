@@ -42,7 +42,7 @@ class News(StrEnum):
 class SeenObjects:
     """Detects changes in the Kubernetes objects of one kind.
 
-    - `view`: a function that returns the fields of an object that are compared
+    - `view`: a function that takes an object and returns the fields to compare
     - `known`: the last seen values of these fields, for each object
     """
 
@@ -138,11 +138,11 @@ def node_view(raw: Raw) -> Hashable:
 
 
 def owned_view(raw: Raw) -> Hashable:
-    """Return the fields that reveal an edit of an operator-owned object, such as a Deployment.
+    """Return the metadata that shows whether one of the operator's objects was edited.
 
-    Only the metadata is needed. A Deployment or a PodDisruptionBudget has a generation, which
-    changes with its spec but not with its status. Secrets, ConfigMaps and Services have no
-    generation, so their resource version is used.
+    For a Deployment or a PodDisruptionBudget, we use `generation`. It changes with the spec,
+    but not with the status. Secrets, ConfigMaps and Services have no `generation`, so we use
+    their `resourceVersion`.
     """
     meta = _mapping(raw, "metadata")
     generation = meta.get("generation")

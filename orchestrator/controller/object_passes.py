@@ -51,12 +51,16 @@ HARMLESS = frozenset(
         "AUTH_INSECURE_SERVICE_TICKETS",
     }
 )
-"""Health checks that do not block child resources even if they cause HEALTH_ERR, as in Rook."""
+"""Ceph health checks that we ignore when we decide whether pools can be created.
+
+Normally, pools and other child resources wait while Ceph reports HEALTH_ERR. As in Rook, they
+do not wait if only these checks cause the error.
+"""
 
 OF_FILESYSTEMS = ("MDS_", "FS_")
 """The prefixes of health checks that concern only one filesystem, such as MDS_ALL_DOWN.
 
-These checks do not block the reconciling of child resources.
+Pools and other child resources are still reconciled while these checks fail.
 """
 
 Profiles = Mapping[str, Object] | None
@@ -99,12 +103,13 @@ class ObjectPasses:
     def _reconcile_external(self, cluster: CephCluster) -> float:
         """Reconcile the child resources of an external cluster, without changing Ceph.
 
-        These resources must already exist in Ceph:
+        We write only to Kubernetes:
 
         - A RADOS namespace or subvolume group gets a ClientProfile for the CSI drivers.
-        - For an object store, the endpoints are written to its status.
+        - An object store gets its endpoints in its status.
 
-        Returns the seconds until the next reconcile pass.
+        The namespace, group or store must already exist in Ceph. Returns the seconds until the
+        next reconcile pass.
         """
         unknown, found = Facts(hosts={}), self.objects.found(cluster)
         profiles = self._profiles(found)
@@ -215,10 +220,10 @@ class ObjectPasses:
     def _with_fresh_context(
         self, cluster: CephCluster, *groups: Sequence[Found]
     ) -> list[list[Found]]:
-        """Reload the resources that take data from other Kubernetes objects.
+        """Reload the resources that need data from other Kubernetes objects.
 
-        This data is the resource's `context`, for example the StorageClass of a bucket claim.
-        The playbook run may have changed it.
+        For example, a bucket claim needs data from its Secret. The playbook may have changed
+        that Secret. Such data is stored in the resource's `context`.
         """
         stale = any(one.kind.context for group in groups for one in group)
         found = self.objects.found(cluster) if stale else ()
@@ -226,10 +231,11 @@ class ObjectPasses:
         return [[_fresh_or_same(one, fresh) for one in group] for group in groups]
 
     def _release_if_shared(self, resource: Found, all_resources: Sequence[Found]) -> bool:
-        """Remove a deleted resource's finalizer if another resource uses the same Ceph object.
+        """Remove the finalizer of a deleted resource if the resource has a duplicate.
 
-        For example, two CephBlockPools may name the same pool. The pool then stays in Ceph. Returns
-        whether the Ceph object is shared.
+        For example, two CephBlockPools describe one pool, and a user deletes one of the two.
+        The pool must stay in Ceph for the other CephBlockPool. Returns whether there is a
+        duplicate.
         """
         name = resource.kind.called(resource.child)
         shared = any(
@@ -243,7 +249,10 @@ class ObjectPasses:
         return shared
 
     def _check_dependents(self, resource: Found, every: Sequence[Found]) -> bool:
-        """Return True if other resources depend on this resource, and list them in its status."""
+        """Return whether `resource` has dependents, which prevent its deletion.
+
+        The dependents are also written to the status of `resource`.
+        """
         dependents = self.objects.dependents(resource, every)
         if dependents:
             self._write_status(
@@ -342,20 +351,20 @@ class ObjectPasses:
 
 
 def _fresh_or_same(old: Found, fresh: Mapping[str, Found]) -> Found:
-    """Return the reloaded version of a resource, or else its old version.
+    """Return the reloaded version of a resource after a playbook has run.
 
-    The old version is returned if a user deleted the resource or made it invalid during
-    the playbook run.
+    A user may have deleted the resource or made it invalid in the meantime. In that case,
+    return `old`.
     """
     new = fresh.get(old.child.uid, old)
     return new if new.deleting == old.deleting and (new.deleting or not new.problems) else old
 
 
 def _is_new_work(due: ObjectStep | None, done: ObjectStep) -> bool:
-    """Return whether the next step (`due`) and the last step (`done`) change different things.
+    """Return whether the next step (`due`) changes only things that `done` did not change.
 
-    Returns False if there is no next step. For example, the result is True if the last step
-    created a bucket and the next step creates a notification for that bucket.
+    `done` is the previous step. For example, `done` created a bucket, and `due` creates a
+    notification: the result is True. If there is no next step, the result is False.
     """
     subjects = {one.subject for one in done.changes}
     return due is not None and subjects.isdisjoint(one.subject for one in due.changes)

@@ -1,8 +1,13 @@
 """Runs one reconcile pass over one CephCluster.
 
-First this module checks for the label do-not-reconcile, for a second cluster in the namespace, and
-for resources that block a deletion. It also manages the finalizer. Then it calls `converge`, as the
-command line does, and reports the result.
+The pass starts with these checks:
+
+- Does the CephCluster have the label do-not-reconcile?
+- Is there a second CephCluster in the namespace?
+- If the CephCluster is being deleted, do other resources still depend on it?
+
+Then the pass calls `converge`, as the command line does, and reports the result. This module
+also adds and removes the finalizer.
 """
 
 from collections.abc import Callable
@@ -54,9 +59,9 @@ ANNOUNCED = frozenset(
         "ReadAffinityUnsafe",
     }
 )
-"""The codes of the plan notices that are also written as Warning Events.
+"""The notices of a plan that we also publish as Kubernetes Warning Events.
 
-These notices block nothing, but users must know about them.
+An example is `NoDevices`. These notices do not stop any work, but users must see them.
 """
 
 Tell = Callable[[Raw, str, str, str], None]
@@ -162,9 +167,9 @@ class Passes:
         return tuple(sorted(key_of(one).name for one in found if uid_of(one) != managed.uid))
 
     def _owns_ceph_cluster(self, managed: ManagedCluster) -> bool:
-        """Return whether this CephCluster resource owns the Ceph cluster in its namespace.
+        """Return whether this CephCluster resource owns the Ceph installation in its namespace.
 
-        The result is also True if the Ceph cluster has no owner.
+        The result is also True if the installation has no owner.
         """
         return owns_ceph_cluster(self.connection, managed.key.namespace, managed.uid)
 
@@ -259,10 +264,10 @@ class Passes:
         self.tell(raw, WARNING, "ReconcileFailed", message)
 
     def _write_condition(self, managed: ManagedCluster, condition: Condition) -> None:
-        """Write a condition if the status doesn't have it yet.
+        """Write a condition to the CephCluster's status, unless it is already there.
 
-        A blocked reconcile pass is retried often. Without this check, each retry would write
-        the same condition.
+        A reconcile pass that cannot continue is retried often. The retries must not write the
+        condition again and again.
         """
         now = managed.world.now()
         managed.statuses.change(

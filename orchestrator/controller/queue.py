@@ -1,13 +1,13 @@
 """The queue of clusters that wait for a reconcile pass.
 
-A cluster is in the queue only once, and has only one pass at a time. There are three ways to
-request a pass:
+A cluster is in the queue only once, and has only one pass at a time. After a failed pass, the
+cluster waits for a retry delay (backoff). There are three ways to request a pass:
 
-- `add`: the spec was edited. The pass starts immediately, or right after the current pass.
-- `nudge`: a Kubernetes object changed, perhaps by our own write. The pass starts soon, but waits
-  for the failure backoff. Otherwise a pass that writes and then fails would loop without a pause.
-- `wake`: an object that we never write changed, such as a Node. The pass starts soon and ignores
-  the failure backoff, because a new node may fix the failure.
+- `add`: use it when the spec was edited. The pass starts now, or right after the running pass.
+- `nudge`: use it when we may have changed the object ourselves, such as a Deployment. The pass
+  waits for the backoff. Otherwise a failing pass could trigger itself without a pause.
+- `wake`: use it when somebody else changed the object, such as a Node. The pass does not wait
+  for the backoff, because a new node may fix the failure.
 """
 
 import heapq
@@ -120,9 +120,10 @@ class WorkQueue:
             return sum(1 for due in self._due.values() if due <= now)
 
     def _schedule(self, key: ClusterKey, due: float) -> None:
-        """Schedule a reconcile pass for the given time, unless an earlier one is scheduled.
+        """Schedule a reconcile pass for the time `due`, unless an earlier pass is scheduled.
 
-        Outdated entries stay in the heap. An entry is valid only if its time matches `self._due`.
+        If a later pass was scheduled, its entry stays in the heap. That entry is ignored,
+        because its time no longer matches `self._due`.
         """
         if due < self._due.get(key, float("inf")):
             self._due[key] = due

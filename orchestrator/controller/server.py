@@ -49,7 +49,7 @@ def _probe_response(error: str) -> tuple[HTTPStatus, str, bytes]:
 
 @contextmanager
 def serve_in_background(address: tuple[str, int], pages: Pages) -> Iterator[int]:
-    """Serve the pages until the block ends. Yields the port.
+    """Run the HTTP server until the `with` statement ends. Yields the server's port.
 
     If the port in `address` is 0, the system chooses a free port.
     """

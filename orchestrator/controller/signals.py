@@ -20,7 +20,10 @@ class Signals:
     reloading: bool = False
 
     def noticed(self) -> AbstractContextManager[None]:
-        """Handle SIGTERM, SIGINT and SIGHUP while the block runs, then restore the old handlers."""
+        """Handle SIGTERM, SIGINT and SIGHUP inside a `with` statement.
+
+        The previous signal handlers are restored afterwards.
+        """
         return temporary_handler(
             (signal.SIGTERM, signal.SIGINT, signal.SIGHUP), self._record_signal
         )

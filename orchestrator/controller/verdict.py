@@ -18,7 +18,10 @@ DEPENDENTS_SECONDS = 10.0
 
 
 class Ending(StrEnum):
-    """How a reconcile pass ended. The values are labels of the metric ceph_orchestrator_passes."""
+    """How a reconcile pass ended.
+
+    The Prometheus metric `ceph_orchestrator_passes` uses these values in a label.
+    """
 
     CONVERGED = "converged"
     BLOCKED = "blocked"

@@ -21,9 +21,9 @@ from orchestrator.model.names import ClusterKey
 from orchestrator.stores import StoreError
 
 STOP_SECONDS = 20.0
-"""How long the operator waits for cancelled runs when it stops.
+"""How long the operator waits for cancelled reconcile passes when it shuts down.
 
-This must be less than 30 seconds, because Kubernetes then kills the operator's pod.
+This must be less than 30 seconds. Kubernetes kills the pod 30 seconds after SIGTERM.
 """
 
 BUSY_SECONDS = 2.0

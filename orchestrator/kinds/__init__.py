@@ -1,6 +1,11 @@
 """The resources that belong to a CephCluster, such as CephBlockPool. `table.py` lists them.
 
-Each family of kinds has a folder, whose code does no input or output. `spec` has the fields,
-`rules` has the checks that compare fields, `status` has the fields of the status, and `planning`
-decides what must be done. The `__init__` of a folder has the entries for the table.
+Related kinds share a folder, such as `filesystems`. The code in these folders does no I/O.
+A folder has these modules:
+
+- `spec`: the fields of the manifest
+- `rules`: the checks that compare several fields
+- `status`: the fields of the status
+- `planning`: decides what must be done
+- `__init__`: the entries for `table.py`
 """

@@ -70,9 +70,10 @@ def convert(key: str, text: str) -> int | str:
 
 
 def converted(config: Mapping[str, str]) -> dict[str, int | str]:
-    """Return the quotas, the policy and the lifecycle as input for the Ansible module.
+    """Convert a claim's quotas, bucket policy and lifecycle to input for the Ansible module.
 
-    Invalid values are left out. Only a claim that Rook has bound can have invalid values.
+    Invalid values are left out. They occur only in claims that we took over from Rook,
+    because Rook's checks are less strict.
     """
     found = {}
     for key in digests(config):
@@ -82,8 +83,8 @@ def converted(config: Mapping[str, str]) -> dict[str, int | str]:
 
 
 def digests(config: Mapping[str, str]) -> dict[str, str]:
-    """Return a short digest of each value in `additionalConfig` that may change.
+    """Return a short hash of each quota, policy and lifecycle in `additionalConfig`.
 
-    The mons store these digests with the claim's binding.
+    We store these hashes in the mons, so that we can detect a later edit of the claim.
     """
     return {key: config_hash(text=config[key]) for key in (*OF_USER, *OF_BUCKET) if key in config}

@@ -1,7 +1,8 @@
-"""Finds the binding of an ObjectBucketClaim: the bucket and the user that it has or will get.
+"""Finds the bucket and the user of an ObjectBucketClaim. We call this pair a binding.
 
-We store each binding in the mons. If Rook has bound the claim, the binding is only in
-the claim's ObjectBucket. The StorageClass is needed only until the binding is stored.
+A new claim needs its StorageClass to get a binding. We then store the binding in the mons,
+and no longer need the StorageClass. If Rook created the bucket, we read the binding from the
+claim's ObjectBucket instead.
 """
 
 from collections.abc import Iterator, Mapping
@@ -17,7 +18,10 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child
 
 RETAINED = "RetainedBucket"
-"""The type under which the mons store a bucket that remains after its claim was deleted."""
+"""The key prefix for retained buckets in the records that we store in the mons.
+
+A retained bucket still exists, although its claim was deleted.
+"""
 
 _ROOKS_USERS = ("obc-", "ceph-user-")
 """The name prefixes of the users that Rook creates for claims.
@@ -85,10 +89,10 @@ def existing(claim: Claim, facts: Facts) -> Binding | None:
 
 
 def recorded(claim: Claim, facts: Facts) -> Binding | None:
-    """Return the binding (bucket and user) that the mons store for the claim.
+    """Return the claim's binding (bucket and user), as it is stored in the mons.
 
-    In Kubernetes, the stored binding may belong to a deleted claim with the same name. In
-    that case, return it only if the new claim names the same bucket.
+    In Kubernetes, a claim can be deleted and then created again under its old name. The new
+    claim gets the old binding only if its `bucketName` is the old bucket.
     """
     found = _read(f"{names.KIND}/{names.qualified(claim)}", facts)
     if found is None or not facts.in_kubernetes:
@@ -145,13 +149,14 @@ def _parse(text: str) -> Binding | None:
 def _of_object_bucket(found: ObjectBucket, asked: BucketClass | None) -> Binding:
     """Return the binding (bucket and user) that an ObjectBucket describes.
 
-    Rook does not store the field `granted`, which means that the claim only got access to
-    an existing bucket. We choose its value as follows:
+    `granted` means that the bucket existed before the claim. Rook does not store this field,
+    so we guess it:
 
-    - If the StorageClass exists: True if the StorageClass names this bucket.
-    - Otherwise, if `bucketOwner` names the user: True, because the user may have other buckets.
-    - Otherwise, for a user that Rook created: False. This is safe, because the Ansible
-      module deletes a bucket only if this user owns it.
+    - If the StorageClass exists, `granted` is True if its `bucketName` is this bucket.
+    - Otherwise, `granted` is True if the user comes from `bucketOwner`. Such a user may have
+      other buckets.
+    - Otherwise, Rook created the user, and `granted` is False. A wrong guess does no harm,
+      because we delete a bucket only if this user owns it.
     """
     user = found.state["cephUser"]
     own_user = user.startswith(_ROOKS_USERS) and not found.state.get(additional_config.OWNER)

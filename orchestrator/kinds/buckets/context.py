@@ -57,8 +57,8 @@ class Context:
     """The Kubernetes objects and settings that are needed to plan an ObjectBucketClaim.
 
     - `object_bucket`: the claim's own ObjectBucket
-    - `taken`: the kinds, such as Secret, for which an unrelated object already has the
-      name that the claim needs
+    - `taken`: the kinds with a name conflict. For example, it contains "Secret" if an
+      unrelated Secret already has the claim's name.
     - `has_keys`: whether the claim's Secret exists and is unchanged
     - `config_map`: the data of the claim's ConfigMap
     """

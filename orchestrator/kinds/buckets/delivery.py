@@ -24,8 +24,9 @@ FOLDER = "/etc/ceph/buckets"
 class Delivery:
     """The plan that gives applications the address, name and keys of one claim's bucket.
 
-    `objects` is the input for Kubernetes. In `files`, True means that the file is written
-    on the host, and False means that the file is removed from the host.
+    - `objects`: in Kubernetes, the data for writing the Secret, ConfigMap and ObjectBucket
+    - `files`: outside Kubernetes, maps a host to True (write the file with these values) or
+      to False (remove that file)
     """
 
     changes: tuple[Change, ...] = ()

@@ -12,13 +12,13 @@ Endpoint = tuple[str, str]
 
 
 def choose(store: Child[ObjectStoreSpec], present: Endpoint, facts: Facts) -> Endpoint:
-    """Return the host and port at which applications reach the claim's bucket.
+    """Return the host and port that applications use to reach a bucket in `store`.
 
-    `present` is the endpoint that applications use now. It is returned if it still leads to
-    the object store.
+    `present` is the endpoint that applications use now. We keep that endpoint if it still
+    leads to the object store.
 
-    Outside Kubernetes, a new store has no known endpoint yet. Host and port are then empty,
-    and the Ansible module finds a gateway.
+    Outside Kubernetes, the endpoint of a new store is not known yet. Host and port are then
+    empty, and the Ansible module finds a gateway later.
     """
     known = list(_endpoints(store, facts))
     short = present[0].removesuffix(".cluster.local"), present[1]

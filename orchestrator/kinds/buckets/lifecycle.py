@@ -37,9 +37,10 @@ _FIELDS = {
     "Tag": ("Key", "Value"),
     "Transition": ("Date", "Days", "StorageClass"),
 }
-"""The fields that are allowed in each section of a lifecycle document.
+"""Maps each section of a bucket lifecycle document to its allowed fields.
 
-A field that is not a key of this dict holds a single value.
+Some fields, such as `Filter`, are sections themselves. The others, such as `Days`, hold a
+single value.
 """
 
 

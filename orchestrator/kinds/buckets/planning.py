@@ -54,9 +54,10 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 
 
 def expected(wanted: Objects, facts: Facts) -> dict[ObjectKey, Binding]:
-    """Return the binding (bucket and user) of each claim that has a bucket after this run.
+    """Return the bucket and the user that each claim is expected to have after this run.
 
-    The run may still refuse a new binding, because the bucket may belong to somebody else.
+    Claims that get no bucket are left out. A new claim can still fail during the run, if its
+    bucket belongs to somebody else.
     """
     found = {one.key: bindings.bound(one, facts) for one in wanted.of(names.KIND)}
     planned = {one.claim.key: one.binding for one in _plan_claims(wanted, facts) if one.binding}
@@ -114,9 +115,10 @@ def _plan_claim(
 
 
 def _updated(claim: Claim, binding: Binding, store: Store | None, facts: Facts) -> Binding:
-    """Return the binding with the current endpoint and reclaim policy.
+    """Return a copy of `binding` with the current endpoint and reclaim policy.
 
-    On hosts there is no ObjectBucket, so the reclaim policy comes from the StorageClass.
+    In Kubernetes, the policy comes from the claim's ObjectBucket. Outside Kubernetes there is
+    no ObjectBucket, so the policy comes from the StorageClass.
     """
     present, asked = (binding.host, binding.port), claim.context.storage_class
     host, port = endpoints.choose(store, present, facts) if store else present

@@ -20,8 +20,8 @@ from orchestrator.model.plan import Action, Change, ObjectPlan
 def plan(claim: Claim, facts: Facts) -> ObjectPlan:
     """Return the plan that cleans up after a deleted ObjectBucketClaim.
 
-    The plan is empty when the mons no longer store the claim's binding and the ObjectBucket
-    has the phase Released.
+    The plan is empty if the cleanup is already done. That means that our record of the claim
+    is gone from the mons, and that its ObjectBucket has the phase `Released`.
     """
     if facts.cluster is None or facts.cluster.made is None:
         return ObjectPlan(blocked=(planning.UNKNOWN,))
