@@ -190,10 +190,10 @@ def observe(client: CephClient, entities: Sequence[str]) -> dict[str, User]:
 
 
 def _newest_key(entity: str, found: Mapping[str, Any]) -> str:
-    """Return the user's key. For a daemon with a keyring, return the pending key if it has one.
+    """Return the key of a Ceph user.
 
-    A pending key exists during a key rotation. Writing the old key to the daemon's keyring
-    would undo that rotation.
+    During a key rotation, a user has an old key and a pending key. For a daemon with a keyring,
+    return the pending key. Writing the old key to the keyring would undo the rotation.
     """
     pending = found.get("pending_key") if entity.startswith(_ROTATED_DAEMONS) else ""
     return str(pending or found["key"])
@@ -206,9 +206,10 @@ def difference(
 ) -> list[Change]:
     """List the changes needed to create users, correct their caps or remove users.
 
-    The parameter `original_caps` has the original caps of users whose caps we changed temporarily.
-    For such a user, `state: absent` restores the original caps instead of removing the user. The
-    order of caps does not matter.
+    Some users have only temporary caps from us. Their earlier caps are in `original_caps`. With
+    `state: absent`, such a user is not removed, but gets the earlier caps back.
+
+    The order of caps does not matter.
     """
     changes = []
     for user in users:
@@ -289,9 +290,10 @@ def _command(change: Change) -> tuple[str, dict[str, Any]]:
 
 
 def _retry_new_key_type(client: CephClient, change: Change, error: CephError) -> CephError | None:
-    """Retry a failed user change if the mons did not yet accept the user's key type.
+    """Retry a command for a Ceph user if it failed because the mons refused the key type.
 
-    Return None if a retry succeeds. Otherwise return the last error.
+    The mons may need a moment before they accept a newly allowed type. Return None if a retry
+    succeeds. Otherwise return the last error.
     """
     if not cephx_keys.is_key_type_refused(error):
         return error
@@ -306,11 +308,11 @@ def _retry_new_key_type(client: CephClient, change: Change, error: CephError) ->
 def resolve_names_and_key_types(
     client: CephClient, users: Sequence[Mapping[str, Any]], wanted_key_types: Sequence[str]
 ) -> tuple[Sequence[Mapping[str, Any]], list[str]]:
-    """Return the users with their current entity names, and the key types to allow on the mons.
+    """Return a pair: the Ceph users with their current names, and the key types to allow.
 
-    A key rotation can change a name, for example from `client.x` to `client.x.1`. The list of key
-    types is empty if `auth_allowed_ciphers` is already correct, or if this Ceph release has only
-    one type.
+    - A key rotation can change a user's name, for example from `client.x` to `client.x.1`.
+    - The key types are the new value for the mons' `auth_allowed_ciphers`. The list is empty if
+      the setting is already correct, or if this Ceph release has only one key type.
     """
     if not wanted_key_types and not any(user["key_type"] or user["generations"] for user in users):
         return users, []

@@ -246,10 +246,10 @@ def record_planned_changes(
     changes: Changes,
     current: Mapping[Setting, str],
 ) -> None:
-    """Add the options that we are about to set, and their old values, to the ownership record.
+    """Record the Ceph options that we are about to set, together with their old values.
 
-    The ownership record lists the options that we manage. Unchanged secret options are
-    added too, so that later runs can detect a change of their values.
+    `record` lists the options that we manage. A secret option is recorded even if it does not
+    change now. A later run can then detect that its value has changed.
     """
     for setting, wish in settings.items():
         if wish.value is None or not wish.owned:
@@ -263,10 +263,10 @@ def record_planned_changes(
 def record_applied_changes(
     record: owned.Owned, settings: Mapping[Setting, Wanted], stored_values: Mapping[Setting, str]
 ) -> None:
-    """Update the ownership record after the settings were applied.
+    """Update our list of managed Ceph options after the changes were applied.
 
-    Drop the options that were removed or that we no longer manage. For each secret, record a digest
-    of the value that was read back from Ceph.
+    Drop each option that was removed or is no longer managed by us. For each secret option, store
+    a digest of its current value in Ceph.
     """
     for setting, wish in settings.items():
         given_back = wish.value is not None and not wish.owned
@@ -282,10 +282,10 @@ def roll_back_refused(
     current: Mapping[Setting, str],
     failures: Failures,
 ) -> None:
-    """Roll back the ownership record for each change that Ceph refused.
+    """Undo the entries in `record` for the changes that Ceph refused.
 
-    The ownership record lists the options that we manage. A failed change is not rolled
-    back if Ceph may have applied it.
+    `record` lists the options that we manage, and is written before the changes are sent. After
+    other failures, such as a timeout, the entry stays, because Ceph may have applied the change.
     """
     for setting, failure in failures.items():
         if failure.refused and setting in current:

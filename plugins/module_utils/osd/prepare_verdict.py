@@ -1,10 +1,12 @@
 """Decides how to clean up after an interrupted OSD preparation.
 
-An OSD is purged from Ceph only if our attempt created its uuid and it has never been up. A device
-is wiped only if its label has a uuid from our attempt on this device, and mkfs did not complete. An
-OSD without a complete mkfs cannot have held data.
+We touch only OSDs whose uuid was created by the interrupted attempt:
 
-Pure: nothing is read or written here.
+- An OSD is purged from Ceph only if it has never been up.
+- The attempt's device is wiped only if its label has such a uuid and mkfs did not complete. An OSD
+  cannot hold data before mkfs completes.
+
+The functions in this file do no I/O.
 """
 
 from __future__ import annotations
@@ -37,8 +39,9 @@ class Known:
     """An OSD in the OSD map.
 
     - `new`: whether it is certain that the OSD has never been up
-    - `up_from`: the epoch in which an OSD with this id last started. That may have been an older
-      OSD with the same id, see `since()`. Set only for a down OSD in Ceph's state `new`.
+    - `up_from`: the epoch of the last start under this OSD id. Ids are reused, so this start may
+      belong to an older OSD (see `since()`). The field is set only if Ceph reports the OSD as
+      `new` and down.
     """
 
     id: int
@@ -46,10 +49,10 @@ class Known:
     up_from: int = 0
 
     def since(self, epoch: int) -> Known:
-        """Return this OSD, marked as never started if its last start was before its creation.
+        """Return this OSD, marked as never started if its `up_from` belongs to an older OSD.
 
-        `epoch` is the OSD map epoch just before this OSD was created. A start in that epoch or
-        earlier was the start of an older OSD with the same id.
+        `epoch` is the OSD map epoch just before this OSD was created. For example, `epoch` is 50
+        and `up_from` is 40. The start in epoch 40 was then by an older OSD with the same id.
         """
         return Known(self.id, new=True) if 0 < self.up_from <= epoch else self
 

@@ -1,4 +1,7 @@
-"""Removes the LVM volumes of an interrupted OSD preparation. ceph-volume's output names them."""
+"""Removes the LVM volumes that an interrupted OSD preparation left behind.
+
+The names of the volumes come from ceph-volume's saved output.
+"""
 
 from __future__ import annotations
 
@@ -58,7 +61,7 @@ def destroy_unfinished(
 
 @contextlib.contextmanager
 def blanking_freed_disks(groups: Collection[str]) -> Iterator[None]:
-    """On exit, wipe the start of the disks whose volume groups the caller has removed.
+    """Let the caller remove LVM volume groups, then wipe the start of the freed disks.
 
     Only the volume groups in `groups` are considered. LVM leaves the metadata of a removed
     group on its disks. Without the wipe, we would treat this metadata as unknown data and

@@ -112,8 +112,8 @@ def _versions(
 ) -> dict[str, dict[str, str]]:
     """Map each version of Ceph, such as `18.2.7`, to its packages and their full versions.
 
-    If a version has several builds, prefer the installed build. Adding one package then does
-    not replace all the other packages.
+    A version may have several builds, such as `18.2.7-1` and `18.2.7-2`. The installed build is
+    preferred. Otherwise, adding one package could replace all the installed packages.
     """
     offered = manager.offered(sorted({*names, *installed}))
     found: dict[str, dict[str, str]] = {}
@@ -201,7 +201,8 @@ def _others_to_install(manager: apt.Apt | dnf.Dnf, names: Sequence[str]) -> dict
 def _unknown_units() -> list[str]:
     """List the systemd units in `_UNUSED_UNITS` that are not installed on this host yet.
 
-    Nothing can depend on these units, so we may disable them after the installation.
+    Nobody on this host uses these units yet. So if our package installation adds them, it is
+    safe to disable them.
     """
     units = systemctl.show(_UNUSED_UNITS) if systemctl.is_systemd_running() else {}
     return [name for name, unit in units.items() if not unit.loaded]

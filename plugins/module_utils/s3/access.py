@@ -155,7 +155,10 @@ def _of_service(api: kubernetes_api.Api, store: str) -> list[Endpoint]:
 
 
 def _certificate(api: kubernetes_api.Api, service: str) -> str:
-    """Return the certificate that the gateway pods mount, without its issuers and private key."""
+    """Return the TLS certificate of the gateway pods, read from their Secret.
+
+    The result contains neither the issuers' certificates nor the private key.
+    """
     pod = (api.get("Deployment", f"{service}-a") or {}).get("spec", {}).get("template", {})
     for volume in pod.get("spec", {}).get("volumes") or ():
         if volume["name"] == "rook-ceph-rgw-cert":

@@ -44,11 +44,12 @@ class S3Error(HostError):
 
 @dataclass(frozen=True)
 class Endpoint:
-    """The address at which a gateway listens.
+    """The address of a gateway, and how to verify its TLS certificate.
 
-    If `trusted` has certificates (as PEM), an HTTPS gateway must show one of these
-    certificates, and the host name is not checked. Otherwise the gateway's certificate must
-    be valid for `host`, and the local host must trust its issuer.
+    - If `trusted` contains PEM certificates, the gateway must present one of them. The host name
+      is not checked.
+    - If `trusted` is empty, the usual checks apply: the system must trust the issuer, and the
+      certificate must match `host`.
     """
 
     host: str

@@ -40,10 +40,10 @@ _TRIAL = "ceph-orchestrator-trial"
 
 
 def _require_passwords_over_http(sns: client.Client) -> None:
-    """Raise HostError if the gateway refuses topic passwords over HTTP.
+    """Raise HostError if the gateway does not accept a topic with a password over plain HTTP.
 
-    The test uses a dummy password. A real password would cross the network unencrypted before
-    the gateway could refuse it.
+    To find out, create a temporary topic with a dummy password. A real password would cross the
+    network unencrypted before the gateway could refuse it.
     """
     attributes = {"push-endpoint": "http://nobody:nothing@trial.invalid"}
     try:

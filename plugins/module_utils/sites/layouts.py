@@ -1,8 +1,9 @@
-"""Adds a layout of shared pools to the JSON documents of a zone and of its zone group.
+"""Writes the settings for shared pools into the JSON of an RGW zone and of its zone group.
 
-Ceph does not move data when a zone switches to another pool. So if a zone is in use, we
-only add placement targets and storage classes, and never change its existing ones. This
-module runs no commands.
+If a zone is in use, we only add placement targets and storage classes. We never change the existing
+ones, because Ceph does not move data to a new pool.
+
+This module runs no commands.
 """
 
 from __future__ import annotations
@@ -20,9 +21,9 @@ if TYPE_CHECKING:
 
 
 def in_zone(zone: Raw, layout: Raw, *, used: bool) -> dict[str, Any]:
-    """Return the zone's document with the pools and placement targets of the layout.
+    """Return the zone's JSON with the pools and placement targets from `layout`.
 
-    Raise HostError if the zone is in use and would lose its data.
+    Raise HostError if the zone is in use and the new pools would make its data unreachable.
     """
     pools = {field: place for field, place in (layout.get("pools") or {}).items() if field in zone}
     root = str(zone["domain_root"])

@@ -65,8 +65,8 @@ def stored(client: CephClient, realm: str) -> Keys | None:
 def current(client: CephClient, admin: Admin) -> Keys | None:
     """Return the realm's keys.
 
-    Prefer the keys of a zone to the keys in the mons, because somebody may have changed the
-    keys in the zone.
+    Read them from a zone of the realm if possible, because somebody may have changed them there.
+    Otherwise use the copy in the mons' config-key store.
     """
     return in_use(admin) or stored(client, admin.realm)
 
@@ -109,9 +109,9 @@ def ensure_system_user(admin: Admin, keys: Keys) -> None:
 
 
 def _has_owner(admin: Admin, keys: Keys) -> bool:
-    """Return whether another RGW user already has this access key.
+    """Return whether an RGW user already has this access key.
 
-    This can happen because other tools use a different name for the system user.
+    For example, another tool may have created the realm's system user under a different name.
     """
     pool, _, namespace = admin.query("zone", "get")["user_keys_pool"].partition(":")
     listed = program.run(["rados", "--pool", pool, "--namespace", namespace, "ls"], _SECONDS)

@@ -53,9 +53,10 @@ def ensure_realm(
 def _master_to_pull(
     entry: Mapping[str, Any], keys: Keys | None, local: Mapping[str, Any] | None
 ) -> master_zone.MasterZone | None:
-    """Return a client for the master zone from which the realm is pulled, or None for no pull.
+    """Return a client for the master zone, to pull the realm from there.
 
-    Raise HostError if this cluster already has a different realm with the same name.
+    Return None if `pull` is not set for the realm. Raise HostError if this cluster already has a
+    different realm with the same name.
     """
     if not entry["pull"]:
         return None
@@ -94,7 +95,7 @@ def ensure_group(admin: Admin, records: Records, entry: Mapping[str, Any]) -> No
 
 
 def groups_of(admin: Admin, realm_id: str) -> Iterator[Mapping[str, Any]]:
-    """Yield the realm's zone groups in this cluster, including zone groups in no period."""
+    """Yield the realm's zone groups in this cluster, even if the RGW period does not list them."""
     for name in admin.names("zonegroup"):
         group = admin.at(name).query("zonegroup", "get")
         if group["realm_id"] == realm_id:

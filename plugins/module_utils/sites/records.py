@@ -1,9 +1,10 @@
-"""Stores records in the mons for realms, zone groups, zones, and the stores that serve a zone.
+"""Stores a record in the mons' config-key store for each RGW multisite resource.
 
-Planning reads these records, because the mons cannot list the resources themselves.
+The resources are realms, zone groups, zones, and the object stores that use a zone. The mons cannot
+list these resources, so planning reads the records instead.
 
-A record is a text with parts separated by slashes. The first part is a hash of the
-resource's settings, or `new` while a change is unfinished.
+A record is a text with parts separated by slashes. The first part is a hash of the resource's
+settings, or `new` while a change is unfinished.
 """
 
 from __future__ import annotations
@@ -26,10 +27,10 @@ REALM, GROUP, ZONE, STORE = "CephObjectRealm", "CephObjectZoneGroup", "CephObjec
 
 @dataclass(frozen=True)
 class Records:
-    """Gives access to the records in the mons for all realms, zone groups, zones and stores.
+    """Reads and deletes our config-key entries about realms, zone groups, zones and stores.
 
-    Each record ends with the id of the pool `.rgw.root`. The record becomes invalid when
-    that pool is deleted.
+    Each entry ends with the id of the pool `.rgw.root`, where RGW stores these resources. So all
+    entries become invalid when that pool is deleted.
     """
 
     client: CephClient
@@ -72,8 +73,8 @@ class Work:
     def claim(self, *, exists: bool, differences: Sequence[str] = ()) -> None:
         """Mark the realm, zone group or zone as managed by us.
 
-        Raise ForeignError if somebody else created it and we would have to change it, unless
-        `take_over` is set.
+        Raise ForeignError if somebody else created it with different settings. The option
+        `take_over` turns this check off.
         """
         if not exists:
             self.begin()

@@ -101,10 +101,10 @@ def _leave(admin: Admin, zone: Raw) -> None:
 
 
 def _commit_without_zone(admin: Admin) -> None:
-    """Commit a period that does not contain this zone.
+    """Commit a new RGW period that does not contain this zone.
 
     `radosgw-admin` refuses to commit if this zone is missing from the local zone group. So the
-    zone is removed only while the new period is prepared, and is added again before the commit.
+    steps are: remove the zone from the group, prepare the period, add the zone again, and commit.
     """
     if periods.member(admin.query("zonegroup", "get"), admin.zone):
         admin.change("zonegroup", "remove")
@@ -125,10 +125,10 @@ def _remove_pools(
 def remove_group(admin: Admin, records: Records, leaving: Collection[str]) -> None:
     """Delete a zone group if it has no zones.
 
-    If it still has zones of other clusters, it stays until the realm is deleted.
+    If the group still has zones in other clusters, it stays until the realm is deleted.
 
-    The zones in `leaving` do not count, because the same task removes them. They must be named
-    because they still exist in check mode.
+    `leaving` lists the zones that this Ansible task also removes. They are ignored, because in
+    check mode they still exist.
     """
     group = admin.find("zonegroup", "get")
     if group:

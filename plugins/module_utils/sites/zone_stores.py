@@ -1,6 +1,6 @@
-"""Stores in the mons which object stores serve a zone.
+"""Records in the mons' config-key store which object stores use each RGW zone.
 
-The last store of a zone cannot be removed while the zone is still needed.
+While a zone is still needed, its last object store cannot be removed.
 """
 
 from __future__ import annotations
@@ -31,10 +31,10 @@ if TYPE_CHECKING:
 
 
 def keep(client: CephClient, parameters: Mapping[str, Any], *, check: bool) -> Iterator[str]:
-    """Update the records in the mons that say which zone each object store serves.
+    """Record in the config-key store which zone each object store uses.
 
-    This is the work of the module `ceph_object_store` for stores in a CephObjectZone. Yield
-    a message for each failure.
+    The Ansible module `ceph_object_store` calls this for object stores that refer to a
+    CephObjectZone. Yield an error message for each object store that must not be removed.
     """
     for name in () if check else parameters["forgotten"]:
         made_objects.delete_record(client, STORE, name)

@@ -131,7 +131,7 @@ def _apply(  # noqa: PLR0913, PLR0917 - what was read, so that nothing is read t
 def _configure(admin: Admin, layout: Raw, keys: Keys, *, used: bool) -> None:
     """Set the zone's system key and pools.
 
-    Without this step, the commit of the period would create the default pools.
+    Do this before the RGW period is committed. Otherwise Ceph creates its default pools.
     """
     zone = admin.query("zone", "get")
     wanted = {
