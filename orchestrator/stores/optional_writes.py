@@ -42,10 +42,11 @@ class Statuses:
 
 @dataclass(frozen=True, slots=True)
 class Identities:
-    """An IdentityStore that tolerates a write error when it records the mons' first quorum.
+    """An IdentityStore that reports a write error in `establish()` but does not raise it.
 
-    The identity is then kept in memory. Later runs can ask the mons whether they were in quorum.
-    `begin()` still raises on a write error, because a new fsid must be stored.
+    `establish()` stores that the mons have had a quorum. After an error, this fact is kept only
+    in memory. That is enough, because later runs can ask the mons. `begin()` still raises on a
+    write error, because a new fsid must be stored.
     """
 
     inner: IdentityStore

@@ -1,4 +1,7 @@
-"""Reconciles one cluster in a loop. A change of its manifest or inventory cancels the run."""
+"""Reconciles one cluster in a loop.
+
+If the cluster's manifest or inventory changes, the current run is cancelled.
+"""
 
 import math
 import random
@@ -25,8 +28,8 @@ from orchestrator.watching.systemd import Notifier
 LOOK_SECONDS = 1.0
 """The interval at which the watched files are polled.
 
-A change counts only if two polls in a row find the same content, because the file may still be
-incomplete.
+An editor may still be writing a file. So a change counts only when two polls in a row find
+the same content.
 """
 
 
@@ -66,7 +69,10 @@ class _Work:
 
 @dataclass(slots=True, kw_only=True)
 class Watch:
-    """Keeps one cluster in the state that its files describe, until a signal ends the loop."""
+    """The loop of `run --watch`: it makes one cluster match its manifest and inventory.
+
+    The loop runs until a signal ends it.
+    """
 
     manifest: Path
     inventories: tuple[Path, ...]

@@ -4,7 +4,10 @@ from dataclasses import dataclass
 
 FIRST_RETRY_SECONDS = 10.0
 JITTER = 0.1
-"""The interval varies randomly by this fraction, so that many clusters do not run together."""
+"""The fraction by which the pause between two runs varies randomly.
+
+This prevents the runs of many clusters from starting at the same moment.
+"""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,4 +1,7 @@
-"""Options of the modules that write a cluster's identity before its first mon exists."""
+"""Documents the options `fsid`, `mon_key` and `admin_key`.
+
+They are for modules that store these values before the cluster's first mon exists.
+"""
 
 from __future__ import annotations
 

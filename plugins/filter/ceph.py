@@ -32,8 +32,10 @@ def crush_location(place: Any) -> str:  # noqa: ANN401 - an inventory may hold a
 def mon_members(mons: Mapping[str, str] | Iterable[Mapping[str, Any]]) -> list[dict[str, Any]]:
     """Return each mon's id, name, host and addresses.
 
-    Takes either a mapping of hosts to addresses or a list of mons. The mons of a mapping are named
-    a, b, c and so on. Mons in a list have a name and either an `address` or Ceph's own `addrs`.
+    `mons` has one of two forms:
+
+    - A mapping such as `{"host1": "10.0.0.1"}`. The mons get the names a, b, c and so on.
+    - A list of mons. Each has a `name`, and either an `address` or Ceph's own `addrs`.
     """
     if hasattr(mons, "items"):
         mons = [
@@ -59,8 +61,9 @@ def addressed(
 def mon_host(members: Iterable[Mapping[str, Any]]) -> str:
     """Return the value of Ceph's option `mon_host`: the addresses of all mons.
 
-    Use a mon's field `heard` if it is set, or else `addrs`. `heard` has the old addresses,
-    on which the mon still listens during an address change. Skip mons without addresses.
+    Normally a mon's field `addrs` is used. During an address change, the mon still listens on
+    its old addresses. They are in the field `heard`, which is then used instead. Mons without
+    addresses are skipped.
     """
     listed = (member.get("heard") or member["addrs"] for member in members)
     return ",".join(addrs for addrs in listed if addrs)
@@ -72,11 +75,11 @@ def monmap_arguments(members: Iterable[Mapping[str, Any]]) -> list[str]:
 
 
 def lowest_rank_last(monmap: str, mon: str) -> list[str]:
-    """Return a command that delays the first start of the mon with the lowest rank.
+    """Return a command that makes the mon with the lowest rank start last.
 
-    The command reads the ranks from the monmap file. If the given mon has the lowest rank, it waits
-    up to 10 seconds for the other mons. A new cluster then elects its leader faster. For any other
-    mon, the command ends immediately.
+    A new cluster then elects its leader faster. The command reads the ranks from the monmap
+    file. If `mon` has the lowest rank, the command waits up to 10 seconds for the other mons.
+    Otherwise it ends immediately.
     """
     return mon_election.wait_command(mon, monmap)
 
@@ -84,7 +87,7 @@ def lowest_rank_last(monmap: str, mon: str) -> list[str]:
 def daemon_descriptions(
     instances: Iterable[Mapping[str, Any]], description: Mapping[str, Any]
 ) -> list[dict[str, Any]]:
-    """Build one description per daemon from a description template that all of them share.
+    """Return a copy of the template `description` for each daemon in `instances`.
 
     `{id}` and other placeholders are replaced by the daemon's own values.
     """
@@ -181,13 +184,12 @@ def with_objects(
 def for_users(
     secrets: Iterable[Mapping[str, Any]], keys: Mapping[str, Any]
 ) -> list[dict[str, Any]]:
-    """Replace the user names in descriptions of Kubernetes Secrets with the users' keys.
+    """Put the users' secret keys into descriptions of Kubernetes Secrets.
 
-    For example, `keys: {userKey: alice}` becomes `keys: {userKey: <alice's key>}`. The argument
-    `keys` maps user names to keys. If a user has several keys, a name such as
-    `alice/access_key` selects one.
+    For example, `userKey: alice` becomes `userKey: <alice's key>`. The argument `keys` has the
+    key of each user. If alice has several keys, write `alice/access_key` to select one.
 
-    A missing key means that the user could not be created. Its Secret is left out.
+    A user that could not be created has no key. A Secret that needs this user is left out.
     """
     known = dict(_named_keys(keys))
     return [

@@ -2,9 +2,9 @@
 
 The Ansible role `mon` creates both objects.
 
-- The Secret has the fsid. It is written before the first mon is created, so an
-  interrupted creation continues with the same fsid.
-- If the ConfigMap has a highest mon id (`maxMonId`), the mons were once in quorum, as in Rook.
+- The Secret has the fsid. It is written before the first mon is created. If the cluster's
+  creation is interrupted, the next run uses this fsid again.
+- The ConfigMap has the field `maxMonId` once the mons have had a quorum, as in Rook.
 - If the Secret is lost, the fsid is read from the status of the CephCluster.
 """
 
@@ -55,8 +55,8 @@ class IdentityObjects:
     def begin(self, key: ClusterKey, fsid: Fsid | None) -> Fsid:
         """Return the fsid for a new cluster.
 
-        The order of preference is the given fsid, the stored fsid, a new UUID. The role `mon`
-        stores the fsid.
+        Use the argument `fsid` if it is given. Otherwise use the stored fsid, or generate a
+        UUID. The Ansible role `mon` stores the result later.
         """
         return fsid or self._fsid_from_secret(key) or Fsid(str(uuid.uuid4()))
 
@@ -100,10 +100,10 @@ class IdentityObjects:
 
 
 def owns_ceph_cluster(connection: Connection, namespace: str, uid: str) -> bool:
-    """Return whether the CephCluster with this uid owns the Ceph cluster in the namespace.
+    """Return whether the CephCluster resource with this uid owns the mons' Secret.
 
-    Return True also if the Ceph cluster has no owner. Return False if there is no Ceph
-    cluster.
+    The Secret's owner counts as the owner of the whole Ceph cluster in `namespace`. Return True
+    also if the Secret has no owner. Return False if the Secret does not exist.
     """
     secret = connection.get(SECRET, namespace, mon_objects.SECRET)
     if secret is None:

@@ -121,11 +121,10 @@ class Objects:
     def dependents(
         self, resource: Found, every: Sequence[Found] = ()
     ) -> Mapping[str, tuple[str, ...]]:
-        """Return the names of the resources that depend on the given resource.
+        """Return the names of the resources that depend on `resource`, grouped by kind.
 
-        The keys of the result are plural kind names, such as `CephFilesystems`. The argument
-        `every` is the result of `found()`. It is searched for dependents that may be in other
-        namespaces.
+        An example is `{"CephFilesystems": ("myfs",)}`. Pass the result of `found()` as `every`.
+        That list is needed to find dependents in other namespaces.
         """
         named = {
             other.plural: _dependents_anywhere(resource, other, every)
@@ -173,9 +172,10 @@ class Objects:
         self._release_object(resource.kind, resource.raw)
 
     def release_orphans(self, namespace: str) -> None:
-        """Remove the finalizers of deleted child resources if the namespace has no CephCluster.
+        """Let Kubernetes finish deleting child resources that have no CephCluster.
 
-        Without a Ceph cluster, there is nothing to clean up.
+        If the namespace has no CephCluster, there is nothing to clean up in Ceph. The finalizers
+        of deleted resources, such as CephBlockPools, are then simply removed.
         """
         if self.connection.list(CEPH_CLUSTER, namespace):
             return
@@ -186,9 +186,9 @@ class Objects:
                         self._release_object(kind, raw)
 
     def awaited_namespaces(self, kind: TableKind) -> frozenset[str]:
-        """Return the cluster namespace of each object of this kind that is being deleted.
+        """Return the namespaces of the CephClusters that must clean up objects of this kind.
 
-        These objects wait for their cluster to finish the cleanup.
+        An object that is being deleted stays until its CephCluster has done the cleanup.
         """
         finder = self._finder("")
         deleted = filter(is_being_deleted, finder.everywhere(kind))
@@ -208,9 +208,10 @@ class Objects:
         )
 
     def _is_profile_shared(self, raw: Object) -> bool:
-        """Return whether another resource uses the same ClientProfile (the same clusterID).
+        """Return whether another resource uses the same ClientProfile as the resource `raw`.
 
-        For example, two resources may name the same RADOS namespace.
+        Both then have the same clusterID. For example, two resources may refer to one RADOS
+        namespace.
         """
         kinds = (kind for kind in CHILDREN if kind.profile)
         others = (one for kind in kinds for one in self._list_objects(kind, key_of(raw).namespace))
@@ -221,9 +222,9 @@ class Objects:
         )
 
     def put(self, found: Found, state: State) -> bool:
-        """Write the state into the object's status. Return whether the status has changed.
+        """Write `state` into the object's status. Return whether the status has changed.
 
-        The result ignores changes of the fields in `Kind.polled`, which are refreshed regularly.
+        The fields in `Kind.polled` are refreshed regularly, so they do not count as a change.
 
         If the object was edited since we read it, nothing is written, because `state` describes
         the old spec.
@@ -298,8 +299,9 @@ def _dependents_anywhere(
 ) -> Iterator[str]:
     """Yield the names of the objects of kind `other` that refer to `resource`.
 
-    Objects in other namespaces are included, as `namespace/name`, only if `resource` is of a
-    kind that must be in its cluster's namespace.
+    An object from another namespace is yielded as `namespace/name`. But some kinds, such as
+    CephBucketTopic, can be in any namespace. If `resource` has such a kind, only its own
+    namespace is searched.
     """
     key, reference = resource.child.key, resource.kind.needed_by[other.name]
     for one in every:

@@ -18,11 +18,10 @@ Status = dict[str, Any]
 
 @dataclass(slots=True)
 class StatusSubresource:
-    """The status of the CephCluster with this uid.
+    """Reads and writes the status of one CephCluster, which is identified by its uid.
 
-    We add some fields to Rook's status. If the server has Rook's CustomResourceDefinition, the
-    server drops these fields. `_dropped` keeps them in memory, so that `get` still returns what
-    `put` has written.
+    Our status has more fields than Rook's. If Rook's CRD is installed, the API server drops
+    the extra fields. This class keeps them in memory (`_dropped`), so `get` still returns them.
     """
 
     connection: Connection

@@ -1,4 +1,4 @@
-"""Changes the policy of a bucket, and keeps the statements that other users need."""
+"""Changes the S3 policy of a bucket without taking access away from other users."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ _ALLOWED = (
     "PutObjectTagging",
     "PutObjectVersionAcl",
 )
-"""The S3 actions that a claim may use in a bucket that it does not own.
+"""The S3 actions that an ObjectBucketClaim may use in another owner's bucket.
 
 None of these actions changes the bucket's settings.
 """
@@ -48,8 +48,8 @@ None of these actions changes the bucket's settings.
 def with_grant(policy: Policy, bucket: str, user: str) -> Policy:
     """Return the policy with an added statement that gives the user access to the bucket.
 
-    If the user already has such a statement, keep it, because Rook's statements allow more
-    actions than ours.
+    If the user already has such a statement, the policy is unchanged. That statement may come
+    from Rook, which allows more actions than we do.
     """
     if any(_is_grant(one, user) for one in _statements(policy)):
         return policy
@@ -69,10 +69,11 @@ def without_grant(policy: Policy, user: str) -> Policy:
 
 
 def replaced(policy: Policy, text: str, guests: Collection[str] = ()) -> Policy:
-    """Return the bucket policy in `text`, extended so that other claims keep their access.
+    """Return the new bucket policy from `text`, plus the statements for other bucket claims.
 
-    The statements for other claims are copied from the old `policy`. `guests` lists the users
-    of those claims, because a user from `bucketOwner` cannot be recognized by its name.
+    These statements are copied from the old `policy`, so the other claims keep their access.
+    Most are found by their user name, which starts with a prefix such as `obc-`. A claim with
+    the setting `bucketOwner` can have any user name, so `guests` lists the claims' users too.
     """
     wanted = json.loads(text) if text else {"Version": "2012-10-17"}
     own = _statements(wanted)

@@ -1,4 +1,7 @@
-"""Creates the user and the bucket of a claim, or gives the claim access to an existing bucket."""
+"""Creates the S3 user and the bucket for an ObjectBucketClaim.
+
+A claim can also get access to an existing bucket instead.
+"""
 
 from __future__ import annotations
 
@@ -60,17 +63,18 @@ class Provisioning:
         return user, owner
 
     def _is_own(self, owner: str) -> bool:
-        """Return whether the bucket belongs to this claim.
+        """Return whether the bucket belongs to this ObjectBucketClaim.
 
-        It is not enough that the claim's user owns the bucket, because a user from
-        `bucketOwner` may have other buckets too.
+        Comparing the bucket's owner with the claim's S3 user is not enough. With the setting
+        `bucketOwner`, a claim uses an existing user, who may own unrelated buckets.
         """
         return owner == self._user and bool(self._binding["own_user"] or self._entry["known"])
 
     def apply(self) -> tuple[dict[str, str], dict[str, str]]:
-        """Set up the user and the bucket, and return the variables for applications.
+        """Set up the S3 user and the bucket, and return what an application needs to connect.
 
-        The result is a pair: the two S3 keys, and the five variables that are not secret.
+        The result is a pair of dicts. The first has the access key and the secret key. The second
+        has the variables that are not secret, such as the bucket's name.
         """
         found, owner = self.look()
         changed = self._changed_keys(everything=found is None or owner is None)

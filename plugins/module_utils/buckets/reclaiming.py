@@ -1,4 +1,4 @@
-"""Deletes the bucket of a deleted claim, or only ends the claim's access."""
+"""Cleans up after a deleted ObjectBucketClaim: deletes its bucket, or only ends its access."""
 
 from __future__ import annotations
 
@@ -17,9 +17,10 @@ if TYPE_CHECKING:
 
 
 def reclaim(store: Store, records: Records, binding: Mapping[str, Any]) -> None:
-    """Delete or release the bucket of a deleted claim, and end the access of its user.
+    """Clean up the bucket and the S3 user of a deleted ObjectBucketClaim.
 
-    The claim's record in the mons is deleted last, so an interrupted call can be repeated.
+    The claim's entry in Ceph's config-key store is deleted last. If the cleanup is interrupted,
+    the entry still exists, so the cleanup can be repeated.
     """
     if store.exists():
         _leave_bucket(store, records, binding)
@@ -57,7 +58,11 @@ def _revoke(store: Store, bucket: str, owner: str, user: str) -> None:
 
 
 def _end_access(store: Store, name: str) -> None:
-    """Remove the user. If the user still has buckets, replace its keys instead."""
+    """End the access of an S3 user by deleting the user.
+
+    A user that still owns buckets is not deleted. Its keys are replaced, so the old keys stop
+    working.
+    """
     user, uid = store.user(name), f"--uid={name}"
     if user is None:
         return

@@ -1,4 +1,4 @@
-"""Stores in the mons which bucket and which user a claim has."""
+"""Stores the bucket and the S3 user of each ObjectBucketClaim in Ceph's config-key store."""
 
 from __future__ import annotations
 
@@ -19,7 +19,11 @@ _CLAIMS = f"{made_objects.PREFIX}ObjectBucketClaim/"
 
 
 class Records:
-    """Writes the records in the mons for one claim, and for the claim's retained bucket."""
+    """Writes the entries for one ObjectBucketClaim in Ceph's config-key store.
+
+    One entry describes the claim. Another marks its bucket as retained, if the bucket stays after
+    the claim is deleted.
+    """
 
     def __init__(self, ceph: CephClient, claim: str, binding: Mapping[str, Any]) -> None:
         self._ceph = ceph
@@ -32,10 +36,10 @@ class Records:
             config_keys.put(self._ceph, self._own, binding)
 
     def begin(self, binding: Mapping[str, Any]) -> None:
-        """Store the claim's bucket and user in the mons.
+        """Store the bucket and the S3 user of a bucket claim in Ceph's config-key store.
 
-        If the claim takes over a bucket that was retained from a deleted claim, also remove the
-        bucket's mark "retained". No other claim can then take the bucket.
+        The bucket may be left over from a deleted claim, and marked as "retained". If the new
+        claim takes over this bucket, the mark is removed, so no other claim can take it.
         """
         self.write(binding)
         if not binding["granted"]:
@@ -45,7 +49,7 @@ class Records:
         config_keys.put(self._ceph, self._retained, binding)
 
     def guests(self, store: str, bucket: str) -> set[str]:
-        """Return the users of all claims that have a grant for the bucket."""
+        """Return the S3 users of the bucket claims that use this bucket but do not own it."""
         claims = map(json.loads, self._ceph.command("config-key dump", key=_CLAIMS).values())
         granted = (one for one in claims if one["granted"])
         return {one["user"] for one in granted if (one["store"], one["bucket"]) == (store, bucket)}

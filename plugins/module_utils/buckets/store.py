@@ -27,10 +27,11 @@ _NO_BUCKET = ("(2) No such file", "(2002)", "NoSuchBucket")
 
 
 class Store:
-    """One object store.
+    """Reads and changes the users and buckets of one RGW object store.
 
-    `location` has the field `store`, and may have `realm`, `zonegroup` and `zone`. `namespace` is
-    the namespace of the cluster in Kubernetes. `done` gets a line for each change.
+    - `location`: a dict with the key `store`, and optionally `realm`, `zonegroup` and `zone`
+    - `namespace`: the cluster's namespace in Kubernetes
+    - `done`: a list to which a line of text is added for each change
     """
 
     def __init__(

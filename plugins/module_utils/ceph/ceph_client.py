@@ -100,7 +100,7 @@ class CephClient:
     def reconnect(self) -> None:
         """Close the connection and open a new one.
 
-        This is needed after a command hangs, because the client then closes its connection.
+        Call this after a command has timed out, because a timeout closes the connection.
         """
         self.close()
         self.__enter__()

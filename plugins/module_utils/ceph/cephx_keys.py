@@ -66,8 +66,8 @@ def _generation(entity: str, base: str) -> int:
 def choose_entity_name(there: Mapping[str, str], user: Mapping[str, Any]) -> str:
     """Return the cephx name to use for a user, such as `client.x.1` for `client.x`.
 
-    This is normally the newest existing name. If the user needs a key of another type, it is the
-    next name, such as `client.x.2`. The argument `there` maps existing users to their keys.
+    Normally this is the existing name with the highest number. If the user needs another key
+    type, the number is increased by one. The argument `there` maps existing names to their keys.
     """
     base = str(user["entity"])
     if not user["generations"]:

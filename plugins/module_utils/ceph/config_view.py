@@ -57,7 +57,10 @@ def _describe_setting(
 
 
 def normalize_record(written: object) -> dict[str, Any]:
-    """Normalize the stored list of the settings that we applied. The result may be empty."""
+    """Return the stored record of our Ceph config settings in its standard format.
+
+    The result may be empty.
+    """
     return owned.Owned(written).document()
 
 

@@ -9,7 +9,10 @@ if TYPE_CHECKING:
     from typing import Any
 
 KINDS = ("nearfull", "backfillfull", "full")
-"""The ratio names in ascending order. Ceph reports an error if their values break this order."""
+"""The names of the ratios, from the lowest ratio to the highest.
+
+Ceph reports an error if the values are in another order, such as nearfull above full.
+"""
 
 _DIGITS = 6
 

@@ -34,11 +34,11 @@ def new_aes_key() -> str:
 
 
 def generate_identity(mon_key: str, admin_key: str, *, only_aes: bool = False) -> dict[str, str]:
-    """Generate an fsid, a mon key and an admin key that a new cluster can use.
+    """Generate an fsid, a mon key and an admin key for a new cluster.
 
-    Pass the existing keys as `mon_key` and `admin_key`, or "" for a missing key. Only missing
-    keys are generated. The result has "" for an existing key. Set `only_aes` if the mons
-    support only the key type `aes`.
+    If the argument `mon_key` or `admin_key` is not empty, that key exists already. It is not
+    generated, and the result has "" in its place. Set `only_aes` if the mons support only the key
+    type `aes`.
     """
     generate = new_aes_key if only_aes else new_key
     return {

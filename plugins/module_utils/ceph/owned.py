@@ -1,8 +1,10 @@
 """Records in Ceph's config-key store which settings, health mutes and users we manage.
 
-When a setting or mute disappears from the manifest, we remove it only if this record lists it. Any
-workstation can read the record, so it contains no secret values. It has two digests for each
-secret: one of the user's input, and one of the value that Ceph stores.
+When a setting or mute disappears from the manifest, we remove it from Ceph only if it is in
+this record.
+
+Any workstation can read the record, so a secret value is stored only as two digests. One is
+the digest of the value that the user gave. The other is the digest of the value in Ceph.
 """
 
 from __future__ import annotations
@@ -85,10 +87,7 @@ class Owned:
                 del kept[section]
 
     def take_back(self, section: str, name: str, old_record: Owned) -> None:
-        """Undo the changes to the data that this object stores about one setting.
-
-        The earlier data comes from `old_record`, an older copy of this object.
-        """
+        """Restore this record's entry for one setting from `old_record`, an earlier copy."""
         self.forget(section, name)
         pairs = (
             (self.settings, old_record.settings),

@@ -73,9 +73,10 @@ def parse_claim(text: str) -> Claim | None:
 
 
 def seconds_left(claim: Claim, now: float) -> float:
-    """Return the number of seconds until a lock request stops blocking other owners.
+    """Return for how many more seconds a lock request keeps other runs from the lock.
 
-    Return 0 if the request has expired, or if the clock was set back after it was written.
+    Return 0 if the request has expired. Also return 0 if the clock was set back after the
+    request was written.
     """
     left = claim.expires + SKEW_SECONDS - now
     return left if 0.0 < left <= claim.seconds + 2 * SKEW_SECONDS else 0.0
@@ -149,9 +150,10 @@ def _blocking_claim(
 
 
 def _is_lock_valid(granted_claim: Claim | None, now: float) -> bool:
-    """Return whether we hold the lock and it has not expired.
+    """Return whether we hold the cluster lock and it has not expired.
 
-    Other owners respect our lock a little longer, because the hosts' clocks may differ.
+    After it expires, other runs still wait a little before they take the lock, because the
+    hosts' clocks may differ.
     """
     return (
         granted_claim is not None

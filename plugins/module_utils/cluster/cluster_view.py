@@ -92,13 +92,13 @@ def collect(
     secret_digests: Collection[str] = (),
     restart_queue: Waiting = NONE_WAITING,
 ) -> dict[str, Any]:
-    """Gather facts about the cluster, starting from the status of one of its mons.
+    """Gather facts about the cluster. The result also lists the errors that occurred.
 
-    Errors are listed in the result.
-
-    - `keyrings`: pairs of a Ceph user's name and its keyring file. If the cluster refuses a
-      user, the next pair is tried.
-    - `secret_digests`: digests of secret values. These values are hidden in every config option.
+    - `mon_view`: the status of one mon, which provides the first facts
+    - `keyrings`: pairs of a Ceph user name and a keyring file. If the login fails with one
+      pair, the next pair is tried.
+    - `secret_digests`: digests of secret values. A config option with such a value is shown only
+      as its digest.
     """
     errors: list[str] = []
     answers: dict[str, Any] = {}
@@ -211,9 +211,9 @@ def require_dict(answer: Any) -> dict[str, Any]:  # noqa: ANN401 - JSON
 def capacity(answer: Mapping[str, Any]) -> dict[str, Any]:
     """Return the cluster's total and used space, and the number of RADOS objects in each pool.
 
-    Empty pools and Ceph's own pools are left out. If the pool list cannot be parsed, the
-    result has no key `pools`. An empty `pools` would wrongly mean that the cluster has no
-    data and may be deleted.
+    The key `pools` leaves out empty pools and Ceph's own pools. If Ceph's pool list cannot be
+    parsed, the whole key is missing. It must not be empty in that case, because the caller would
+    conclude that the cluster has no data and may be deleted.
     """
     pools = _pool_object_counts(answer.get("pools"))
     return {**require_dict(answer["stats"]), **({} if pools is None else {"pools": pools})}
