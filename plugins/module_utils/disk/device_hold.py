@@ -1,7 +1,7 @@
 """Makes sure that a device name still means the same disk when ceph-volume writes to it.
 
-ceph-volume takes some time to start. Meanwhile somebody may pull out the disk, and another disk may
-get its name.
+ceph-volume takes some time to start. During that time, somebody may pull out the disk
+/dev/sdb, and the kernel may give the name /dev/sdb to another disk.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
-"""Tests and acquires BlueStore's device locks. A held lock shows that an OSD is running.
+"""Tests and acquires BlueStore's device locks. A locked device shows that an OSD is running.
 
-O_EXCL alone does not detect every OSD, because some releases of Ceph do not use it. They take
-an OFD lock instead or, in older releases, an exclusive flock.
+A test with O_EXCL is not enough, because some Ceph releases do not use O_EXCL. Their OSDs
+take an OFD (open file description) lock or, in older releases, an exclusive flock.
 
 Our own flock is shared, not exclusive, because udev may hold a shared flock at the same time.
 """

@@ -32,9 +32,10 @@ _OPINION_SHARE = 0.8
 
 
 class Head(NamedTuple):
-    """The result of reading a device's BlueStore label.
+    """The data found on one device: its BlueStore label, or else other signs of use.
 
-    If the device has no label, the result has its signatures and any backup copies of a label.
+    If there is no label, `content` has the signatures (such as ext4), and `copies` describes
+    any backup copies of a BlueStore label.
     """
 
     label: bluestore_label.Label | None = None
@@ -70,10 +71,10 @@ def _add_udev_facts(devices: Sequence[Device], records: Mapping[str, udev.Record
 
 
 def _read_all_devices(devices: Sequence[Device], timeout: float) -> None:
-    """Read the disks first, and then the partitions and volumes on them.
+    """Inspect the disks first, and then their partitions and volumes.
 
-    The partitions of a disk that holds an OSD are not read. On such a disk the kernel may see
-    partitions that don't really exist.
+    If an OSD uses a whole disk, skip the partitions of that disk. They are not real: the kernel
+    can mistake the OSD's data for a partition table.
     """
     by_name = {device.name: device for device in devices}
     level = [device for device in devices if not device.parent]

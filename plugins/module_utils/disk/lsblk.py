@@ -31,7 +31,10 @@ class DeviceError(Exception):
 
 @dataclass
 class Device:
-    """A device in the result of the module ceph_host_info. The module documents the fields."""
+    """One block device, as the Ansible module ceph_host_info reports it.
+
+    The documentation of ceph_host_info explains the fields.
+    """
 
     name: str
     path: str

@@ -1,10 +1,11 @@
 """Wipes a device that holds an OSD of the given cluster, as Rook's sanitizeDisks does.
 
-No other device is wiped. The BlueStore label shows which cluster owns the device. The label is
-wiped last, so that the next run can repeat an interrupted wipe.
+No other device is wiped. The BlueStore label shows which cluster owns the device. We erase
+the label last. So after an interruption, the next run still knows the owner and can wipe
+the device again.
 
-From the label check to the last write, the device is open with O_EXCL and BlueStore's lock.
-This keeps out OSDs and other programs.
+We open the device with O_EXCL and take BlueStore's lock before we check the label. We hold
+both until the last write, so that no OSD or other program can use the device.
 """
 
 from __future__ import annotations
@@ -35,9 +36,10 @@ _CHUNK = 4 << 20
 
 @dataclass(frozen=True)
 class Owner:
-    """The cluster whose OSDs may be wiped.
+    """Identifies the cluster whose OSDs may be wiped.
 
-    `unfinished` has the uuids of OSDs that we began to create. Their labels have no fsid yet.
+    Normally the fsid in a BlueStore label shows the cluster. A partly created OSD has no fsid
+    in its label yet. So `unfinished` lists the uuids of the OSDs that we began to create.
     """
 
     fsid: str
@@ -54,10 +56,10 @@ class Owner:
 
 @dataclass(frozen=True)
 class Way:
-    """How to wipe a device.
+    """The settings for wiping a device.
 
-    The method `quick` wipes only labels and signatures. The method `complete` also overwrites the
-    whole device. The field `iteration` is the number of overwrite passes.
+    - `method`: "quick" erases only labels and signatures. "complete" overwrites the whole device.
+    - `iteration`: how many times the whole device is overwritten
     """
 
     method: str = QUICK

@@ -137,9 +137,10 @@ def _ssh_connections() -> Iterator[str]:
 
 
 def _parent_pid(process: int) -> int:
-    """Return the id of a process's parent. Return 0 if there is no parent.
+    """Return the pid of a process's parent, or 0 if there is no parent.
 
-    In /proc/PID/stat, the id follows the program's name, which may contain any character.
+    /proc/PID/stat has the program's name in parentheses, and the parent's pid comes later. The
+    name may contain any character, so we read only the text after the last ")".
     """
     try:
         text = (_PROC / str(process) / "stat").read_text(errors="replace")

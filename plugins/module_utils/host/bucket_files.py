@@ -42,9 +42,9 @@ def paths() -> list[Path]:
 
 
 def collect() -> dict[str, str]:
-    """Map each bucket claim to the digest of its file.
+    """Return the digest of each bucket claim's environment file, by NAMESPACE/NAME.
 
-    The digest is "" if the file's mode is not 0600.
+    The digest is "" if the file cannot be read or if its mode is not 0600.
     """
     return {f"{path.parent.name}/{path.stem}": _digest(path) for path in paths()}
 

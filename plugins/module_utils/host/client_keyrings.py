@@ -41,7 +41,10 @@ def record_paths(paths: Iterable[str]) -> None:
 
 
 def collect() -> list[dict[str, Any]]:
-    """List the keyrings that we wrote, with a digest of each key. A missing file has no keys."""
+    """List the keyring files that we wrote, with a digest of each key in them.
+
+    If a file no longer exists, it is still listed, but without keys.
+    """
     return [{"path": path, "keys": _keys(path)} for path in recorded_paths()]
 
 

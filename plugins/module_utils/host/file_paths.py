@@ -1,4 +1,7 @@
-"""Lists the paths to clean up when a cluster is removed from a host, apart from daemon data."""
+"""Lists the paths to clean up when a cluster is removed from a host.
+
+The data folders of daemons are not included.
+"""
 
 from __future__ import annotations
 

@@ -25,7 +25,7 @@ _SERVICES = {
     "http": ("80/tcp",),
     "https": ("443/tcp",),
 }
-"""Maps firewalld's services for Ceph and for web servers to the ports that they open."""
+"""Maps a firewalld service, such as `ceph-mon` or `https`, to its ports."""
 
 _HIGHEST = 65535
 _SECONDS = 20.0

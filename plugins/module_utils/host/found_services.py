@@ -25,7 +25,10 @@ _SECONDS = 10.0
 
 @dataclass
 class Service:
-    """A service in the result of the module ceph_host_info. The module documents the fields."""
+    """One service on a host, as the Ansible module ceph_host_info reports it.
+
+    The documentation of ceph_host_info explains the fields.
+    """
 
     name: str
     installed: bool

@@ -1,8 +1,11 @@
 """Finds Ceph clusters that other tools set up on this host.
 
-We don't manage their daemons, but they use the ports that a new cluster needs. The field `keeper`
-names the tool: cephadm, ceph-ansible (in containers) or Rook. The special value "another name"
-means a package-based cluster whose cluster name is not `ceph`.
+We do not manage these clusters. They matter because their daemons occupy ports that a new
+cluster needs.
+
+In each result, `keeper` is the tool: cephadm, ceph-ansible (in containers) or Rook. A
+cluster from packages is also reported if it is not called `ceph`. Its `keeper` is the text
+"another name".
 """
 
 from __future__ import annotations

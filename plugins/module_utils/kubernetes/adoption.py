@@ -1,11 +1,11 @@
 """Adopts Deployments that Rook created, without restarting their pods.
 
 Rook's pods run the same daemons as our pods. So an adopted Deployment keeps Rook's pod
-template until the desired pod changes. Until then, Rook can also take the Deployment
-back without a restart.
+template until a change requires a new pod. Until then, the user can also return to Rook
+without a restart.
 
-Each Deployment is compared with the manifest once, at adoption. Later manifest changes
-and manual edits are detected as for any other Deployment.
+At adoption, we compare Rook's pod settings with the manifest once. After that, we detect
+manifest changes and manual edits in the same way as for our own Deployments.
 
 The functions in this file do no I/O.
 """
@@ -33,9 +33,11 @@ if TYPE_CHECKING:
     Object = dict[str, Any]
 
 OTHER = "another"
-"""A placeholder for the settings hash of an adopted Deployment that differs from the manifest.
+"""A dummy hash that marks an adopted Deployment as outdated.
 
-It matches no real hash, so the next run detects the difference.
+An annotation on each Deployment holds a hash of its settings. If Rook's settings differ
+from the manifest, we store this value there. It equals no real hash, so the next run sees
+that the Deployment needs an update.
 """
 
 _POD = ("hostNetwork", "priorityClassName", "nodeSelector", "topologySpreadConstraints")
@@ -79,9 +81,10 @@ def build_adopted_deployment(live: Mapping[str, Any], wanted: Object, kind: str)
 
 
 def with_rooks_template(live: Mapping[str, Any] | None, wanted: Object) -> Object:
-    """Return the desired Deployment, with Rook's pod template if no new pod is needed.
+    """Return the desired Deployment, but keep Rook's pod template if possible.
 
-    Rook's template is kept as long as the desired pod is the same as at the adoption.
+    This avoids a restart of the pod. Rook's template stays as long as our own template for the
+    pod has not changed since the adoption.
     """
     notes = (live["metadata"].get("annotations") or {}) if live else {}
     if live and notes.get(kubernetes_cluster.ADOPTED_AS) == kubernetes_renewal.pod_hash(wanted):
@@ -92,8 +95,9 @@ def with_rooks_template(live: Mapping[str, Any] | None, wanted: Object) -> Objec
 def adopt_node_service(live: Mapping[str, Any] | None, wanted: Object, container: str) -> Object:
     """Return the desired Deployment of a crash collector or metrics exporter.
 
-    Keep Rook's pod template if its settings match the desired settings. Ignore tolerations,
-    which may differ: Rook uses only the tolerations of the daemons on the same node.
+    If Rook's pod already has the desired settings, keep Rook's pod template. Tolerations are
+    not compared. They may differ, because Rook copies them only from the Ceph daemons on the
+    pod's node.
     """
     if live and is_unmanaged(live) and set(differences(live, wanted, container)) <= {"tolerations"}:
         return _with_adopted_template(live, wanted)

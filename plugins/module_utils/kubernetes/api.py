@@ -55,7 +55,10 @@ _GROUPS = {
     kubernetes_cluster.CRON_JOB: "batch",
     "EndpointSlice": "discovery.k8s.io",
 }
-"""The API groups of the resource kinds that are still v1beta1 in old Kubernetes versions."""
+"""Maps a resource kind to its API group, for example CronJob to `batch`.
+
+Only kinds whose API version varies are listed. Old Kubernetes serves them as v1beta1.
+"""
 
 merged = kubernetes_merging.merged
 
@@ -88,9 +91,10 @@ class Api:
         return _as_dict(found)
 
     def list(self, kind: str, selector: str = "", fields: str = "") -> Objects:
-        """List the objects of one kind, optionally filtered by a label and a field selector.
+        """List the Kubernetes objects of one kind.
 
-        A field selector works only if the API server supports it for this kind.
+        `selector` is an optional label selector, and `fields` is an optional field selector. The
+        API server supports only certain fields for each kind.
         """
         asked = {"label_selector": selector, "field_selector": fields}
         given = {name: value for name, value in asked.items() if value}

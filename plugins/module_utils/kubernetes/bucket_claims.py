@@ -86,9 +86,10 @@ class Delivery:
         )
 
     def _owned(self, kind: str) -> Object | None:
-        """Return the claim's Secret or ConfigMap, or None if it does not exist.
+        """Return the bucket claim's Secret or ConfigMap, or None if it does not exist.
 
-        If a user has deleted the object, remove our finalizer and return None.
+        If the object is being deleted, remove our finalizer so that the deletion can finish, and
+        return None. Raise KubernetesError if the object does not belong to this claim.
         """
         live = self._api.get(kind, self._name)
         if live is None:

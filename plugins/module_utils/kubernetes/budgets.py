@@ -59,10 +59,12 @@ def budgets(cluster: Cluster, version: str, asked: Mapping[str, Any]) -> list[Ob
 
 
 def mds_or_rgw_budget(cluster: Cluster, api_version: str, daemon: Mapping[str, Any]) -> Object:
-    """Return the PodDisruptionBudget for a CephFilesystem's or CephObjectStore's daemons.
+    """Return the PodDisruptionBudget for the daemons of a CephFilesystem or CephObjectStore.
 
-    Its minAvailable is `daemon["object"]["staying"]`. Pass the result of
-    `Cluster.seen_by(daemon)` as `cluster`, so that the filesystem or store owns the budget.
+    `daemon["object"]["staying"]` is the number of pods that must stay available.
+
+    The argument `cluster` must come from `Cluster.seen_by(daemon)`. The budget's owner is then
+    the CephFilesystem or CephObjectStore, not the CephCluster.
     """
     return {
         "apiVersion": api_version,

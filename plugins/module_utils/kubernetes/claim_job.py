@@ -123,8 +123,8 @@ def _with_encryption(
 ) -> Object:
     """Return the Job's pod spec, changed so that it creates an encrypted OSD.
 
-    Encryption needs a privileged container, which may not get `volumeDevices`. So an init
-    container copies the device nodes into a shared folder.
+    Encryption needs a privileged container. But `volumeDevices` does not always work in a
+    privileged container. So an init container copies the device nodes into a shared folder.
     """
     (plain,), folder = pod["containers"], {"name": "bridge", "mountPath": "/mnt"}
     mapper = kubernetes_osd_on_claims.device_mapper(cluster, order, folder)

@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 
 _VARIABLE = "CEPH_CONF"
 _TOOLS = "CEPH_ORCHESTRATOR_TOOLS_DIR"
-"""The folder in which Rook's tools look for the Ceph configuration."""
+"""The name of an environment variable. Its value is the config folder for Rook's tools."""
 
 
 def write(fsid: str, mon_host: str, user: str, key: str, namespace: str = "") -> str:
@@ -111,7 +111,10 @@ def load_and_write_conf(
 
 
 def read_mon_map(api: Api | Stored) -> kubernetes_identity.MonMap:
-    """Read the mons from their endpoints ConfigMap, or from their Deployments if it is missing."""
+    """Read the list of mons from the mon endpoints ConfigMap.
+
+    If the ConfigMap is missing, rebuild the list from the mons' Deployments.
+    """
     stored = api.get("ConfigMap", kubernetes_identity.ENDPOINTS)
     if stored is not None:
         return kubernetes_identity.parse_mon_map(stored.get("data"))

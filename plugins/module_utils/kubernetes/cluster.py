@@ -46,7 +46,10 @@ OBJECTS = {
     "CephNFS": "ceph_nfs",
     "CephObjectStore": "rook_object_store",
 }
-"""Maps each custom resource kind that owns daemons to the label that holds the owner's name."""
+"""Maps a custom resource kind to the label that links daemons to their resource.
+
+For example, the MDS daemons of the CephFilesystem `myfs` have `rook_file_system=myfs`.
+"""
 
 OF_OBJECTS = ("mds", "rgw", "rbd-mirror", "fs-mirror", "nfs")
 """The daemon types that belong to a resource such as a CephFilesystem, not to the CephCluster."""
@@ -77,11 +80,13 @@ class Cluster:
     operator: Mapping[str, Any] = field(default_factory=dict)
 
     def seen_by(self, daemon: Mapping[str, Any]) -> Cluster:
-        """Return a copy of the cluster for building the objects of an MDS or RGW daemon.
+        """Return a copy of this `Cluster` in which the daemon's own resource is the owner.
 
-        Such a daemon belongs to a CephFilesystem or a CephObjectStore, which `daemon["object"]`
-        describes. The copy has the kind, name, uid and pod settings of that resource. If the daemon
-        has no field `object`, return the cluster unchanged.
+        For example, an MDS belongs to a CephFilesystem, and an RGW to a CephObjectStore.
+        `daemon["object"]` describes this resource. The copy gets the resource's kind, name, uid
+        and pod settings. Use the copy to build the daemon's Kubernetes objects.
+
+        If `daemon` has no key `object`, return this `Cluster` unchanged.
         """
         found = daemon.get("object")
         if not found:
@@ -220,9 +225,10 @@ def pinned_node(pod: Mapping[str, Any]) -> str:
 
 
 def record(live: Mapping[str, Any] | None) -> str:
-    """Return the `record` annotation of a Kubernetes object, or "" if either is missing.
+    """Return the `record` annotation of a Kubernetes object.
 
-    The annotation is a hash of the daemon or service description that we last applied.
+    The annotation is a hash of the settings that we last applied to the daemon or service.
+    Return "" if the object or the annotation is missing.
     """
     metadata = (live or {}).get("metadata") or {}
     return str((metadata.get("annotations") or {}).get(RECORD) or "")
@@ -261,10 +267,10 @@ def deployment_name(kind: str, daemon_id: str) -> str:
 
 
 def object_name(template: str, node: str, limit: int = _NAME_LIMIT) -> str:
-    """Build the name of a Kubernetes object by inserting a node name into a template.
+    """Build the name of a Kubernetes object by inserting `node` into `template`.
 
-    If the result is too long or invalid, insert a hash of the node name instead, as Rook does. For
-    example, a node name that comes from a label may contain capitals or underscores.
+    The result may be too long or invalid, for example if `node` contains capitals or
+    underscores. In that case, insert a hash of `node` instead, as Rook does.
     """
     name = template.format(node)
     if len(name) <= limit and _VALID.fullmatch(name):

@@ -124,11 +124,12 @@ def mount_options(cluster: Cluster) -> dict[str, str]:
 def _merged_config_json(
     cluster: Cluster, mons: Sequence[str], live: Mapping[str, Any] | None
 ) -> str:
-    """Return the CSI config as JSON: our entry, plus the other entries that already exist.
+    """Add or update our entry in the CSI config, and return the whole config as JSON.
 
-    The other entries must stay, because mounting a volume needs the entry with its
-    clusterID. For example, Rook adds entries for RADOS namespaces. The mon addresses are
-    updated only in the entries of this cluster.
+    The config has one entry per clusterID. Rook adds more entries, for example for RADOS
+    namespaces. We keep them, because a volume cannot be mounted if its clusterID is missing.
+
+    All entries that belong to this cluster get the current mon addresses.
     """
     own = json.loads(cluster_config_json(cluster, mons))
     others = [

@@ -42,8 +42,8 @@ _PROVISIONERS = {"cephFs": "rook-csi-cephfs-provisioner", "rbd": "rook-csi-rbd-p
 def read_existing(api: Api, cluster: Cluster) -> Held:
     """Return the existing CephConnections, ClientProfiles and CephRBDMirrors, by kind.
 
-    A kind is unavailable if it is not installed or if we may not read it. Its value is then
-    None. If CephConnection is unavailable, return {}.
+    A kind maps to None if its CRD is not installed or if access is denied. If this happens for
+    CephConnection, the whole result is {}.
     """
     place = api.elsewhere(cluster.operator_namespace)
     connections = place.custom(VERSION, PLURALS[CONNECTION], "")
