@@ -57,7 +57,7 @@ class Interruption:
 
 
 Secrets = Callable[[HostName, Mapping[str, Any]], tuple[Outcome, Mapping[str, Any]]]
-"""A function that reads the keys of an application's user on the given host."""
+"""A function that reads the Ceph credentials of an application. It does this on the given host."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -87,10 +87,11 @@ class Workstation:
             return self.recorder.end(converge(self.cluster.key, self.world, patience))
 
     def _tolerate_write_errors(self) -> None:
-        """Let the run continue if the state files on this machine cannot be written.
+        """Let the run continue if the state files on the workstation cannot be written.
 
-        These files store the cluster's status and the fact that the mons have reached a quorum.
-        A full disk on the workstation must not leave the hosts half changed.
+        Otherwise a full disk could stop the run and leave the hosts half changed.
+        The state files hold the cluster's status. They also record whether the mons have ever
+        reached a quorum.
         """
         world, tell = self.world, self.recorder.trouble
         if not isinstance(world.statuses, optional_writes.Statuses):  # --wait runs many times
@@ -113,10 +114,11 @@ class Workstation:
     def request(self, step: Step, *, check: bool = False) -> Outcome:
         """Run a step that stores a user's request, for example to drain an OSD.
 
-        Call `plan` first, because this method uses the facts that `plan` caches. The user may
-        take a long time to confirm the request, so these facts are not reused afterwards.
+        Call `plan()` first, because this method needs the facts that `plan()` caches. It then drops
+        these facts from the cache. They may be outdated, because the user can take a long time to
+        confirm the request.
 
-        This method takes no cluster lock. It can store or cancel a request during another run.
+        This method takes no cluster lock, so it can store or cancel a request during another run.
         """
         facts = self.world.facts.pop(self.cluster.key)
         found = variables.for_step(step, facts, step.fsid or Fsid(""))
@@ -148,9 +150,9 @@ class Workstation:
         return planning.explain(self.cluster.spec, facts, plan)
 
     def _clear_deleting_status(self) -> None:
-        """Clear the status if an interrupted deletion has left it in the phase Deleting.
+        """Clear the cluster's status if it still says "Deleting" after an interrupted deletion.
 
-        The phase is no longer true, because `run` now sets up the cluster again.
+        That status would be wrong, because the command `run` now sets up the cluster again.
         """
         status = self.world.statuses.get(self.cluster.key)
         if status.get("phase") == "Deleting" and not self.cluster.deleting:
@@ -216,7 +218,7 @@ class Workstation:
         return str((found.get("ceph") or {}).get("health", ""))
 
     def health_checks(self) -> dict[str, str]:
-        """Return the message of each health check that is raised and not muted, by its code."""
+        """Return Ceph's active health checks as {code: message}. Muted checks are left out."""
         ceph = self.world.statuses.get(self.cluster.key).get("ceph") or {}
         checks = ceph.get("details") or {}
         return {code: str(check.get("message", "")) for code, check in checks.items()}
@@ -225,8 +227,8 @@ class Workstation:
 def last_status(home: files.Home, key: ClusterKey) -> dict[str, Any]:
     """Return the last stored status of the cluster.
 
-    If a run was killed, the stored status still has a message such as "Configuring Ceph OSDs". The
-    returned status then says that no run is active.
+    A killed run leaves an outdated message behind, such as "Configuring Ceph OSDs". In that
+    case, the status is corrected to say that no run is active.
     """
     found = files.StatusFile(home).get(key)
     if not found or files.FileLock(home).held(key):

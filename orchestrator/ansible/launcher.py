@@ -1,11 +1,14 @@
-"""Runs a program of Ansible with less processor time: `launcher.py CACHE SOURCES PROGRAM ...`.
+"""Starts an Ansible program, such as ansible-playbook, and reduces its CPU use.
 
-Before Ansible sends a module to a host, it packs the module with all its imports. This takes up to
-a second for each module, and Ansible repeats it in every run. The launcher saves the packed modules
-in the folder CACHE, until Ansible or a file in the folder SOURCES changes. They contain only code:
-Ansible adds the arguments of a task later.
+Usage: `launcher.py CACHE SOURCES PROGRAM ...`
 
-This file is a script. Of the orchestrator it imports only `task_queue`, and what that needs.
+Before Ansible sends a module to a host, it packs the module with all its imports. This takes
+up to a second for each module, in every run. The launcher therefore saves the packed modules
+in the folder CACHE. The cache is valid until Ansible or a file in the folder SOURCES changes.
+It contains only code, because Ansible adds the arguments of a task later.
+
+This file runs as a script. From the orchestrator package, it imports only `task_queue` and
+that module's dependencies.
 """
 
 import gc
@@ -22,7 +25,10 @@ from pathlib import Path
 from typing import Any
 
 ALLOCATIONS_BETWEEN_COLLECTIONS = 100_000
-"""With Python's default of 700, a short run spends much of its time on garbage collection."""
+"""The number of allocations after which Python's garbage collector runs.
+
+With Python's default of 700, a short run spends much of its time on garbage collection.
+"""
 
 _OUR_MODULES = ("ansible_collections.ceph_orchestrator.", "ansible.modules.")
 _NO_MODULES = (".lock", "-part")
@@ -59,7 +65,7 @@ def save_modules(ansible_dir: Path, cache_dir: Path) -> None:
 
 
 def _save(path: Path, content: bytes) -> None:
-    """The file gets its name only when it is complete, also after a power cut."""
+    """Write a file atomically, so that even a power cut cannot leave it half written."""
     with tempfile.NamedTemporaryFile(dir=path.parent) as copy, suppress(FileExistsError):
         copy.write(content)
         copy.flush()
@@ -68,9 +74,9 @@ def _save(path: Path, content: bytes) -> None:
 
 
 def remembering(parse: Callable[[bytes, Any], Any], cache_dir: Path) -> Callable[[bytes, Any], Any]:
-    """Keep the results of Ansible's parser for `meta/runtime.yml` as JSON.
+    """Wrap Ansible's parser for `meta/runtime.yml`, so that its results are cached as JSON.
 
-    Ansible's own file has 10,000 lines, and each of its programs reads it at the start.
+    This saves time, because every Ansible program parses such a file with 10,000 lines at startup.
     """
 
     def remembered(text: bytes, name: Any) -> Any:  # noqa: ANN401

@@ -18,11 +18,11 @@ Renew = Callable[[Variables, Callable[[], bool]], None]
 
 @contextmanager
 def while_running(renew: Renew, variables: Variables, *, check: bool) -> Iterator[None]:
-    """Renew the cluster lock periodically while the block runs.
+    """Renew the cluster lock periodically while the `with` body runs.
 
-    A thread calls `renew(variables, ended)` for each renewal. The callback `ended()` returns
-    True once the block has ended. `renew` must then return soon, because this function waits
-    for the thread.
+    A thread calls `renew(variables, ended)` for each renewal. After the `with` body has finished,
+    `ended()` returns True. `renew` must then return soon, because this function waits for the
+    thread.
     """
     if check or not variables.extra.get("lock_renewal_hosts"):
         yield

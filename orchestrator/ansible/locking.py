@@ -62,9 +62,9 @@ def add_lock_variables(
 
 
 def merge_locked_hosts(current: Variables, previous: Variables | None) -> Variables:
-    """Merge the locked hosts of the previous playbook run into the current variables.
+    """Add the hosts that the previous playbook run locked to the current run's variables.
 
-    A single run of `unlock.yml` then unlocks the hosts of both runs.
+    Then `unlock.yml` has to run only once to release the locks of both runs.
     """
     if previous is None:
         return current

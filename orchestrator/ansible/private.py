@@ -15,7 +15,7 @@ TMPFS = Path("/dev/shm")  # noqa: S108 - a fresh 0700 directory is made inside i
 
 @contextmanager
 def directory() -> Iterator[Path]:
-    """Make a private folder for one run. It is removed when the block ends."""
+    """Create a private folder for one run. It is removed when the `with` statement ends."""
     with tempfile.TemporaryDirectory(prefix=PRIVATE, dir=base_directory()) as name:
         yield Path(name)
 

@@ -49,11 +49,11 @@ class Processes:
 
     @contextmanager
     def noted(self, run: str, private: Path | None = None) -> Iterator["Run"]:
-        """Register an Ansible run and its private directory on disk while the block runs.
+        """Register an Ansible run and its private directory on disk, for the `with` body.
 
-        - If the block ends normally, the ssh connections stay open for the next run.
-        - If the block raises an exception, the run's processes are killed immediately.
-        - If this process is killed, the next orchestrator process stops the run and removes
+        - If the body ends normally, the ssh connections stay open for the next run.
+        - If the body raises an exception, the run's processes are killed immediately.
+        - If the orchestrator is killed, the next orchestrator process stops the run and removes
           the directory.
         """
         found = self._register_run(run, private)

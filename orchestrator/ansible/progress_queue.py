@@ -15,10 +15,10 @@ Tell = Callable[[Progress], None]
 
 @contextmanager
 def report_in_background(on_progress: Tell) -> Iterator[Tell]:
-    """Yield a function that queues progress events. A thread passes them to the callback.
+    """Yield a function that queues progress events. A thread passes them to `on_progress`.
 
-    When the block ends, this waits up to 10 s until the queue is empty. If the queue is full,
-    further progress is dropped, so that memory stays small.
+    If the queue is full, new events are dropped, to limit memory use. At the end of the `with`
+    statement, the thread gets up to 10 s to deliver the remaining events.
     """
     waiting: queue.Queue[Progress | None] = queue.Queue(MOST_WAITING)
     teller = threading.Thread(target=_forward_progress, args=(waiting, on_progress), daemon=True)

@@ -295,8 +295,8 @@ class Runner:
     def _renew_lock(self, variables: Variables, ended: Callable[[], bool]) -> tuple[Lock, ...]:
         """Renew the cluster lock once. The renewal is cancelled when `ended()` returns True.
 
-        If somebody else has taken the lock, the returned tuple contains that Lock. Otherwise
-        the tuple is empty.
+        Normally this returns an empty tuple. If another run has taken the cluster lock, the tuple
+        has one `Lock` object, which describes the new holder.
         """
         hosts = variables.extra["lock_renewal_hosts"]
         order = Order(

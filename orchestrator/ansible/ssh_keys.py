@@ -27,10 +27,10 @@ def repair_keys(
     inventory_dir: Path,
     environment: Mapping[str, str],
 ) -> dict[str, str]:
-    """Return repaired copies of the private keys that ssh would refuse, by host.
+    """Find private SSH keys that ssh would refuse, and return a repaired copy for each host.
 
     `inventory_dir` is the folder of the inventory. A key with a passphrase is accepted only if an
-    ssh-agent runs, because the agent may hold the key.
+    ssh-agent is running, because the agent may hold the key.
     """
     found = {host: _key_path(own, inventory_dir) for host, own in variables_by_host.items()}
     texts = {path: _repaired_key(path, environment) for path in {*found.values()} if path}
@@ -42,8 +42,8 @@ def write_key_files(
 ) -> Mapping[str, Any] | None:
     """Write the repaired SSH keys to files in the run's private folder.
 
-    Returns the run's extra inventory (`overlay`), in which each of these hosts now uses its new key
-    file.
+    Returns an updated copy of the run's extra inventory (`overlay`). It tells Ansible to use the
+    new key files.
     """
     if not keys:
         return overlay

@@ -1,6 +1,7 @@
-"""Changes how Ansible gives tasks to its workers. The launcher installs this in Ansible's process.
+"""Speeds up the way Ansible gives tasks to its worker processes.
 
-If a release of Ansible lacks one of the private names, Ansible keeps its own, slower way.
+launcher.py applies these patches inside Ansible's process. They rely on private APIs of Ansible.
+If the installed release lacks such an API, Ansible's original, slower code is used.
 """
 
 # ruff: noqa: SLF001 - docs/decisions/0029 lists the private names
@@ -31,7 +32,7 @@ def install() -> None:
 
 
 def _preload() -> None:
-    """Load what a worker needs, before Ansible forks the worker."""
+    """Patch Ansible to load plugins and compile templates before it forks a worker."""
     usual = StrategyBase._queue_task
     load_plugins, templates = cache(preloading.load_plugins), cache(preloading.precompile)
 
@@ -45,7 +46,7 @@ def _preload() -> None:
 
 
 def _wait_for_places(places: workers.Places) -> None:
-    """Sleep until there is a free place, before Ansible forks a worker."""
+    """Patch Ansible to sleep before it forks a worker, while too many workers are busy."""
     usual = StrategyBase._queue_task
 
     def queue_task(self: Any, *given: Any, **named: Any) -> Any:  # noqa: ANN401
@@ -59,7 +60,10 @@ def _wait_for_places(places: workers.Places) -> None:
 
 
 def _share_workers(places: workers.Places) -> None:
-    """Let a pool collect the facts of many hosts. It runs when Ansible waits for the results."""
+    """Patch Ansible to gather the facts of many hosts with a pool of reusable workers.
+
+    The pool starts its work when Ansible begins to wait for the task's results.
+    """
     from orchestrator.ansible import worker_pool  # noqa: PLC0415 - it needs a known release
 
     pool = worker_pool.Pool(places)

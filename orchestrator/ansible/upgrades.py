@@ -47,15 +47,14 @@ def _restart_variables(step: Step, facts: Facts) -> dict[str, Any]:
 
 
 def _variables_for_next_part(step: Step, facts: Facts) -> dict[str, Any]:
-    """Return the variables that make a mon or mgr upgrade prepare the OSD upgrade.
+    """Return extra variables for the step that upgrades the last outdated mon or mgr.
 
-    The result is empty unless the step upgrades the last outdated mon or mgr.
+    For earlier steps, the result is empty. The variables list two groups of daemons:
 
-    With these variables, the playbook asks Ceph which OSDs may stop. The OSD upgrade can
-    then start without gathering facts again.
-
-    The variables also list the mgrs that will restart by themselves after the last mon is
-    upgraded. A mgr does this if its host has a new major release of Ceph.
+    - The outdated OSDs. The playbook asks Ceph which of them may stop, so that the OSD upgrade can
+      start without gathering facts again.
+    - The mgrs that will restart by themselves after the last mon is upgraded. A mgr does this if
+      its host has a new major release of Ceph.
     """
     kind = DaemonType.MON if isinstance(step, MonStep) else DaemonType.MGR
     version = facts.hosts[step.changes[0].host or step.admin_host].ceph_version

@@ -185,12 +185,13 @@ def _targets(step: PlainStep) -> tuple[HostName, ...]:
 
 
 def _ceph_reporting_host(step: PlainStep, facts: Facts) -> dict[HostName, dict[str, Any]]:
-    """Choose the leader mon's host to report Ceph's state after the step.
+    """Choose the leader mon's host as the only host that reports Ceph's state after a step.
 
-    One host is enough if the step changes no mon. This applies to an ObjectStep and to a
-    step that only restarts OSDs. The result is then `{host: {"facts_speaks": True}}`.
+    The result is `{host: {"facts_speaks": True}}`. One host is enough for an ObjectStep and for a
+    step that only restarts OSDs, because these steps change no mon.
 
-    The result is empty for other steps, in Kubernetes, or if the leader is unreachable.
+    For other steps, the result is empty. It is also empty in Kubernetes, and if the leader is
+    unreachable.
     """
     if not (isinstance(step, ObjectStep) or (isinstance(step, OsdStep) and step.only_restarts)):
         return {}
@@ -201,7 +202,8 @@ def _ceph_reporting_host(step: PlainStep, facts: Facts) -> dict[HostName, dict[s
 def _mon_hosts(step: PlainStep, facts: Facts) -> tuple[HostName, ...]:
     """Return the reachable hosts that have a mon or will get one in this step.
 
-    Facts are gathered from all of them, because the leader mon's host reports Ceph's state.
+    Only the host of the leader mon reports Ceph's state. Any of these mons may be the leader, so
+    facts are gathered from all these hosts.
     """
     placed = {mon.host for mon in step.mons if mon.host}
     holders = {host.name for host, _ in facts.daemons(DaemonType.MON)}

@@ -1,11 +1,12 @@
-"""Lets one worker of Ansible collect the facts of several hosts, one host after the other.
+"""Lets one Ansible worker process gather the facts of several hosts, one after the other.
 
-Ansible forks a new worker for each host. The fork, and the first use of all code in the worker,
-cost more processor time than the work itself. So if there are more hosts than forks, we first
-collect the jobs of all hosts. Each worker inherits that list, and gets only the number of its next
-job through a pipe.
+Normally Ansible forks a new worker for each host. Starting a worker costs more CPU time than
+the task itself. So we reuse workers if there are more hosts than Ansible's `forks` limit.
 
-The launcher imports this file only for the releases of Ansible whose private names we know.
+First we build a list of jobs, one for each host. Each worker inherits this list when it is
+forked. Through a pipe, it then receives only the index of its next job.
+
+This module uses private APIs of Ansible, so it is imported only for known Ansible releases.
 """
 
 # ruff: noqa: SLF001 - docs/decisions/0029 lists the private names
@@ -26,7 +27,10 @@ from ansible.plugins.loader import get_plugin_loader_namespace
 from orchestrator.ansible.workers import CHECK_SECONDS, Places, WorkerDiedError
 
 ACTION = "ceph_orchestrator.ceph.ceph_host_info"
-"""Only this action shares workers. It leaves no state in its process, and other actions may."""
+"""The only Ansible action for which worker processes are reused.
+
+This action leaves no state behind in the worker. Other actions might, so reuse is unsafe for them.
+"""
 
 
 class Job(NamedTuple):
@@ -44,7 +48,10 @@ class _Worker(WorkerProcess):  # type: ignore[misc]  # Ansible has no types
     pipes_of_parent: Sequence[Connection]
 
     def _run(self) -> None:
-        """Do the jobs that arrive. End when the main process closes the pipe, or dies."""
+        """Run each job that arrives through the pipe.
+
+        The worker exits when the main process closes the pipe or dies.
+        """
         for pipe in self.pipes_of_parent:
             pipe.close()
         with suppress(EOFError, ConnectionError):
@@ -59,7 +66,7 @@ class _Worker(WorkerProcess):  # type: ignore[misc]  # Ansible has no types
 
 
 class Pool:
-    """Collects the jobs of one task, and then runs them in workers that it uses again."""
+    """Runs one Ansible task for many hosts, and reuses each worker process for several hosts."""
 
     def __init__(self, places: Places) -> None:
         self._places = places
@@ -72,7 +79,7 @@ class Pool:
         return job.task.action == ACTION and len(hosts) > self._places.forks
 
     def add(self, strategy: Any, job: Job) -> None:  # noqa: ANN401
-        """Keep the job for `run`, and tell the strategy that its result will come."""
+        """Queue a job for `run()`, and tell Ansible's strategy plugin to expect its result."""
         strategy._queued_task_cache[job.host.name, job.task._uuid] = job._asdict()
         strategy._pending_results += 1
         self._waiting.append(len(self._jobs))
@@ -105,7 +112,10 @@ class Pool:
             pipe.send(number)
 
     def _go_on(self, strategy: Any, pipe: Connection) -> None:  # noqa: ANN401
-        """Give the next job to a worker that has finished, or let the worker end."""
+        """Give the next job to a worker that has finished its job.
+
+        If no job can start now, the worker exits.
+        """
         try:
             pipe.recv()
         except (EOFError, ConnectionError):
@@ -118,7 +128,10 @@ class Pool:
             pipe.close()
 
     def _start_worker(self, strategy: Any) -> Connection:  # noqa: ANN401
-        """Fork a worker, and return its pipe. Ansible ends all workers of its list at Ctrl-C."""
+        """Fork a worker process, and return the pipe to it.
+
+        The worker is added to Ansible's list of workers, so that Ansible stops it on Ctrl-C.
+        """
         place = _free_place(strategy._workers)
         worker = strategy._workers[place] = _Worker(
             final_q=strategy._final_q,

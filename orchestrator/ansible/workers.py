@@ -1,8 +1,11 @@
-"""Decides when Ansible forks its next worker. The launcher installs this in Ansible's process.
+"""Decides when Ansible forks its next worker process.
 
-If all forks are busy, Ansible asks each worker in a tight loop whether it has ended. That keeps a
-processor busy. Here it sleeps until a worker ends. While facts are collected, a worker that waits
-for a slow host no longer counts as a fork. So other hosts get their turn, even if a rack is off.
+launcher.py installs this code in Ansible's process. It changes two things:
+
+- When the `forks` limit is reached, Ansible sleeps until a worker ends. Normally it would poll
+  the workers in a tight loop, which keeps a CPU busy.
+- While facts are gathered, a worker that waits for a slow host does not count toward the
+  `forks` limit. So the other hosts are not delayed, even if a whole rack is off.
 """
 
 import math
@@ -14,19 +17,31 @@ from multiprocessing.connection import wait
 from typing import Protocol
 
 SLOW_AFTER = "CEPH_ORCHESTRATOR_SLOW_AFTER"
-"""The environment variable with the seconds after which a worker no longer counts as a fork."""
+"""The environment variable that says after how many seconds a worker counts as slow.
+
+A slow worker does not count toward Ansible's `forks` limit, so another worker can start.
+"""
 
 MOST_WORKERS = 60
-"""A worker and its ssh need about 20 MB of memory of their own."""
+"""The maximum number of Ansible workers, unless the `forks` setting is higher.
+
+This limits memory use. Each worker needs about 20 MB, including its ssh process.
+"""
 
 MOST_PATIENCE = 4
-"""On an overloaded machine, a host gets at most this many times as long before it is slow."""
+"""The largest factor by which high CPU load extends the time until a host counts as slow.
+
+When the machine that runs Ansible is overloaded, all hosts seem slow. So they get more time.
+"""
 
 POLL_SECONDS = 0.005
 """How often Ansible checks whether a task has ended. Its default of 1 ms keeps a processor busy."""
 
 POLL_SECONDS_FOR_EACH_WORKER = 0.001
-"""Each check asks the kernel about all workers, so many workers are checked less often."""
+"""The polling interval per worker. For example, 50 workers are polled every 50 ms.
+
+Each poll asks the kernel about every worker, so it costs more when there are many workers.
+"""
 
 CHECK_SECONDS = 0.2
 
@@ -69,10 +84,12 @@ class Places:
     _started: dict[Hashable, float] = field(default_factory=dict)
 
     def wait_for_one(self, places: list[Worker | None]) -> None:
-        """Wait until a further worker may start. `places` is Ansible's list, and it may grow.
+        """Wait until one more worker may start.
 
-        Raise WorkerDiedError if a worker has died. Ansible would give its place to the next worker,
-        and then wait for the missing result for ever.
+        `places` is Ansible's list of worker slots. If all slots are in use, a new slot is appended.
+
+        Raise WorkerDiedError if a worker has died. Without this check, Ansible would reuse the dead
+        worker's slot and wait forever for its result.
         """
         while not self.has_room(running := [one for one in places if one and one.is_alive()]):
             self.sleep(running)

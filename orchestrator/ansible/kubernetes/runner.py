@@ -197,9 +197,9 @@ class ClusterRunner:
             )
 
     def use_secrets(self, names: frozenset[str]) -> None:
-        """Set the names of the Secrets that child resources refer to.
+        """Tell the runner which Secrets the child resources (such as object stores) need.
 
-        From now on, these Secrets are also read to gather facts and to run playbooks.
+        From now on, the runner also reads these Secrets when it gathers facts or runs a playbook.
         """
         self._more_secrets = names
 
@@ -228,10 +228,10 @@ class ClusterRunner:
     def health(self) -> Raw | None:
         """Ask Ceph for its state, without a Job. Returns None if there is no cluster yet.
 
-        The query runs in a subprocess. The mon addresses and the Ceph key are read here, because
-        the subprocess would need more time to get them from the API server.
+        The query runs in a subprocess. This method first reads the mon addresses and the Ceph key
+        from the API server, and passes them on. The subprocess would take longer to read them.
 
-        Raises OSError if the cluster once had a quorum and does not answer now.
+        Raises OSError if the cluster had a quorum in the past but does not answer now.
         """
         secret = self._api.secret(mon_objects.SECRET)
         endpoints = self._api.config_map(mon_objects.ENDPOINTS)
@@ -254,7 +254,7 @@ class ClusterRunner:
 
     @contextmanager
     def _scan_in_background(self, names: list[HostName]) -> Iterator[None]:
-        """Scan the disks of the given nodes in the background while the block runs.
+        """Scan the disks of the given nodes in a thread, while the `with` body runs.
 
         Errors are ignored, because a failed scan is repeated later.
         """
@@ -463,9 +463,9 @@ class ClusterRunner:
         return Api(self._dynamic(), str(self._cluster_object()["metadata"]["namespace"]))
 
     def _cluster_object(self) -> dict[str, Any]:
-        """Return the CephCluster without its status.
+        """Return the CephCluster object without its status.
 
-        The key `operator` has the operator's settings.
+        The operator's settings are added to the result, in the field `operator`.
         """
         raw = self._settings.applied(self._cluster())
         told = self._settings.told

@@ -207,7 +207,10 @@ class Detector:
         return (self._cluster().get("spec") or {}).get("cephVersion") or {}
 
     def _cached_result(self, image: str) -> Raw:
-        """Return the cached detection result for `image`. Empty if another image is cached."""
+        """Return the cached result of the Ceph version detection for `image`.
+
+        The cache holds the result for only one image. For any other image, this returns {}.
+        """
         known = (self._api().config_map(NAME) or {}).get("data") or {}
         return known if known.get("image") == image else {}
 
