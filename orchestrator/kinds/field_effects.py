@@ -1,7 +1,7 @@
-"""Lists the fields that have an effect, for each kind other than CephCluster.
+"""Lists the manifest fields that have an effect, for every kind except CephCluster.
 
-If a manifest sets a field that is not listed here, a warning names it. So a new field cannot be
-ignored silently. Paths are below `spec`, and `[]` stands for any element of a list.
+If a manifest sets any other field, the user gets a warning. So a new field cannot be ignored
+silently. The field paths are relative to `spec`, and `[]` stands for any element of a list.
 """
 
 from orchestrator.model.manifest.support import FieldEffects
@@ -26,9 +26,9 @@ _POOL = (
     *_field_paths("replicated.hybridStorage", "primaryDeviceClass", "secondaryDeviceClass"),
 )
 _MIRRORING = ("mirroring.enabled", "mirroring.mode")
-"""The mirroring fields of pools that cannot be mirrored.
+"""The `mirroring` fields in the pools of filesystems and object stores.
 
-If the manifest enables mirroring for such a pool, the plan shows a notice.
+Such pools cannot be mirrored. The only effect of these fields is a notice in the plan.
 """
 _SCHEDULE = _field_paths("mirroring.snapshotSchedules[]", "interval", "path", "startTime")
 _MIRRORED = ("mirroring.enabled", "mirroring.peers.secretNames", *_SCHEDULE)

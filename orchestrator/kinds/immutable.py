@@ -1,8 +1,10 @@
 """Detects edits of immutable fields in Kubernetes, such as the pool of a RADOS namespace.
 
-Rook's CRDs refuse such edits with CEL rules, which Kubernetes 1.20 does not support. So the
-operator records the first valid values in `status.info`, under keys such as `spec.blockPoolName`,
-and compares the spec with them. `raw` is always the object as the API server returns it.
+Rook's CRDs refuse such edits with CEL validation rules, but Kubernetes 1.20 does not support CEL.
+So our operator does the check itself. It saves the first valid value of each field in
+`status.info`, and later compares the spec with the saved values.
+
+In this module, `raw` is an object as it comes from the API server.
 """
 
 from collections.abc import Iterator, Mapping

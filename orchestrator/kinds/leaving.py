@@ -1,9 +1,9 @@
-"""Plans `orchestrator delete`, which deletes pools and other resources of a cluster on hosts.
+"""Plans `orchestrator delete`, which deletes pools and other resources outside Kubernetes.
 
-The user must name each resource in the command. We delete only resources that we created.
+The user must list each resource in the command. We delete only resources that we created.
 
-If a resource is only removed from the manifest, the plan shows a notice with the delete
-command. The resource stays, because a line that is removed by mistake must never delete data.
+Removing a resource from the manifest does not delete it, because an editing mistake must never
+destroy data. The plan then only shows the delete command in a notice.
 """
 
 from collections.abc import Iterator, Sequence
@@ -109,8 +109,8 @@ def sort_for_deletion(resources: Sequence[Child[Any]]) -> list[Child[Any]]:
 def _deletion_rank(name: str) -> int:
     """Return a kind's position in the deletion order. Lower numbers are deleted first.
 
-    It is 0 if no other kind depends on this kind. Otherwise it is one more than the highest
-    position of the dependent kinds.
+    For example, if kind A depends on kind B, then B gets a higher number than A. A kind without
+    dependents gets 0.
     """
     others = (other for kind in CHILDREN if kind.name == name for other in kind.needed_by)
     return max((1 + _deletion_rank(other) for other in others), default=0)

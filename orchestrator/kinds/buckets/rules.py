@@ -1,4 +1,4 @@
-"""Finds the mistakes in a claim, and in the StorageClass that it names."""
+"""Finds mistakes in an ObjectBucketClaim and in the claim's StorageClass."""
 
 import re
 from collections.abc import Iterator

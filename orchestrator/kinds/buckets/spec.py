@@ -8,7 +8,10 @@ from orchestrator.model.crd.status import Condition
 from orchestrator.model.spec.base import Int32, Int64, Section, StringMap
 
 FreeMap = Annotated[StringMap, WithJsonSchema({"type": "object"})]
-"""A map of strings whose CRD schema accepts values of any type, as Rook's CRDs do."""
+"""A map of strings.
+
+In the generated CRD, the map's values may have any type. Rook's CRDs allow that too.
+"""
 
 
 class ClaimSpec(Section):

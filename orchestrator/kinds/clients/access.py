@@ -23,11 +23,10 @@ def client_access(child: Child[ClientSpec], wanted: Objects, facts: Facts) -> Ac
 
 
 def pool_access(child: Child[Any], wanted: Objects, facts: Facts) -> Access:
-    """Return the connection details for a pool.
+    """Return the connection details that an application needs to use a pool.
 
-    The details use the first CephClient whose caps name this pool. If there is no such
-    CephClient, the result only says which CephClient to add. The application never gets the
-    key of an unrelated user.
+    We choose the first CephClient that has caps for this pool. If there is none, the result
+    only tells the admin to add such a CephClient. We never hand out an unrelated user's key.
     """
     del facts
     pool = child.spec.name or child.key.name

@@ -68,10 +68,10 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 
 
 def is_managed(user: AuthEntity, cluster: Cluster) -> bool:
-    """Return whether we created the Ceph user or took it over.
+    """Return whether we created this Ceph user or took it over.
 
-    When we take over a user, we store the digest of its key. So if somebody later creates a
-    new user with the same name, the new user does not count as taken over.
+    We recognize a user that we took over by a stored hash of its key. If somebody deletes and
+    re-creates the user, the key is different, and the result is False.
     """
     record = takeover.stored_record(f"{access.KIND}/{user.entity}", cluster)
     return user.entity in cluster.owned.clients or record == f"{takeover.TAKEN}{user.key_digest}"
@@ -132,10 +132,10 @@ def _plan_client(
 def _with_key_copies(
     user: _Client, client: Child[ClientSpec], found: AuthEntity | None, facts: Facts
 ) -> _Client:
-    """Extend the plan for a Ceph user with the changes to the copies of the user's key.
+    """Return the plan `user`, extended with the changes that give applications the key.
 
-    The copies are a Secret in Kubernetes, or keyring files on hosts. `found` is the existing
-    Ceph user, or None if this run creates or rotates the key.
+    Applications read the key from a Secret in Kubernetes, or from keyring files on hosts.
+    `found` is the existing Ceph user. It is None if this run creates or rotates the key.
     """
     if facts.in_kubernetes:
         work, notices = (

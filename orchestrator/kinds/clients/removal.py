@@ -12,10 +12,10 @@ from orchestrator.model.plan import Action, Change, ObjectPlan
 
 
 def plan(child: Child[ClientSpec], facts: Facts) -> ObjectPlan:
-    """Return the plan that removes the Ceph user of a CephClient, and its keyring files.
+    """Return the plan that removes a CephClient's Ceph user and keyring files.
 
-    The plan is empty if the name is invalid or reserved, such as `client.admin`. We never created
-    that user, and the cluster itself may need it.
+    The plan is empty if the user's name is invalid or reserved, such as `client.admin`. We
+    never create such a user, and Ceph itself may need it.
     """
     entity = access.ceph_user_name(child)
     if rules.name_error(entity.removeprefix("client.")):

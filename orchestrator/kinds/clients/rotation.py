@@ -28,8 +28,8 @@ class Rotation:
 def plan(client: Child[ClientSpec], facts: Facts, *, managed: bool) -> Rotation:
     """Plan a key rotation if the manifest's `keyGeneration` is above the current generation.
 
-    `managed` is false if this run creates the Ceph user or takes it over. In that case the
-    key is not rotated. We only store the manifest's `keyGeneration` for the key.
+    `managed` is False if this run creates the Ceph user or takes it over. In that case we do
+    not rotate the key. We only store `keyGeneration` as the key's current generation.
     """
     entity, wanted = (
         access.ceph_user_name(client),

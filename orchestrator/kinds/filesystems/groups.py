@@ -61,10 +61,10 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 def stored_records(cluster: Cluster) -> dict[str, str]:
     """Return our records of the subvolume groups that we created or took over.
 
-    A key is `<kind>/<filesystem>/<group>`. Its value is a hash of the group's settings, or `new` if
-    the creation is unfinished.
+    The result maps `<kind>/<filesystem>/<group>` to a hash of the group's settings. While a
+    group is still being created, the value is `new`.
 
-    Groups of a deleted filesystem are left out, because they were deleted with it.
+    If a filesystem was deleted, its groups are gone too, so they are left out.
     """
     ids = {one.name: str(one.id) for one in cluster.filesystems or ()}
     found = {}

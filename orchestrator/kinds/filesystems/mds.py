@@ -23,9 +23,10 @@ from orchestrator.planning.placement import host_choice, host_rules, pods
 from orchestrator.planning.placement.host_rules import Rules
 
 LIMIT_SHARE, REQUEST_SHARE = 0.5, 0.8
-"""The default fraction of its memory that an MDS uses for its cache, as in Rook.
+"""The default size of the MDS cache, as a fraction of the daemon's memory.
 
-`LIMIT_SHARE` applies to the memory limit. Without a limit, `REQUEST_SHARE` applies to the request.
+As in Rook, the cache gets 50% of the memory limit. If there is no limit, the cache gets 80% of
+the memory request.
 """
 
 
@@ -64,10 +65,10 @@ class Daemons:
     cluster: CephClusterSpec
     facts: Facts
     adopted: tuple[str, ...] = ()
-    """The ids of the adopted MDS daemons, which somebody else set up and named.
+    """The ids of MDS daemons that somebody else set up and that we have adopted.
 
-    They count towards the required number of MDS before any other daemon does. We do not
-    change their options.
+    When we choose the daemons that the filesystem needs, these daemons come first. We do not
+    change their Ceph options.
     """
 
     @cached_property
@@ -123,7 +124,7 @@ class Daemons:
     def unseen(self) -> frozenset[str]:
         """The ids of MDS daemons that may be on an unreachable host.
 
-        They have a key in Ceph, but no reachable host has them.
+        Such a daemon has a CephX key, but we did not find the daemon on any reachable host.
         """
         if all(host.reachable for host in self.facts.hosts.values()):
             return frozenset()
@@ -176,8 +177,8 @@ class Daemons:
     def is_upgrade(self) -> bool:
         """Whether the MDS daemons are being upgraded. Ceph then requires a single active MDS.
 
-        During a paused upgrade, this is true if the daemons run different versions. An MDS on
-        an unreachable host is assumed to run the old version.
+        A paused upgrade also counts, if the daemons run different versions. We assume that an
+        MDS on an unreachable host runs the old version.
         """
         upgrade = self.facts.upgrade
         if upgrade is None:

@@ -143,10 +143,11 @@ class _Judged:
         return pools.plan_pools(self.renamed.made(self.pools), cluster)
 
     def _takeover_refusal(self) -> tuple[Reason, ...]:
-        """Return the reason to refuse the takeover of a filesystem that somebody else created.
+        """Return the reason why we cannot take over a filesystem that somebody else created.
 
-        Empty if the filesystem matches the manifest. `standbys_wanted` is not compared, because it
-        only controls a health warning and has no field in the manifest.
+        The result is empty if the filesystem matches the manifest. We do not compare the number
+        of wanted standbys. That setting only controls a health warning, and the manifest has no
+        field for it.
         """
         if self.found is None or self.is_ours:
             return ()
@@ -174,9 +175,9 @@ class _Judged:
 
     @property
     def blocked(self) -> tuple[Reason, ...]:
-        """The reasons not to create or change the filesystem now. Empty if there are none.
+        """The reasons why we must not create or change the filesystem now. May be empty.
 
-        This check is needed because Ceph would accept a filesystem that nobody can use.
+        We cannot leave these checks to Ceph, because Ceph also creates unusable filesystems.
         """
         return tuple(self._blocking_reasons())
 
@@ -343,9 +344,9 @@ def _roles(filesystems: list[_Judged]) -> dict[str, dict[str, Any]]:
 
 
 def _mds_pods_variable(filesystems: list[_Judged]) -> dict[str, Any]:
-    """Return the role variable that lists the MDS pods. Empty on hosts.
+    """Return the Ansible variable that lists the MDS pods. Empty outside Kubernetes.
 
-    If a filesystem does not become active, the role gets the cause from these pods.
+    If a filesystem does not become active, the Ansible role inspects these pods to find out why.
     """
     names = [name for one in filesystems if one.in_pods for name in one.mds.wanted]
     return {"filesystems_mds": [{"type": "mds", "id": name} for name in names]} if names else {}

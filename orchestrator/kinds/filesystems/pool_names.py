@@ -1,7 +1,7 @@
-"""Finds pools of a filesystem that were renamed or moved in the manifest.
+"""Detects that a user has renamed or reordered a filesystem's pools in the manifest.
 
-Without this check, the new name would create an empty pool, and the data would stay in the old
-pool.
+Without this check, we would create an empty pool with the new name, and the data would stay in
+the old pool.
 """
 
 import re
@@ -70,14 +70,14 @@ class Renamed:
 def refuse_if_reordered(
     wanted: Sequence[WantedPool], filesystem: Filesystem, cluster: Cluster
 ) -> tuple[Reason, ...]:
-    """Return a blocking reason if unnamed entries of `dataPools` seem to be reordered.
+    """Return an error if the user seems to have reordered unnamed entries of `dataPools`.
 
-    The position of an unnamed entry decides its pool. In the filesystem `files`, the first
-    entry describes the pool `files-data0`. We assume a reordering if all of this is true:
+    An unnamed entry gets its pool name from its position. For example, the first entry of the
+    filesystem `files` is the pool `files-data0`. We report an error if this entry's settings
+    do not match `files-data0`, but do match `files-data1`.
 
-    - The entry's settings do not match `files-data0`.
-    - The settings match another numbered pool, such as `files-data1`.
-    - No other entry names `files-data1`, or matches it by both position and settings.
+    There is no error if `files-data1` clearly belongs to another entry. That entry must have
+    the pool's name, or the pool's position and settings.
     """
     numbered = re.compile(rf"{re.escape(filesystem.name)}-data\d+")
     there = [

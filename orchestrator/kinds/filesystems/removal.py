@@ -29,8 +29,8 @@ def plan(child: Child[FilesystemSpec], facts: Facts) -> ObjectPlan:
     - The manifest sets `preserveFilesystemOnDelete` or `preservePoolsOnDelete`.
     - The manifest has no `dataPools`.
 
-    The Ansible role refuses to remove a filesystem that has subvolumes. Subvolumes also block
-    the removal of the MDS daemons, even if the filesystem is kept.
+    If the filesystem has subvolumes, the Ansible role refuses the removal. It then also keeps
+    the MDS daemons, even in the two cases above.
     """
     cluster = facts.cluster
     if cluster is None or cluster.filesystems is None or cluster.pools is None:
@@ -99,14 +99,13 @@ def created_filesystems(facts: Facts) -> Iterator[Child[FilesystemSpec]]:
 def _storage_to_delete(
     child: Child[FilesystemSpec], facts: Facts, cluster: Cluster
 ) -> Iterator[str]:
-    """Yield `filesystem <name>` and `pool <name>` for the filesystem and pools to delete.
+    """Yield the filesystem and the pools to delete, as `filesystem <name>` and `pool <name>`.
 
-    A pool is deleted only if the CephFilesystem owns it and nothing else uses it. The rules
-    are stricter for a pool that somebody else created:
+    A pool is deleted only if it belongs to the CephFilesystem and has no other use.
 
-    - On hosts, the pool is never deleted.
-    - In Kubernetes, the pool must be empty or part of the filesystem. The Ansible role checks
-      only for subvolumes, so it would not notice data in a pool outside the filesystem.
+    If somebody else created the pool, we are more careful. Outside Kubernetes, we never delete
+    it. In Kubernetes, we delete it only if it is empty or attached to the filesystem. The reason
+    is that the Ansible role looks for data only in the filesystem's subvolumes.
     """
     name, spec = child.key.name, child.spec
     own = next((one for one in cluster.filesystems or () if one.name == name), None)

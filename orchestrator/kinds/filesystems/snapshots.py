@@ -43,7 +43,10 @@ def retention(section: FilesystemMirroring) -> list[dict[str, Any]]:
 
 
 def periods(duration: str) -> dict[str, int]:
-    """Map each period to its number of snapshots. `duration` looks like `h 24` or `24h4w`."""
+    """Parse a snapshot retention such as `24h4w` into `{"h": 24, "w": 4}`.
+
+    The numbers say how many snapshots to keep. The form `h 24` is accepted too.
+    """
     text = "".join(reversed(duration.split()))
     return {period: int(count) for count, period in re.findall(r"(\d+)(\D)", text)}
 

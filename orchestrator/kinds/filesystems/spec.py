@@ -16,8 +16,8 @@ Share = Annotated[float, Field(ge=0, le=1)] | None
 class NamedPool(PoolSpec):
     """A pool of a filesystem.
 
-    Its name in Ceph is the filesystem's name, a dash, and `name`. With `preservePoolNames`, it is
-    `name` alone.
+    In Ceph, the pool is called `<filesystem>-<name>`. With `preservePoolNames`, it is called
+    `<name>`.
     """
 
     name: str = ""

@@ -55,10 +55,10 @@ class HostDaemons:
 
     @cached_property
     def _present(self) -> tuple[tuple[Host, Daemon], ...]:
-        """The existing daemons that we manage, each with its host.
+        """The existing mirror daemons that we manage, as (host, daemon) pairs.
 
-        If somebody else set up a daemon with an id that the manifest needs, we take over that
-        daemon. So it is included too.
+        This includes a daemon that somebody else set up, if we need a daemon with its id. We
+        take over such a daemon.
         """
         found = self.facts.daemons(self.kind)
         return tuple((host, one) for host, one in found if one.record or one.id in self.wanted)
@@ -80,7 +80,10 @@ class HostDaemons:
 
     @cached_property
     def _unseen(self) -> frozenset[str]:
-        """The ids of daemons that have a key in Ceph and may be on an unreachable host."""
+        """The ids of mirror daemons that may be on an unreachable host.
+
+        Such a daemon has a CephX key, but we did not find the daemon on any reachable host.
+        """
         silent = (one.name for one in self.facts.hosts.values() if not one.reachable)
         if all(retirement.is_drained(self.facts, name) for name in silent):
             return frozenset()

@@ -123,9 +123,10 @@ def plan_removal(kind: DaemonType, child: Child[MirrorSpec], facts: Facts) -> Ob
 
 
 def created(kind: DaemonType, facts: Facts) -> Iterator[Child[MirrorSpec]]:
-    """Yield a CephRBDMirror or CephFilesystemMirror if we manage daemons of that type.
+    """Yield a CephRBDMirror or CephFilesystemMirror for our existing mirror daemons.
 
-    The resource has the name of the daemons' program, such as `rbd-mirror`.
+    `kind` selects the daemon type. If we manage no such daemon, nothing is yielded. The
+    resource is named after the program, such as `rbd-mirror`.
     """
     if count := len(on_hosts.managed_daemons(kind, facts)):
         spec = RbdMirrorSpec(count=count) if kind is DaemonType.RBD_MIRROR else MirrorSpec()

@@ -32,10 +32,10 @@ _ITEMS: Mapping[str, tuple[Callable[[Any], str], str]] = {
         "it no longer keeps any snapshot",
     ),
 }
-"""The texts that the plan shows for each list in the mirroring settings, such as `schedules`.
+"""The texts that the plan shows for mirrored directories, schedules and retention rules.
 
-Each value is a pair: a function that names one item, and the effect of removing an
-item.
+Each value is a pair. The function returns a label, such as "directory /home". The string says
+what happens after a removal, such as "its files and snapshots stay".
 """
 
 

@@ -23,9 +23,9 @@ def secret_names(child: Child[Any]) -> tuple[str, ...]:
 
 
 def daemon_secrets(child: Child[Any]) -> tuple[str, ...]:
-    """Return the names of the peer Secrets in a CephRBDMirror.
+    """Return the names of the peer Secrets that a CephRBDMirror lists.
 
-    Each Secret names the pool to which it belongs.
+    Each Secret is for one pool, and contains that pool's name.
     """
     return tuple(child.spec.peers.secret_names) if child.spec.peers else ()
 
@@ -39,15 +39,16 @@ def entries(names: Iterable[str], facts: Facts, *, kept: bool = False) -> list[d
 
 
 def from_daemons(pool: str, wanted: Objects, facts: Facts) -> list[str]:
-    """Return the names of this pool's peer Secrets that are listed in CephRBDMirrors."""
+    """Return the names of the peer Secrets for this pool, taken from all CephRBDMirrors."""
     named = (name for child in wanted.of(DAEMON_KIND) for name in daemon_secrets(child))
     return [name for name in dict.fromkeys(named) if _is_for_pool(name, pool, facts)]
 
 
 def daemon_reasons(child: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]:
-    """Yield a problem for each peer Secret of a CephRBDMirror that cannot be used.
+    """Yield a problem for each unusable peer Secret that a CephRBDMirror lists.
 
-    Such a Secret has no token, or does not name a CephBlockPool with mirroring enabled.
+    A usable Secret contains a token and the name of a pool. That pool must be a CephBlockPool
+    with mirroring enabled.
     """
     pools = [
         one.spec.name or one.key.name

@@ -58,7 +58,11 @@ def of_filesystem(target: Target, facts: Facts) -> dict[str, Any]:
 
 
 def notices(target: Target, facts: Facts) -> Iterator[Reason]:
-    """Yield a notice if mirroring is set up, but no mirror daemon runs or some images fail."""
+    """Yield notices about mirroring problems.
+
+    There are two problems: a peer exists but no mirror daemon runs, or the mirroring of some
+    images fails.
+    """
     state, peers = target.state(facts), target.record(facts).get("peers")
     kind = "CephRBDMirror" if target.kind == POOL else "CephFilesystemMirror"
     if peers and not state.error and not _has_daemon(target, state, facts):

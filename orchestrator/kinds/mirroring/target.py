@@ -1,4 +1,7 @@
-"""Names a pool, RADOS namespace or filesystem that can be mirrored, and finds its facts."""
+"""Identifies the target of mirroring: a pool, a RADOS namespace or a filesystem.
+
+It also looks up the target's current state in the gathered facts.
+"""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -18,7 +21,10 @@ class Target:
 
     @property
     def key(self) -> str:
-        """The name for the module `ceph_mirroring`, such as `pool/images/team`."""
+        """The id of this mirroring target in the Ansible module `ceph_mirroring`.
+
+        For example, `pool/images/team` is the RADOS namespace `team` in the pool `images`.
+        """
         return "/".join(filter(None, (self.kind, self.name, self.namespace)))
 
     @property

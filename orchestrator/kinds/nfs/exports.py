@@ -1,7 +1,7 @@
 """Plans the exports of a CephNFS.
 
-The mons store a record for each export that came from a manifest. We never change other
-exports.
+When we create an export from a manifest, we store a record of it in the mons. We never change
+an export that has no record and is not in the manifest.
 """
 
 from collections.abc import Collection, Iterator, Mapping
@@ -28,7 +28,7 @@ class Work:
 
 
 def records(name: str, facts: Facts) -> dict[str, str]:
-    """Return the record that the mons store for each export of a CephNFS, by pseudo path."""
+    """Map the pseudo path of each export of a CephNFS to our record of it in the mons."""
     found = known.records(f"{RECORDS}/{name}", facts.cluster)
     return {f"/{path}": text for path, text in found.items()}
 

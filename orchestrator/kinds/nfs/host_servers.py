@@ -25,10 +25,10 @@ from orchestrator.planning.placement.host_rules import Rules
 
 @dataclass(frozen=True, kw_only=True)
 class HostServers:
-    """Compares the existing servers of a CephNFS with its manifest.
+    """Compares the existing NFS servers of a CephNFS with its manifest.
 
-    A host has at most one server of each CephNFS. On the hosts in `busy`, another CephNFS uses the
-    same port.
+    A host runs at most one server of each CephNFS. `busy` lists the hosts where another CephNFS
+    already uses the NFS port that we need.
     """
 
     name: str
@@ -49,7 +49,10 @@ class HostServers:
 
     @cached_property
     def _staying(self) -> list[str]:
-        """The ids of the servers that may stay on their host, or whose host does not answer."""
+        """The ids of the NFS servers that do not have to move to another host.
+
+        This includes the servers on unreachable hosts.
+        """
         allowed = (one for one, (host, _) in self.present.items() if not self._rules.eviction(host))
         return [*allowed, *servers.unseen(self.name, self.facts)]
 
@@ -74,7 +77,11 @@ class HostServers:
 
     @cached_property
     def _extra(self) -> list[str]:
-        """The ids of the surplus servers. Evicted servers come first, then the highest letters."""
+        """The ids of the NFS servers that exceed the number in the manifest.
+
+        We first pick servers that must leave their host. Then we pick by id, such as `c`
+        before `b`.
+        """
         ordered = sorted(self.present, key=lambda one: one not in self._staying)[::-1]
         return ordered[: max(0, len(self.present) - self.spec.server.active)]
 

@@ -47,7 +47,7 @@ def plan(child: Child[NfsSpec], facts: Facts) -> ObjectPlan:
 
 
 def created(facts: Facts) -> Iterator[Child[NfsSpec]]:
-    """Yield a CephNFS for each NFS cluster for which we stored a record in the mons."""
+    """Yield a CephNFS for each NFS cluster that we manage, based on our records in the mons."""
     for name in known.records(KIND, facts.cluster):
         spec = NfsSpec(server=Server(active=1))
         yield Child(key=ObjectKey(KIND, facts.namespace, name), spec=spec)
