@@ -1,8 +1,8 @@
 """Gives an OSD its new cephx key after the key was changed in Ceph.
 
-The OSD cannot start with the old key. On bare hosts, the new key is written to the place
-where the OSD reads it. In Kubernetes, the pod must restart, because it asks Ceph for the
-key when it starts. If the OSD is up, Ceph must allow this restart.
+The OSD cannot start with the old key. On a bare host, we overwrite the OSD's copy of the
+key. In Kubernetes, we restart the OSD's pod, because the pod fetches the key from Ceph
+when it starts. If the OSD is up, this restart must pass `ceph osd ok-to-stop`.
 """
 
 from collections.abc import Mapping
@@ -15,11 +15,11 @@ from orchestrator.planning.context import Context
 
 
 def find_outdated_keys(context: Context, host: Host) -> Mapping[OsdId, bool]:
-    """Find the host's OSDs with an outdated cephx key, and say whether each must restart now.
+    """Return `{OSD id: must restart now}` for the host's OSDs that have an outdated cephx key.
 
-    An OSD that is up maps to False, because it can use the old key for some time. An OSD
-    that is down maps to True, even if its unit is stopped: systemd may start the unit again
-    before the step runs.
+    An OSD that is up need not restart, because it can use the old key for some time. An OSD
+    that is down must restart. This applies even if its systemd unit is stopped, because
+    systemd may start the unit with the old key before we replace the key.
     """
     cluster, known = context.facts.cluster, context.known_osds or {}
     if cluster is None:

@@ -1,8 +1,10 @@
 """Removes the systemd unit of an OSD from its old host, if the disk is now in another host.
 
-The label on the disk proves that the disk was moved: only one device has this label, and it is in
-the other host. No data is lost, because the folder of an OSD can be recreated from the label.
-Still, the old folder is only moved aside.
+We recognize the disk by its OSD label. The disk counts as moved if that label is found
+only once, and on another host.
+
+The OSD's directory on the old host is moved aside, not deleted. It holds no unique data,
+because it can be recreated from the label.
 """
 
 from collections.abc import Iterator
@@ -22,11 +24,12 @@ def steps(context: Context) -> Iterator[AbsentStep]:
 
 
 def is_obsolete(context: Context, moved_osd: osd_places.Moved) -> bool:
-    """Return whether the unit of a moved OSD can be removed from the old host.
+    """Return whether the systemd unit of a moved OSD can be removed from the old host.
 
-    If the unit is stopped, it can be removed once the OSD runs on the new host. If the unit still
-    runs, the disk may still be in the old host. So the unit is removed only if Ceph says that the
-    OSD is down, and all disks of the old host can be read.
+    A stopped unit can be removed once the OSD runs on the new host.
+
+    A running unit needs more care, because the disk may still be in the old host. Ceph must
+    report the OSD as down, and all disks of the old host must be readable.
     """
     if not moved_osd.daemon.running:
         return _runs_on_new_host(context, moved_osd)

@@ -102,9 +102,9 @@ def notices(context: Context, known: Mapping[OsdId, Osd] | None) -> Iterator[Rea
 
 
 def _excluded_host_notices(context: Context) -> Iterator[Reason]:
-    """Report hosts that `spec.storage` selects but the placement rules exclude.
+    """Report hosts that are listed for OSDs in `spec.storage`, but fail the placement rules.
 
-    If the manifest uses all nodes, this is reported only if no host is left.
+    With `useAllNodes`, these hosts are reported only if no host at all may get OSDs.
     """
     survey, every = context.survey, context.spec.storage.use_all_nodes
     if every and any(survey.selector(host) for host in survey.hosts):

@@ -1,9 +1,10 @@
-"""Removes the Deployments of OSDs that the cluster no longer needs, if the manifest wants that.
+"""Removes the Deployments of OSDs that are down, out and safe to destroy.
 
-These are Rook's rules. If an OSD is down, out and safe to destroy, other OSDs have all its data.
-Its Deployment is removed once it is older than an hour, so a new OSD has time to start. Nothing
-else is removed: the OSD keeps its id, its key, its place in the CRUSH map and its disk. The
-Deployment is not created again while the OSD is down, out and safe to destroy.
+The manifest turns this on with `removeOSDsIfOutAndSafeToRemove`. The rules are Rook's:
+- No data is lost, because other OSDs have all the data of such an OSD.
+- The Deployment must be older than an hour. This gives a new OSD time to start.
+- The OSD keeps its id, its key, its place in the CRUSH map and its disk.
+- The Deployment is not created again while the OSD stays in this state.
 """
 
 from collections.abc import Iterator, Mapping
@@ -59,9 +60,10 @@ def _is_down_and_out(osd: Osd) -> bool:
 def needed_osds(context: Context, host: Host, present: Mapping[OsdId, str]) -> dict[OsdId, str]:
     """Return the OSDs on the host that should run.
 
-    An OSD is left out if it is down, out and safe to destroy, and its Deployment is old
-    enough to be removed. If Ceph does not report whether an OSD is safe to destroy, the OSD
-    is included only if it already has a Deployment.
+    Some OSDs should not run:
+    - An OSD that is down, out and safe to destroy, unless it has a recent Deployment.
+    - An OSD that Ceph could not check for this state, unless it has a Deployment.
+    - An OSD that is down and is being removed, unless it has a systemd unit or Deployment.
     """
     found = unneeded_osds(context)
     idle = _osds_of_unknown_safety(context, present) | set(found)
@@ -111,7 +113,7 @@ def steps(context: Context) -> Iterator[AbsentStep]:
 
 
 def notices(context: Context) -> Iterator[Reason]:
-    """Name OSDs that the cluster no longer needs, and that a person may purge."""
+    """Report OSDs that the cluster no longer needs, so that an admin can purge them."""
     hosts = context.facts.hosts.values()
     made = {one.id for host in hosts for one in (*host.daemons, *host.stranded)}
     leaving = {one.id for one in context.survey.requests if not one.done}

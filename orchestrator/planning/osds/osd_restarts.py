@@ -21,7 +21,10 @@ REGARDLESS = (
     "wait, or set spec.continueUpgradeAfterChecksEvenIfNotHealthy to restart them one at a time; "
     "meanwhile clients cannot use such placement groups"
 )
-"""Advice for users if Ceph can never allow a restart, for example with three OSDs on one host."""
+"""The advice that users get when `ceph osd ok-to-stop` refuses a restart.
+
+Some clusters never pass this check, for example three OSDs on one host.
+"""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,9 +1,11 @@
 """Tests new startup options on one canary OSD. More OSDs restart only if the canary comes up.
 
-For example, every OSD fails if its new memory limit is too small. Ceph allows the next OSD to stop
-as long as the data has enough copies. So without a canary, one host after another would lose its
-OSDs. No extra state is stored: each OSD has a hash of the configuration that it started with, and
-Ceph reports which OSDs are up.
+Suppose that a new memory limit is too small for any OSD to start. `ceph osd ok-to-stop`
+would still allow restarts as long as the data has enough copies. Without a canary, one
+host after another would lose its OSDs.
+
+The test stores no extra state. Each OSD already has a hash of the configuration that it
+started with, and Ceph reports which OSDs are up.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -34,11 +36,11 @@ def needs_restart(daemon: Daemon, expected: str) -> bool:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Trials:
-    """The start options that OSDs should have, and whether an OSD has come up with them.
+    """The results of restarting OSDs with new startup options.
 
-    - `wanted`: the start options of each OSD
-    - `proven`: start options with which at least one OSD is up
-    - `lost`: OSDs that were started with their wanted options, but are not up
+    - `wanted`: the startup options that each OSD should have
+    - `proven`: options that are known to work, because an OSD is up with them
+    - `lost`: OSDs that got their new options and did not come up
     """
 
     wanted: Mapping[OsdId, str]

@@ -1,9 +1,10 @@
 """Updates the device class and the CRUSH weight of existing OSDs, if the manifest allows it.
 
-A new OSD gets what the manifest says. If an existing OSD gets another class or weight, data moves.
-So, as in Rook, the manifest must allow it: `storage.allowDeviceClassUpdate` for the class, and
-`storage.allowOsdCrushWeightUpdate` for the weight of an OSD whose disk or volume has grown.
-`initialWeight` does not matter here: it is only for new OSDs.
+Such an update makes Ceph move data. So, as in Rook, the user must turn it on:
+- `storage.allowDeviceClassUpdate` allows a new device class.
+- `storage.allowOsdCrushWeightUpdate` allows a higher weight after a device has grown.
+
+New OSDs need neither field. `initialWeight` applies only to new OSDs.
 """
 
 from collections.abc import Iterable, Iterator
@@ -20,9 +21,9 @@ from orchestrator.planning.osds import claim_groups
 from orchestrator.planning.osds.osd_reasons import format_names
 
 CERTAIN = frozenset({"ExistingOsd", "PartlyPrepared"})
-"""Decision codes that guarantee that the OSD ids found on a device are correct.
+"""The results of a disk check for which we can trust the OSD ids on the disk.
 
-With any other code, the same ids may belong to different OSDs in Ceph.
+After any other result, the disk may say `osd.3` although Ceph's osd.3 is a different OSD.
 """
 
 

@@ -1,8 +1,8 @@
 """Creates OSDs on selected empty devices, and keeps existing OSDs running.
 
-An OSD is identified by its uuid and the fsid of its cluster, which are in the label on the device.
-The path of the device may change. If the manifest no longer names an OSD, it keeps running: an OSD
-is never removed just because it is not mentioned.
+We identify an OSD by the label on its device, because device paths may change. The label
+has the OSD's uuid and the cluster's fsid. An OSD keeps running even if its device is
+removed from the manifest.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -226,11 +226,14 @@ def _classes(context: Context, host: Host) -> dict[str, OsdClass]:
 
 
 def osd_record(spec: CephClusterSpec, host: Host, limits: DaemonResources = UNLIMITED) -> str:
-    """Return the hash of the wanted configuration of an OSD on `host`.
+    """Return the hash of the desired configuration of an OSD on `host`.
 
-    If the OSD has startup-only options, a dot and a second hash for these options follow. The first
-    hash covers the CRUSH root and the host's inventory name. It omits other CRUSH levels, such as
-    the rack, because Ceph does not move a host when they change.
+    The form is `HASH1` or `HASH1.HASH2`. HASH1 covers the CRUSH root, the host's inventory
+    name, and the CPU and memory values. HASH2 covers options that the OSD reads only when it
+    starts, if there are any.
+
+    Other CRUSH levels, such as the rack, are not covered. Ceph would not move an existing
+    host to a new rack anyway.
     """
     location = f"root={topology.root(spec)} host={crush_name(str(host.name))}"
     found = config_hash(type="osd", crush_location=location, **resources.config_hash_fields(limits))
@@ -296,7 +299,7 @@ def _cleanup_changes(
 ) -> Iterator[Change]:
     """Yield the changes that clean up devices after an interrupted OSD preparation.
 
-    Devices that are selected now are left out, because they are prepared again.
+    A device that is about to be prepared again needs no separate cleanup, and is skipped.
     """
     again = {one.disk.stable_path for one in decisions if one.wanted}
     for one in host.unfinished:

@@ -1,8 +1,8 @@
 """Decides when a running OSD may stop. Usually it must pass `ceph osd ok-to-stop`.
 
-If the manifest asks for it, all placement groups must be healthy too. If Ceph does not answer, no
-OSD is stopped. Even if Ceph allows more OSDs to stop, only those that wait for a restart are
-stopped.
+The manifest can also require that all placement groups are healthy. If Ceph does not
+answer, no OSD is stopped. Ceph's answer may list extra OSDs that could stop too. We stop
+such an OSD only if it needs a restart.
 """
 
 from collections.abc import Mapping, Sequence

@@ -17,10 +17,10 @@ MON_PROGRAM = DaemonType.MON.about.program
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Demand:
-    """A host that needs `programs` at a Ceph version that matches `tag`.
+    """A request to install `programs` on one host, at a Ceph version that matches `tag`.
 
-    `upgrades` is true if the installation is part of the cluster's upgrade. `due` is false while
-    the installation must wait for that upgrade to reach this host.
+    - `upgrades`: whether the installation is part of a cluster upgrade
+    - `due`: whether to install now; false until it is this host's turn in the upgrade
     """
 
     host: Host
@@ -44,11 +44,14 @@ def find_demands(wanted: Objects, facts: Facts) -> Iterator[Demand]:
 
 
 def _managed_hosts(facts: Facts) -> list[Host]:
-    """Return the reachable hosts on which we may install packages, except those in maintenance.
+    """Return the hosts on which we may install packages.
 
-    A host that has neither Ceph nor the inventory variable `ceph_packages` is a special
-    case. It is included only if the cluster is new, or if we have installed packages on any
-    host. In other clusters, admins install the packages themselves.
+    Unreachable hosts and hosts in maintenance are left out.
+
+    The inventory variable `ceph_packages` says who installs the packages. If it is not set
+    and the host has no Ceph yet, we look at the cluster. We include the host if the cluster
+    is new, or if we have installed packages on any host before. Otherwise we assume that
+    the admins install the packages themselves.
     """
     hosts = facts.hosts.values()
     requests = retirement.host_requests(facts)
@@ -110,19 +113,23 @@ def _host_demand(joining: Demand, asked: Tag, facts: Facts) -> Demand | None:
 def _has_turn(host: Host, upgrade: Upgrade) -> bool:
     """Return whether it is this host's turn to get the new packages of an upgrade.
 
-    The upgrade must not be blocked, and must have reached a daemon type that the host runs.
-    With an earlier installation, a crashed daemon would restart with a newer version than
-    the mons. A host without daemons gets its packages after the mons.
+    An upgrade handles one daemon type after another, mons first. A host's turn comes with
+    the first type that runs on it. A host without daemons comes after the mons. While the
+    upgrade is blocked, no host has its turn.
+
+    Installing earlier is unsafe: a daemon could crash and restart with a newer version than
+    the mons.
     """
     first = min((ORDER.index(one.type) for one in host.daemons), default=1)
     return not upgrade.obstacles and first <= ORDER.index(upgrade.current)
 
 
 def _cannot_wait(demand: Demand, upgrade: Upgrade, facts: Facts) -> bool:
-    """Return whether the host needs the new packages now, to fix a fault that blocks the upgrade.
+    """Return whether the host needs the new packages early, to get a stuck upgrade going.
 
-    Once all mons are upgraded, a lost mon can only be replaced by a mon of the new Ceph release.
-    Also, another patch version may fix a daemon that is down.
+    There are two cases:
+    - A mon is lost after all mons were upgraded. Its replacement needs the new Ceph release.
+    - A daemon on the host is down, and the new patch version may fix it.
     """
     cluster = facts.cluster
     lost = cluster is not None and len(cluster.quorum_names) < len(cluster.mons)

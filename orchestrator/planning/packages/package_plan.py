@@ -52,8 +52,8 @@ class PackagePlan:
     def prepend_to(self, rest: Plan) -> Plan:
         """Return the plan `rest`, with the installation of packages as its first step.
 
-        Nothing is installed if `rest` has no admin host, which means that the whole plan was
-        refused.
+        If `rest` was refused as a whole, nothing is installed. We recognize a refused plan by
+        its missing admin host.
         """
         admin_host = rest.first.admin_host if rest.first else rest.admin_host
         if admin_host and self.orders:
@@ -155,11 +155,11 @@ def _left_behind(facts: Facts, found: Sequence[Demand]) -> Iterator[Reason]:
 
 
 def _too_old_for_a_mon(facts: Facts) -> dict[HostName, Host]:
-    """Return the facts of hosts whose packages are too old for a new mon.
+    """Return changed facts that keep new mons away from hosts with old Ceph packages.
 
-    In the result, `ceph-mon` is shown as missing, so that no mon is placed there. Upgraded
-    mons would not let an old mon join. Hosts that already have a mon are left out. The
-    result is empty until all mons are upgraded.
+    Once all mons are upgraded, a mon with the old version could not join them. So the
+    returned facts pretend that these hosts have no `ceph-mon` program. Hosts that already
+    have a mon are left out. Until all mons are upgraded, the result is empty.
     """
     hosts = _old_hosts(facts) if demands.mons_are_upgraded(facts) else ()
     return {

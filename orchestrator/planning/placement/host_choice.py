@@ -1,13 +1,14 @@
-"""Decides which hosts may have a type of daemon, and which host gets the next daemon.
+"""Decides which hosts may run a type of daemon, and which host gets the next daemon.
 
-If the inventory has a group `mons`, `mgrs` or `osds`, these daemons only go to its members. Without
-the group, every host is possible. `spec.placement` excludes some of these hosts and gives the
-others a score (host_rules.py). The next daemon goes to the host with the fewest daemons of its
-type. If several hosts have the same number, the highest score decides. After that, mgrs prefer the
-hosts of mons. Finally, the order in the inventory decides. So the same input always gives the same
-result.
+If the inventory has a group `mons`, `mgrs` or `osds`, only its members are candidates
+for that type. Otherwise all hosts are. `spec.placement` may exclude some candidates.
 
-In a stretch cluster, the site with the fewest daemons of the type comes before all that.
+The remaining hosts are ranked by these rules, in order:
+1. In a stretch cluster: the site with the fewest daemons of this type.
+2. The host with the fewest daemons of this type.
+3. The best score from `spec.placement` (see host_rules.py).
+4. For a mgr: a mon host.
+5. The order in the inventory. So the same input always gives the same result.
 """
 
 from collections.abc import Callable, Collection, Sequence

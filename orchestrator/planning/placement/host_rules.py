@@ -1,9 +1,13 @@
 """Decides whether a host may run a type of daemon, and gives the reason if it may not.
 
-A new daemon must meet all scheduling rules of Kubernetes. A running daemon leaves its host only if
-the host is not in the inventory's group, does not meet the required nodeAffinity, or has a taint
-with NoExecute. Rook would also move a daemon for such reasons. A group with a non-standard name,
-such as `ceph_osd` instead of `osds`, restricts only new daemons.
+A new daemon must meet all scheduling rules of Kubernetes. As in Rook, a running daemon
+must leave its host only for a few reasons:
+- The host is being drained.
+- The host is not in the inventory group for the daemon's type, such as `mons`.
+- The host does not meet the required nodeAffinity.
+- The host has a NoExecute taint that the daemon does not tolerate.
+
+A group with a non-standard name, such as `ceph_osd`, restricts only new daemons.
 """
 
 import math
@@ -76,20 +80,21 @@ class Rules:
         return inventory_groups.similar_groups(self.kind, self._groups)
 
     def is_unusual(self, host: Host) -> bool:
-        """Return whether a new mgr should avoid this host if another host is possible.
+        """Return whether this host is only a second choice for a new mgr.
 
-        As in ceph-ansible, mgrs go to the hosts of mons first. This rule only applies if the
-        inventory has no group for mgrs.
+        As in ceph-ansible, the hosts in the inventory's mon group are the first choice. This
+        rule applies only if the inventory has no group for mgrs.
         """
         if self.kind is not DaemonType.MGR or self.group or self.alike:
             return False
         return bool(inventory_groups.exclusion_message(host, self._mon_groups))
 
     def daemons_in_site(self, host: Host, added: Sequence[Host]) -> float:
-        """Return the number of daemons of this type in the host's site of a stretch cluster.
+        """Return how many daemons of this type run in the same stretch cluster site as `host`.
 
-        Return infinity for a site without data, so that it is the last choice. Return 0 if the
-        cluster is not a stretch cluster. Also return 0 for mons, which have their own zone rules.
+        New daemons go to the site with the lowest number. A site that stores no data, such as
+        the tiebreaker's site, gets infinity, so it is the last choice. The result is 0 outside a
+        stretch cluster. It is also 0 for mons, which have their own zone rules.
         """
         zones = mon_zones.of_stretch_cluster(self.spec)
         if zones is None or self.kind is DaemonType.MON:

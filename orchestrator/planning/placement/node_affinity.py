@@ -57,10 +57,10 @@ def score(host: Host, affinity: NodeAffinity | None) -> int:
 
 
 def missing_labels_text(hosts: Sequence[Host], affinity: NodeAffinity | None) -> str:
-    """Return the labels that the required nodeAffinity asks for, but that no host has.
+    """Return a text that lists required nodeAffinity labels that exist on no host.
 
-    A host only has to match one of the required terms. If all labels of one term exist, nothing is
-    missing, and the result is empty.
+    The terms of a nodeAffinity are alternatives. So the text is empty if the labels of at
+    least one term exist.
     """
     required = affinity.required_during_scheduling_ignored_during_execution if affinity else None
     terms = required.node_selector_terms if required else ()

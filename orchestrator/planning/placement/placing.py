@@ -1,9 +1,11 @@
-"""The placement of a type of daemon: its own placement, merged with `all` as in Rook.
+"""Merges a daemon type's own entry in `spec.placement` with the entry `all`, as Rook does.
 
-For mons and mgrs, the tolerations of both placements are combined. Every other field of their own
-placement replaces the same field of `all`. For OSDs, both placements apply: a host must match
-`nodeSelectorTerms[0]` of each. The preparation of disks has its own placement, `prepareosd`.
-With `storage.onlyApplyOSDPlacement`, `all` is ignored for OSDs and for the preparation.
+- Mons and mgrs: each field of the own entry replaces that field of `all`. Only the
+  tolerations are combined.
+- OSDs: a host must match `nodeSelectorTerms[0]` of both entries.
+- The jobs that prepare disks: like OSDs, but their own entry is `prepareosd`.
+
+With `storage.onlyApplyOSDPlacement`, OSDs and these jobs ignore `all`.
 """
 
 from typing import TypeVar

@@ -18,7 +18,10 @@ Domain = tuple[str, str]
 """A topology key and its value."""
 
 HARD_WEIGHT = 1
-"""The score for a topology domain with a pod whose required podAffinity matches the new pod."""
+"""The score that a host gains if an existing pod requires the new pod as its neighbour.
+
+The existing pod says this in its required podAffinity.
+"""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -42,11 +45,13 @@ class Neighbours:
         )
 
     def _affinity_refusal(self, labels: Labels) -> str:
-        """Return why a host with these labels fails the required podAffinity.
+        """Return why a host with these labels fails the new pod's required podAffinity, or "".
 
-        The result is empty if it passes. Only daemons that match all terms count. If no daemon
-        matches yet, a pod that matches its own terms may run anywhere, because it is the first
-        of its group.
+        The host passes if it is near a daemon that matches all affinity terms, for example in
+        the same zone.
+
+        There is one exception, for pods that must run near each other. The first such pod has
+        no neighbour yet, so it may run anywhere.
         """
         terms = required_affinity_terms(self.pod.placement)
         if not terms:

@@ -93,7 +93,7 @@ def existing_pods(
 
 
 def term_selects(term: PodAffinityTerm, declaring_pod: Pod, other: Pod, namespace: str) -> bool:
-    """Return whether an affinity term of the first pod matches the second pod."""
+    """Return whether a pod's affinity term selects another pod, by labels and namespace."""
     return _in_namespace(term, namespace) and selects(
         with_label_keys(term.label_selector, declaring_pod.labels, term), other.labels
     )

@@ -125,9 +125,10 @@ def _min_domain_count(constraint: TopologySpreadConstraint, counts: Counter[str]
 
 
 def _weight(constraint: TopologySpreadConstraint, hosts: Sequence[Host]) -> float:
-    """Return the weight of the constraint in the scores.
+    """Return how strongly this topology spread constraint affects the scores of hosts.
 
-    A topology key with many values has more weight, because each domain has fewer daemons.
+    The weight grows with the number of domains. For example, 20 racks have fewer daemons
+    each than 2 zones. So one daemon in a rack must count more than one daemon in a zone.
     """
     key = constraint.topology_key
     size = len(hosts) if key == HOSTNAME else len({node_labels(host)[key] for host in hosts})

@@ -44,8 +44,8 @@ def evicting_taints(
 ) -> tuple[Taint, ...]:
     """Return the taints that make a running daemon leave the host.
 
-    Tolerated taints are left out. With `tolerationSeconds`, Kubernetes tolerates a taint only for
-    some time. Planning has no clock, so here the daemon stays.
+    Tolerated taints are left out. Unlike Kubernetes, we ignore the time limit
+    `tolerationSeconds`, because the planner has no clock.
     """
     return tuple(
         one for one in taints if one.effect in EVICTS and not is_tolerated(one, tolerations)

@@ -157,9 +157,9 @@ def _osds(cluster: Cluster, host: Host, bucket: str) -> list[Osd]:
 def _mons(facts: Facts, host: Host) -> tuple[str, ...]:
     """Return the names of the mons in the monmap that belong to `host`.
 
-    An unreachable host cannot report its mons. For such a host, return the mons that no
-    host has reported. If several hosts are unreachable, these mons must also have the IP
-    address of `host`.
+    An unreachable host cannot report its mons. So we assume that it has every mon that was
+    not found on another host. If several hosts are unreachable, that is not enough, and the
+    mon's IP address must also match `host`.
     """
     members = require_cluster(facts).mons
     if host.reachable:

@@ -32,8 +32,8 @@ MDS_HINT = " (an active MDS needs a standby for that: metadataServer.activeStand
 def is_back(request: HostRequest, facts: Facts) -> bool:
     """Return whether a host in maintenance has restarted and is reachable again.
 
-    Both a reboot and a restart of all the host's OSDs count, if they happened after the
-    maintenance began.
+    A host has restarted if it has rebooted since the maintenance began. A restart of all its
+    OSDs counts too.
     """
     host = facts.hosts.get(request.host)
     if host is None or not host.reachable:
@@ -61,9 +61,10 @@ def _missing_daemons(request: HostRequest, facts: Facts, cluster: Cluster) -> li
 
 
 def _is_dead(uuid: str, host: Host | None) -> bool:
-    """Return whether the OSD's unit has failed or its disk is gone.
+    """Return whether the OSD's systemd unit has failed or its disk is gone.
 
-    A maintenance does not wait for such an OSD, because `noout` would prevent Ceph's recovery.
+    Host maintenance ends without waiting for such an OSD. Otherwise `noout` would stay set,
+    and Ceph could not rebuild the OSD's data elsewhere.
     """
     if host is None or not host.reachable:
         return False
@@ -150,8 +151,10 @@ def _mds_removal(plan: Plan, host: Host, facts: Facts, cluster: Cluster) -> Iter
 def _is_spare(mds: Daemon, facts: Facts, cluster: Cluster) -> bool:
     """Return whether the filesystems keep working if this MDS is removed.
 
-    Return True if the MDS is not active, or if a standby can take over. But while any rank
-    is not active or too few other MDS daemons run, return True only for a stopped MDS.
+    Normally they do if the MDS is not active, or if a standby can take over.
+
+    We are stricter while a rank has no active MDS, or while there are fewer other MDS
+    daemons than ranks. Then only a stopped MDS may be removed.
     """
     if cluster.filesystems is None or any(len(f.active) < f.ranks for f in cluster.filesystems):
         return not mds.running
@@ -193,13 +196,10 @@ def _remaining_daemons(request: HostRequest, facts: Facts, cluster: Cluster) -> 
 def _lost_mgrs(facts: Facts, cluster: Cluster) -> set[str] | None:
     """Return the names of mgrs that have a cephx key, but were not found on any host.
 
-    We assume that these mgrs are on an unreachable host that is drained.
-    Return None in the two cases where we cannot be sure:
+    We assume that these mgrs belong to a drained host that does not answer. Return None if
+    we cannot be sure: Ceph listed no keys, or some unreachable host is not being drained.
 
-    - Ceph listed no keys.
-    - One of the unreachable hosts is not drained.
-
-    In Kubernetes, always return an empty set.
+    In Kubernetes, the result is always empty.
     """
     silent = (host for host in facts.hosts.values() if not host.reachable)
     if facts.in_kubernetes:
