@@ -233,9 +233,10 @@ def _remove_filesystem(
 def _contents(client: CephClient, existing: Mapping[str, Any], deadline: float | None) -> str:
     """Describe the contents of an existing filesystem. Return "" if it is empty.
 
-    This needs an active MDS, but an earlier removal attempt may have stopped all of them. In that
-    case, make the filesystem joinable and wait for an MDS. A filesystem that never had an MDS is
-    empty.
+    Reading the contents needs an active MDS. An earlier attempt to remove the filesystem may have
+    stopped all MDS daemons. In that case, make the filesystem joinable and wait for an MDS.
+
+    A filesystem that never had an MDS is empty.
     """
     if not existing["ranks"] and not _has_stopped_ranks(client, existing["name"]):
         return ""

@@ -163,13 +163,13 @@ def observe(fsid: str, daemons: list[daemon_description.Daemon]) -> State:
 
 
 def _keyrings() -> list[str]:
-    """List the paths of the keyrings, and of our files that are removed with them.
+    """List the paths of the keyrings to remove, and of related files.
 
     - the cluster's keyrings
-    - the application keyrings that may be deleted
+    - the application keyrings that we are allowed to delete
     - our index of application keyrings
     - the files of bucket claims
-    - the two files that save the host's state before its adoption
+    - the two files in which we saved the host's state before we adopted the host
     """
     records = (client_keyrings.RECORD, as_found.record_path(), as_found.conf_path())
     own = map(str, (*records, *bucket_files.paths()))
@@ -192,7 +192,8 @@ def difference(state: State, fsid: str, *, data: bool) -> Changes:
     - ceph.conf has this cluster's fsid.
     - ceph.conf has no fsid, and no other cluster has data here.
 
-    The file that tracks our lines in ceph.conf is removed only together with ceph.conf.
+    A separate file lists the lines that we added to ceph.conf. This list is removed only if
+    ceph.conf is removed too.
     """
     mine = state.whose == fsid or (not state.whose and not state.shared)
     left = conf_record.revert_our_lines(state.conf) if mine else state.conf

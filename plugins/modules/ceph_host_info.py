@@ -559,9 +559,10 @@ def observe(
 ) -> dict[str, Any]:
     """Gather all facts about the host and its cluster.
 
-    By default, the cluster is queried only if this host's mon is the leader. If `speaks` is
-    true, it is enough that this mon is in quorum. The function fails only if the host's disks
-    cannot be listed.
+    Normally, only the host of the leader mon queries the cluster. With `speaks=True`, any host
+    whose mon is in quorum queries it.
+
+    The function fails only if the host's disks cannot be listed.
     """
     errors: list[str] = []
     found, views = found_daemons.collect(errors)

@@ -149,7 +149,10 @@ def application_keyrings(entries: list[dict[str, Any]]) -> list[managed_file.Man
 
 
 def record_files(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
-    """Return one backup file per service, with the original content of its keyrings."""
+    """Return the backup files that preserve the keyrings as they were before we changed them.
+
+    Each service, such as the crash collector, has its own backup file.
+    """
     kept = [entry for entry in entries if entry["state"] == "present"]
     found = [
         keyring_record.build_record_file(

@@ -353,18 +353,22 @@ class Keeper:
         )
 
     def _adopt(self, live: dict[str, Any], wanted: dict[str, Any], kind: str) -> None:
-        """Adopt a Deployment from Rook by annotating it. The next run applies other changes."""
+        """Take over a Deployment that Rook created, by adding annotations to it.
+
+        Any other change to the Deployment waits for the next run.
+        """
         self.run.actions.append(f"adopt Deployment {wanted['metadata']['name']}")
         if not self._check:
             self._api.replace(kubernetes_adoption.build_adopted_deployment(live, wanted, kind))
 
     def _can_stop_waiting(self) -> bool:
-        """Return whether the module can stop waiting for the pods.
+        """Return whether the module has waited long enough for the pods.
 
-        - An updated Deployment must be fully rolled out before another daemon may stop.
-        - A new mon only has to finish its init containers. Ceph shows the mon's health
-          much sooner than the pod's probes do.
-        - The wait also ends if an init container refuses to start its daemon.
+        - For an updated Deployment, wait until the rollout is complete. Only then may another
+          daemon stop.
+        - For a new mon, wait only for its init containers. Do not wait for the pod's probes,
+          because Ceph reports the mon's health much sooner.
+        - Stop waiting if an init container refuses to start its daemon.
         """
         found = [live for name in self.run.rolling if (live := self._api.get("Deployment", name))]
         waiting = [live for live in found if not kubernetes_desired.is_rolled_out(live)]

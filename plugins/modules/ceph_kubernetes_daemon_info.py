@@ -1,4 +1,4 @@
-"""Explains why a daemon in Kubernetes does not start: what its pods wait for, and their logs."""
+"""Explains why a daemon in Kubernetes does not start, from the status and the logs of its pods."""
 
 from __future__ import annotations
 

@@ -135,7 +135,7 @@ def _remove_cluster_data(parameters: Mapping[str, Any], *, check: bool) -> dict[
 def _remove(path: Path) -> None:
     """Remove a folder. Raise OSError if that fails.
 
-    It is not an error if only logs, reports or empty mount points remain.
+    Logs, crash reports and empty mount points may be left behind without an error.
     """
     if path.name in _SHARED:
         shutil.rmtree(path, ignore_errors=True)

@@ -133,13 +133,14 @@ class Writer:
     def once(self, body: dict[str, Any], *, users: bool = False) -> None:
         """Create a Secret or ConfigMap, or add its missing data keys. Existing values never change.
 
-        Also add this metadata if it is missing:
+        Also add missing metadata:
 
-        - the ownerReference, so that a manually restored object is deleted with the cluster
-        - our label on a ConfigMap from Rook, so that we notice changes to the ConfigMap
+        - The ownerReference. An object that was restored by hand may lack it, and would then
+          not be deleted with the cluster.
+        - Our label, on a ConfigMap that Rook created. We need it to notice changes there.
 
-        `users=True` means that users manage the object. Such an object is updated only if data
-        keys are missing.
+        Pass `users=True` for an object that people edit themselves. Missing metadata alone then
+        causes no update.
         """
         live = self._api.get(body["kind"], body["metadata"]["name"]) or {}
         held = live.get("data") or {}
@@ -173,9 +174,10 @@ class Writer:
 
 
 def _lacks_owner_or_label(live: Mapping[str, Any], body: Mapping[str, Any]) -> bool:
-    """Return whether the existing object lacks an ownerReference or a label that it should have.
+    """Return whether the existing object lacks a required ownerReference or label.
 
-    The labels of Secrets don't count, because Rook restarts a daemon when its Secret changes.
+    A missing label on a Secret is ignored. Adding the label would change the Secret, and Rook
+    restarts a daemon when its Secret changes.
     """
     held, ours = (one["metadata"] for one in (live, body))
     owned = bool(held.get("ownerReferences")) or not ours.get("ownerReferences")

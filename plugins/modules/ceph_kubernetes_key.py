@@ -75,10 +75,10 @@ _IDENTITY_FIELDS = {"mon.": ("mon-secret",), identity.ADMIN: ("ceph-secret", "ad
 
 
 def secret_names(user: str) -> list[str]:
-    """List the Secrets that contain a Ceph user's key, in the order of writing.
+    """List the Secrets that contain a Ceph user's key, in the order in which to update them.
 
-    The operator's own Secret comes first, so that the operator keeps its access to Ceph:
-    the old key stops working as soon as anyone uses the new key.
+    The old key stops working as soon as anyone uses the new key. So the operator's own Secret is
+    updated first. Otherwise the operator could lose its access to Ceph.
 
     Return [] for an OSD, because its pod gets the key from Ceph.
     """

@@ -205,9 +205,9 @@ class Keeper:
     def absent(self, name: str) -> None:
         """Remove a helper service, such as the metrics exporter, from this node.
 
-        If no other node runs it, also delete its Kubernetes Service. The Deployment is deleted
-        before that check. So if the tasks for the last two nodes run in parallel, at least one of
-        them deletes the Service.
+        First delete this node's Deployment. Then delete the Kubernetes Service if no other node
+        has such a Deployment. This order matters when the last two nodes are handled in parallel.
+        In the opposite order, each could see the other's Deployment, and the Service would stay.
         """
         if name == kubernetes_budgets.NAME:
             self._delete_osd_budgets(set())

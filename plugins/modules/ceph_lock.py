@@ -108,8 +108,8 @@ class Locks:
     def take(self) -> Claim | None:
         """Acquire the lock on this host and, if connected to Ceph, in the config-key store.
 
-        Return None on success. If another run blocks either lock, return the lock entry of
-        that run. In that case, this run holds no lock.
+        Return None on success. If another orchestrator run holds or requests one of the two locks,
+        return its lock entry. We then hold neither lock.
         """
         with self._here.alone():
             found = self._here.claim()
@@ -141,10 +141,13 @@ class Locks:
 
 @contextmanager
 def open_locks(parameters: Mapping[str, Any], *, check: bool) -> Iterator[Locks]:
-    """Yield the cluster lock. It is connected to Ceph if the option `in_cluster` is true.
+    """Yield the `Locks` object for the cluster.
 
-    This host may lack the files needed to connect. That is allowed in check mode and with
-    `state: absent`. Only the local lock file is used then.
+    It always uses a lock file on this host. With the option `in_cluster`, it also uses Ceph's
+    config-key store.
+
+    In check mode and with `state: absent`, the host may lack the files for connecting to Ceph.
+    Only the lock file is used then.
     """
     mine = claims.Claim(parameters["owner"], parameters["id"], parameters["seconds"], 0.0)
     optional = check or parameters["state"] == "absent"

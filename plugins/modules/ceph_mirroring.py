@@ -180,7 +180,10 @@ class Work:
         self._records = mirror_records.among(intents.read_all(self._client))
 
     def keep_peer_key(self) -> None:
-        """Create the Ceph user for the pools' peer token, or rotate its key, if needed."""
+        """Create the Ceph user with which peer clusters connect for RBD mirroring.
+
+        If the user already exists, rotate its key when the task asks for a newer key generation.
+        """
         client, user = self._client, mirror_tokens.POOL_USER
         generation, key_type = (
             self._parameters[f"peer_key_{one}"] for one in ("generation", "type")

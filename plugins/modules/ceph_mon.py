@@ -254,9 +254,9 @@ def _change_monmap(
 def _wait_for_quorum(
     client: CephClient, old_epoch: int, required_mons: set[str], timeout: float
 ) -> list[str]:
-    """Wait until a new election has ended with the given mons in quorum.
+    """Wait until the mons have held a new election and `required_mons` are in quorum.
 
-    The parameter `old_epoch` is the old election epoch. Return [] on success. After a timeout,
+    `old_epoch` is the epoch of the previous election. Return [] on success. After a timeout,
     return what is still missing, such as `mon.a`.
     """
 

@@ -168,8 +168,8 @@ class Exports:
     def _create(self, export: Mapping[str, Any], listed: Mapping[str, Mapping[str, Any]]) -> None:
         """Create an export, or replace an existing export whose directory has changed.
 
-        The export always gets an unused id, because a running NFS server refuses to change
-        the directory of an existing export id.
+        The export always gets a new id. With the old id, a running NFS server would refuse to
+        switch to the new directory.
         """
         if export["path"] != "/" and not self._check:
             place = {"filesystem": export["filesystem"], "path": export["path"]}

@@ -124,10 +124,12 @@ def observe(owner: sanitize.Owner, devices: Sequence[str]) -> list[sanitize.Verd
 
 
 def owner_of(fsid: str) -> sanitize.Owner:
-    """Return the ids that identify this cluster's disks: the fsid and the recorded OSD uuids.
+    """Return the ids that show whether a disk belongs to this cluster and may be wiped.
 
-    Only disks with a matching BlueStore label may be wiped. The uuids are needed because an
-    interrupted OSD preparation can leave a label without an fsid.
+    A disk's BlueStore label must contain one of these ids:
+
+    - the cluster's fsid
+    - the OSD uuid from an interrupted OSD preparation, because such a label may have no fsid yet
     """
     records = [record for record in prepare_records.all_records() if record.fsid == fsid]
     return sanitize.Owner(fsid, frozenset(uuid for one in records for uuid in one.uuids()))
@@ -174,9 +176,9 @@ def _wipe_disk(
 
 
 def _zap_lvm_osd(osd: lvm_list.LvmOsd, wipe_options: sanitize.Way) -> Done:
-    """Remove an OSD's logical volumes.
+    """Remove an OSD's logical volumes with `ceph-volume lvm zap`.
 
-    The OSD is named by its uuid, because two clusters may have the same OSD number. An encrypted
+    The command gets the OSD's uuid, because two clusters may use the same OSD id. An encrypted
     OSD loses its keys, so its content can no longer be read.
     """
     command = ["ceph-volume", "lvm", "zap", "--destroy", "--osd-fsid", osd.uuid]

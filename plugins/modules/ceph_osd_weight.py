@@ -104,8 +104,8 @@ class Current:
 class Changes:
     """The CRUSH weights and primary affinities to set, by OSD id.
 
-    The field `weights` has all weights to set. The field `placed` has only the weights of OSDs that
-    are already in the CRUSH map.
+    `weights` contains all new weights. `placed` is the part of `weights` for OSDs that are already
+    in the CRUSH map.
     """
 
     placed: Mapping[int, float]

@@ -226,7 +226,10 @@ def _init_rbd_pools(pools: Sequence[str]) -> list[HostError | None]:
 
 
 def _init_rbd_pool(pool: str) -> HostError | None:
-    """Run `rbd pool init`, which mostly waits for the mons. Return the error if it fails."""
+    """Run `rbd pool init`. Return the error if it fails, otherwise None.
+
+    The command spends most of its time waiting for the mons.
+    """
     try:
         program.run(["rbd", "pool", "init", pool], _INIT_SECONDS)
     except HostError as error:
@@ -268,11 +271,12 @@ def _add_crush_rules(
     *,
     check: bool,
 ) -> Iterator[str]:
-    """Add the CRUSH rules that require rewriting the whole CRUSH map, one at a time.
+    """Add the CRUSH rules that can only be added by rewriting the whole CRUSH map.
 
-    `pending_commands` maps each pool to its pending Ceph commands. This function removes
-    the commands for these rules from that mapping. If adding a rule fails, yield the error
-    and drop all commands of that pool, so that the pool is not created.
+    `pending_commands` has a list of Ceph commands for each pool. This function takes the commands
+    for such rules out of the lists, and runs them one at a time.
+
+    If a rule fails, yield the error and empty the pool's list, so that the pool is not created.
     """
     for pool, found in pending_commands.items():
         rules = [one for one in found if one.prefix == pool_setup.TEXT_RULE]

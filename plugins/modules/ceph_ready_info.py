@@ -207,9 +207,10 @@ _NOTHING: dict[str, Any] = {"fsid": "", "mons": [], "osds": [], "unknown_osds": 
 
 
 def _is_missing_quorum(parameters: Mapping[str, Any], error: CephError) -> bool:
-    """Return whether the error should be reported as missing mons instead of failing the task.
+    """Return whether a Ceph error only means that the mons are not ready yet.
 
-    This is true if the mons gave no answer and the option `fail` is off.
+    The task then reports the mons as missing, and does not fail. Always return False if the option
+    `fail` is on.
     """
     return bool(parameters["mons"]) and not parameters["fail"] and error.errno in _NOT_YET
 

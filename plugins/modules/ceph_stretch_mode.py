@@ -109,9 +109,8 @@ def turn_on(client: CephClient, monmap: Mapping[str, Any], given: Mapping[str, A
 def _ensure_a_pool(client: CephClient, rule: str) -> None:
     """Create the pool `.mgr` if the cluster has no pool yet.
 
-    In stretch mode, a new pool without a CRUSH rule gets the rule of the existing pools.
-    If no pool exists, Ceph refuses to create such a pool. The mgr could then not create
-    `.mgr` itself.
+    Normally the mgr creates this pool, without specifying a CRUSH rule. In stretch mode, Ceph then
+    takes the rule from the existing pools. If there are no pools, the mgr's request fails.
     """
     if not client.command("osd pool ls"):
         client.command(

@@ -1,9 +1,11 @@
-"""Runs modules without a new Python process, if CEPH_ORCHESTRATOR_IN_PROCESS is set.
+"""Runs Ansible modules without a new Python process, if CEPH_ORCHESTRATOR_IN_PROCESS is set.
 
-Usually Ansible starts a new Python for each task, and this Python imports all packages again. For a
-short task on the local machine, this takes most of the time. Nearly all tasks of the operator are
-short and local. With this plugin, a module runs in the process that Ansible forks for each task
-anyway. The packages are imported only once for the whole run, in the parent process.
+Usually Ansible starts a new Python for each task, and this Python imports all packages again. A
+short local task spends most of its time on this startup. Nearly all tasks of the operator are short
+and local.
+
+Ansible already forks a worker process for each task. This plugin runs the module in that worker.
+The packages are imported only once, in the parent process.
 """
 
 from __future__ import annotations

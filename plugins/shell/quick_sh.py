@@ -1,4 +1,4 @@
-"""Ansible's shell `sh`, with a quicker start of Python modules."""
+"""An Ansible shell plugin that works like `sh`, but starts Python modules faster."""
 
 from __future__ import annotations
 
