@@ -15,8 +15,10 @@ Foreseen = MonStep | MgrStep | AbsentStep
 def predict_context(context: Context, steps: Iterable[Foreseen]) -> Context:
     """Predict the planning context after the given steps have run.
 
-    The result has the ceph.conf files that the steps write. It omits the daemons that the steps
-    remove, because the remaining daemons of a host decide which later step writes ceph.conf.
+    In the result, ceph.conf is updated on each host where a step writes it.
+
+    Daemons are left out if a step removes them. This matters, because the remaining daemons
+    of a host decide which later step writes ceph.conf.
     """
     hosts = dict(context.facts.hosts)
     changed = False

@@ -19,8 +19,9 @@ PATH = "spec.cephConfigFromSecret"
 class Secrets:
     """Options that take their value from a Secret.
 
-    - `settings`: the options whose value exists
-    - `missing`: for each other option, its section and name, and the key that its Secret lacks
+    - `settings`: the options whose value was found
+    - `missing`: the required options whose value was not found, each with the Secret and
+      the key that should hold the value
     """
 
     settings: tuple[ConfigSetting, ...]

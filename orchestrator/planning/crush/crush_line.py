@@ -1,10 +1,10 @@
-"""The line `crush_location` in ceph.conf, which says where a host's OSDs are in the CRUSH map.
+"""Decides the line `crush_location` in ceph.conf: where a host's OSDs are in the CRUSH map.
 
-When an OSD starts, it moves to its `crush_location`. For OSDs that are already in the
-CRUSH map, the line names their current location.
+When an OSD starts, it moves to its `crush_location`. So if the OSDs are already in the
+CRUSH map, the line must contain their current location.
 
-The line is not added if an admin has set the location in the mons' config database or
-with a location hook, because the line would override the admin's choice.
+An admin may have set the location in the mons' config database, or with a location
+hook. Then the line is not added, because it would override the admin's choice.
 """
 
 from collections.abc import Iterator, Mapping
@@ -115,8 +115,8 @@ def _location_options(options: Mapping[str, str], but: str = "") -> Iterator[tup
 def notices(buckets: Buckets) -> Iterator[Reason]:
     """Report OSDs that will move in the CRUSH map when they start again.
 
-    This happens if a host's OSDs are in several buckets, because the line in ceph.conf can name
-    only one.
+    This happens if the OSDs of one host are in several buckets. The host's ceph.conf has
+    only one `crush_location`, so all its OSDs move to the same bucket.
     """
     for host in buckets.facts.hosts.values():
         if host.pods or _is_map_unknown(buckets.facts) or _is_place_fixed(buckets, host):

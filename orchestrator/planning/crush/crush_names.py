@@ -1,7 +1,8 @@
 """Finds the bucket in the CRUSH map that belongs to each host.
 
-A host owns the bucket that contains its OSDs, even if their names differ. For example,
-Ceph uses the short hostname, but the orchestrator usually uses the full inventory name.
+A host owns the bucket that contains its OSDs. The bucket's name may differ from the
+host's name. For example, Ceph uses the short hostname for a bucket, but the
+orchestrator usually uses the full inventory name.
 
 Two hosts never share a bucket. Otherwise several copies of the same data could be on
 one host.
@@ -67,7 +68,7 @@ class Buckets:
         return (True, False) in names and (False, True) not in names
 
     def above(self, host: Host) -> Mapping[str, str] | None:
-        """Return the buckets that contain the host's bucket, by their level, such as `rack`.
+        """Return the CRUSH buckets above the host, such as `{"rack": "r1", "root": "default"}`.
 
         Return None if the host is not in the CRUSH map.
         """
@@ -75,10 +76,10 @@ class Buckets:
         return cluster.crush_hosts.get(name) if cluster and name else None
 
     def places(self, host: Host) -> frozenset[str]:
-        """Return the buckets that contain this host's OSDs.
+        """Return the CRUSH buckets that contain this host's OSDs.
 
-        If a disk came from another host and its OSD does not run yet, the bucket of that OSD is
-        left out.
+        An OSD is ignored if its disk was moved here from another host and the OSD has not
+        started yet. Such an OSD is still in the bucket of its old host.
         """
         own = {name.lower() for name in _possible_bucket_names(host)}
         idle = self._disk_bucket_counts[host.name] - self._running[host.name]
@@ -163,9 +164,10 @@ class Buckets:
 
     @cached_property
     def _host_by_bucket_name(self) -> Mapping[str, HostName]:
-        """Maps each CRUSH bucket to the host that it is named after. Ambiguous names are left out.
+        """Maps each CRUSH bucket to the host with the matching name.
 
-        A match with a host's full name has priority over a match with a short name.
+        A host's full name has priority over a short name. If a bucket matches two hosts
+        equally well, the bucket is left out.
         """
         cluster = self.facts.cluster
         listed = (*cluster.crush_hosts, *self._bucket_by_osd_uuid.values()) if cluster else ()
@@ -241,8 +243,10 @@ def _remedy(host: Host, place: str) -> str:
 def _possible_bucket_names(host: Host) -> tuple[str, ...]:
     """Return all possible names of the CRUSH bucket of `host`.
 
-    The first is the inventory name, which the orchestrator uses. Ceph or an admin may have used one
-    of the later names. In Kubernetes only the node name is returned, because every tool uses it.
+    The inventory name comes first, because the orchestrator uses it. The other names, such
+    as the short hostname, are for buckets that Ceph or an admin has created.
+
+    In Kubernetes, only the node name is returned, because every tool uses that name.
     """
     if host.pods:
         return (crush_name(str(host.name)),)

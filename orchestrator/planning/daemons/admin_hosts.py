@@ -24,9 +24,9 @@ def admin_host(facts: Facts, mons: Sequence[PlacedMon]) -> HostName:
 
 
 def _conf_and_key_faults(host: Host, facts: Facts, mons: set[str]) -> tuple[bool, bool]:
-    """Return two flags: the host's ceph.conf is damaged, and the admin key is missing.
+    """Return two booleans for the host: (ceph.conf is damaged, admin key is missing).
 
-    An intact ceph.conf names this cluster and at least one of the addresses in `mons`.
+    An intact ceph.conf contains this cluster's fsid and at least one address from `mons`.
     """
     ours = facts.cluster is None or host.conf.fsid == facts.cluster.fsid
     listed = {address for _, address, _ in parse_mon_host(host.conf.mon_host)}

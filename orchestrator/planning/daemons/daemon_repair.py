@@ -20,8 +20,9 @@ Listed = tuple[str, str, int]
 class Repair:
     """A change that repairs an existing daemon.
 
-    If `restarts` is true, the repair may restart the running daemon. If `conf_only` is true, only
-    the host's ceph.conf is outdated. Then the repair can wait until all new mons exist.
+    - `restarts`: the repair may restart the running daemon
+    - `conf_only`: only the host's ceph.conf is outdated. Such a repair can wait until all
+      new mons exist.
     """
 
     change: Change
@@ -38,12 +39,12 @@ def needed_repair(  # noqa: PLR0913 - all that a daemon is compared with
     mons: Sequence[PlacedMon],
     location: str = "",
 ) -> Repair | None:
-    """Return the repair that `daemon` needs.
+    """Return the repair that `daemon` needs, or None if it needs no repair.
 
-    Return None if it needs no repair. The result names only the first fault, but the repair
-    fixes all faults. `record` is the hash of the configuration that the daemon should have.
-    `location` is the `crush_location` that ceph.conf should have. If `location` is empty,
-    that line is not checked.
+    The repair fixes all faults, but its message mentions only the first fault.
+
+    - `record`: the hash of the correct configuration for the daemon
+    - `location`: the correct `crush_location` for ceph.conf; if empty, it is not checked
     """
     if daemon.store:
         return None  # its store is unusable, so every repair would fail to start it
@@ -93,12 +94,14 @@ def _has_config_changed(daemon: Daemon, record: str) -> bool:
 
 
 def did_not_come_back(daemon: Daemon, record: str) -> bool:
-    """Return whether `daemon` was started with its new configuration, but is not running.
+    """Return whether `daemon` is down after an attempt to start it with its new configuration.
 
-    If so, no other daemon is restarted. A start is assumed in two cases:
-    - The host has stored `record`, the hash of the new configuration.
-    - The daemon's files have changed, but the stored hash is old. A failed start leaves
-      this state, because the hash is stored only after a successful start.
+    While such a daemon is down, no other daemon is restarted.
+
+    After a successful start, the host stores a hash of the daemon's configuration. So we
+    recognise an attempt in two ways:
+    - The stored hash equals `record`, the new hash. The daemon started, and stopped later.
+    - The stored hash is old, but the daemon's files have changed. The start failed.
     """
     tried = daemon.record == record or bool(daemon.drifted)
     return tried and bool(daemon.record) and not daemon.running and not daemon.left_alone

@@ -8,7 +8,10 @@ from orchestrator.planning.upgrades.releases import Version, parse_version
 
 COMPRESSION = "ms_osd_compress_mode"
 _SINCE: Mapping[str, Version] = {COMPRESSION: (17, 2, 0)}
-"""The first Ceph release that knows each option. Only for options derived from manifest fields."""
+"""The first Ceph release that supports each option.
+
+Only options that follow from manifest fields, such as `spec.network`, are listed.
+"""
 
 
 def oldest_version(context: Context) -> Version | None:

@@ -13,7 +13,7 @@ from orchestrator.planning.context import Context
 
 
 def starting_daemon_reasons(context: Context) -> Iterator[Reason]:
-    """Name mgrs and OSDs that run, but have not reported to the mons yet."""
+    """Report mgrs and OSDs that are running, but have not yet registered with the mons."""
     cluster = context.facts.cluster
     if cluster is None:
         return

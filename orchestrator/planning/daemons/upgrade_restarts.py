@@ -1,7 +1,9 @@
-"""Finds upgrade steps that only restart daemons, so that a shorter playbook is enough.
+"""Finds upgrade steps that only restart daemons. Such steps can use a shorter playbook.
 
-This applies only to bare hosts. A daemon that also needs another change, such as new resource
-limits, is set up by its Ansible role and restarts only once.
+This applies only to bare hosts.
+
+A daemon may need a second change besides the upgrade, such as new resource limits. Then
+its full Ansible role makes both changes, so that the daemon restarts only once.
 """
 
 from collections.abc import Iterator

@@ -48,11 +48,10 @@ class ClusterParts:
 
 
 def fsid_of(facts: Facts) -> Fsid | None:
-    """Return the fsid of the cluster on these hosts.
+    """Return the fsid of the cluster on these hosts, or None if there is no cluster.
 
-    Return None if there is no cluster. First check with `identity.fsid_conflict` that all
-    fsids are the same. Otherwise the hosts may have parts of several clusters, and the
-    result may be the wrong fsid.
+    The caller must first check with `identity.fsid_conflict` that the hosts have only one
+    cluster. With several clusters, this function may return the wrong fsid.
     """
     if facts.cluster and facts.cluster.fsid:
         return facts.cluster.fsid
@@ -100,8 +99,8 @@ def find_on_host(host: Host, fsid: Fsid, claimed: Collection[str] = ()) -> Clust
 def _is_ours(host: Host, daemon: Daemon, fsid: Fsid) -> bool:
     """Return whether the daemon belongs to the cluster `fsid`.
 
-    The fsid in the daemon's data decides. If there is none, the label of its disk decides, and then
-    the host's ceph.conf.
+    The daemon's fsid is looked up in this order: in the daemon's data, in the label of its
+    OSD disk, and in the host's ceph.conf.
     """
     if daemon.fsid:
         return daemon.fsid == fsid
@@ -118,9 +117,10 @@ def _is_ours(host: Host, daemon: Daemon, fsid: Fsid) -> bool:
 def _is_host_of(host: Host, fsid: Fsid) -> bool:
     """Return whether the host belongs to the cluster with this fsid.
 
-    The answer decides which cluster owns files that contain no fsid, such as keys. The fsid
-    in ceph.conf is compared. If ceph.conf is already removed, return True unless the host
-    has a daemon of another cluster.
+    Normally, the fsid in ceph.conf decides. If ceph.conf is already removed, return False
+    only if the host has a daemon of another cluster.
+
+    Some files, such as keys, contain no fsid. They count as files of the host's cluster.
     """
     if host.conf.fsid:
         return host.conf.fsid == fsid

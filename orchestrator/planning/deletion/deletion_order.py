@@ -1,9 +1,12 @@
 """Plans the deletion of a cluster.
 
-First the mgrs, the OSDs and other daemons stop. The mons stop last, so that Ceph answers queries
-until then. Then the configuration is removed from each host. Disks, data and keys are removed only
-if `cleanupPolicy.confirmation` is set, as in Rook. After each step, the next pass can still find
-what is left. Other clusters are not touched.
+1. The mgrs, the OSDs and other daemons stop.
+2. The mons stop. They are last, so that Ceph answers queries until then.
+3. The configuration is removed from each host.
+
+Disks, data and keys are removed only if `cleanupPolicy.confirmation` is set, as in Rook.
+If the deletion is interrupted after any step, the next run can still find the remaining
+parts. Other clusters are not touched.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -81,7 +84,10 @@ def _foreign_daemon_notices(facts: Facts) -> Iterator[Reason]:
 
 
 def _foreign_daemons(facts: Facts) -> Iterator[str]:
-    """Yield the daemons that `ceph status` lists but no inventory host has, such as MDS and RGW."""
+    """Yield the daemons in `ceph status` that were not found on the inventory's hosts.
+
+    An example is an MDS or an RGW that somebody runs on another machine.
+    """
     held = [daemon for host in facts.hosts.values() for daemon in host.daemons]
     names = {daemon.name for daemon in held}
     told = facts.cluster.status if facts.cluster else {}

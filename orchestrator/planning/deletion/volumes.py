@@ -1,8 +1,10 @@
-"""Blocks the destruction of a cluster's data while its pools are not empty, as Rook does.
+"""Refuses to destroy a cluster's data while its pools are not empty, as Rook does.
 
-`cleanupPolicy.allowUninstallWithVolumes` turns this check off. If Ceph does not answer, the
-deletion waits, because the pools may have data. The deletion does not wait if it has already
-stopped the OSDs, or has removed too many mons for a quorum.
+`cleanupPolicy.allowUninstallWithVolumes` turns this check off.
+
+If Ceph does not answer, the deletion waits, because the pools may have data. But the
+deletion itself may have stopped the OSDs, or removed too many mons for a quorum. Then
+no answer can come, so the deletion continues.
 """
 
 from collections.abc import Iterator, Mapping, Sequence

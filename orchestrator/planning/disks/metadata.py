@@ -1,8 +1,11 @@
-"""The metadata device: it holds the databases of OSDs whose data is on other disks.
+"""Checks metadata devices. Such a device holds the databases of OSDs on other disks.
 
-The manifest may use any name of the device. The device never holds data itself. If it cannot be
-used as the manifest wants, the plan says so before anything is written. If a host does not have the
-device, no OSD is created on that host. The same rules apply to a device for write-ahead logs.
+- The manifest may refer to the device by any of its names.
+- The device is never used as the data device of an OSD.
+- If the device is unusable, the plan reports that before anything is written.
+- If a host lacks the device, no OSD is created on that host.
+
+The same rules apply to a WAL device.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -30,7 +33,8 @@ KEYS = ("metadataDevice", "walDevice")
 class Metadata:
     """The metadata devices of one host.
 
-    `disks` maps each device name in the manifest to its disk, or to None if the host lacks it.
+    `disks` maps each device name in the manifest to a disk. The value is None if the host
+    has no such disk.
     """
 
     disks: Mapping[str, Disk | None]

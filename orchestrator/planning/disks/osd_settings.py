@@ -16,9 +16,10 @@ from orchestrator.model.spec import sizes
 class OsdSettings:
     """How the OSDs of one device are prepared.
 
-    `metadata_device` is the device name from the manifest. `shared_metadata` is true if the
-    manifest sets it for all devices, and false if it sets it only for this device. `wal_device` and
-    `shared_wal` say the same about the device for the write-ahead log.
+    - `metadata_device`, `wal_device`: device names, as written in the manifest
+    - `shared_metadata`: true if `metadataDevice` is set for all devices, and false if it is
+      set only for this device
+    - `shared_wal`: the same for `walDevice`
     """
 
     device_class: str = ""

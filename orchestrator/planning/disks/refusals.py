@@ -1,8 +1,8 @@
-"""Reasons why a device cannot be used, even if the manifest asks for it.
+"""Finds the reasons why a device cannot be used, even if the manifest asks for it.
 
-They follow from the type of the device and from its content. The rules are stricter than Rook's
-where a mistake would destroy data. Each reason has a code and a sentence. If several reasons apply,
-users see the first one.
+The reasons depend on the device's type and content. Where a mistake would destroy data,
+the rules are stricter than in Rook. Each reason has a code and a message. If several
+reasons apply, the user sees the first reason.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -81,8 +81,8 @@ class Tree:
     def served(self, disk: Disk) -> tuple[LvmOsd, ...]:
         """Return the OSDs that have their database or WAL on this device.
 
-        They are found in the list of logical volumes, because the device itself has no label that
-        names them.
+        The device has no label that shows these OSDs. So they are looked up in the host's list
+        of logical volumes.
         """
         above = self.parent(disk) if disk.type == "crypt" else None
         known = {*device_names(disk), *(device_names(above) if above else ())} - {""}
@@ -156,10 +156,10 @@ def _hardware_refusals(disk: Disk) -> Iterator[Finding]:
 
 
 def _parent_disk_refusals(disk: Disk, tree: Tree) -> Iterator[Finding]:
-    """Yield the reasons why a partition cannot be used, because its whole disk is already in use.
+    """Yield the reasons to refuse a partition whose parent disk is in use as a whole.
 
-    For example, a disk that is part of a RAID may seem to have partitions. In fact, these are
-    inside the RAID.
+    For example, a RAID member may seem to have partitions. But these partitions belong to
+    the RAID array, not to the disk.
     """
     whole = tree.parent(disk)
     if whole is None or disk.type != "part":

@@ -1,4 +1,8 @@
-"""Keeps the disks of removed OSDs unused, and gives the ids of replaced OSDs to new disks."""
+"""Decides how disks are used after an OSD is removed or replaced.
+
+The disk of a removed OSD stays unused. When an OSD is replaced, the OSD on the new disk
+gets the old id.
+"""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -62,8 +66,8 @@ def data_devices(host: Host, uuid: str) -> list[Device]:
 def identities(devices: Sequence[Device]) -> dict[str, str]:
     """Map each device's stable path to its WWN or serial number, for `OsdRequest.disks`.
 
-    dm-crypt devices and ceph-volume's block volumes are left out, because they are deleted with
-    their OSD.
+    Two types of device are left out, because they are deleted together with their OSD:
+    dm-crypt devices, and the logical volumes that ceph-volume creates for OSD data.
     """
     lasting = (one for one in devices if one.type != "crypt" and "osd--block--" not in one.path)
     return {one.stable_path: serial(one) for one in lasting}
@@ -91,7 +95,8 @@ def _name_old_osd(decision: Decision, tree: Tree, gone: dict[str, OsdRequest]) -
 def _hold_if_removed(decision: Decision, requests: Sequence[OsdRequest]) -> Decision:
     """Return `decision`, marked as skipped if an OSD was removed from its device.
 
-    Otherwise the blank device would get a new OSD, because the manifest selects it.
+    The manifest still selects this device. Without this rule, the blank device would get a
+    new OSD at once.
     """
     for request in requests if decision.wanted else ():
         if request.goal is OsdGoal.REMOVE and _is_disk_of(request, decision):
@@ -105,20 +110,20 @@ def _hold_if_removed(decision: Decision, requests: Sequence[OsdRequest]) -> Deci
 
 
 def _is_disk_of(request: OsdRequest, decision: Decision) -> bool:
-    """Return whether the device in `decision` held the OSD that `request` is about.
+    """Return whether the device in `decision` was a disk of the OSD in `request`.
 
-    The host and the path must match, and the serial number too if it is known. The serial number
-    alone is not enough, because all partitions of a disk share it.
+    The host and the path must match. If the serial number is known, it must match too. The
+    serial number alone is not enough, because all partitions of a disk have the same one.
     """
     known = request.disks.get(decision.disk.stable_path)
     return request.host == decision.host and known in {"", serial(decision.disk)}
 
 
 def _awaits_disk(request: OsdRequest, cluster: Cluster, host: Host) -> bool:
-    """Return whether an OSD replacement (`request`) on this host still needs a new disk.
+    """Return whether `request` replaces an OSD on this host, and still needs a new disk.
 
-    A disk is needed until a new OSD has the id of the old OSD. An OSD whose preparation was
-    interrupted does not count, because that preparation is rolled back and repeated.
+    The need ends when a new OSD with the old id exists. But if the creation of the new OSD
+    was interrupted, a disk is still needed, because the creation is undone and repeated.
     """
     if request.goal is not OsdGoal.REPLACE or request.done or request.host != host.name:
         return False
@@ -129,12 +134,12 @@ def _awaits_disk(request: OsdRequest, cluster: Cluster, host: Host) -> bool:
 
 
 def _assign(request: OsdRequest, decisions: list[Decision], *, ready: bool) -> list[Decision]:
-    """Choose the new disk that replaces an OSD, and return the updated decisions.
+    """Choose the new disk for an OSD replacement, and return the updated decisions.
 
-    The disk that is most similar to the old disk is chosen. If `ready` is true, it gets the
-    id of the old OSD. Otherwise it is only reserved.
+    The choice is the free disk that is most similar to the old disk.
 
-    `ready` means that the old OSD is destroyed and, if needed, its disk is wiped.
+    `ready` is true once the old OSD is destroyed and any required wipe is done. Then the new
+    disk gets an OSD with the old id. Until then, the new disk is only reserved.
     """
     free = [
         (one, one.wanted)
@@ -156,10 +161,11 @@ def _assign(request: OsdRequest, decisions: list[Decision], *, ready: bool) -> l
 def _with_old_database_size(
     decision: Decision, decisions: Sequence[Decision], waiting: Sequence[OsdRequest]
 ) -> Decision:
-    """Return `decision` with the replaced OSD's database size, if the manifest sets none.
+    """Return `decision`, changed so that a replacement OSD keeps the old database size.
 
-    Otherwise the new OSDs would share all free space of the metadata device, and leave none for
-    OSDs that still wait for a disk.
+    A database size in the manifest has priority. Without any size, the new OSDs would take
+    all free space of the metadata device. No space would remain for OSDs that are replaced
+    later.
     """
     wanted = decision.wanted
     if wanted is None or wanted.database_size_mb or not wanted.metadata_device:

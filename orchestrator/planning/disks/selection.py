@@ -27,9 +27,9 @@ def decide(
 ) -> tuple[Decision, ...]:
     """Decide for each device of `host` whether it becomes an OSD.
 
-    `selector` says which devices the manifest asks for. If it is None, the host gets no new OSDs,
-    and the text `exclusion_reason` explains why. The list `cloned` has the uuids of OSDs that were
-    found on more than one device.
+    - `selector`: the manifest's choice of devices; None if the host gets no new OSDs
+    - `exclusion_reason`: why the host gets no new OSDs
+    - `cloned`: the uuids of OSDs that were found on more than one device
     """
     judge = replace(_build_judge(host, selector, fsid, cloned), unasked=exclusion_reason)
     verdicts = [judge.verdict(disk) for disk in host.devices]

@@ -33,8 +33,8 @@ class Entry:
 class Request:
     """The manifest's request to use one device for OSDs.
 
-    `asked_by` is the field that selects the device. `name` is the name in a `devices` entry. It is
-    empty if another field selects the device, such as `deviceFilter`.
+    - `asked_by`: the manifest field that selects the device, such as `deviceFilter`
+    - `name`: the device as written in the `devices` list; empty for all other fields
     """
 
     asked_by: str

@@ -1,8 +1,10 @@
 """Matches each entry of `storage.nodes` with a host of the inventory.
 
-An entry may have the short or the full name in the inventory, in upper or lower case. If one name
-matches two hosts, or two entries match one host, the disks of these hosts are not used: a wrong
-guess would use the disks of the wrong host. All later rules use the name in the inventory.
+An entry may use the host's short or full name, in upper or lower case. After the match,
+the planner uses only the name from the inventory.
+
+A match is ambiguous if one entry fits two hosts, or two entries fit one host. Then no
+disk of these hosts is used, because a guess could pick the wrong host's disks.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence

@@ -163,11 +163,13 @@ class Survey:
 
     @cached_property
     def disks_of_few_hosts(self) -> frozenset[str]:
-        """The names in `storage.devices` that match a disk on at most half of the hosts.
+        """The names in `storage.devices` that exist on at most half of the hosts.
 
-        Such a name, for example a WWN, is probably not meant for the other hosts. A name that
-        matches no disk is included only while a host is unreachable, because the disk may be in
-        that host.
+        For example, a WWN exists on only one host. The other hosts get no warning that this
+        disk is missing.
+
+        A name that exists on no host is normally left out. It is included while a host is
+        unreachable, because the disk may be in that host.
         """
         listed = {one.fullpath or one.name for one in self.spec.storage.devices}
         hosts = [host for host in self.hosts if self.selector(host)] if listed else []

@@ -30,8 +30,8 @@ def unused_device_notices(
 ) -> Iterator[Reason]:
     """Report devices of the host that are not used, although the manifest asks for them.
 
-    If no device of the host is used at all, the message says that. `optional` has the names
-    of devices that the host does not need to have.
+    A host without any usable device gets a special message. The devices in `optional` are
+    not reported if they are missing.
     """
     missed = [one for one in decisions if one.missed and not one.mistaken]
     if decisions and all(one.state is State.SKIPPED for one in decisions):

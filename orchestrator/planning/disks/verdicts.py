@@ -1,7 +1,7 @@
 """Decides whether a single device becomes an OSD. selection.py then compares the devices.
 
-The content of the device has priority over the manifest. So an existing OSD stays an OSD, and a
-device with other content is never used, even if the manifest names it.
+The content of the device has priority over the manifest. So an existing OSD stays an
+OSD. A device with other data is never used, even if the manifest asks for it.
 """
 
 from collections.abc import Collection, Mapping
@@ -36,9 +36,10 @@ STRUCTURAL = frozenset(
         "PhantomPartition",
     }
 )
-"""Refusal codes that cause no notice if a filter, such as `deviceFilter`, selected the device.
+"""Harmless reasons to skip a device that matches a filter, such as `deviceFilter`.
 
-Filters often match extra devices, for example the partitions of a disk that is already an OSD.
+The user gets no notice for these reasons. Filters often match extra devices, for
+example the partitions of a disk that is already an OSD.
 """
 
 OBVIOUS = STRUCTURAL | {
@@ -50,9 +51,10 @@ OBVIOUS = STRUCTURAL | {
     "TypeNotSupported",
     "Volatile",
 }
-"""Refusal codes that cause no notice if `useAllDevices` selected the device.
+"""Harmless reasons to skip a device when `useAllDevices` is set.
 
-The set for filters is smaller, because a user writes a filter for specific devices.
+The user gets no notice for these reasons. `useAllDevices` selects every device, so it
+is normal that some of them are mounted or read-only, for example.
 """
 
 IMPOSSIBLE = frozenset(
@@ -66,15 +68,16 @@ IMPOSSIBLE = frozenset(
         "Volatile",
     }
 )
-"""Refusal codes that mean an error in the manifest if a `devices` entry names the device.
+"""Reasons why a device can never become the requested OSD, such as `ReadOnly`.
 
-The device can never become an OSD in the way that the manifest asks for.
+If such a device is listed in `devices`, the manifest has an error.
 """
 
 ROOM = 0.9
-"""The free space that one more OSD needs, as a fraction of (disk size / `osdsPerDevice`).
+"""One more OSD fits on a disk if this fraction of the OSD's normal size is free.
 
-The value is below 1, because LVM rounds the sizes of volumes.
+The normal size is the disk size divided by `osdsPerDevice`. The fraction is below 1,
+because LVM rounds the sizes of volumes.
 """
 
 
