@@ -20,9 +20,9 @@ _SURE = {"yes_i_really_mean_it": True}
 
 
 def filesystems(dump: Mapping[str, Any], osd_dump: Mapping[str, Any]) -> list[dict[str, Any]]:
-    """Describe all filesystems of the cluster.
+    """Describe all CephFS filesystems of the cluster.
 
-    The field `ranks` has the number of ranks that an MDS serves or should serve.
+    The field `ranks` is the number of MDS ranks. It also counts ranks that have no running MDS.
     """
     pools = {int(pool["pool"]): str(pool["pool_name"]) for pool in osd_dump["pools"]}
     return [

@@ -19,9 +19,10 @@ if TYPE_CHECKING:
 _COMMAND = "osd df"
 _KIB_OF_TIB = 1024**3
 _GROWN = 1.01
-"""An OSD has grown if it is more than 1 % larger than its CRUSH weight. Rook has the same rule.
+"""An OSD counts as grown if its size is more than 1 % above its CRUSH weight, as in Rook.
 
-For a smaller difference hardly any data would move, and Ceph rounds the weights.
+A smaller difference is ignored. It may come from Ceph's rounding, and correcting it would
+move almost no data.
 """
 
 

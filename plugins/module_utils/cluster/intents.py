@@ -39,7 +39,10 @@ def dump(client: CephClient) -> Any:  # noqa: ANN401 - JSON
 
 
 def parse(dumped: Mapping[str, str]) -> dict[str, dict[str, Any]]:
-    """Map each name to its intent. Raise ValueError if a stored value is not a JSON object."""
+    """Parse the config-key entries about unfinished work (intents), and return them by name.
+
+    Raise ValueError if a stored value is not a JSON object.
+    """
     return {
         key[len(PREFIX) :]: _parse_one(key, text)
         for key, text in dumped.items()

@@ -1,16 +1,17 @@
 """Rotates the keys of Ceph users, and records the progress in the config-key store.
 
-A new key starts as a pending key, and Ceph accepts both keys. The old key becomes invalid
-when the new key is committed, or a few seconds after the new key is first used.
+A new key is first "pending": Ceph accepts both the old key and the new key. The old key becomes
+invalid when the new key is committed, or a few seconds after the new key is first used.
 
 Terms:
 - generation: the number of a rotation
 - group: a set of users, such as all OSDs
 
 Entries in the config-key store:
-- `keys/osd/osd.3`: the progress of one user. Until the user's rotation is complete, the
-  field `oldKey` has a digest of the old key, to detect whether the key has changed.
-- `keys/osd`: replaces the entries of a group's users when all have their new keys
+- `keys/osd/osd.3`: the progress of one user. During the rotation, its field `oldKey` has a
+  digest of the old key. This digest shows later whether the key has changed.
+- `keys/osd`: written when all users of the group have new keys. The entries of the single
+  users are then deleted.
 """
 
 from __future__ import annotations
@@ -85,11 +86,12 @@ def record_hosts(client: CephClient, group: str, user: str, hosts: Sequence[str]
 
 
 def close_groups(client: CephClient, groups: Mapping[str, Sequence[str]], generation: int) -> None:
-    """Mark the key rotation of a group as complete if all users in the group have new keys.
+    """Mark the key rotation as complete for each group whose Ceph users all have new keys.
 
-    `groups` maps each group name, such as `osd`, to its Ceph users. `generation` is the
-    number of the rotation. One config-key entry for the group replaces the entries of its
-    users.
+    Such a group gets one config-key entry, and the entries of its users are deleted.
+
+    - `groups`: the Ceph users of each group, such as `{"osd": ["osd.0", "osd.1"]}`
+    - `generation`: the number of the rotation
     """
     records = intents.read_all(client)
     for group, names in groups.items():
@@ -102,7 +104,10 @@ def close_groups(client: CephClient, groups: Mapping[str, Sequence[str]], genera
 
 
 def prefer_type(client: CephClient, key_type: str) -> None:
-    """Make `key_type` the default for new keys. Pending keys always get the default type."""
+    """Make `key_type` the default type for new cephx keys.
+
+    A key rotation needs this, because Ceph always creates a pending key with the default type.
+    """
     preferred = _monmap(client).get("auth_preferred_cipher")
     if preferred and preferred["name"] != key_type:
         client.command("mon set", name="auth_preferred_cipher", value=key_type)

@@ -1,7 +1,8 @@
-"""Records resources that we created and that the mons cannot list, such as object store users.
+"""Keeps a list of the resources that we created, in Ceph's config-key store.
 
-Each resource has a short record in the config-key store. The record shows whether the resource
-matches its manifest. Without the records, every run would have to query every resource.
+The list is for resources that the mons cannot report, such as object store users. Each entry
+shows whether its resource matches the manifest. Without the list, every run would have to query
+every resource.
 """
 
 from __future__ import annotations
@@ -22,16 +23,20 @@ if TYPE_CHECKING:
 
 PREFIX = "ceph-orchestrator/made/"
 NEW_POOL = f"{PREFIX}NewPool/"
-"""The config-key prefix for pools that are being created.
+"""The prefix of the config-key entries for pools that are being created.
 
-The full key is this prefix and the pool's name. Its value is the pool's owner tag.
+The pool's name follows the prefix. The entry's value says which resource owns the pool.
 """
 TAKEN = "taken-"
-"""A resource's config-key value starts with this prefix if somebody else created it."""
+"""Marks a resource that somebody else created and that we adopted.
+
+It is a prefix for the value of the resource's config-key entry.
+"""
 NEW = "new"
 """Marks a resource whose creation has not finished.
 
-The resource's config-key value has this word in place of the hash of its settings.
+The resource's config-key entry normally has a hash of the resource's settings. During the
+creation, the entry has this word instead.
 """
 
 
@@ -40,10 +45,10 @@ class ForeignError(HostError):
 
 
 class Record:
-    """A config-key entry that shows that we manage one resource in a pool or a filesystem.
+    """A config-key entry that marks one resource, such as a subvolume group, as managed by us.
 
-    The value ends with the id of that pool or filesystem (the argument `parent`). If the
-    pool or filesystem is recreated, its id changes, and the entry becomes invalid.
+    The resource is inside a pool or a filesystem, whose id is `parent`. The entry stores this id.
+    A recreated pool or filesystem gets a new id, so the old entry no longer counts.
     """
 
     def __init__(

@@ -68,8 +68,8 @@ def own_schedules(place: str, listing: Entry) -> list[Entry]:
 def missing_schedules(wanted: Sequence[Entry], listed: Sequence[Entry]) -> list[Entry]:
     """Return the schedules in `wanted` that Ceph does not have yet.
 
-    The values of start times are not compared, because each Ceph release prints them in a
-    different format.
+    Two schedules match if they have the same interval, and both or neither have a start time.
+    The times themselves are not compared, because their format differs between Ceph releases.
     """
     there = {(_minutes(one["interval"]), bool(one.get("start_time"))) for one in listed}
     return [one for one in wanted if (_minutes(one["interval"]), bool(one["start"])) not in there]
@@ -185,8 +185,10 @@ class _Peers(mirror_steps.Peers):
     def check_sites(self, sites: set[str]) -> None:
         """Raise HostError if adding a new mirror peer could delete images in this pool.
 
-        rbd-mirror deletes each non-primary image that the new peer does not have. The check is
-        skipped if the pool already receives images from a peer that somebody else added.
+        The pool may have non-primary images (copies). If the new peer does not have such an
+        image, rbd-mirror deletes the local copy.
+
+        The check is skipped if somebody else has already added a peer that sends images here.
         """
         ours = self.record.listed("peers")
         known = {self.record.values.get("last_site"), *(one["site"] for one in ours)}

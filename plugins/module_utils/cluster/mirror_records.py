@@ -1,4 +1,4 @@
-"""Stores the mirroring settings that we applied, so that we never undo other settings.
+"""Stores which mirroring settings we applied, so that we never undo an admin's settings.
 
 Each pool, RADOS namespace and filesystem has one entry in the mons' config-key store.
 The entry lists the schedules, directories and peers from the manifest. It contains no

@@ -88,7 +88,7 @@ class Peers(ABC):
 
     @abstractmethod
     def parse(self, wanted: Entry) -> dict[str, str]:
-        """Parse a peer's token and return its fields. The field `site` names the peer."""
+        """Parse a peer's token and return its fields. The field `site` is the peer's name."""
 
     @abstractmethod
     def uuids(self) -> list[str]:

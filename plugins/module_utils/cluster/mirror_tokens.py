@@ -104,8 +104,8 @@ def create_pool_user(client: CephClient, key_type: str) -> None:
 def lacks_filesystem_caps(client: CephClient, filesystem: str) -> bool:
     """Return whether the Ceph user for mirror peers lacks write access to the filesystem.
 
-    Raise HostError if an application already uses a Ceph user with the same name. Otherwise the
-    bootstrap token would give that application's key to the peers.
+    Raise HostError if this user exists but belongs to an application. The peers get the user's
+    key in the bootstrap token, and they must not get an application's key.
     """
     user = _find_user(client, FILESYSTEM_USER)
     caps = [one.strip() for one in user["caps"].get("mds", "").split(",")] if user else []

@@ -1,8 +1,8 @@
 """Creates the realm, zone group and zone of an object store. All three have the store's name.
 
-`radosgw-admin` must not run before the pools exist, because it would create them with its own
-settings. Each command names the realm, the zone group and the zone, because `radosgw-admin` would
-otherwise use the default ones.
+The pools must exist first. Otherwise `radosgw-admin` would create them with its own settings.
+Each command passes the realm, the zone group and the zone as options. Otherwise `radosgw-admin`
+would use Ceph's defaults.
 """
 
 from __future__ import annotations
@@ -30,9 +30,9 @@ _KEY = re.compile(r"""("(?:access|secret)_key"\s*:\s*")[^"]*""")
 
 @dataclass(frozen=True)
 class Found:
-    """The names of the realms, zone groups and zones that exist.
+    """The names of the RGW realms, zone groups and zones that exist in Ceph.
 
-    `period` has the zones in the current period of the store's realm.
+    `period` lists the zones in the realm's current period (its committed configuration).
     """
 
     realms: frozenset[str] = frozenset()
@@ -101,10 +101,10 @@ def run_for_user(user: Mapping[str, Any], arguments: Sequence[str]) -> str:
 
 
 def meta_pool(user: Mapping[str, Any]) -> str:
-    """Return the name of a pool that must exist before the store can have users or buckets.
+    """Return the name of a pool that must exist before the object store can have users.
 
-    Normally this is the store's metadata pool. If the store belongs to a zone, it is
-    `.rgw.root`, because the pools of a zone can have any names.
+    The same is true for buckets. Normally the pool is `<store>.rgw.meta`. In a multisite zone,
+    the pool names are not predictable, so the result is the shared pool `.rgw.root`.
     """
     return ".rgw.root" if user.get("zone") else f"{user['store']}.rgw.meta"
 

@@ -18,7 +18,10 @@ if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping
 
 NOT_EMPTY = "is not empty"
-"""The operator searches messages for this text to detect that a pool was not removed."""
+"""Part of the message for a pool that was not removed because it still has data.
+
+The operator recognizes this case by searching for this text.
+"""
 OWN_RULE = "replicated_rule"
 """Ceph's default CRUSH rule. It is never removed, because other pools use it."""
 _SECONDS = 60.0
@@ -69,10 +72,10 @@ def namespaces(pool: str) -> list[str]:
 
 
 def describe_remaining_objects(pool: str) -> str:
-    """Describe the RADOS objects that remain in a pool after all its RBD images are gone.
+    """Return a text that says how many RADOS objects are left in a pool without RBD images.
 
-    The text gives their number, and is "" if no data remains. The objects belong to other
-    applications, or to images in other pools that use this pool as their data pool.
+    Return "" if no data is left. Such objects can belong to another application. They can also
+    be the data of an RBD image from another pool, if this pool is the image's data pool.
     """
     lines = program.run(["rados", "--pool", pool, "ls", "--all"], _SECONDS).splitlines()
     listed = [line.split("\t")[1] for line in lines if "\t" in line]

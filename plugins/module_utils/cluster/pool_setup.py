@@ -48,9 +48,10 @@ def commands(
 ) -> Iterator[Command]:
     """List the commands that create the pool or update the existing one, in order.
 
-    The existing pool may be incomplete if an earlier run was interrupted. The argument
-    `existing_rules` names all existing CRUSH rules. The argument `creation_markers` lists the
-    config-key entries that mark pools whose creation has not finished.
+    The existing pool may be incomplete if an earlier run was interrupted.
+
+    - `existing_rules`: the names of all CRUSH rules in the cluster
+    - `creation_markers`: the config-key names that mark incomplete pools
     """
     key = f"{NEW_POOL}{wanted['name']}"
     new = existing is None or (key in creation_markers and _has_our_rule_or_profile(existing))
@@ -74,9 +75,10 @@ def commands(
 
 
 def _has_our_rule_or_profile(existing: Pool) -> bool:
-    """Return whether the pool has the CRUSH rule or erasure code profile that we give a new pool.
+    """Return whether the pool's CRUSH rule or erasure code profile is named in our style.
 
-    After an interrupted creation, this shows whether we or somebody else created the pool.
+    For a pool `images`, we use the rule `images` or the profile `images_ecprofile`. After an
+    interrupted run, these names show whether we created the pool.
     """
     if existing["erasure_coded"]:
         return bool(existing["profile"] == f"{existing['name']}_ecprofile")

@@ -13,7 +13,7 @@ if TYPE_CHECKING:
     )
 
 _SERVICES = {"rgw": "rgw", "rbd-mirror": "rbd-mirror", "fs-mirror": "cephfs-mirror"}
-"""The name in Ceph's service map, for each type of daemon that is listed there."""
+"""Maps our daemon types to their names in Ceph's service map. Other types are not in it."""
 
 
 def objection(client: CephClient, daemon: str) -> str:

@@ -34,9 +34,10 @@ _INCOMPLETE = ("degraded", "recover", "stale", "unfound")
 
 
 class Checks:
-    """Checks whether requests to destroy OSDs or to stop hosts are safe, using one OSD map.
+    """Checks whether it is safe to destroy OSDs or to stop hosts.
 
-    Ceph's answers about destroying OSDs are cached.
+    All checks use the OSD map that is passed as `dump`. Ceph's answers about destroying OSDs are
+    cached.
     """
 
     def __init__(
@@ -46,9 +47,10 @@ class Checks:
         self.osds = {one["osd"]: one for one in dump["osds"]}
 
     def old_osd(self, request: Request) -> Mapping[str, Any] | None:
-        """Return the OSD map entry of the OSD that a removal or replacement request names.
+        """Return the OSD map entry of the OSD that `request` wants to remove or replace.
 
-        Return None if this OSD was destroyed or purged, even if a new OSD has reused its id.
+        Return None if this OSD is already destroyed or purged. A new OSD with the same id does
+        not count.
         """
         osd = self.osds.get(request.get("id"))
         same = osd and osd["uuid"] == request.get("uuid") and "destroyed" not in osd["state"]
@@ -83,11 +85,12 @@ class Checks:
 
     @cached_property
     def _incomplete_states(self) -> list[str]:
-        """The current states of the placement groups (PGs) that may lack a copy of their data.
+        """The states of all placement groups (PGs) that may lack a copy, such as `degraded`.
 
-        `osd safe-to-destroy` is not enough: it accepts an `out` OSD as soon as no PG is mapped to
-        that OSD, even while PGs still recover from it. The states come from the mgr, because the
-        mons learn them later.
+        We check these states in addition to `osd safe-to-destroy`. That command accepts an `out`
+        OSD as soon as no PG is mapped to it. But PGs may still need this OSD for recovery.
+
+        We ask the mgr, because it has newer PG states than the mons.
         """
         answer = self._client.command("pg stat", target="mgr")
         states = (one["name"] for one in answer.get("pg_summary", answer)["num_pg_by_state"])
@@ -116,10 +119,11 @@ class Checks:
 
     @cached_property
     def _objection_to_force(self) -> str:
-        """Return why OSDs must not be destroyed even with `force`, or "" if they may be.
+        """Return why it is not safe to destroy the OSDs even with `force`, or "" if it is safe.
 
-        `force` allows the loss of redundancy, but not the loss of data. So the OSDs must pass
-        `ok-to-stop`, and no placement group may be inactive, stale or have unfound objects.
+        `force` may reduce redundancy, but must never lose data. So the OSDs must pass
+        `ok-to-stop`. Also, the cluster must have no unfound objects, and no inactive or stale
+        placement groups.
         """
         pgmap = self._client.command("status")["pgmap"]
         for one in pgmap.get("pgs_by_state") or ():
@@ -182,7 +186,7 @@ def _is_inactive(state: str) -> bool:
 
 
 def request_states(client: CephClient, stored: Any, dump: Any, mgrs: Any) -> dict[str, Any]:  # noqa: ANN401 - JSON
-    """Map the name of each stored OSD request or host maintenance request to its state.
+    """Return the state of each request for an OSD or for host maintenance, by name.
 
     A request is a config-key entry that asks, for example, to remove an OSD. `stored` is the
     config-key dump of these entries, and `dump` is the OSD map. If there is no request, Ceph

@@ -1,8 +1,8 @@
 """Runs the Ceph commands that remove or replace OSDs, and drain or maintain hosts.
 
 A "request" is a config-key entry that describes such work, and an "order" is one step of it.
-Before each step, the request and the OSD map are read again. This detects a cancelled request,
-or a new OSD that has reused the id, before anything is destroyed.
+Before each step, the request and the OSD map are read again, to avoid destroying an OSD by
+mistake. The user may have cancelled the request, or a new OSD may now have the old OSD's id.
 """
 
 from __future__ import annotations
@@ -125,8 +125,9 @@ class Order:
     def set_noout(self) -> None:
         """Set `noout` on the CRUSH bucket of a host in maintenance, unless it is already set.
 
-        Before that, note in the stored maintenance request that we set the flag. Without this note,
-        a run after an interruption would think that an admin set the flag, and never remove it.
+        We later remove the flag only if we set it, and not if an admin did. So we first write
+        into the stored maintenance request that the flag is ours. The next run then knows this,
+        even if this run is interrupted.
         """
         bucket = self._request.get("bucket")
         if bucket and self._request["goal"] == "maintenance" and not self._checks.has_noout(bucket):

@@ -41,8 +41,7 @@ def query(ask_mgr: Callable[..., Any], filesystem: str, path: str) -> list[Entry
 def matching(schedule: Entry, listed: Sequence[Entry]) -> list[Entry]:
     """Return the schedules in `listed` with the same interval and start time as `schedule`.
 
-    If `schedule` has no start time, look for midnight. Ceph starts such a schedule at
-    midnight of the day on which it was added.
+    If `schedule` has no start time, use 00:00:00, because that is Ceph's default start time.
     """
     start = schedule["start"] or "T00:00:00"
     return [
@@ -53,9 +52,9 @@ def matching(schedule: Entry, listed: Sequence[Entry]) -> list[Entry]:
 
 
 def count_of(retention: Entry, listed: Sequence[Entry]) -> int:
-    """Return how many snapshots Ceph keeps for the period of a retention rule.
+    """Return how many snapshots Ceph keeps for one retention period, such as `d` (daily).
 
-    Return 0 if Ceph has no rule for this period.
+    The period comes from `retention`. Return 0 if Ceph has no rule for this period.
     """
     return int(listed[0]["retention"].get(retention["period"], 0)) if listed else 0
 
@@ -102,8 +101,8 @@ class Schedules:
     def keep(self, wanted: Entry, record: Entry) -> None:
         """Make the snapshot schedules and retention rules match `wanted`.
 
-        New schedules are added before old schedules are removed. When the last schedule of a
-        directory is removed, Ceph also deletes the directory's retention rules.
+        New schedules are added before old schedules are removed. Otherwise a directory could
+        have no schedule for a moment, and Ceph would then delete its retention rules.
         """
         for one in wanted["schedules"]:
             self._add(one)

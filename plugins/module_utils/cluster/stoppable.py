@@ -31,10 +31,10 @@ _OBJECTIONS = {
     "bad_already_inactive": "already inactive",
     "bad_become_inactive": "would become inactive",
 }
-"""Message texts that explain why `ok-to-stop` said no.
+"""Texts that explain why `ok-to-stop` said no.
 
-Ceph's answer has one list of placement groups for each kind of problem. This table maps the
-start of a list's name to a description of that problem.
+Ceph's answer has lists of placement groups, such as `bad_already_inactive`. Each key here is
+the start of such a list's name. The value is the text for our message.
 """
 
 
