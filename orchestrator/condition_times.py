@@ -120,10 +120,10 @@ def _healthy_condition(ceph: Mapping[str, Any]) -> dict[str, str]:
 def deletion_blocked_condition(
     key: ClusterKey, dependents: Mapping[str, Sequence[str]]
 ) -> Condition:
-    """Return the condition DeletionIsBlocked for a cluster that other resources depend on.
+    """Return the condition DeletionIsBlocked, for a cluster that still has dependent resources.
 
-    `dependents` maps a plural kind, such as CephBlockPools, to resource names. The message lists
-    them as Rook does.
+    `dependents` looks like `{"CephBlockPools": ["replicapool"]}`. The condition's message lists
+    these resources in the same format as Rook.
     """
     listed = ", ".join(f"{kind}: [{' '.join(names)}]" for kind, names in dependents.items())
     text = f'CephCluster "{key}" will not be deleted until all dependents are removed: {listed}'

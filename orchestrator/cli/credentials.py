@@ -95,7 +95,10 @@ def credentials(  # noqa: PLR0913, PLR0917 - one for each option
 
 
 def _check_output_path(target: Path, inputs: tuple[Path, ...]) -> None:
-    """Refuse an output path that is a symlink, a special file, the manifest or an inventory."""
+    """Raise a usage error if `--file` points to something that must not be overwritten.
+
+    This applies to symlinks, special files, the manifest and the inventory files.
+    """
     try:
         special = target.is_symlink() or (target.exists() and not target.is_file())
     except OSError as error:
@@ -125,10 +128,10 @@ def _write(target: Path, text: str) -> None:
 def _parse_kind_and_name(
     argument: str, kinds: tuple[tuple[Kind, Granting], ...]
 ) -> tuple[Kind, Granting, str]:
-    """Parse an argument such as `CephClient/app` into (kind, access function, name).
+    """Parse an argument such as `CephClient/app` into (kind, function, name).
 
-    The kind may have any name that kubectl accepts. The access function describes the credentials
-    of this kind.
+    The function in the result describes the credentials for that kind of resource. As in kubectl,
+    the user may write the kind in several ways, such as `CephClient` or `cephclients`.
     """
     word, _, name = argument.partition("/")
     for kind, grant in kinds:

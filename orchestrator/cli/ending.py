@@ -66,11 +66,11 @@ def report_user_errors(command: Callable[P, R]) -> Callable[P, R]:
 
 
 SHOWN_AFTER_FAILURE = ("OsdNotBack", "MgrNotBack", "TakeoverRefused")
-"""The codes of the plan's "blocked" messages that are still shown after a failed run.
+"""After a failed run, only the plan's "blocked" messages with these codes are shown.
 
 - OsdNotBack and MgrNotBack: the run itself may have caused these problems.
-- TakeoverRefused: a run fails when it may not take over an existing S3 user. The
-  messages then show which other takeovers were refused too.
+- TakeoverRefused: a run fails if it is not allowed to take over an existing S3 user. The user
+  should then also see all other refused takeovers.
 """
 
 

@@ -86,10 +86,10 @@ def annotate(target: Target, name: str, value: str | None) -> ClusterKey:
 def _manifest(
     target: Target, kinds: Collection[Kind] = (), *, warn: bool = True
 ) -> Manifest | None:
-    """Read the manifest file from the command line. Returns None if no file was given.
+    """Read the manifest file that the user gave with `-f`. Returns None if there is none.
 
-    `kinds` lists the kinds to read besides the CephCluster. Only commands that preview a manifest,
-    such as `plan`, need them. Other commands read these resources from Kubernetes.
+    The CephCluster is always read. `kinds` adds other kinds of resource, such as CephBlockPool.
+    Only previews such as `plan` use `kinds`. Other commands get these resources from Kubernetes.
     """
     if target.manifest is None:
         return None

@@ -20,8 +20,8 @@ LOST = "\nWhat is removed is lost. There is no way back."
 def plan(station: app.Workstation, wanted: Mapping[str, Kind]) -> Plan:
     """Return the plan that deletes the given resources, such as `CephBlockPool/rbd`.
 
-    The deletion is first tried in Ansible's check mode. If that fails, the plan is blocked.
-    This happens, for example, if a pool still has images.
+    The deletion is first tried in Ansible's check mode. This can fail, for example if a pool still
+    has RBD images. The plan then has no steps, and `plan.blocked` gives the reasons.
     """
     known, seen = station.deletable()
     ending.exit_if_no_facts(station, seen)

@@ -20,7 +20,7 @@ from orchestrator.ansible.passwords import Passwords
 R = TypeVar("R")
 
 Setting = tuple[str, tuple[str, str]]
-"""An Ansible setting, given as its environment variable and its place in ansible.cfg."""
+"""Identifies an Ansible setting: (environment variable, (section, option) in ansible.cfg)."""
 
 SECRET = click.Path(exists=True, dir_okay=False, resolve_path=True, path_type=Path)
 
@@ -162,9 +162,10 @@ def _prompt_password(prompt: str) -> str:
 
 
 def _prompting_setting(kind: _Kind, options: Asked, config: Config) -> str:
-    """Return the option or setting that makes a command ask for this password.
+    """Return the name of the option or Ansible setting that turns on a password prompt.
 
-    Returns "" if there is none, or if a file has the password.
+    An example is `--ask-pass`. Returns "" if no prompt is needed, for example because the password
+    comes from a file.
     """
     if getattr(options, kind.option):
         return f"--{kind.option.replace('_', '-')}"

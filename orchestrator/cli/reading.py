@@ -1,7 +1,6 @@
-"""Functions that most commands call first.
+"""Helper functions that most commands call at their start.
 
-They read the manifest, find the folder with the state of the clusters, and choose how progress is
-shown.
+They read the manifest, find the state directory, and choose how progress is shown.
 """
 
 import os
@@ -44,7 +43,7 @@ def _only_cluster(home: files.Home) -> ClusterKey:
 
 
 def state_directory() -> files.Home:
-    """Return the folder with the state of this user's clusters."""
+    """Return the folder in which the orchestrator stores the state of the user's clusters."""
     return files.Home(files.state_home(os.environ))
 
 

@@ -27,9 +27,9 @@ Propose = Callable[[Facts], Proposal]
 
 SHORTEST_PAUSE, LONGEST_PAUSE = 2.0, 30.0
 STALLED_SECONDS = 120.0
-"""How long `--wait` keeps waiting when an OSD or host request is stuck.
+"""How long `--wait` keeps waiting when a request, such as an OSD drain, is stuck.
 
-A request is not stuck while the plan has steps or waits for a temporary problem to end.
+Stuck means that the plan has no steps to run and no temporary problem to wait for.
 """
 
 STUCK = frozenset({"OsdDataCannotMove", "OsdNotStopped"})
@@ -80,7 +80,10 @@ class Invocation:
 
 
 def shared_options(command: Callable[..., None]) -> Callable[..., None]:
-    """Add the shared options. The command gets them first, as one `Invocation` argument."""
+    """Add the options that all `osd` and `host` subcommands share.
+
+    The subcommand receives their values in its first argument, an `Invocation`.
+    """
 
     @wraps(command)
     def called(**given: Any) -> None:  # noqa: ANN401 - whatever the other options are
@@ -183,10 +186,10 @@ class _Session:
             self.station.world.facts.clear()
 
     def _run_or_look(self) -> Result:
-        """Reconcile the cluster, or only compute the plan if the cluster is busy.
+        """Reconcile the cluster. If the cluster is busy, only compute the plan.
 
-        Busy means that the operator or another run is active. That process then carries out the
-        OSD or host request, such as a drain, that we stored in the mons.
+        The cluster is busy while the operator or another run works on it. Our request, such as an
+        OSD drain, is already stored in the mons. So that other process will carry it out.
         """
         try:
             with self._view.showing():

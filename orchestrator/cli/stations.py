@@ -13,7 +13,8 @@ def build_workstation(
 ) -> app.Workstation:
     """Build the Workstation for the command's options, either for hosts or for Kubernetes.
 
-    If `preview` is true, the manifest may differ from the CephCluster in Kubernetes.
+    `preview` matters only in Kubernetes. If it is true, the manifest file is allowed to differ from
+    the CephCluster that is stored there.
     """
     if target.kubeconfig:
         if target.inventories:

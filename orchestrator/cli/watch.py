@@ -60,9 +60,9 @@ class Manifest:
     ) -> app.Workstation:
         """Build the Workstation for one run.
 
-        Each step of the run takes the pools and other resources from the latest version of the
-        manifest. So a pool that is added during a long run is created in that same run, without
-        cancelling it.
+        Before each step, the run takes the child resources, such as pools, from the latest
+        manifest. So if the user adds a pool during a long run, this run creates the pool and does
+        not have to start again.
         """
         found = app.build_workstation(
             manifest.Manifest(cluster=cluster),

@@ -8,11 +8,11 @@ from orchestrator.model.access import Credentials
 
 
 def as_text(credentials: Credentials) -> str:
-    """Return the credentials as text, by default as a combined ceph.conf and keyring.
+    """Return the credentials as text. The format depends on the kind of resource.
 
-    Ceph's programs can read this one file as both. For an object store user, the text is a
-    configuration file for S3 clients. For a bucket claim, the text sets the claim's seven
-    environment variables.
+    - By default: one file that Ceph's programs can read both as ceph.conf and as a keyring
+    - For an object store user: a configuration file for S3 clients
+    - For a bucket claim: shell lines that set the claim's seven environment variables
     """
     access = credentials.access
     if access.variables:
@@ -39,9 +39,9 @@ def as_text(credentials: Credentials) -> str:
 
 
 def _inventory_variables(credentials: Credentials) -> str:
-    """Return the keys of an RGW realm as YAML inventory variables.
+    """Return the keys of an RGW realm as Ansible inventory variables, in YAML.
 
-    They belong in the inventory of the cluster that pulls the realm.
+    A second cluster needs these variables in its inventory to pull the realm.
     """
     keys = credentials.secrets.items()
     lines = (f"    {name.replace('_', '-')}: !unsafe {json.dumps(key)}" for name, key in keys)

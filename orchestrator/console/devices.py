@@ -42,8 +42,10 @@ def devices_table(listing: Listing) -> RenderableType:
 def devices_document(listing: Listing) -> dict[str, Any]:
     """Return the document `{devices, hosts, unmatched}`. Sizes are in bytes.
 
-    `hosts` lists the hosts without facts. `unmatched` lists the names in the manifest that match no
-    host or device. In `unmatched`, `host` is null if the name applies to no specific host.
+    - `devices`: one entry for each device
+    - `hosts`: only the hosts for which we have no facts
+    - `unmatched`: names in the manifest that match no host or device. If such a name is not tied to
+      one host, its field `host` is null.
     """
     return {
         "devices": [device_entry(one) for one in listing.devices],

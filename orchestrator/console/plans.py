@@ -45,9 +45,10 @@ def _step_lines(plan: Plan) -> Iterator[str]:
 
 
 def _summarize_takeovers(changes: tuple[Change, ...], plan: Plan) -> tuple[Change, ...]:
-    """Replace the changes that only take over existing daemons with one summary change.
+    """Merge all takeovers of existing daemons into one entry, such as "12 daemons".
 
-    The details are not needed, because the plan has a `TakenOver` notice for each such host.
+    The single takeovers need not be shown, because the plan already has a `TakenOver` notice for
+    each affected host.
     """
     hosts = {one.host for one in plan.notices if one.code == "TakenOver"}
     rest = tuple(one for one in changes if one.reason != NOT_SET_UP or one.host not in hosts)

@@ -26,7 +26,7 @@ MOST_NAMES = 4
 class ProgressView(Protocol):
     """Shows the steps and tasks of a run.
 
-    The run takes place inside the context that `showing` returns.
+    Start the run inside `with view.showing():`.
     """
 
     def on_step(self, plan: Plan, step: Step) -> None: ...

@@ -63,10 +63,10 @@ def _daemons(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[tup
 
 
 def _missing_daemons(status: Mapping[str, Any]) -> dict[str, list[str]]:
-    """Return messages about mons out of quorum and unreachable mgrs, by daemon type.
+    """Return a message for each mon that is out of quorum, and for each unreachable mgr.
 
-    The daemon counts alone would hide these problems, because `ceph versions` still counts
-    such daemons.
+    The messages are grouped by daemon type. They are needed because `ceph versions` still counts
+    these daemons, so the daemon counts look normal.
     """
     mons = (status.get("mon") or {}).get("outOfQuorum") or ()
     mgrs = (status.get("mgr") or {}).get("unreachable") or ()

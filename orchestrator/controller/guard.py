@@ -1,4 +1,7 @@
-"""Checks before each playbook that the reconcile pass is not cancelled and we hold the Lease."""
+"""Checks before each playbook that the operator may still run it.
+
+The reconcile pass must not be cancelled, and the operator must still hold the Lease.
+"""
 
 from collections.abc import Callable, Mapping
 from contextlib import AbstractContextManager
@@ -22,7 +25,8 @@ class ClusterAnsible(Ansible, Protocol):
     def at_work(self) -> AbstractContextManager[None]:
         """Return a context manager for one reconcile pass.
 
-        The steps of the pass share their pods. The pods are removed when the pass ends.
+        Inside it, all steps reuse the same pods to access the nodes' disks. These pods are removed
+        when the pass ends.
         """
 
     def glance(self, canceled: Callable[[], bool]) -> Outcome:
@@ -38,9 +42,9 @@ class ClusterAnsible(Ansible, Protocol):
         """
 
     def use_secrets(self, names: frozenset[str]) -> None:
-        """Set the names of the Secrets that child resources refer to.
+        """Tell the runner which Secrets the child resources (such as object stores) need.
 
-        From now on, these Secrets are also read to gather facts and to run playbooks.
+        From now on, the runner also reads these Secrets when it gathers facts or runs a playbook.
         """
 
     def health(self) -> Mapping[str, Any] | None:

@@ -75,7 +75,7 @@ class Subject:
 
 @dataclass(slots=True)
 class Listing:
-    """A list of objects in the form that the informer needs."""
+    """A list of Kubernetes objects, in the format that the client library's informer expects."""
 
     items: list[dict[str, Any]]
     metadata: "Version"
@@ -167,8 +167,8 @@ class Informer:
     def stop(self) -> None:
         """End the watch and its thread.
 
-        The client's informer can't close a stream that is still being opened. So this method
-        closes the stream itself. If the stream opens later, `_read` closes it.
+        This method closes the watch stream itself, because the kubernetes client misses a stream
+        that is still connecting. If such a stream connects after this call, `_read` closes it.
         """
         self._stopped.set()
         _shut_down_stream(self._stream)
@@ -192,10 +192,11 @@ class Informer:
         return found
 
     def _simulate_empty_list(self, *, watching: bool) -> Listing:
-        """Simulate an empty list for an optional kind that is not installed or is forbidden.
+        """Pretend that an optional resource kind has no objects.
 
-        For a watch request, wait until the next resync and raise 410 Gone, so that the informer
-        lists again.
+        This is used if the kind is not installed, or if access to it is forbidden. A list request
+        gets an empty list. A watch request waits until the next resync and then raises 410 Gone.
+        This error makes the informer send a new list request.
         """
         if watching:
             self._stopped.wait(self.resync_seconds)
@@ -223,10 +224,13 @@ class Informer:
             self._report_change(News.DELETED, raw)
 
     def _report_change(self, change: News, raw: dict[str, Any]) -> None:
-        """Report the change of an object to the informer's callback.
+        """Report the change of a Kubernetes object to the callback.
 
-        If the callback raises, log the error, because the client's informer would hide it. Also
-        forget the object, so that the next event or list reports it again as added.
+        If the callback raises an exception, two things happen:
+
+        - The error is logged here, because the kubernetes client would hide it.
+        - The object is marked as not yet seen. So the next event or list request reports it again,
+          as a new object.
         """
         try:
             self.told(change, raw)
@@ -246,9 +250,10 @@ class Informer:
         self._stopped.wait(_backoff_seconds(self._source.failures))
 
     def _count_expiry(self) -> int:
-        """Count one more 410 Gone error (resourceVersion expired). Returns the recent total.
+        """Count a 410 Gone error (resourceVersion expired). Return the number of recent errors.
 
-        A single error is normal, and a new list fixes it. Repeated errors need a backoff.
+        A single error is normal, and listing the objects again fixes it. Repeated errors need a
+        backoff.
         """
         now = time.monotonic()
         self._expiries = self._expiries + 1 if now - self._expired < QUIET_SECONDS else 1

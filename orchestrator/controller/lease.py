@@ -155,9 +155,9 @@ class Lease:
 
 
 def _api_with_short_timeout(api: client.CoordinationV1Api, times: Times) -> SimpleNamespace:
-    """Return the client's methods for Leases, with a shorter timeout.
+    """Return the kubernetes client's methods for Leases, with a short request timeout.
 
-    With this timeout, two renewal attempts fit into `times.deadline`.
+    The timeout leaves time for two renewal attempts before `times.deadline` expires.
     """
     seconds = max(LEAST_SECONDS, times.deadline / 2)
     asked = ("read_namespaced_lease", "create_namespaced_lease", "replace_namespaced_lease")
