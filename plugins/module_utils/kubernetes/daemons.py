@@ -55,9 +55,9 @@ if TYPE_CHECKING:
 kind_of, id_of = kubernetes_maintenance.kind_of, kubernetes_maintenance.id_of
 MISSING = "inactive"
 STALE = "stale"
-"""A suffix that marks a daemon as needing only a new pod.
+"""A suffix that means: this daemon needs a restart, but no other change.
 
-It is added to the configuration hash (the field `record`) in the daemon's report.
+It is appended to the configuration hash in the daemon's report (the field `record`).
 """
 
 _DIGEST = re.compile(r"sha256:[0-9a-f]{64}")
@@ -108,8 +108,8 @@ class Known:
     def formed(self) -> bool:
         """Return whether the cluster ever had a quorum.
 
-        For example, a Deployment of any daemon other than a mon proves this. Such
-        Deployments are created only after the first quorum.
+        One proof is that a mgr or an OSD has a Deployment. Before the first quorum, only mons get
+        Deployments.
         """
         later = any(kind_of(one) not in ("", "mon") for one in self.deployments)
         return self.mons.formed or later or bool(self.members)
@@ -222,8 +222,8 @@ def _pod_spec(deployment: Mapping[str, Any]) -> Mapping[str, Any]:
 def _mons_without_deployment(snapshot: Known, node: str) -> Iterator[Object]:
     """Report the node's mons that are in the endpoints ConfigMap but have no Deployment.
 
-    A mon that was never in quorum is reported only while the cluster is being deleted,
-    because the mon may have left data on the node.
+    Normally a mon is skipped if it was never in quorum. While the cluster is being deleted,
+    such a mon is reported too, because it may have left data on the node.
     """
     made = {id_of(one) for one in snapshot.deployments if kind_of(one) == "mon"}
     for mon in snapshot.mons.mons.values():
@@ -256,10 +256,10 @@ def _is_member(snapshot: Known, mon: str) -> bool:
 
 
 def _max_mon_id_drift(snapshot: Known, mon: str) -> list[str]:
-    """Return a drift message if the mon is in Ceph's monmap but its id is above maxMonId.
+    """Return a message if maxMonId is lower than the id of this mon in Ceph's monmap.
 
-    This happens after an interrupted run. Unless maxMonId is corrected, a new mon could reuse the
-    id.
+    maxMonId is a counter in the mon endpoints ConfigMap. It can be too low after an
+    interrupted run. It must be corrected, or a new mon could get an id that was already used.
     """
     noted = letters.place(mon) <= snapshot.mons.highest
     if noted or not _is_member(snapshot, mon):
@@ -413,7 +413,8 @@ def _osd_report(
 ) -> Object:
     """Return the daemon's report with the OSD-specific fields added.
 
-    If `stale` is true, the `record` field gets the suffix `.stale`: the OSD needs only a restart.
+    `stale` means that the OSD needs a restart, but no other change. The report's field
+    `record` then gets the suffix `.stale`.
     """
     environment = environment_of(deployment)
     record = report["record"]
@@ -526,10 +527,10 @@ def required_config_maps(deployments: Sequence[Mapping[str, Any]]) -> list[str]:
 
 
 def _supporting_object_drift(snapshot: Known, annotation: str) -> list[str]:
-    """Return a message for each of a daemon's supporting objects that is missing or edited.
+    """Check the Kubernetes objects that a daemon needs besides its Deployment.
 
-    The objects are given as the text of a Deployment annotation, such as
-    `Service/NAME,ConfigMap/NAME`.
+    `annotation` lists these objects, for example `Service/NAME,ConfigMap/NAME`. Return a
+    message for each object that is missing or was edited.
     """
     held: dict[str, Mapping[str, Mapping[str, Any]]] = {
         "Service": snapshot.services,
@@ -547,9 +548,12 @@ def _supporting_object_drift(snapshot: Known, annotation: str) -> list[str]:
 
 
 def _lowest_daemon_id(snapshot: Known, kind: str) -> str:
-    """Return the lowest id among the daemons of one type. Skip those marked `do-not-reconcile`.
+    """Return the lowest id among the daemons of one type, such as `a` for the mons a, b and c.
 
-    Problems with shared budgets and ConfigMaps are reported only once, with this daemon.
+    Daemons marked `do-not-reconcile` are skipped.
+
+    Several daemons can share a PodDisruptionBudget or a ConfigMap. To avoid duplicates, a
+    problem with a shared object appears only in the report of the daemon with the lowest id.
     """
     there = {id_of(one) for one in snapshot.daemons if kind_of(one) == kind}
     ids = [one for one in there if not snapshot.has_alone(kind, one)]
@@ -557,10 +561,10 @@ def _lowest_daemon_id(snapshot: Known, kind: str) -> str:
 
 
 def _missing_config_maps(snapshot: Known, kind: str) -> list[str]:
-    """For a mon, return a message for each of the two shared ConfigMaps that is missing.
+    """Return a message for each missing ConfigMap: the mon endpoints and ceph.conf.
 
-    These are the mon endpoints ConfigMap and the ceph.conf ConfigMap. Return [] for other
-    daemon types. All daemons need these ConfigMaps, but only the mon setup creates them.
+    All daemons need these two ConfigMaps, but only the setup of a mon creates them. So the
+    result is [] unless `kind` is "mon".
     """
     needed = (kubernetes_identity.ENDPOINTS, kubernetes_identity.OVERRIDE)
     lost = [name for name in needed if name not in snapshot.maps] if kind == "mon" else []
@@ -568,9 +572,10 @@ def _missing_config_maps(snapshot: Known, kind: str) -> list[str]:
 
 
 def former_mons(snapshot: Known) -> list[Object]:
-    """List the former mons, so that their ids are not used again.
+    """List the mons that no longer exist, so that their ids are not used again.
 
-    These are all ids up to maxMonId that no current mon has.
+    maxMonId shows which ids were used. For example, if maxMonId stands for `d` and the current
+    mons are a, c and d, the result has only mon b.
     """
     ids = [letters.letter(place) for place in range(snapshot.mons.highest + 1)]
     gone = [name for name in ids if name not in snapshot.mons.mons]

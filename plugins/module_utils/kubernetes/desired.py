@@ -89,9 +89,10 @@ class Daemons:
     def _deployment_of_resource(
         self, cluster: kubernetes_cluster.Cluster, daemon: Mapping[str, Any]
     ) -> Object:
-        """Return the Deployment for a daemon of a resource such as a CephFilesystem.
+        """Return the Deployment of a daemon such as an MDS, which has its own custom resource.
 
-        `cluster` must come from `Cluster.seen_by(daemon)`.
+        The argument `cluster` must come from `Cluster.seen_by(daemon)`. It then has the name and
+        the pod settings of that resource, for example of the CephFilesystem.
         """
         if daemon["type"] == "mds":
             return kubernetes_mds.deployment(cluster, daemon, self.fsid)

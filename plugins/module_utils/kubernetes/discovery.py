@@ -197,9 +197,11 @@ class Discovery:
 
 
 def main(arguments: Sequence[str]) -> None:
-    """Watch the disks until SIGTERM. An optional argument sets the seconds between full scans.
+    """Run the disk discovery program. `arguments` selects what it does.
 
-    With the argument `publish`, only write the ConfigMap from standard input to the API server.
+    - No argument: watch the disks until SIGTERM.
+    - A number: watch the disks, with this many seconds between full scans.
+    - `publish`: read a ConfigMap from standard input, write it to the API server, and exit.
     """
     if list(arguments) == [PUBLISH]:
         publish()

@@ -74,7 +74,10 @@ def edited_paths(live: Mapping[str, Any]) -> list[str]:
 
 
 def differences(live: Mapping[str, Any], wanted: Mapping[str, Any]) -> list[str]:
-    """List the paths of the desired fields that have a different value in the existing object."""
+    """Compare the existing object with the desired object. Return the paths that differ.
+
+    An example of a path is `.spec.replicas`. Only fields of the desired object are compared.
+    """
     return list(_differences(live, wanted, ""))
 
 

@@ -81,7 +81,8 @@ class Mon:
 class MonMap:
     """The content of the ConfigMap that lists the mons.
 
-    `highest` is maxMonId: the highest mon id that was ever in quorum, as a number (a=0, b=1).
+    `highest` is Rook's maxMonId. It is the highest id of any mon that was ever in quorum. The
+    id is stored as a number: 0 for mon a, 1 for mon b, and so on.
     """
 
     mons: Mapping[str, Mon] = field(default_factory=dict)
@@ -328,7 +329,10 @@ class Identity:
 
 
 def read_identity(mon_secret: Mapping[str, Any] | None) -> Identity:
-    """Read the cluster's identity from Rook's Secret. Old Secrets have only the admin's key."""
+    """Read the cluster's fsid and keys from the Secret `rook-ceph-mon`.
+
+    An old Secret has no field for the Ceph user. In that case, use `client.admin` and its key.
+    """
     held = secret_values(mon_secret)
     old = held.get("admin-secret", "")
     key = held.get("ceph-secret") or ("" if old == "admin-secret" else old)

@@ -30,9 +30,11 @@ _DATA = "ceph-daemon-data"
 def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object:
     """Return the Deployment of an MDS.
 
-    Pass the result of `Cluster.seen_by(daemon)` as `cluster`: it has the CephFilesystem's name
-    and pod settings. The MDS daemons of a filesystem prefer different nodes, so that a standby
-    survives a node failure.
+    The MDS daemons of a filesystem prefer different nodes, so that a standby survives a node
+    failure.
+
+    The argument `cluster` must come from `Cluster.seen_by(daemon)`. It then has the name and
+    the pod settings of the CephFilesystem.
     """
     mds = str(daemon["id"])
     keyring = daemon_types.by_name("mds").secret(mds)

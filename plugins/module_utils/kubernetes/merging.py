@@ -18,11 +18,12 @@ if TYPE_CHECKING:
 
 
 def merged(live: Mapping[str, Any], wanted: Object, keep: Iterable[str] = ()) -> Object:
-    """Return the desired object, plus the entries that others have added to the existing one.
+    """Merge the desired Kubernetes object into the existing object, and return the result.
 
-    This covers labels, annotations, finalizers, and the data of ConfigMaps and Secrets. Entries
-    that we applied earlier and no longer want are removed. The parameter `keep` lists spec fields
-    that retain their existing values.
+    Labels, annotations and finalizers from users or other programs stay. So do their entries
+    in the data of a ConfigMap or Secret. Our own entries are removed if we no longer want them.
+
+    The spec fields listed in `keep` are not updated.
     """
     ours, theirs = wanted["metadata"], live["metadata"]
     before = kubernetes_drift.last_applied(live) or {}

@@ -94,7 +94,10 @@ _DATA = "ceph-daemon-data"
 
 
 def _prometheus_annotations(cluster: Cluster) -> dict[str, str]:
-    """Return the Prometheus scrape annotations, or {} if the manifest sets mgr annotations."""
+    """Return the annotations that tell Prometheus to scrape the mgr.
+
+    Return {} if the user has set any annotations for mgrs in the manifest.
+    """
     if kubernetes_cluster.labels_or_annotations(cluster, "annotations", "mgr"):
         return {}
     return {"prometheus.io/scrape": "true", "prometheus.io/port": str(METRICS)}
@@ -136,8 +139,8 @@ def _watch_active_sidecar(
 def dashboard_port(cluster: Cluster) -> int:
     """Return the port on which the dashboard listens in its pod.
 
-    This is the manifest's port, or the default port if the manifest's port is below 1024. In that
-    case only the Service uses the manifest's port.
+    Normally this is the port from the manifest. If that is a privileged port (below 1024),
+    such as 443, only the Service uses it. The pod then listens on the default port.
     """
     asked = cluster.section("dashboard")
     default = SECURE_DASHBOARD if asked.get("ssl") else PLAIN_DASHBOARD

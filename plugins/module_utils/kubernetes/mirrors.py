@@ -30,8 +30,10 @@ TYPES = ("rbd-mirror", "fs-mirror")
 def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object:
     """Return the Deployment of an rbd-mirror or cephfs-mirror daemon.
 
-    All replicas share one cephx key. Pass the result of `Cluster.seen_by(daemon)` as
-    `cluster`.
+    All pods of the Deployment share one cephx key.
+
+    The argument `cluster` must come from `Cluster.seen_by(daemon)`. It then has the name and
+    the pod settings of the daemon's custom resource, such as a CephRBDMirror.
     """
     kind, daemon_id = str(daemon["type"]), str(daemon["id"])
     keyring = daemon_types.by_name(kind).secret(daemon_id)

@@ -203,8 +203,8 @@ def _address_arguments(cluster: Cluster, daemon: Mapping[str, Any], address: str
     On the host network, the mon has one address. On the pod network, it advertises its
     Service IP and binds to its pod IP.
 
-    If the mon uses only msgr2, port 3300 is added to the pod IP. This is skipped in
-    dual-stack clusters, because we know no syntax that works there.
+    A mon that uses only msgr2 binds to `POD_IP:3300`. In a dual-stack cluster we omit the
+    port, because we know no syntax for it that works with both IPv4 and IPv6.
     """
     own = f"--public-addr={address}"
     if cluster.host_network:

@@ -29,13 +29,15 @@ if TYPE_CHECKING:
 def with_store(
     api: Api, cluster: Cluster, daemon: Mapping[str, Any], node: str
 ) -> tuple[Object, Object | None]:
-    """Return the mon's description, and the PVC to create for the mon (or None).
+    """Decide whether a mon stores its data on a PVC. Return two values.
 
-    If the mon uses a PVC, its description gets the field `claim`. Existing mons keep their
-    setup:
+    The first is a copy of `daemon`. If the mon uses a PVC, the copy has the field `claim`. The
+    second is the PVC to create, or None.
+
+    Existing mons are not changed:
 
     - A mon that was ever in quorum keeps its store and gets no new PVC.
-    - A mon that Rook created on a PVC stays free to run on any node.
+    - If Rook created a mon on a PVC, we do not pin that mon to a node.
     """
     mon = str(daemon["id"])
     name = kubernetes_cluster.deployment_name("mon", mon)

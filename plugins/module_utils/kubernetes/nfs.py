@@ -50,7 +50,8 @@ printf '[global]\nfsid = %s\nmon_host = %s\n\n[%s]\nkeyring = %s\n' \
 def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object:
     """Return the Deployment of an NFS server.
 
-    Pass the result of `Cluster.seen_by(daemon)` as `cluster`.
+    The argument `cluster` must come from `Cluster.seen_by(daemon)`. It then has the name and
+    the pod settings of the CephNFS.
     """
     server_id, server = str(daemon["id"]), daemon["object"]["server"]
     network = kubernetes_pod.network(cluster, server.get("host_network"))
@@ -145,8 +146,8 @@ def _liveness_probe(cluster: Cluster, port: int) -> Object:
 def _dbus(cluster: Cluster, server: Mapping[str, Any]) -> Object:
     """Return the D-Bus container, which passes admin commands to Ganesha.
 
-    The container starts as root and then switches to the D-Bus user, because the uid of
-    this user differs between images.
+    The uid of the D-Bus user differs between images, so we cannot set it in the pod spec.
+    Instead, the container starts as root, and D-Bus switches to that user itself.
     """
     return {
         **_container(cluster, server, "dbus-daemon", _DBUS),

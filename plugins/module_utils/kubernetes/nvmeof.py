@@ -69,9 +69,10 @@ def key_mark(admin_keyring: Mapping[str, Any] | None) -> str:
 
 
 def objects(cluster: Cluster, workload: Mapping[str, Any], fsid: str, mark: str) -> list[Object]:
-    """Return the Kubernetes objects of an NVMe-oF gateway, in the order of writing.
+    """Return the Kubernetes objects of an NVMe-oF gateway. Write them in this order.
 
-    The Deployment comes last, because its `record` annotation marks the work as done.
+    The Deployment comes last, because its annotation `record` tells later runs that all the
+    objects were written.
     """
     owner, settings = cluster.seen_by({**workload, "type": _TYPE}), workload["settings"]
     labels = kubernetes_cluster.labels(owner, _TYPE, f"{owner.name}-{settings['id']}")

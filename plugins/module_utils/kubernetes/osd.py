@@ -223,8 +223,8 @@ def _privileged_container(cluster: Cluster, name: str, volume_mounts: Sequence[O
 def _resources(cluster: Cluster, daemon: Mapping[str, Any], node: str) -> Object:
     """Return an OSD's resource requests and limits from the manifest.
 
-    Use the entry for its device class, or else the entry for all OSDs. Node-specific values
-    override that entry, as in Rook.
+    Start with the values for the OSD's device class, such as `resources.osd-ssd`. If there are
+    none, start with `resources.osd`. Values for the OSD's node have priority, as in Rook.
     """
     kind = f"osd-{daemon.get('device_class') or ''}"
     every, here = kubernetes_pod.resources(cluster, kind, "osd"), _node_resources(cluster, node)
@@ -238,7 +238,7 @@ def _resources(cluster: Cluster, daemon: Mapping[str, Any], node: str) -> Object
 def _node_resources(cluster: Cluster, node: str) -> Object:
     """Return the node's resource requests and limits from the manifest's `storage.nodes`.
 
-    Both the short and the fully qualified node name match, ignoring case.
+    Case and domain may differ in the node's name: `Node1` matches `node1.example.com`.
     """
     storage = cluster.section("storage")
     listed = [] if storage.get("useAllNodes") else storage.get("nodes") or []

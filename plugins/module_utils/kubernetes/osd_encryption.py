@@ -28,13 +28,16 @@ if TYPE_CHECKING:
     Object = dict[str, Any]
 
 PROGRAM = "encryption"
-"""The name of the encryption script in the files that the role `daemon` provides."""
+"""The name of the encryption script. The Ansible role `daemon` provides this script."""
 
 KEY_STORE = f"{kubernetes_cluster.GROUP}/key-store"
 """This annotation of a Job or Deployment says where the OSD's encryption key is stored."""
 
 SUFFIX = "-tmp"
-"""The suffix of an encrypted volume's device node. The decrypted device has no suffix."""
+"""The suffix for the device file of an encrypted volume.
+
+For example, `block-tmp` is the encrypted device, and `block` is the decrypted device.
+"""
 
 FOR_PROGRAM = {
     "requests": {"cpu": "50m", "memory": "64Mi"},
@@ -103,10 +106,11 @@ def container(
 
 
 def holder(cluster: Cluster, claims: Mapping[str, str], folder: Object) -> Object:
-    """Return the container that keeps the encrypted volumes open while the OSD restarts.
+    """Return the container that keeps an OSD's encrypted volumes open.
 
-    The kernel closes the volumes when the pod ends, for any reason. After that, no key
-    remains on the node, and the volumes can be detached.
+    The volumes then stay open while the OSD's container restarts. When the whole pod ends, for
+    any reason, the kernel closes them. After that, no key remains on the node, and the volumes
+    can be detached.
     """
     names = (f"{claim}-{_MAPPINGS[role]}" for role, claim in sorted(claims.items()))
     return {

@@ -300,7 +300,11 @@ def probes(cluster: Cluster, kind: str, daemon_id: str) -> Object:
 
 
 def merge_probe(default: Object, override: Mapping[str, Any]) -> Object:
-    """Apply the manifest's settings to a probe. Kubernetes allows only one handler in a probe."""
+    """Return the default probe with the manifest's settings applied.
+
+    Kubernetes allows only one handler in a probe. So if the manifest sets `httpGet`,
+    `tcpSocket` or `grpc`, the default handler `exec` is removed.
+    """
     replaced = "exec" if {"httpGet", "tcpSocket", "grpc"} & set(override) else ""
     return {**{name: value for name, value in default.items() if name != replaced}, **override}
 
@@ -321,9 +325,9 @@ def settings_hash(cluster: Cluster, kind: str, held: str = "") -> str:
 
     A Deployment with a different hash is outdated.
 
-    `held` is the hash of the existing Deployment. Return `held` if it is the old-style hash
-    of the same settings, so that the Deployment does not count as outdated. Old-style hashes
-    come from operator releases that did not normalize quantities such as `1024Mi`.
+    Older operator releases computed the hash without normalizing quantities (`1024Mi` to
+    `1Gi`). `held` is the hash on the existing Deployment. If the old method gives `held` for
+    the current settings, return `held`. This avoids a needless restart.
     """
     shape = _pod_settings(cluster, kind)
     return held if held == _hash(shape) else _hash(kubernetes_quantities.normalize_resources(shape))

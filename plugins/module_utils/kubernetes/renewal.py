@@ -46,20 +46,20 @@ _TOLD = ("encrypted", "device-class", "device-type", "rook.io/operator-namespace
 """Pod labels that only give information to people and to Rook. No selector uses them."""
 
 _BOUND = "--public-bind-addr="
-"""The prefix of the argument that makes a mon bind to its pod's address.
+"""The start of the mon's command-line argument that binds it to the pod IP.
 
-Some releases add a port to this argument and others do not. To avoid needless restarts,
-the argument is ignored when pods are compared.
+Some releases add a port to the IP, and others do not. This difference must not restart the
+mon, so we ignore the argument when we compare pods.
 """
 
 
 def with_compatible_hash(
     live: Mapping[str, Any], wanted: Object, cluster: Cluster, daemon_type: str
 ) -> Object:
-    """Return the desired Deployment. Reuse the existing settings hash if no setting changed.
+    """Return the desired Deployment, with a settings hash that causes no needless restart.
 
-    An earlier operator release may have computed a different hash for the same settings. That
-    difference must not restart the daemon.
+    An annotation holds a hash of the manifest's pod settings. An earlier operator release may
+    have computed this hash in another way. If no setting has changed, keep the old hash.
     """
     metadata = wanted["metadata"]
     found = kubernetes_pod.settings_hash(cluster, daemon_type, held=_settings_hash(live))
