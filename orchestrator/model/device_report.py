@@ -22,8 +22,8 @@ DATABASES = frozenset({"OsdDatabase", "MetadataDevice"})
 class Listing:
     """Everything that `orchestrator devices` shows.
 
-    - `aside`: the hosts for which we have no facts
-    - `unmatched`: the names in the manifest that match no host or device
+    - `aside`: a message for each host whose facts are missing
+    - `unmatched`: a message for each name in the manifest that matches no host or device
     """
 
     devices: tuple[Decision, ...]
@@ -100,8 +100,10 @@ def _devices_to_list(decisions: Sequence[Decision]) -> list[Decision]:
 def _rank(decision: Decision) -> int:
     """Return a device's priority for the list in the status. Lower numbers come first.
 
-    Selected devices come first, then devices that were skipped unexpectedly, then OSDs, then all
-    others.
+    - 0: the device is selected for new OSDs
+    - 1: the device was skipped unexpectedly
+    - 2: the device already has OSDs
+    - 3: any other device
     """
     if decision.state is State.SELECTED:
         return 0

@@ -1,7 +1,7 @@
 """Converts mon addresses between Rook's endpoints, Ceph's address vectors and `mon_host`.
 
-An IPv6 address contains colons, so nothing here splits a text at the first colon. A mon has one
-port for each messenger, usually 3300 for v2 and 6789 for v1. The port for v1 may be missing.
+A mon has one port for each protocol, usually 3300 for msgr2 and 6789 for msgr1. The msgr1 port
+is optional. Never split an address at the first colon: IPv6 addresses contain colons.
 """
 
 import ipaddress
@@ -105,8 +105,8 @@ def mon_host(mons: Iterable[Endpoint], out_of_quorum: Collection[str] = ()) -> s
 def bind_address(address: str, *, require_msgr2: bool, dual_stack: bool = False) -> str:
     """Return the value for a mon's option `--public-bind-addr`.
 
-    If msgr2 is required, the value includes port 3300, and an IPv6 address gets brackets. On a
-    dual-stack network it never includes a port, because Ceph would refuse that.
+    If msgr2 is required, port 3300 is added, as in `[fd00::1]:3300`. Dual-stack networks are
+    an exception, because Ceph refuses a port there.
     """
     if dual_stack or not require_msgr2:
         return address

@@ -1,9 +1,9 @@
 """Defines the facts: immutable data about the state of the hosts and of Ceph.
 
-Every field comes from the Ansible module `ceph_host_info` and is parsed once. A
-contract test checks that the example in the module's RETURN section fits these types.
-If a host did not answer, its field `reachable` is false, and its empty fields mean
-"unknown".
+Every field comes from the Ansible module `ceph_host_info` and is parsed once. A test checks
+that the example output in that module's documentation fits these types.
+
+If a host did not answer, `Host.reachable` is false. The host's empty fields then mean "unknown".
 """
 
 from collections.abc import Mapping
@@ -43,7 +43,7 @@ class Store(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OsdLabel:
-    """The BlueStore label on a device. It names the OSD on the device, and the OSD's cluster."""
+    """The BlueStore label on a device. It says which OSD and which cluster own the device."""
 
     id: OsdId
     uuid: str
@@ -52,11 +52,13 @@ class OsdLabel:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Device:
-    """One block device of a host, as lsblk, udev and the first bytes on the device describe it.
+    """One block device of a host.
+
+    The information comes from lsblk, from udev, and from the first bytes on the device.
 
     - `size`: in bytes
-    - `signatures`: all kinds of content that were found
-    - `udev_partition_scheme`: for a partition, the kind of its partition table
+    - `signatures`: all types of content that were found on the device
+    - `udev_partition_scheme`: for a partition, the type of its partition table
     - `unfinished`: we began to prepare the device for OSDs, but were interrupted
     """
 
@@ -138,25 +140,34 @@ class MonmapEntry:
 class Daemon:
     """The facts about one Ceph daemon on a host: its data, systemd unit and configuration.
 
+    For all daemons:
+
     - `record`: a hash of the configuration that we applied last; empty if we did not set up the
       daemon
-    - `drifted`: files of that configuration that are missing or were changed
-    - `monmap_epoch`: 0 if the mon never had a quorum, -1 if the epoch cannot be read
+    - `drifted`: our configuration files that are missing or were changed
     - `running_seconds`: how long the process has run; -1 if unknown
-    - `monmap_age`: seconds since the last change of the monmap; -1 if unknown
-    - `unreached`: for a mon without a quorum, the members of the monmap that its host cannot reach
-    - `left_alone`: the daemon has Rook's label that forbids changes
-    - `version`: the version of Ceph that its process or its Deployment has; empty if unknown
-    - `upgrade_to`: the Ceph version to upgrade it to now; set by planning.upgrades.turns
-    - `held`: it must not restart, because that would upgrade it too early; set with `upgrade_to`
-    - `made_seconds`: the age of its Deployment; -1 if unknown
-    - `key_digest`: the digest of an OSD's key, to compare it with the one in Ceph
-    - `grown`: a device of an OSD has grown since the OSD started
-    - `growth_error`: why an OSD could not expand to the new device size at its last start
-    - `replace_request`, `replace_stage`: what Rook's annotations say about an OSD's replacement
+    - `made_seconds`: the age of the daemon's Deployment; -1 if unknown
+    - `left_alone`: the daemon has Rook's `do-not-reconcile` label, so we must not change it
+    - `version`: the Ceph version of the process or the Deployment; empty if unknown
+    - `upgrade_to`: the Ceph version that the daemon must get now; set by planning.upgrades.turns
+    - `held`: the daemon must not restart, because a restart would upgrade it too early; also set
+      by planning.upgrades.turns
     - `claim`: the PersistentVolumeClaim with the data of a mon or an OSD
-    - `problem`: why the data of a mon cannot be read
-    - `store`: whether the data of a mon is usable, refused by Ceph, or damaged
+
+    For mons:
+
+    - `monmap_epoch`: 0 if the mon never had a quorum, -1 if the epoch cannot be read
+    - `monmap_age`: seconds since the last change of the monmap; -1 if unknown
+    - `unreached`: the other mons that this host cannot reach; only set if this mon has no quorum
+    - `problem`: why the mon's data cannot be read
+    - `store`: whether the mon's data is usable, refused by Ceph, or damaged
+
+    For OSDs:
+
+    - `key_digest`: the digest of the OSD's key, for comparison with the key in Ceph
+    - `grown`: one of the OSD's devices has grown since the OSD started
+    - `growth_error`: why the OSD could not expand to the new device size at its last start
+    - `replace_request`, `replace_stage`: the values of Rook's annotations for replacing the OSD
     """
 
     type: DaemonType
@@ -227,7 +238,7 @@ class OtherCluster:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OtherMon:
-    """Mon data on a Kubernetes node that belongs to another Ceph cluster.
+    """The data of a mon of another Ceph cluster, found on a Kubernetes node.
 
     The fsid is empty if it is unknown.
     """
@@ -239,10 +250,10 @@ class OtherMon:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Listener:
-    """A program that occupies a mon port on the host.
+    """A program that listens on a mon port of the host.
 
-    The host's own `ceph-mon` from the Ceph package does not count. `program` is empty if its name
-    is unknown.
+    The `ceph-mon` from the host's Ceph package is not reported. The field `program` is empty if
+    the program's name is unknown.
     """
 
     address: str
@@ -254,9 +265,10 @@ class Listener:
 class Service:
     """An auxiliary service on a host, such as `crash` or `logrotate`.
 
-    See `Daemon` for the fields that both classes have.
+    Fields such as `record` and `drifted` mean the same as in `Daemon`.
 
-    - `notes`: the service's saved state when facts were last gathered (see planning.osds.drains)
+    - `notes`: state that an earlier reconcile pass saved, such as the progress of a node drain
+      (see planning.osds.drains)
     - `stays`: things that existed on the host before we set up the service; we keep them when we
       remove the service
     """
@@ -285,11 +297,11 @@ class Keyring:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class UserSecret:
-    """A Secret in Kubernetes that gives an application the key of its user.
+    """A Kubernetes Secret from which an application reads the key of a Ceph or RGW user.
 
-    - `owner`: the uid of the object that describes the user, such as a CephClient
-    - `values`: a digest of each value
-    - `intact`: whether the Secret is as we wrote it
+    - `owner`: the uid of the resource that owns the Secret, such as a CephClient
+    - `values`: a digest of each value in the Secret
+    - `intact`: True if nobody has changed the Secret since we wrote it
     """
 
     name: str
@@ -300,13 +312,13 @@ class UserSecret:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Conf:
-    """The content of /etc/ceph/ceph.conf: the host's cluster, and its CRUSH location.
+    """The content of a host's /etc/ceph/ceph.conf.
 
     - `crush_location`: None if unknown, empty if it is not in the file
-    - `sections`: all options in the file, which override the mon config database; secrets are
-      digests
-    - `ours`: how much of the file to remove when the cluster is deleted: "all", some "lines" or
-      "nothing"; empty if unknown
+    - `sections`: all options in the file. They override the mon config database. Secret values
+      are replaced by digests.
+    - `ours`: what to remove from the file when the cluster is deleted. The value is "all",
+      "lines" (only some lines) or "nothing". It is empty if unknown.
     """
 
     present: bool = False
@@ -351,26 +363,31 @@ class Host:
 
     - `refusal`: the reason code if the host is unreachable
     - `address`: the address in the inventory, if it is an IP
-    - `moving_addresses`: the addresses of the host that may move to another host
-    - `reached_at`: the IP at which Ansible has reached it
-    - `mon_services`: whether a new mon gets its own address, which is known only after its creation
-    - `running_options`: each running daemon's options that override the mon config database
-    - `mgr_modules`: the installed modules
+    - `moving_addresses`: addresses that may move to another host, such as secondary IPs
+    - `reached_at`: the IP at which Ansible reached the host
+    - `running_options`: for each running daemon, the options that override the mon config database
+    - `mgr_modules`: the installed mgr modules
     - `secrets`: digests of secrets in the inventory, by name and key
-    - `crash_dumps`: the number of dumps that crashed daemons have written
-    - `stranded`: daemons on unreachable nodes; this host reports them for those nodes
-    - `user_secrets`: the Secrets with users' keys in the whole namespace; the first node reports
-      them
-    - `workloads`: the COSI driver and the NVMe-oF gateways; the first node reports them
-    - `claims`: the claims of mons and OSDs; the first node reports them if there may be any
-    - `free_volumes`: the storage class of each free local volume that a mon can use here
-    - `data_dirs`: the folders in which mons of the cluster have their data, read from their pods
-    - `other_mons`: mons of other clusters whose data is on this node; only gathered before the
-      first mons are created
+    - `crash_dumps`: the number of dumps from crashed daemons
     - `closed_ports`: all TCP ports that firewalld closes, as ranges such as `1-3299/tcp`
-    - `firewall_managed`: the inventory allows the roles to open ports
+    - `firewall_managed`: the inventory allows the Ansible roles to open ports
+    - `volumes_error`: why the logical volumes could not be listed; `osds_lvm` is then incomplete
+
+    In Kubernetes:
+
     - `pods`: the daemons run in pods and have their own addresses
-    - `volumes_error`: why its logical volumes could not be listed; then `osds_lvm` is incomplete
+    - `mon_services`: a new mon gets its own address, which is unknown until the mon is created
+    - `free_volumes`: the storage class of each free local volume that a mon can use on this node
+    - `data_dirs`: the data folders of the cluster's mons, as read from their pods
+    - `other_mons`: mons of other clusters that have data on this node; only gathered before our
+      first mons are created
+    - `stranded`: the daemons of other nodes that are unreachable
+
+    These fields describe the whole namespace, so only the first node has them:
+
+    - `user_secrets`: the Secrets with the keys of Ceph and RGW users
+    - `workloads`: the COSI driver and the NVMe-oF gateways
+    - `claims`: the PersistentVolumeClaims of mons and OSDs; only gathered if some may exist
     """
 
     name: HostName
@@ -501,7 +518,8 @@ class Pool:
     - `max_bytes`, `max_objects`: the quotas; 0 means no limit
     - `parameters`: the values that were set with `ceph osd pool set`
     - `stored`: how many bytes users have written
-    - `owner`: our tag that names the owning resource; empty if we did not create the pool
+    - `owner`: our owner tag, such as `CephFilesystem=files`; empty if we neither created the pool
+      nor took it over
     """
 
     id: int
@@ -567,9 +585,9 @@ class StopAnswer:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RequestState:
-    """Ceph's state of an OSD that is being retired, or of a host in maintenance.
+    """The progress of a request to retire an OSD, or to put a host into maintenance.
 
-    - `objection`: why the OSD must not be destroyed yet; empty if that is safe
+    - `objection`: why the OSD must not be destroyed yet; empty if it can be destroyed safely
     - `restarted`: whether the host's OSDs have restarted since the maintenance began
     """
 
@@ -614,7 +632,10 @@ class Setting:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OwnedSecret:
-    """A secret Ceph option, as digests of the value that we set and of the current value."""
+    """Two digests of a Ceph option that has a secret value.
+
+    `given` is the digest of the value that we set. `stored` is the digest of the current value.
+    """
 
     given: str
     stored: str
@@ -625,9 +646,9 @@ class Owned:
     """Everything that the orchestrator has set in this cluster. The cluster stores this list.
 
     - `settings`, `secrets`: our config options, by section and name
-    - `replaced`: the values that we overwrote
-    - `users`: the original caps of users that we changed temporarily
-    - `clients`: the application users that we created
+    - `replaced`: the old values that we overwrote
+    - `users`: if we changed a user's caps temporarily, the user's original caps
+    - `clients`: the Ceph users that we created for applications
     """
 
     settings: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
@@ -660,11 +681,10 @@ class Dashboard:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AuthEntity:
-    """A user or daemon with its caps and the type of its key.
+    """A Ceph user or daemon, with its caps and the type of its key.
 
-    OSDs and clients also have a digest of the key, to compare it with the copies on hosts.
-
-    Keys themselves are never part of the facts.
+    The key itself is never part of the facts. For OSDs and clients, `key_digest` has a digest of
+    the key. We use the digest to check the copies of the key on the hosts.
     """
 
     entity: str
@@ -677,29 +697,31 @@ class AuthEntity:
 class Cluster:
     """The state of the cluster, gathered from Ceph on the host of the leader mon.
 
-    Without a leader, `Facts.cluster` is None.
+    If the mons have no leader, `Facts.cluster` is None.
 
-    - `status`, `versions`, `df`: as Ceph printed them; orchestrator.status reads each field
-      separately, so an invalid value affects only that field
+    - `status`, `versions`, `df`: Ceph's output, not validated. orchestrator.status reads each value
+      separately, so one invalid value does not affect the others.
     - `unanswered`: the queries that Ceph did not answer; their empty fields mean "unknown"
-    - `crush_hosts`: for each host of the CRUSH map, the buckets above it by type
+    - `crush_hosts`: for each host, the CRUSH buckets above it, such as `{"rack": "a"}`
     - `crush_weights`: the weight of each OSD in the CRUSH map
-    - `failure_domains`: the types of buckets over which pools spread their copies, such as `host`
-    - `safe_to_destroy`: OSDs that are down and out, and whose data is also elsewhere; None if
-      unknown
-    - `request_states`: the state of each unfinished OSD or host request, by its key in `intents`
-    - `grown_osds`: OSDs that are larger than their weight
-    - `full_ratios`: when OSDs count as `nearfull`, `backfillfull` and `full`
-    - `required_osd_release`: the oldest release that OSDs may have
-    - `dashboard`: None if its module is off or unknown
+    - `failure_domains`: the failure domains of the pools, such as `host`
+    - `safe_to_destroy`: OSDs that are down and out, and whose data has copies on other OSDs; None
+      if unknown
+    - `request_states`: the progress of each unfinished request to retire an OSD or to maintain a
+      host; the keys are the same as in `intents`
+    - `grown_osds`: OSDs whose size is larger than their CRUSH weight
+    - `full_ratios`: the ratios at which OSDs count as `nearfull`, `backfillfull` and `full`
+    - `required_osd_release`: the oldest Ceph release that OSDs may run
+    - `dashboard`: None if the dashboard module is off, or if its state is unknown
     - `ok_to_stop`: None if Ceph was not asked which OSDs may be stopped
-    - `ciphers`: types of keys that the mons accept; empty if Ceph only has one type
+    - `ciphers`: the key types that the mons accept; empty if Ceph has only one type
     - `tiebreaker`: the name of the tiebreaker mon; empty unless stretch mode is on
     - `pools`, `filesystems`: None if unknown
-    - `intents`: the stored state of work that takes several runs, by "topic/name"; None if unknown
-    - `made`: our records of RGW users and other created resources that the mons cannot list; maps
-      kind and name to a hash of the settings; None if unknown
-    - `mirroring`: the state of each mirroring that we have set up, by names such as `pool/images`
+    - `intents`: the saved progress of work that takes several runs, such as a key rotation. The
+      keys have the form "topic/name". None if unknown.
+    - `made`: our records of the resources that we created, such as RGW users. The mons cannot list
+      such resources. Maps kind and name to a hash of the settings. None if unknown.
+    - `mirroring`: the state of everything that we mirror, by names such as `pool/images`
     """
 
     fsid: Fsid
@@ -769,8 +791,8 @@ NO_RESTARTS = Restarts()
 class StoredIdentity:
     """A cluster's identity, as stored by the workstation or the operator. It contains no keys.
 
-    `established` is true once the mons had a quorum. If the hosts are empty after that, the cluster
-    counts as lost, and we do not create a new cluster.
+    `established` becomes true when the mons first have a quorum. If we later find no data of the
+    cluster on the hosts, we treat the cluster as lost. We do not create a new cluster in its place.
     """
 
     fsid: Fsid
@@ -779,7 +801,10 @@ class StoredIdentity:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Outage:
-    """How long a mon has been out of quorum. The real time may be longer."""
+    """How long a mon has been out of quorum.
+
+    This is a minimum, because the outage may have begun before we noticed it.
+    """
 
     since: datetime
     seconds: float
@@ -789,12 +814,12 @@ class Outage:
 class Facts:
     """All facts for one reconcile pass. `hosts` has every host, in inventory order.
 
-    - `owner`: our own id; locks with this id do not stop us
-    - `restarts`: the progress of restarts in this run; a plan is also possible without it
+    - `owner`: this orchestrator's id. A lock with this id is our own, so it does not stop us.
+    - `restarts`: the progress of OSD restarts in this run; optional for planning
     - `upgrade`: the unfinished upgrade of Ceph; set by planning.upgrades.turns
     - `outages`: how long mons have been out of quorum, by name
-    - `namespace`: the namespace of the cluster, for selectors of pods
-    - `cephx_status`: the last `status.cephx`, which tells how often Rook has rotated the keys
+    - `namespace`: the cluster's Kubernetes namespace, used in pod selectors
+    - `cephx_status`: the previous `status.cephx`; it shows how often Rook has rotated the keys
     """
 
     hosts: Mapping[HostName, Host]

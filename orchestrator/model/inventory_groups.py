@@ -1,7 +1,7 @@
-"""Finds the inventory groups whose hosts may get new daemons, such as `osds`.
+"""Finds the inventory groups, such as `osds`, whose hosts may get new daemons.
 
-Similar names such as `ceph_osd`, `ceph-mons` or `cephOSDs` count too. Inventories that also list
-other machines often use these names, because `osds` alone would be unclear.
+Similar group names are accepted too, such as `ceph_osd`, `ceph-mons` or `cephOSDs`. They are
+common in inventories that also list machines without Ceph, where `osds` alone would be unclear.
 """
 
 import re

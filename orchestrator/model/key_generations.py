@@ -27,9 +27,9 @@ The keys of MDS daemons and gateways are reported in the status of their own res
 """
 
 CSI_USER = "client.csi-rbd-node"
-"""The CSI user whose key generation is used for all CSI users.
+"""The Ceph user from which we read the key generation of CSI.
 
-One user is enough, because the keys of all CSI users are rotated together.
+CSI has several users, but their keys are rotated together. So it is enough to read one user.
 """
 
 PEER_USER = "client.rbd-mirror-peer"
@@ -68,12 +68,14 @@ def is_rotating(facts: Facts, *groups: str) -> bool:
 
 
 def group_status(facts: Facts, group: str) -> Mapping[str, Any]:
-    """Return the `status.cephx` entry for all keys of one daemon type, or for `admin`.
+    """Return the `status.cephx` entry for one group of keys, such as `osd` or `admin`.
 
-    If we never rotated these keys, Rook may have rotated them. The entry is then copied from
-    the CephCluster's previous status, which is the only place where Rook records rotations.
-    For MDS daemons and gateways, the `mgr` entry is copied. They have no entries of their
-    own, and Rook gives them the same key generation as the mgrs.
+    If we have rotated these keys, return our own record of the rotation. Otherwise, Rook may have
+    rotated them. Rook records rotations only in the CephCluster's status, so the entry is copied
+    from the previous status.
+
+    That status has no entry for `mds` or `rgw`. For these groups, the `mgr` entry is copied,
+    because Rook gives them the same key generation as the mgrs.
     """
     listed = group if group in STATUS_FIELDS else "mgr"
     inherited = None if record(facts, listed) else facts.cephx_status.get(STATUS_FIELDS[listed])
@@ -81,15 +83,19 @@ def group_status(facts: Facts, group: str) -> Mapping[str, Any]:
 
 
 def peer_status(facts: Facts) -> Mapping[str, Any]:
-    """Return the `status.cephx` entry for the key of mirror peers, which Rook may have rotated."""
+    """Return the `status.cephx` entry for the key that RBD mirror peers use.
+
+    If we never rotated this key, the previous entry is kept, because Rook may have rotated the key.
+    """
     inherited = facts.cephx_status.get("rbdMirrorPeer")
     return record(facts, f"client/{PEER_USER}") or inherited or {"keyGeneration": FIRST}
 
 
 def csi_users(entities: Iterable[str], base: str) -> dict[int, str]:
-    """Map each key generation to its Ceph user `<base>.<generation>`, oldest first.
+    """Return the Ceph users of one CSI component by key generation, oldest first.
 
-    The user `<base>` without a suffix counts as generation 0.
+    For example, if `base` is `client.csi-rbd-node`, generation 2 is `client.csi-rbd-node.2`.
+    The user without a number counts as generation 0.
     """
     matches = (re.fullmatch(rf"{re.escape(base)}(?:\.([1-9]\d*))?", one) for one in entities)
     return dict(sorted((int(match[1] or 0), match[0]) for match in matches if match))

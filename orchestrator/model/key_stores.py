@@ -1,6 +1,6 @@
-"""Decides where the encryption keys of OSDs on PersistentVolumeClaims are stored.
+"""Decides where to store the encryption keys for OSDs that use PersistentVolumeClaims.
 
-The keys are in Secrets, or in the key management service that `security.kms` names.
+The keys are stored in Kubernetes Secrets, unless `security.kms` selects a key management service.
 """
 
 from collections.abc import Mapping
@@ -56,9 +56,9 @@ def from_spec(spec: CephClusterSpec) -> dict[str, Any]:
 def for_osd(spec: CephClusterSpec, held: Mapping[str, Any]) -> dict[str, Any]:
     """Return the key store settings for an existing encrypted OSD.
 
-    The argument `held` describes the store that has the OSD's key now. If the manifest names
-    the same provider, return the manifest's settings. Otherwise return `held`, because a key
-    is never moved automatically.
+    We never move a key automatically. So if the manifest now selects a different provider,
+    return `held`, the settings of the store that already has the key. If the provider is
+    unchanged, return the manifest's settings.
     """
     return from_spec(spec) if held.get("provider") == provider(spec) else dict(held)
 

@@ -1,7 +1,7 @@
-"""Builds names of Kubernetes objects that include a node name, exactly as Rook does.
+"""Builds a name for a Kubernetes object from a node name, exactly as Rook does.
 
 If the result is too long, a hash replaces the node name, as in Rook's
-`k8sutil.TruncateNodeName`. Simply cutting the name could give two nodes the same name.
+`k8sutil.TruncateNodeName`. Simply cutting the name could give two nodes the same object name.
 
 A hash also replaces a node name with invalid characters, such as capitals or underscores.
 Such a name may come from a node label.
@@ -14,8 +14,8 @@ OBJECT_LIMIT = 63
 JOB_LIMIT = 53
 """The maximum length of a Job's name.
 
-The limit is lower than for other objects, because the names of a Job's pods consist of the
-Job's name and a suffix.
+Kubernetes adds a suffix to this name for the Job's pods. So the limit is lower than for other
+objects.
 """
 
 PART = "[a-z0-9]([-a-z0-9]*[a-z0-9])?"

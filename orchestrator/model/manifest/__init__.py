@@ -1,6 +1,7 @@
-"""Parses the YAML text of a manifest into a CephCluster with warnings, or reports all errors.
+"""Parses the YAML text of a manifest.
 
-This package opens no files.
+The result is a CephCluster and a list of warnings. If the manifest is invalid, all its errors are
+reported. This package opens no files.
 """
 
 from orchestrator.model.manifest.parsing import Manifest, parse_manifest, parse_object

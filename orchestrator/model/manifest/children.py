@@ -127,7 +127,10 @@ def read(objects: Iterable[Object], cluster: CephCluster) -> Reading:
 def parse_one(
     resource: Object, cluster: CephCluster
 ) -> tuple[Child[Any], tuple[Problem, ...], tuple[Problem, ...]]:
-    """Parse one resource. Return (resource with invalid values removed, errors, warnings)."""
+    """Parse one resource, and return (resource, errors, warnings).
+
+    Invalid values are left out of the returned resource.
+    """
     child, errors, warnings = _parse_resource(resource, cluster)
     refused = tuple(resource.place.problems(_mark_if_only_warning(errors, resource.kind)))
     return child, refused, tuple(_all_warnings(resource, child, warnings))
@@ -160,9 +163,10 @@ def wrong_namespace_warnings(
     selected_cluster: Document,
     source: str,
 ) -> Iterator[Problem]:
-    """Warn about each resource that needs a CephCluster in a namespace that has none.
+    """Warn about each resource that refers to a namespace without a CephCluster.
 
-    Each item of `documents` is a pair: a YAML document and that namespace.
+    Each item of `documents` is a pair: the resource's YAML document, and the namespace in which
+    the resource expects its CephCluster.
     """
     namespaces = {one.key.namespace for one in clusters}
     for one, expected in documents:
@@ -183,7 +187,10 @@ def _wrong_namespace(document: Document, expected: str, right: str) -> Finding:
 def _parse_resource(
     one: Object, cluster: CephCluster
 ) -> tuple[Child[Section], tuple[Finding, ...], tuple[Finding, ...]]:
-    """Parse one resource. Return (resource with invalid values removed, errors, warnings)."""
+    """Parse one resource, and return (resource, errors, warnings).
+
+    Invalid values are left out of the returned resource.
+    """
     kind, raw = one.kind, one.raw
     if kind.spec is None:
         raise AssertionError(f"{kind.name} has no model to read it with")

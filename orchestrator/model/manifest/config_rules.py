@@ -1,4 +1,7 @@
-"""Finds options in `cephConfig` that the mons would refuse, or that OSDs would remove again."""
+"""Finds options in `cephConfig` that cannot be stored in the mon config database.
+
+The mons refuse some options. The OSDs delete some other options after they are stored.
+"""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -28,7 +31,7 @@ _LEVELS = (
     "root",
     "osd",
 )
-"""The words with which a Ceph config mask may begin: the device class, or a CRUSH level."""
+"""The words allowed before the colon in a config mask, as in `class:ssd` or `rack:a`."""
 _NEVER_STORED = frozenset({"chdir", "daemonize", "fsid", "host", "mon_host", "monmap"})
 """The mons refuse to store these options. In Ceph's sources they have the flag `no_mon_update`."""
 

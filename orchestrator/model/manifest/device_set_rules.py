@@ -13,9 +13,9 @@ from orchestrator.model.spec.storage import StorageClassDeviceSet
 from orchestrator.model.volume_claims import DATA, METADATA, WAL
 
 LONGEST_NAMES = 46
-"""The maximum combined length of the names of a device set and one of its claim templates.
+"""The maximum length of a device set's name and a claim template's name together.
 
-The limit exists because the name of a pod's volume contains both names.
+Both become part of the name of a pod's volume, and Kubernetes limits the length of that name.
 """
 
 _SETTINGS = {

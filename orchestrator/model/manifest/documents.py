@@ -115,9 +115,9 @@ def select_cluster(documents: tuple[Document, ...], *, source: str, name: str) -
 
 
 def ignored_kind_warnings(documents: Iterable[Document], source: str) -> Iterator[Problem]:
-    """Yield one warning that says that the given YAML documents are ignored.
+    """Yield one warning that lists the given YAML documents as ignored.
 
-    CephClusters are not listed in the warning.
+    CephClusters are left out of the list.
     """
     ignored = [document for document in documents if not document.is_cluster]
     if ignored:

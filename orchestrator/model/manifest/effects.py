@@ -1,7 +1,7 @@
-"""Decides which mistakes matter on the platform where the cluster will run.
+"""Decides whether a mistake in the manifest is an error or only a warning.
 
-The same manifests are used in Kubernetes and on bare hosts. If a wrong field has no effect on
-hosts, the mistake does no harm there, so it only causes a warning.
+The same manifests are used in Kubernetes and on bare hosts, but some fields have no effect on
+hosts. A mistake in such a field does no harm there, so it only causes a warning.
 """
 
 from dataclasses import replace
@@ -13,21 +13,21 @@ from orchestrator.model.spec import CephClusterSpec
 
 WITHOUT = ": it has no effect on hosts"
 _ALWAYS = frozenset({"external.enable"})
-"""Fields that are not supported on hosts, but where an invalid value is still an error.
+"""Fields in which an invalid value is an error, although they are not supported on hosts.
 
 For example, a user who mistypes the value of `external.enable` wants an external cluster.
 If we ignored the mistake, we would create a new cluster instead.
 """
 _SETTINGS = "config"
-"""The field name of the maps that hold OSD settings.
+"""The name of the manifest sections with OSD settings, such as `storage.config`.
 
-A mistake in such a map is never ignored. An unknown key there may be a wrongly indented
-field that selects disks.
+A mistake in such a section is never ignored. For example, an unknown key there may be a
+`deviceFilter` with the wrong indentation, and that field decides which disks are used.
 """
 
 
 def matters(finding: Finding, platform: Platform) -> bool:
-    """Return whether a validation error is about a field that may take effect on the platform."""
+    """Return whether the field with this validation error can have an effect on the platform."""
     if platform is Platform.KUBERNETES or finding.path[:1] != ("spec",):
         return True
     return _has_effect(finding.path[1:], support.EFFECTS[platform] | _ALWAYS)
@@ -40,8 +40,8 @@ def add_no_effect_note(finding: Finding) -> Finding:
 def _has_effect(path: Path, supported_fields: frozenset[str]) -> bool:
     """Return whether the field at this path can have an effect.
 
-    The result is true if the table of supported fields lists the field, or a parent or
-    child of the field. It is also true for an unknown field.
+    True if `supported_fields` has the field itself, one of its parents, or one of its children.
+    Also true if the field is not in the schema.
     """
     pattern = ""
     for depth, part in enumerate(path):

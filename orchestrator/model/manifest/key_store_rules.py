@@ -1,4 +1,4 @@
-"""Refuses settings in `spec.security` with which an encrypted OSD could not reach its key."""
+"""Refuses settings in `spec.security` that would leave an encrypted OSD without its key."""
 
 import re
 from collections.abc import Iterator, Mapping

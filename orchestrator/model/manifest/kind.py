@@ -59,47 +59,59 @@ RECONCILE_PHASES: Mapping[str, str] = {"Progressing": "Reconciling", "Failure": 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Kind:
-    """A resource kind, such as CephBlockPool. "Objects" below are the resources of this kind.
+    """A resource kind, such as CephBlockPool. An "object" below is one resource of this kind.
 
-    - `spec`: the model that parses the spec; without it, the kind is not supported
-    - `opened`, `opened_status`: paths below spec and status where the API server keeps unknown
-      fields
-    - `effects`: the fields that have an effect; a warning names all others that are set
-    - `needs_spec`: False if an object may come without a `spec`
+    Parsing and validation:
+
+    - `spec`: the model that parses the spec. If it is None, the kind is not supported.
+    - `needs_spec`: False if an object may omit its `spec`
+    - `opened`, `opened_status`: paths in the spec and in the status where the API server keeps
+      unknown fields
+    - `effects`: the fields that have an effect. Setting any other field causes a warning.
     - `immutable`: top-level string fields of the spec; the operator refuses changes to them
-    - `phases`: this kind's own names for values of `status.phase`
-    - `first_status`: default status fields, which are added when an object is ready
-    - `fits`: compares the spec of an object with the spec of its CephCluster
-    - `plan`: plans what the objects need; without it, they are read and checked, but have no effect
-    - `access`: how an application reaches an object, for `orchestrator credentials`
-    - `peer_access`: the same for `--peer-token`: how another cluster mirrors an object
-    - `secrets`: the Secrets in the cluster's namespace whose values the roles need for an object
-    - `polled`: status fields that need newly gathered facts; their changes cause no Event
-    - `poll_seconds`: how often the operator refreshes these fields; None means never
-    - `remove`: plans what must be removed from Ceph when an object is deleted; without it, nothing
-      is removed, and objects get no finalizer
-    - `made`: lists objects that we created; on hosts, only these can be deleted
-    - `called`: the name of an object in Ceph; if several objects share this name, only deleting the
-      last object removes anything from Ceph
-    - `needed_by`: the kinds that depend on this kind, each with the referring field or section
-    - `contents`: the prefix of a condition type; `Pool` gives `PoolDeletionIsBlocked`, which says
-      that data prevents the deletion
+    - `fits`: checks that an object's spec is compatible with its CephCluster
+    - `cluster_namespace`: returns the namespace of an object's CephCluster, or "" if the object
+      does not say. If this function is set, objects may be in any namespace.
+    - `context`: reads data for the planner from other resources; the result is `Child.context`
+    - `check_context`: finds mistakes with the help of `Child.context`
+
+    Planning and use:
+
+    - `plan`: plans the work for the objects. If it is None, they are validated but have no effect.
+    - `secrets`: returns the Secrets in the cluster's namespace that the Ansible roles must read
+    - `access`: returns the connection details for `orchestrator credentials`
+    - `peer_access`: like `access`, but for `--peer-token`, which another cluster uses for mirroring
+    - `profile`: returns the CSI ClientProfile; its clusterID is written into `status.info`
     - `replicas`: the field that `kubectl scale` changes, such as `.spec.gateway.instances`
-    - `reported`: returns the status fields that are specific to this kind
     - `is_external`: whether an object only points to a service in an external cluster
-    - `profile`: how CSI drivers reach an object; its clusterID is written into `status.info`
-    - `cluster_namespace`: lets objects be in any namespace, and tells the namespace of an object's
-      CephCluster; it returns "" if the object does not say that
-    - `context`: reads from other objects what the planner needs; the result is `Child.context`
-    - `check_context`: finds the mistakes that only this context shows
-    - `refers_to`: returns the name that an object refers to, for a field in another kind's
-      `needed_by`
-    - `has_finalizer`: False if Kubernetes alone removes what belongs to an object; `remove` is then
-      only for hosts
+    - `companions`: related kinds that only the operator writes. For example, it writes an
+      ObjectBucket for each ObjectBucketClaim.
+    - `namespaced`: False if objects have no namespace; only used for companion kinds
+
+    Status:
+
+    - `phases`: this kind's own names for values of `status.phase`
+    - `lasting_phase`: once an object has this phase, only deletion changes it. A failure does not.
+    - `first_status`: default status fields, which are added when an object is ready
+    - `reported`: returns the status fields that are specific to this kind
+    - `polled`: status fields that are refreshed regularly from new facts; changes cause no Event
+    - `poll_seconds`: the interval between these refreshes; None means never
+
+    Deletion:
+
+    - `remove`: plans what to remove from Ceph when an object is deleted. If it is None, nothing
+      is removed, and objects get no finalizer.
+    - `made`: lists the objects that we created; on hosts, only these can be deleted
+    - `called`: returns an object's name in Ceph. If several objects share this name, nothing is
+      removed from Ceph until the last one is deleted.
+    - `needed_by`: the kinds that depend on this kind, each with its reference field, such as
+      `{"CephObjectStore": "zone"}`
+    - `refers_to`: reads such a reference field from an object of the dependent kind
+    - `contents`: the prefix of the condition that says that data prevents the deletion. For
+      example, `Pool` gives `PoolDeletionIsBlocked`.
+    - `has_finalizer`: False if Kubernetes can clean up after an object without us. `remove` is
+      then used only on hosts.
     - `finalizer_name`: the finalizer, if its name is not the usual one
-    - `lasting_phase`: an object keeps this phase until it is deleted, also after a failure
-    - `companions`: kinds that only the operator writes, for objects of this kind
-    - `namespaced`: False if objects have no namespace; only for a companion
     """
 
     name: str

@@ -34,7 +34,7 @@ class Metadata(Section):
 def check_names(metadata: Metadata) -> tuple[Finding, ...]:
     """Check that a resource's name and namespace are valid DNS-1123 names.
 
-    This is required because we build other names from these two.
+    They must be valid because they become part of other names.
     """
     return (*_check_name(metadata.name), *_check_namespace(metadata.namespace))
 
