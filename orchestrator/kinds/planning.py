@@ -49,11 +49,10 @@ def _placement_group_excess(kind_plans: Sequence[ObjectPlan], facts: Facts) -> t
 
 
 def _insert_step(object_step: ObjectStep, steps: tuple[Step, ...]) -> tuple[Step, ...]:
-    """Insert `object_step`, the step for pools and other resources, into `steps`.
+    """Insert the step for pools and other resources (`object_step`) into `steps`.
 
-    The step comes after the creation of OSDs, because a pool may need the new OSDs. If OSD
-    restarts follow, the step comes before them, because restarts may take hours. Otherwise
-    the step comes last.
+    Normally this step comes last. But it goes before OSD restarts, because restarts may take
+    hours. It never goes before the creation of OSDs, because a pool may need the new OSDs.
     """
     place = len(steps)
     for index, one in reversed(list(enumerate(steps))):

@@ -41,12 +41,12 @@ def ansible_host(facts: Facts) -> HostName:
 
 
 def describe_owner(child: Child[Any], section: Section, staying: int) -> dict[str, Any]:
-    """Describe the resource that owns a daemon, such as the CephFilesystem of an MDS.
+    """Return a dict about a daemon's owner, such as the CephFilesystem of an MDS.
 
-    The module `ceph_kubernetes_daemon` gets the result under the key `object`.
+    The dict is input for the Ansible module `ceph_kubernetes_daemon` (key `object`).
 
-    `section` is the part of the spec that has the pod settings. `staying` is the number of daemons
-    that must keep running while nodes are drained.
+    - `section`: the part of the owner's spec with the pod settings
+    - `staying`: how many daemons must keep running while nodes are drained
     """
     given = section.model_dump(mode="json", by_alias=True, exclude_unset=True)
     return {

@@ -1,4 +1,4 @@
-"""Code for the servers of a CephNFS that is used both on hosts and in Kubernetes.
+"""Helpers for the NFS servers of a CephNFS. They work both on hosts and in Kubernetes.
 
 A server's id is the name of its CephNFS, a dot and a letter, such as `shares.a`.
 """

@@ -16,17 +16,20 @@ def existing(facts: Facts) -> Pool | None:
 
 
 def record(settings_hash: str, facts: Facts) -> str:
-    """Return the text `<settings hash>-<pool id>`, to be stored in the mons.
+    """Return `<settings hash>-<pool id>`, our record of one RADOS object in the pool `.nfs`.
 
-    The text describes one object in the pool `.nfs`. If the pool is deleted and created
-    again, the pool gets a new id, and the stored text no longer matches.
+    We store this record in the mons. A re-created pool has a new id, so the old record no longer
+    matches. We then know that the RADOS object must be written again.
     """
     pool = existing(facts)
     return f"{settings_hash}-{pool.id if pool else 'none'}"
 
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
-    """Plan to create the pool, unless it exists or a CephBlockPool describes it."""
+    """Plan the creation of the pool `.nfs` if it is missing.
+
+    If a CephBlockPool describes this pool, we leave the creation to that CephBlockPool.
+    """
     if existing(facts):
         return ObjectPlan()
     if facts.cluster and not any(osd.up and osd.in_ for osd in facts.cluster.osds):

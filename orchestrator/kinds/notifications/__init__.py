@@ -20,10 +20,11 @@ def _cluster_of_topic(raw: Raw | None, _around: Surroundings) -> str:
 
 
 def _cluster_of_notification(raw: Raw, around: Surroundings) -> str:
-    """Return the namespace of the cluster that has the notification's topic.
+    """Return the namespace of the CephCluster that is responsible for a notification.
 
-    If the topic of a new notification is not found, return `rook-ceph`, so that the cluster
-    in that namespace reports the missing topic.
+    We find the cluster through the notification's topic. For a new notification whose topic is
+    missing, we return the default namespace `rook-ceph`. The cluster there can then report the
+    missing topic.
     """
     namespace, name = text_at(raw, "metadata", "namespace"), text_at(raw, "spec", "topic")
     found = _cluster_of_topic(around.get(records.TOPIC, namespace, name), around)

@@ -1,6 +1,6 @@
 """Plans the work for CephBucketNotifications.
 
-A notification applies to each claim in its namespace that has the notification's label.
+An ObjectBucketClaim selects a notification with a label. Both must be in the same namespace.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -38,10 +38,10 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 
 
 def _without_waiting(found: ObjectPlan) -> ObjectPlan:
-    """Return the plan with each temporary blocking reason changed into a notice.
+    """Change the plan so that it does not wait for a missing topic or bucket.
 
-    On hosts, a notification does not need to wait. The same `run` command creates the topic
-    and the bucket, or reports why it cannot create them.
+    Each temporary reason in `blocked` becomes a notice. Outside Kubernetes there is no need to
+    wait, because `orchestrator run` also creates the topic and the bucket, or reports an error.
     """
     return replace(
         found,
@@ -84,7 +84,7 @@ class _Notification:
 
     @cached_property
     def _ready_topic(self) -> Record | None:
-        """The stored record of the topic. None unless the topic in Ceph matches its manifest."""
+        """Our record of the notification's topic, or None if the topic is not up to date."""
         if self._topic is None:
             return None
         found = topics.recorded(self._topic, list(records.read(TOPIC, self.facts)))
@@ -143,10 +143,10 @@ class _Notification:
             yield work.writing(self.child, before, after, entry, f"events go to topic {topic.name}")
 
     def removals(self) -> Iterator[Work]:
-        """Yield a removal for each bucket that must no longer have this notification.
+        """Yield the changes that remove this notification from buckets that no longer need it.
 
-        Skip a bucket if the manifest of its ObjectBucketClaim is missing or invalid, but the
-        mons still store the claim.
+        The manifest of an existing ObjectBucketClaim may be missing or invalid. We then cannot
+        read the claim's labels, so its bucket keeps the notification.
         """
         joined, described = self._buckets(self._joined), self._buckets(self._claims)
         claimed = {(one.store, one.bucket) for _, _, one in bindings.all_recorded(self.facts)}

@@ -26,11 +26,12 @@ UNKNOWN = Reason(
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Record:
-    """A topic, or a notification of one bucket. Only a notification has `topic` and `bucket`.
+    """Our record in the mons of either a topic or a bucket's notification.
 
+    - `topic`, `bucket`: set only for a notification
     - `settings`: a hash of the settings, or `new` while the creation is unfinished
-    - `zonegroup`: a part of a topic's ARN
-    - `taken`: whether somebody else created it
+    - `zonegroup`: needed to build a topic's ARN
+    - `taken`: True if somebody else created the topic or notification, and we took it over
     """
 
     store: str
@@ -44,7 +45,7 @@ class Record:
 
     @property
     def subject(self) -> str:
-        """The name that the plan and the errors of the Ansible module use."""
+        """The name of this topic or notification in plans and in Ansible error messages."""
         if self.bucket:
             return f"notification {self.namespace}/{self.name} of bucket {self.bucket}"
         return f"topic {self.namespace}/{self.name} of object store {self.store}"

@@ -64,8 +64,9 @@ def created_topics(facts: Facts) -> Iterator[topics.Topic]:
 def created_notifications(facts: Facts) -> Iterator[Child[NotificationSpec]]:
     """Yield each notification that we created or took over.
 
-    Notifications that we took over are included, because deleting a notification loses no
-    data. Removing the label from a claim has the same effect.
+    Users may delete these notifications. That is safe even if somebody else created the
+    notification, because no data is lost. A user who removes the notification's label from a
+    bucket claim also deletes the notification from that bucket.
     """
     found = {(one.namespace, one.name): one.topic for one in records.read(NOTIFICATION, facts)}
     for (namespace, name), topic in found.items():

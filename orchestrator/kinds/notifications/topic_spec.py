@@ -42,7 +42,10 @@ class Endpoint(Section):
 
     @property
     def targets(self) -> dict[str, Target]:
-        """The sections that are set. A valid endpoint has exactly one."""
+        """The endpoint's sections in the manifest, such as `http` or `kafka`, by name.
+
+        A valid endpoint has exactly one section.
+        """
         return {name: target for name, target in self if target}
 
 

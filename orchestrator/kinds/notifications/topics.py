@@ -129,9 +129,10 @@ def _store_obstacles(
 
 
 def _rivals(topic: Topic, known: Sequence[Record], wanted: Objects) -> Iterator[Reason]:
-    """Refuse the topic if another namespace uses its name in the same store.
+    """Refuse a topic if its name is already used in the object store.
 
-    Ceph has no namespaces for topics, so the second topic would get the events of the first.
+    Two CephBucketTopics in different Kubernetes namespaces can have the same name. In Ceph they
+    would be one topic, so one namespace would receive the events of the other.
     """
     own = identity(topic)
     every = (one for one in (*wanted.children, *wanted.peers) if one.key.kind == TOPIC)

@@ -25,7 +25,10 @@ from orchestrator.model.objects import Child
 
 
 def _referred_name(child: Child[Any], field: str) -> object:
-    """Return the name in a field such as `store`, or in a section such as `zone`."""
+    """Return the name of the resource that a field of the spec points to.
+
+    For example, both `store: a` and `zone: {name: a}` give `a`.
+    """
     value = child.spec.model_dump(by_alias=True)[field]
     return value.get("name") if isinstance(value, dict) else value
 

@@ -21,7 +21,10 @@ class RootUser(Section):
 
 
 class AccountSpec(Section):
-    """An account: its users own their buckets together, and its root user manages them."""
+    """An RGW account. The users of an account own their buckets together.
+
+    The account's root user manages the other users.
+    """
 
     store: Annotated[str, Field(min_length=1, max_length=253)]
     account_id: Annotated[str, Field(min_length=20, max_length=20), _ID] | None = Field(

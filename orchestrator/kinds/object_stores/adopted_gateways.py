@@ -1,10 +1,10 @@
-"""Plans the gateways of an object store that somebody else has built.
+"""Plans the gateways of an adopted object store, which somebody else has built.
 
-Adopted gateways keep their names and options. They are started, repaired and upgraded,
-but never removed.
+The existing gateways keep their names and options. We start, repair and upgrade them, but we
+never remove them.
 
-The manifest can add gateways to the same zone. It must then set the same realm, and
-every option that is specific to the adopted gateways.
+A user can add new gateways to the store's zone. The manifest must then repeat the realm and
+the special options of the existing gateways.
 """
 
 from collections.abc import Iterator
@@ -100,12 +100,12 @@ class AdoptedGateways(Gateways):
                 )
 
     def _lacking_options(self, adopted: FoundGateway) -> list[str]:
-        """Return the names of missing or conflicting options that block a new gateway.
+        """Return the options that the user must set or correct before we add a gateway.
 
-        `adopted` is an existing gateway. The rules are:
+        The new gateway must work like the existing gateway `adopted`:
 
         - The new gateway needs a value for each option in `adopted.own_options`.
-        - Its realm and zone group, if set, must be the same as those of `adopted`.
+        - If the manifest sets a realm or zone group, it must match `adopted`.
         - If `adopted` serves only TLS, the manifest must set `rgw_frontends`.
         """
         new, theirs = self._conf_options, adopted.options

@@ -69,11 +69,11 @@ def find_gateways(facts: Facts) -> list[FoundGateway]:
 def realm_input(store: str, facts: Facts, wanted: Objects | None = None) -> dict[str, str]:
     """Return the store's realm, zone group and zone, as input for Ansible modules.
 
-    - If all three have the store's name, the result is empty.
-    - For a store with `spec.zone`, the result has all three keys.
+    - By default, all three are named after the store. The result is then empty.
+    - For a store with `spec.zone`, the result has `realm`, `zonegroup` and `zone`.
     - For an adopted store, the result has `realm` and `zonegroup`.
 
-    Pass `wanted` (the manifests) if this run may still have to create the store.
+    If the store may not exist yet, pass the manifests as `wanted`.
     """
     if site := sites.of_store(store, facts.cluster, wanted):
         return site.as_input
@@ -84,15 +84,19 @@ def realm_input(store: str, facts: Facts, wanted: Objects | None = None) -> dict
 
 
 def is_realm_unknown(store: Child[Any], facts: Facts) -> bool:
-    """Return whether the store is adopted and has no gateway from which to read its realm."""
+    """Return whether this is an adopted object store with an unknown realm.
+
+    We read the realm from the options of a gateway. So the realm is unknown if we find no gateway.
+    """
     return bool(adoption.daemon_ids(store.annotations)) and not realm_input(store.key.name, facts)
 
 
 def new_realm_obstacles(subject: str, facts: Facts) -> Iterator[Reason]:
-    """Yield a reason not to create a store or realm while existing gateways have no `rgw_realm`.
+    """Refuse to create a realm while an existing gateway has no `rgw_realm` option.
 
-    A new store needs a realm, and Ceph makes the first realm the default. Those gateways
-    would switch to that realm at their next restart.
+    Such a gateway uses the default realm, and Ceph makes the first realm the default. So the
+    gateway would switch to the new realm at its next restart. A new object store is refused
+    too, because it needs a new realm.
     """
     running = (one for one in find_gateways(facts) if one.daemon.running or one.daemon.enabled)
     if names := [one.daemon.name for one in running if not one.options.get("rgw_realm")]:

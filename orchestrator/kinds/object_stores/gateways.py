@@ -37,8 +37,8 @@ class Work:
 class Gateways:
     """Compares the existing gateways of an object store with its manifest.
 
-    A host has at most one gateway of each store. `busy` has the hosts where another store
-    uses the same port.
+    A host runs at most one gateway of each store. `busy` lists the hosts where another store
+    already uses the port that this store needs.
     """
 
     store: str
@@ -48,7 +48,10 @@ class Gateways:
     busy: Collection[HostName] = field(default=())
     site: Site | None = None
     settings: tuple[tuple[str, str, str], ...] = ()
-    """Options for the mon config database. Always empty: on hosts, they are in ceph.conf."""
+    """The gateways' options for the mon config database.
+
+    This is always empty, because gateways on hosts read their options from ceph.conf.
+    """
 
     @property
     def count(self) -> int:
@@ -71,7 +74,7 @@ class Gateways:
     def _unreachable_ids(self) -> frozenset[str]:
         """The ids of gateways that may be on an unreachable host.
 
-        They have a key in Ceph, but no reachable host has them.
+        Such a gateway has a CephX key, but we did not find the gateway on any reachable host.
         """
         if all(host.reachable for host in self.facts.hosts.values()):
             return frozenset()
@@ -124,7 +127,10 @@ class Gateways:
 
     @property
     def hosts(self) -> frozenset[HostName]:
-        """The hosts where gateways of this store will use its port after this plan."""
+        """The hosts of this store's existing and planned gateways.
+
+        On these hosts, no other store can use this store's port.
+        """
         return frozenset({*(host.name for host, _ in self.present), *self._hosts_of_new})
 
     @property

@@ -48,7 +48,10 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 
 
 def usability_by_store(wanted: Objects, facts: Facts) -> Mapping[str, bool]:
-    """Map the name of each store in the manifest to whether it will exist after this run."""
+    """Return a dict that says for each object store whether it will exist after this run.
+
+    The keys are the names of the stores in the manifest.
+    """
     return {one.name: not one.blocked for one in _compare_stores(wanted, facts)}
 
 
@@ -68,8 +71,8 @@ def zone_endpoints(zone: str, wanted: Objects, facts: Facts) -> list[str]:
 def _compare_stores(wanted: Objects, facts: Facts) -> Iterator["_Store"]:
     """Compare each CephObjectStore with its current state in the cluster.
 
-    Two gateways on one host need different ports. So each comparison also gets the hosts on which
-    other stores use the same port.
+    Two gateways on one host need different ports. So a new gateway avoids the hosts where another
+    store already uses its port.
     """
     children = [one for one in wanted.of(KIND) if not one.deleting]
     ports: dict[HostName, set[int]] = {}

@@ -20,8 +20,8 @@ from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 def plan(child: Child[ObjectStoreSpec], facts: Facts) -> ObjectPlan:
     """Return the plan that removes a deleted CephObjectStore.
 
-    The Ansible role refuses to remove a store that has buckets. A pool is not removed if the
-    manifest does not describe it, because that pool existed before the store.
+    The Ansible role refuses to remove a store that has buckets. We remove only pools that the
+    manifest describes. Any other pool existed before the store, so it stays.
     """
     cluster = facts.cluster
     if cluster is None or cluster.pools is None or (child.spec.zone.name and cluster.made is None):
@@ -73,12 +73,12 @@ def _removal(child: Child[ObjectStoreSpec], what: dict[str, Any], cluster: Clust
 def _pools_to_delete(store: str, manifest_pools: list[str], cluster: Cluster) -> list[str]:
     """Return the names of the pools to delete together with an object store.
 
-    The result has these pools from `manifest_pools`:
+    A pool from `manifest_pools` is included in three cases:
 
-    - Pools that we created for the store.
-    - Pools that no longer exist, because their CRUSH rules may remain.
-    - Pools that the store took over. If `<store>.rgw.meta` is missing, we cannot check for
-      buckets, so such a pool must then be empty.
+    - We created the pool for this store.
+    - The pool is already gone. Its CRUSH rule may still need to be deleted.
+    - We took the pool over, and it is empty or we can check the store for buckets. That check
+      needs the pool `<store>.rgw.meta`.
     """
     there = {pool.name for pool in cluster.pools or ()}
     own = {
@@ -90,10 +90,10 @@ def _pools_to_delete(store: str, manifest_pools: list[str], cluster: Cluster) ->
 
 
 def _unsupported_store_reason(store: str) -> Reason:
-    """Return the reason why we refuse to delete a store that only Rook could have created.
+    """Return the error for an object store that we cannot delete safely.
 
-    Such a store has `spec.sharedPools`, or is in a zone that we have never set up. We cannot
-    check whether such a store still has buckets.
+    This is a store with `spec.sharedPools`, or a store in a zone that we did not set up. Only
+    Rook can have created it, and we cannot check whether it still has buckets.
     """
     text = (
         f"object store {store}: it has spec.sharedPools, or a zone that was never Ready here. So "

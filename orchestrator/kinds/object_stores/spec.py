@@ -26,7 +26,7 @@ LONGEST_NAME = 38
 
 
 class SecretValue(KubeObject):
-    """Names a Secret, and the key of one value in it."""
+    """A reference to one value in a Kubernetes Secret."""
 
     key: str
     name: str = ""

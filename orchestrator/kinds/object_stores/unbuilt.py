@@ -1,7 +1,7 @@
 """Finds fields of a CephObjectStore that are not implemented yet.
 
-`ignored_field_notices` reports the fields that are ignored. `blocking_reasons` reports the fields
-that block the store, because it would not work as the manifest says.
+Some of these fields are only ignored, with a notice (`ignored_field_notices`). For the others, we
+refuse to create the store, because it would not work as the user expects (`blocking_reasons`).
 """
 
 from collections.abc import Iterator

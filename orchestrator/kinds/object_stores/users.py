@@ -22,7 +22,10 @@ MOST_BUCKETS = 1000
 """How many buckets a user may have by default, in Ceph and in Rook."""
 NO_LIMIT = -1
 CAP_NAMES = {"bucket": "buckets", "userInfoWithoutKeys": "user-info-without-keys"}
-"""Ceph's names for the fields of `capabilities` that are named differently in Ceph."""
+"""Maps a field of `capabilities` to its name in Ceph, such as `bucket` to `buckets`.
+
+Fields that have the same name in Ceph are not listed.
+"""
 UNKNOWN = Reason(
     code="ObjectUsersUnknown",
     message="Ceph did not tell which users of object stores there are, so none is made or changed",
@@ -96,10 +99,11 @@ def _variables(
 def stored_records(cluster: Cluster) -> dict[str, str]:
     """Return our records of the RGW users that we created or took over.
 
-    A key is `<kind>/<store>/<user>`. Its value is a hash of the user's settings, or `new` if the
-    creation is unfinished.
+    The result maps `<kind>/<store>/<user>` to a hash of the user's settings. While a user is
+    still being created, the value is `new`.
 
-    A user is left out if the pool `<store>.rgw.meta` was deleted, because that pool held the user.
+    If the pool `<store>.rgw.meta` was deleted, the store's users are gone too, so they are left
+    out.
     """
     return {f"{KIND}/{name}": text for name, text, _ in sites.records_in_stores(KIND, cluster)}
 

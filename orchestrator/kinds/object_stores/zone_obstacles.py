@@ -30,9 +30,10 @@ def secret_name(realm: str) -> str:
 
 
 def given_keys(realm: Child[Any], facts: Facts) -> Mapping[str, str]:
-    """Return the digests of the realm keys that the user provided in a Secret.
+    """Return hashes of the realm's access key and secret key, if the user provided them.
 
-    Ignore a Secret that we wrote ourselves, unless the realm has `spec.pull.endpoint`.
+    The keys are in a Secret. If we wrote that Secret ourselves, the result is empty. The exception
+    is a realm with `spec.pull.endpoint`, for which we always use the Secret.
     """
     name = secret_name(realm.key.name)
     ours = any(one.name == name for one in user_secrets.owned_secrets(realm, facts))
@@ -94,8 +95,8 @@ def of_zone(zone: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]
 def _moved(child: Child[Any], word: int, parent: str, facts: Facts) -> Iterator[Reason]:
     """Refuse to move a zone group to another realm, or a zone to another zone group.
 
-    `parent` is the realm or zone group in the manifest. `word` is the position of the
-    current parent in `sites.Record.words`.
+    `parent` is the realm or zone group that the manifest asks for. We compare it with
+    `record.words[word]`, the name that we stored at creation.
     """
     record = sites.records(child.key.kind, facts.cluster).get(child.key.name)
     if record and record.finished and record.words[word] != parent:

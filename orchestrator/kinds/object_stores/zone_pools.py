@@ -28,7 +28,7 @@ class WithPools(Protocol):
 def pools_in_spec(spec: WithPools) -> Iterator[tuple[str, PoolSpec]]:
     """Yield (field name, pool spec) for `metadataPool` and `dataPool`.
 
-    Pools without settings are left out, because they must exist already.
+    An empty section is left out. It means that the user has already created the pools.
     """
     for name, pool in (("metadataPool", spec.metadata_pool), ("dataPool", spec.data_pool)):
         if pool.model_fields_set:

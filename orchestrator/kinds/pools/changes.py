@@ -83,10 +83,11 @@ def _rule_change(
 
 
 def new_crush_rule_name(spec: PoolSpec, existing: Pool, cluster: Cluster) -> str:
-    """Return the name of the new CRUSH rule for an existing pool, or "" if the rule stays.
+    """Return a name for the pool's new CRUSH rule, or "" if the pool keeps its current rule.
 
-    The rule is named as in Rook. If a different rule already has that name, a number is
-    appended. This happens, for example, after a change of `crushRoot`.
+    We build the name as Rook does, such as `rbd_host_ssd`. If a rule with other settings already
+    has that name, we append a number. This can happen after a change of `crushRoot`, which is not
+    part of the name.
     """
     can_move = spec.enable_crush_updates and not (existing.erasure_coded or spec.is_erasure_coded)
     if not can_move or _rule_matches_spec(spec, _rule_of(existing, cluster)):

@@ -89,8 +89,8 @@ def _required_domain_counts(spec: PoolSpec) -> tuple[int, int]:
 def _usable_domains(spec: PoolSpec, cluster: Cluster) -> frozenset[str]:
     """Return the names of the failure domains that have usable OSDs for the pool.
 
-    With `replicasPerFailureDomain: N`, a failure domain counts only if it has at least N sub
-    failure domains.
+    With `replicasPerFailureDomain`, each domain must have room for several replicas. For example,
+    with 2 replicas per rack, a rack counts only if it has at least 2 hosts.
     """
     each = spec.replicated.replicas_per_failure_domain or 1
     below = spec.replicated.sub_failure_domain if each > 1 else OSD

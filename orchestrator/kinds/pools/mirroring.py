@@ -157,9 +157,9 @@ def _schedules(listed: Iterable[SnapshotSchedule]) -> list[dict[str, str]]:
 
 
 def _with_peers(wanted: Objects, kind: str) -> list[Child[Any]]:
-    """Return all resources of a kind, including the resources that this run does not handle.
+    """Return all resources of a kind, even those that this run does not reconcile.
 
-    The caller needs all of them, because several resources may name the same pool.
+    The caller needs the full list. For example, two CephBlockPools may describe the same pool.
     """
     return [
         one
