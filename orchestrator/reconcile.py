@@ -74,16 +74,15 @@ class World:
 
     The dependencies include the stores, Ansible and the clock. Unit tests replace them.
 
-    - `at_work`: returns a context manager. Inside its block, each reconcile pass can reuse
-      what Ansible has prepared, such as pods.
+    - `at_work`: returns a context manager. While it is open, reconcile passes reuse what
+      Ansible has prepared, such as pods.
     - `looked`: when facts were last gathered
     - `failed_hosts`: hosts that are skipped in this run because a task failed there
     - `given_up`: changes that are not tried again in this run, and why
-    - `refused`: since when Ceph has refused all OSD restarts
-    - `errand`: replaces the normal plan, to delete single resources or to undo an adoption.
-      If it is set, the status is not written.
-    - `locks`: the variables of the last playbook run, if the cluster lock that this run took
-      must still be released
+    - `refused`: when Ceph began to refuse all OSD restarts
+    - `errand`: a special task that replaces the normal plan: deleting single resources, or
+      undoing an adoption. No status is written for such a task.
+    - `locks`: the Ansible variables for releasing the cluster lock, while we hold that lock
     """
 
     specs: SpecSource
@@ -165,11 +164,11 @@ def refresh_status(key: ClusterKey, world: World) -> Outcome | None:
 def compute_plan(
     cluster: CephCluster, world: World, facts: Facts, *, thorough: bool = False
 ) -> tuple[Facts, Plan]:
-    """Compute the plan. Returns the facts, which may have been refreshed, and the plan.
+    """Compute the plan, and return `(facts, plan)`. The facts may have been refreshed.
 
-    If OSDs must restart, this asks Ceph which OSDs may stop. By default it asks only if the
-    plan has no other step to run first. With `thorough=True` it always asks, so that the plan
-    shows all steps.
+    If OSDs must restart, we ask Ceph which of them may stop. By default we ask only when the
+    restarts are the next step. With `thorough=True` we always ask, so that the plan shows all
+    steps.
     """
     plan = _plan(cluster, world, facts)
     if asked := plan.package_queries:
@@ -396,8 +395,8 @@ def _record_lock_state(
 ) -> None:
     """Store in `world.locks` whether we still hold the cluster lock after a playbook run.
 
-    `release_lock` later reads `world.locks` to decide whether to release the lock. That is not
-    needed after the plan's last step, because its playbook releases the lock itself.
+    If we do, `release_lock` releases it later. After the last step of a plan we no longer
+    hold the lock, because the playbook of that step releases it.
     """
     before = world.locks.pop(key, None)
     done = outcome.ok and run_variables.extra["lock_release_hosts"]
@@ -420,8 +419,9 @@ def _end_pass_locked_out(
 ) -> Result:
     """End the reconcile pass as blocked, because somebody else holds the cluster lock.
 
-    We may already have taken the lock on some of the hosts. It is released on these hosts to
-    avoid a deadlock. The next pass gathers facts again.
+    The lock is taken on several hosts, and we may already have it on some of them. We
+    release it there, so that we and the other holder do not wait for each other. The next
+    pass gathers facts again.
     """
     if len(run_variables.extra["lock_renewal_hosts"]) > 1:
         world.ansible.release(locking.unlock_variables(run_variables))

@@ -1,7 +1,8 @@
 """Leaves out steps that failed or had no lasting effect, so that other work can continue.
 
-For example, new disks can still be used if Ceph refuses a mgr module. If a mon step fails, all mon
-steps are left out, because each depends on the previous one.
+For example, Ceph may refuse to enable a mgr module. We skip that step, and still create
+OSDs on new disks. If a mon step fails, all mon steps are left out, because each depends
+on the previous one.
 """
 
 from collections.abc import Iterator, Mapping

@@ -1,8 +1,9 @@
 """Decides when Ceph's stretch mode is turned on.
 
-In stretch mode each pool has two copies in each of two sites, so the cluster keeps working if one
-site fails. Turning it on gives all pools a new CRUSH rule. So we turn it on only while no user has
-a pool, and new pools wait until it is on.
+In stretch mode, two sites each hold two copies of the data, so one site may fail.
+
+Turning on stretch mode changes the CRUSH rule of every pool. So we do it only before
+users have created any pools. New pools wait until stretch mode is on.
 """
 
 from collections.abc import Iterator

@@ -1,7 +1,7 @@
-"""Reports what the first run changes on hosts when it adopts an existing cluster.
+"""Reports what the orchestrator changes on hosts when it adopts an existing cluster.
 
-The daemons keep running. It is unknown which changes would need a restart, so no restart is
-planned.
+Adoption restarts no daemon. We did not start these daemons, so we cannot tell whether
+they need a restart.
 """
 
 from collections.abc import Iterator, Sequence

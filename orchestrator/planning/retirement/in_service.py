@@ -10,10 +10,11 @@ from orchestrator.planning.retirement import host_steps, retiring_osd
 
 
 def hide_out_of_service(facts: Facts) -> Facts:
-    """Return the facts for all other planning rules, with out-of-service OSDs and hosts hidden.
+    """Return the facts, changed so that the planner does not repair what is out of service.
 
-    Stopped OSDs that are being retired, and unreachable drained hosts, are left out. Daemons of a
-    host in maintenance are marked so that they are not touched.
+    - An OSD is left out if it is stopped and is being drained, removed or replaced.
+    - A host is left out if it is drained and unreachable.
+    - The daemons of a host in maintenance are marked, so that they are not touched.
     """
     if facts.cluster and retirement.are_requests_unknown(facts):
         # The stored requests are unknown. So any mon may be in maintenance, and any OSD may have a
@@ -27,8 +28,9 @@ def hide_out_of_service(facts: Facts) -> Facts:
 def _without_starts(facts: Facts) -> Facts:
     """Return the facts with all stopped daemons marked, so that they are not started.
 
-    An admin may have stopped these daemons on purpose, for example for maintenance. Ceph
-    often answers too slowly to confirm this just after a mon was stopped.
+    This is used when Ceph did not tell us which hosts are in maintenance. An admin may have
+    stopped the daemons on purpose. Ceph often fails to answer in time just after a mon was
+    stopped.
     """
     hosts = {
         name: replace(host, daemons=tuple(map(_left_alone_if_stopped, host.daemons)))
@@ -42,10 +44,10 @@ def _left_alone_if_stopped(daemon: Daemon) -> Daemon:
 
 
 def _without_stopped_osds(facts: Facts) -> Facts:
-    """Return the facts without the units of OSDs that are being retired and must stay stopped.
+    """Return the facts, changed so that OSDs that are being retired are not repaired.
 
-    All OSDs that are being retired are also left out of `grown_osds`, so that their CRUSH weights
-    are not raised.
+    If such an OSD must stay stopped, its systemd unit or Deployment is hidden. No such OSD
+    is listed in `grown_osds`, so its CRUSH weight is not raised.
     """
     osds = [one for one in retiring_osd.find_all(facts) if one.request.goal is not OsdGoal.KEEP]
     if not osds or facts.cluster is None:
@@ -67,8 +69,8 @@ def _without_stopped_osds(facts: Facts) -> Facts:
 def _with_maintenance(facts: Facts) -> Facts:
     """Return the facts, changed so that daemons of hosts in maintenance are not touched.
 
-    These daemons are not started or restarted until their host is back. Outages of these mons are
-    hidden, so that the mons are not replaced.
+    These daemons are not started or restarted until their host is back. If a mon on such a
+    host is out of quorum, its outage is hidden, so that the mon is not replaced.
     """
     for request in retirement.maintenances(facts):
         host = facts.hosts.get(request.host)
@@ -95,8 +97,8 @@ def _without_lost_hosts(facts: Facts) -> Facts:
 def _is_lost(host: Host, facts: Facts) -> bool:
     """Return whether the host is unreachable and may be left out of the facts.
 
-    Return False for the last host of an inventory group such as `osds`. The group would
-    disappear with that host, and then every host could get OSDs.
+    The last host of an inventory group such as `osds` must stay. Without this host, the
+    group would not exist. And if there is no group `osds`, every host may get OSDs.
     """
     others = inventory_groups.group_names(one for one in facts.hosts.values() if one is not host)
     own = frozenset(host.groups) - others

@@ -67,10 +67,10 @@ def _gone_nodes(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) -> 
 
 
 def _without_node(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) -> list[Osd]:
-    """Return the OSDs that are down, whose Node was deleted, and that have no request yet.
+    """Return the down OSDs of deleted Kubernetes Nodes.
 
-    The result is empty while any node is NotReady, because the disks of these OSDs may be
-    in that node.
+    An OSD is skipped if its drain, removal or replacement was already requested. The result
+    is empty while any Node is NotReady, because the disks may have been moved to that Node.
     """
     hosts = facts.hosts.values()
     stranded = {one.osd_uuid for host in hosts for one in host.stranded if not one.left_alone}

@@ -45,7 +45,10 @@ def _lacking_domains(cluster: Cluster, staying: list[Osd], gone: list[Osd]) -> I
 
 
 def _domains(cluster: Cluster, rule: CrushRule, osds: Sequence[Osd]) -> set[str]:
-    """Return the failure domains in which the CRUSH rule can use one of these OSDs."""
+    """Return the failure domains, such as hosts, that the given OSDs offer to a CRUSH rule.
+
+    An OSD counts only if it is under the rule's root and matches the rule's device class.
+    """
     places = (
         {**cluster.crush_hosts.get(osd.host, {}), "host": osd.host, "osd": f"osd.{osd.id}"}
         for osd in osds
@@ -55,10 +58,10 @@ def _domains(cluster: Cluster, rule: CrushRule, osds: Sequence[Osd]) -> set[str]
 
 
 def _lacking_space(cluster: Cluster, staying: Sequence[Osd]) -> str:
-    """Return a message if the OSDs in `staying` would become too full for backfill, else empty.
+    """Return a message if the remaining OSDs would become too full for backfill, else "".
 
-    The capacity of these OSDs is estimated from the total in `ceph df` and from their share
-    of the CRUSH weight of all OSDs that are `in`.
+    Their capacity is an estimate. If they have 80% of the CRUSH weight of all `in` OSDs, we
+    assume that they have 80% of the total capacity in `ceph df`.
     """
     before = sum(cluster.crush_weights.get(osd.id, 0.0) for osd in cluster.osds if osd.in_)
     after = sum(cluster.crush_weights.get(osd.id, 0.0) for osd in staying)

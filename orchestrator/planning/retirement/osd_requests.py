@@ -229,9 +229,10 @@ def keep(requests: Sequence[OsdRequest]) -> Proposal:
 
 
 def forget(facts: Facts, ids: Sequence[OsdId]) -> Proposal:
-    """Build the `Proposal` that deletes the stored requests of removed or replaced OSDs.
+    """Return the `Proposal` to forget OSDs that were removed or replaced.
 
-    After that, the old disks can get new OSDs.
+    We remember such an OSD in a stored request, which keeps its old disks unused. Once the
+    request is deleted, these disks can get new OSDs.
     """
     require_cluster(facts)
     done = [one for one in retirement.osd_requests(facts) if one.done]

@@ -19,7 +19,7 @@ from orchestrator.planning.retirement.work import Work
 
 TIB = 1024**4
 SAME_SIZE = 0.1
-"""The relative size difference below which a new disk keeps the old disk's CRUSH weight."""
+"""A replacement disk keeps the old CRUSH weight if its size differs by less than this fraction."""
 
 
 def steps(plan: Plan, facts: Facts, osds: Sequence[RetiringOsd]) -> Iterator[RetirementStep]:
@@ -104,7 +104,10 @@ def _unit_work(osd: RetiringOsd, *, reused: bool) -> Iterator[Work]:
 
 
 def _units_of_purged_osds(facts: Facts, osds: Sequence[RetiringOsd]) -> Iterator[Work]:
-    """Yield the work that removes units of manually purged OSDs whose disks are gone."""
+    """Yield the work that cleans up after an admin has purged an OSD by hand.
+
+    The OSD's systemd unit or Deployment is removed, but only if its disk is gone too.
+    """
     cluster = facts.cluster
     if cluster is None or "osds" in cluster.unanswered:
         return
@@ -120,10 +123,11 @@ def _units_of_purged_osds(facts: Facts, osds: Sequence[RetiringOsd]) -> Iterator
 
 
 def _newly_found_disks(osd: RetiringOsd) -> Iterator[Work]:
-    """Yield the work that updates the stored list of a removed OSD's disks.
+    """Yield the work that corrects the stored list of a removed OSD's disks.
 
-    When the admin asked for the removal, a disk may have been absent or had another path.
-    The list must be correct, because nothing else identifies the disk after it is wiped.
+    The list was made when the admin asked for the removal. At that time, a disk may have
+    been missing or had another path. After a disk is wiped, only this list tells us that it
+    belonged to the OSD and must stay unused.
     """
     request = osd.request
     if request.goal is OsdGoal.REMOVE and osd.old is None and osd.host:

@@ -18,7 +18,10 @@ from orchestrator.planning.retirement import (
 
 LOOK_SECONDS = 30.0
 AWAITED = frozenset({"HostDraining", "HostInMaintenance", "OsdAwaitsDisk"})
-"""Codes of notices about states that change without an event, and so need a periodic check."""
+"""The codes of notices that make us check the cluster again at regular intervals.
+
+For example, an OSD waits for a new disk. No event tells us when the disk arrives.
+"""
 
 
 def add_to_plan(spec: CephClusterSpec, plan: Plan, facts: Facts) -> Plan:

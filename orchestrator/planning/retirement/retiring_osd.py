@@ -63,11 +63,12 @@ class RetiringOsd:
 
     @property
     def wanted_weight(self) -> float | None:
-        """The CRUSH weight to set. None if the present weight stays.
+        """The CRUSH weight to set, or None if the weight need not change.
 
-        An OSD that is being removed gets the weight 0. Otherwise data would move twice: when
-        the OSD is marked `out`, and again when the purge lowers the weight of its host. Any
-        other OSD with the weight 0 gets its original weight back.
+        An OSD that is being removed gets the weight 0. Without this, data would move twice:
+        first when the OSD is marked `out`, and again when the purge lowers its host's weight.
+
+        If the OSD is no longer being removed, it gets its original weight back.
         """
         now = self.cluster.crush_weights.get(self.request.id)
         if self.request.goal is OsdGoal.REMOVE:
@@ -90,9 +91,9 @@ class RetiringOsd:
     def should_run(self) -> bool:
         """Whether the OSD is up, or must be started because Ceph still needs its data.
 
-        If the OSD was already down before the admin asked to retire it, its disk may be
-        failing. Such an OSD is started only if data is unavailable. An OSD in Kubernetes, or an
-        OSD whose systemd unit has failed, is never started.
+        An OSD that was already down when the admin asked to retire it may have a failing disk.
+        We start it only if some data is unavailable. We never start an OSD in Kubernetes, or
+        an OSD whose systemd unit has failed.
         """
         if self.old and self.old.up:
             return True

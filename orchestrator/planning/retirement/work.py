@@ -16,8 +16,8 @@ from orchestrator.model.plan import Action, Change, Plan, RetirementStep
 class Work:
     """One change that the Ansible role `retirement` makes, such as marking an OSD out.
 
-    The change is one line of the plan. `in_ceph` and `on_host` have the items to add to
-    the role's list variables. Each key is a variable's name without `retirement_`.
+    The plan shows the change as one line. `in_ceph` and `on_host` are the input for the
+    role. An item with the key `NAME` is added to the role's list variable `retirement_NAME`.
     """
 
     action: Action

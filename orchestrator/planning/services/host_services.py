@@ -1,7 +1,7 @@
-"""Services that run beside the daemons, such as the crash collector and the rotation of logs.
+"""Plans the helper services on hosts, such as the crash collector and log rotation.
 
-As in Rook, each host that has or will get a daemon has these services. They are set up in the last
-step that creates OSDs, so a new cluster needs no extra run for them.
+As in Rook, every host with a Ceph daemon gets these services. If possible, the step that
+creates OSDs also sets them up. This saves a new cluster one Ansible run.
 """
 
 from collections.abc import Iterator, Sequence
@@ -164,10 +164,10 @@ def budget_recheck_seconds(context: Context) -> float | None:
 
 
 def _wanted_budget_state(drain: drains.Wanted) -> WantedService:
-    """Return the wanted state of the PodDisruptionBudgets.
+    """Return the desired state of the PodDisruptionBudgets.
 
-    The configuration hash omits the failure domains whose `noout` flag must be unset, because that
-    is a one-time action.
+    `drain.released` lists the failure domains that must lose their `noout` flag. This is a
+    one-time action and not a lasting setting, so it is left out of the configuration hash.
     """
     lasting = {name: value for name, value in drain.settings.items() if name != "released"}
     return WantedService(
@@ -313,11 +313,11 @@ def _difference(service: Service, desired: WantedService) -> tuple[Action, str] 
 
 
 def _removal_action(service: Service, *, forbidden: bool) -> tuple[Action, str] | None:
-    """Return what must be done to remove or disable a service.
+    """Return the action that turns off an unwanted service, with its reason, or None.
 
-    Return None if nothing must be done. A service that the orchestrator has set up is
-    removed. The `ceph-crash` unit from Ceph's package is disabled if the manifest turns off
-    the crash collector (`forbidden`). No other unit is touched.
+    If the orchestrator has set up the service, the service is removed. Other services are
+    not touched, with one exception. Ceph's package brings its own `ceph-crash` unit. That
+    unit is disabled if the manifest turns off the crash collector (`forbidden=True`).
     """
     if service.record:
         return (

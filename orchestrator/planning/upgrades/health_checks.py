@@ -1,8 +1,8 @@
 """Decides which of Ceph's health checks stop an upgrade.
 
-An upgrade does not start while Ceph reports HEALTH_ERR. After the start, only the checks in
-this module stop it, because they make another restart dangerous. Other errors are ignored:
-the mixed versions may cause them, and then they disappear when the upgrade ends.
+An upgrade does not start while Ceph reports HEALTH_ERR. A running upgrade stops only for
+checks that make the next restart dangerous, such as MON_DOWN. It ignores other errors.
+They may come from the mix of old and new daemons, and disappear when the upgrade ends.
 """
 
 from collections.abc import Iterator, Mapping

@@ -1,8 +1,8 @@
-"""Decides whether the manifest's image asks for an upgrade of bare hosts, and to what.
+"""Finds the Ceph version for bare hosts from the image tag in the manifest, such as `v20`.
 
-Only the image's tag is read. The tag has an effect only if we have installed the packages, or if
-the inventory sets `ceph_packages`. Otherwise it is ignored, because the image may have been copied
-from an example.
+The tag can cause an upgrade only if we manage the host's packages. We do so if we have
+installed them, or if the inventory sets `ceph_packages: managed`. Otherwise the tag is
+ignored, because the user may just have copied it from an example manifest.
 """
 
 import re

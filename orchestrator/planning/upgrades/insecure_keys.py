@@ -1,8 +1,8 @@
-"""Tells what to do about cephx keys that Ceph reports as insecure after an upgrade.
+"""Tells the user what to do about cephx keys that Ceph reports as insecure after an upgrade.
 
-Ceph 19.2.6 and 20.2.4 add a new key type, and report HEALTH_ERR for the old type. We change the
-type only if the manifest asks for it, because the user's copies of the admin key would stop
-working.
+Ceph 19.2.6 and 20.2.4 add a new key type, and report HEALTH_ERR for keys of the old type.
+Replacing these keys would break the user's copies of the admin key. So we replace them
+only if the manifest asks for it.
 """
 
 from collections.abc import Iterator

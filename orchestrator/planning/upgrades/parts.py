@@ -27,10 +27,10 @@ def without_version(kind: DaemonType, facts: Facts) -> list[str]:
 
 
 def died_before_upgrade(osd: Osd, facts: Facts) -> bool:
-    """Return whether the OSD is `out` and went `down` before the first mon was upgraded.
+    """Return whether the OSD had already failed before the upgrade began.
 
-    Checking only `out` is not enough. If an OSD crashes with the new version, Ceph marks it
-    `out` too.
+    Such an OSD is `out`, and it went `down` before the first mon was upgraded. The time
+    matters, because an OSD that crashes with the new version is also marked `out`.
     """
     if osd.in_ or osd.down_since is None or not (facts.upgrade and facts.cluster):
         return False

@@ -65,9 +65,11 @@ def is_image_ahead(facts: Facts) -> bool:
 def _is_unfinished(part: Part, facts: Facts, wanted: Version) -> bool:
     """Return whether daemons of this type still need the upgrade.
 
-    Ceph may report more daemons with another version than we found on the hosts. That can
-    be harmless: an image tag such as `v20` may give pods different patch releases. So
-    these extra daemons count only in these cases:
+    They do if we found an outdated daemon on a host.
+
+    Ceph may also report outdated daemons that we did not find. This is often harmless: with
+    an image tag such as `v20`, pods may run different patch releases. We believe that such
+    daemons need the upgrade only if one of these is true:
     - Ceph reports an older major version.
     - A host is unreachable.
     - One of our daemons on a bare host did not report its version.
@@ -98,10 +100,11 @@ def _hold_for_unknown_image(_host: Host, daemon: Daemon) -> Daemon:
 
 
 def _hold_without_quorum(host: Host, daemon: Daemon, wanted: Version) -> Daemon:
-    """Return the daemon, with `held` set to forbid a restart that would upgrade it.
+    """Return the daemon, marked as `held` if a restart would upgrade it.
 
-    While Ceph does not answer, it is unknown which daemons may be upgraded. A broken daemon
-    may still restart for a repair, even if it then runs the new version.
+    A held daemon is not restarted. This is used while Ceph does not answer, because we then
+    cannot tell which daemons may be upgraded. A broken daemon is not held, so that it can be
+    repaired.
     """
     works = daemon.running_seconds >= 0 and daemon.keyring and not daemon.drifted
     changes = (

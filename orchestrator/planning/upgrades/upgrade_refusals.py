@@ -115,9 +115,10 @@ def _refuse_if_unmanaged_daemons(
 
 
 def _services_of_others(facts: Facts) -> Iterator[str]:
-    """Yield the daemon types that have daemons which the orchestrator would not upgrade.
+    """Yield each daemon type for which some daemons are not managed by the orchestrator.
 
-    For these types, `ceph versions` counts more daemons than the orchestrator manages.
+    An upgrade would miss these daemons. For example, `ceph versions` may count three
+    gateways, while we manage only two.
     """
     daemons = ((host, one) for host in facts.hosts.values() for one in host.daemons)
     ours = Counter(one.type.about.service for host, one in daemons if parts.is_managed(host, one))

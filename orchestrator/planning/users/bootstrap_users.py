@@ -1,11 +1,11 @@
 """Removes temporary Ceph users that remain after an interrupted OSD preparation.
 
-A preparation creates `client.bootstrap-osd` and `client.ceph-orchestrator-osd`, and
-removes them in that order when it ends.
+While we prepare OSDs, we use `client.bootstrap-osd` and `client.ceph-orchestrator-osd`.
+Normally we remove both at the end, in that order. So if `client.ceph-orchestrator-osd`
+still exists, a preparation was interrupted. Only then do we clean up.
 
-`client.bootstrap-osd` may belong to another tool, so it is touched only while the
-second user exists. If it existed before the preparation, it stays and gets back its old
-caps, which are stored in the cluster.
+`client.bootstrap-osd` may have existed before, for another tool. In that case it stays
+and gets back its old caps, which we saved in the cluster.
 """
 
 from collections.abc import Iterator, Sequence

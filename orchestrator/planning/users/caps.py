@@ -1,7 +1,8 @@
-"""Repairs the capabilities (caps) of Ceph users that belong to our daemons and services.
+"""Repairs the capabilities (caps) of the Ceph users of our daemons and services.
 
-`ceph auth get-or-create` fails if a key exists with other caps, so a daemon that is created later
-would not start. Only the caps are changed: the key stays, and no daemon restarts.
+Wrong caps can stop us from setting up a daemon, because `ceph auth get-or-create` fails
+if the user exists with other caps. A repair changes only the caps. The key stays, and no
+daemon restarts.
 """
 
 from collections.abc import Iterator, Mapping

@@ -112,10 +112,11 @@ def settings(spec: CephClusterSpec, cluster: Cluster | None) -> dict[str, object
 
 
 def _ciphers(spec: CephClusterSpec, cluster: Cluster | None) -> list[str]:
-    """Return the cephx key types that the mons must accept, or nothing if no change is needed.
+    """Return the cephx key types that the mons must accept, or `[]` if no change is needed.
 
-    If the manifest has no `allowedCiphers`, all types are allowed, as in Rook. This happens
-    only when a key must be created, because allowing all types causes a health warning.
+    The types come from `allowedCiphers` in the manifest. Without this field, we allow all
+    types, as Rook does. But that causes a health warning, so we wait until a new key is
+    needed.
 
     A type that the mons already accept is never removed, because existing keys may use it.
     """
@@ -176,9 +177,9 @@ def _describe_users(users: Collection[AuthEntity]) -> str:
 
 
 def notices(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
-    """Say that the mons still accept a type of keys that the manifest does not allow.
+    """Report that the mons still accept a key type that the manifest does not allow.
 
-    The mons must accept it, because users with such keys would lose access otherwise.
+    We do not turn this type off, because Ceph users with such keys would lose access.
     """
     listed = spec.security.cephx.allowed_ciphers
     cluster = facts.cluster

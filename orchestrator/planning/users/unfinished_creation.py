@@ -1,8 +1,8 @@
-"""Removes unused Ceph users after an interrupted creation of a cluster.
+"""Removes the `client.bootstrap-*` users if the creation of a cluster was interrupted.
 
-Ceph creates the users `client.bootstrap-*` with the first quorum. Their keys can create daemons, so
-we remove these users when we create a cluster. In any other cluster they stay, because another tool
-may use them.
+Ceph creates these users when the mons first form a quorum. Anyone with their keys can
+create daemons, so we remove them from a cluster that we create. In an adopted cluster
+they stay, because another tool may use them.
 """
 
 from collections.abc import Iterator
@@ -19,8 +19,8 @@ BOOTSTRAP_USERS = tuple(
 def has_only_run_mons(facts: Facts) -> bool:
     """Return whether we created this cluster, and no mgr or OSD has joined it so far.
 
-    An empty list of available mgr modules shows that no mgr has ever run: the mons get this list
-    from the first mgr, and keep it even if that mgr is removed.
+    To learn whether a mgr has ever run, we look at the list of available mgr modules. It is
+    empty until the first mgr starts, and it stays filled even if that mgr is removed.
     """
     cluster = facts.cluster
     if cluster is None or cluster.unanswered or cluster.osds or cluster.mgr_modules.available:
