@@ -1,4 +1,4 @@
-"""Finds ports that Ceph needs but a host's firewall blocks.
+"""Finds the Ceph ports that are closed in a host's firewall.
 
 With `ceph_firewall: managed`, the Ansible roles open the ports of each daemon that they
 set up. The plan reports the ports that stay closed. Without this report, the user would
@@ -55,9 +55,10 @@ def _web_ports(context: Context, mgr: str) -> Iterator[str]:
 def open_ports_change(host: Host, daemon: str, ports: Sequence[str]) -> Change | None:
     """Return the plan entry that opens firewall ports for an existing daemon.
 
-    Return None if there are no ports to open, the host is unreachable, or we do not manage
-    its firewall. The daemon's Ansible role runs with an unchanged configuration, so the
-    daemon does not restart.
+    The daemon does not restart, because its configuration stays the same.
+
+    Return None if `ports` is empty or the host is unreachable. Also return None if we do
+    not manage the host's firewall.
     """
     if not (ports and host.firewall_managed and host.reachable):
         return None
@@ -79,10 +80,10 @@ def notices(context: Context, steps: Sequence[Step]) -> Iterator[Reason]:
 
 
 def closed_ports_notice(host: Host, ports: Sequence[str], purpose: str) -> Reason:
-    """Tell the user how to open these ports.
+    """Return a notice that tells the user how to open these ports.
 
-    `purpose` completes the message "firewalld keeps PORTS closed, where ...". An example is
-    "Ceph's daemons listen".
+    `purpose` says what the ports are for. For example, "Ceph's daemons listen" gives the
+    message "firewalld keeps PORTS closed, where Ceph's daemons listen".
     """
     add = " ".join(f"--add-port={port}" for port in ports)
     allow = "set ceph_firewall: managed in the inventory, and the roles open what they need, or "

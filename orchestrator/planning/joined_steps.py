@@ -17,10 +17,10 @@ ORDER: tuple[type[Part], ...] = (MonStep, MgrStep, OsdStep)
 
 
 def merge_creation_steps(steps: Sequence[Step], facts: Facts) -> tuple[Step, ...]:
-    """Merge the steps that create a new cluster into one step.
+    """Merge the steps that create a new cluster into one step. Later steps stay as they are.
 
-    Later steps stay as they are. In Kubernetes they stay separate. There the disks are
-    examined while the mons are created, so OSDs can only be planned after that.
+    In Kubernetes, nothing is merged. There, the disks are examined while the mons are
+    created. So the OSDs can be planned only after the step for the mons.
     """
     parts = () if facts.in_kubernetes else _joinable_steps(steps)
     if len(parts) < 2:  # noqa: PLR2004 - a single step cannot be joined

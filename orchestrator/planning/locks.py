@@ -1,7 +1,7 @@
-"""Blocks the plan while somebody else holds the cluster lock.
+"""Prevents all changes while somebody else holds the cluster lock.
 
 Every process that changes the cluster takes this lock. Other processes wait until the
-lock ends.
+lock is released or expires.
 """
 
 from collections.abc import Iterable, Iterator
@@ -13,11 +13,12 @@ from orchestrator.model.plan import Plan, Reason
 
 
 def block_if_locked(plan: Plan, facts: Facts) -> Plan:
-    """Return the plan, with its steps removed if somebody else holds the cluster lock.
+    """Return the plan without its steps if somebody else holds the cluster lock.
 
-    The lock is then the only reason in `Plan.blocked`, because the unfinished work of the
-    lock's owner can look like a fault. A plan that has no steps and is not blocked is
-    returned unchanged.
+    `Plan.blocked` then reports only the lock. Other problems are hidden, because they may
+    just be unfinished work of the lock's owner.
+
+    If the cluster already matches the manifest, the plan is returned unchanged.
     """
     reasons = foreign_lock_reasons(facts)
     return plan if plan.converged or not reasons else replace(plan, steps=(), blocked=reasons)

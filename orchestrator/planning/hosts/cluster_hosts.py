@@ -1,8 +1,10 @@
 """Decides which hosts of the inventory belong to the cluster.
 
-An inventory often has other hosts too. `localhost` is often the workstation, whose disks must not
-be used. Other machines, such as a switch, need not answer if they are in no group of the cluster. A
-host that has daemons or disks of the cluster always belongs to it.
+An inventory often lists unrelated hosts too. For example, `localhost` is often the
+admin's workstation, and its disks must not be used. A network switch outside the
+cluster's inventory groups may be unreachable without harm.
+
+A host with daemons or disks of the cluster always belongs to the cluster.
 """
 
 from collections.abc import Iterator, Mapping
@@ -26,8 +28,8 @@ OUTSIDER = "it does not answer, and no group of the cluster's daemons names it"
 def drop_unrelated_hosts(facts: Facts, *, deleting: bool = False) -> Facts:
     """Return `facts` without the hosts that do not belong to the cluster.
 
-    A machine with two names in the inventory is kept once. If no host belongs to the cluster, all
-    hosts are kept.
+    If the inventory lists one machine under two names, the result has that machine only
+    once. If no host belongs to the cluster, no host is dropped.
     """
     own = _keep_cluster_hosts(facts, deleting=deleting)
     return same_machine.merge_duplicates(own, same_machine.find_duplicates(own))
@@ -77,8 +79,11 @@ class _Inventory:
     def identified(self, host: Host) -> Host:
         """Return `host`, marked as unreachable if its inventory name is `localhost`.
 
-        `localhost` means a different machine on each workstation. The name is still accepted in
-        Kubernetes, in a single-host cluster, or if the machine has no other hostname.
+        That name is unsafe, because it means a different machine on each workstation. It is
+        allowed only in these cases:
+        - The cluster runs in Kubernetes.
+        - The cluster has only this host.
+        - The machine has no other hostname.
         """
         named = is_localhost(host.hostname) or not host.hostname
         if (

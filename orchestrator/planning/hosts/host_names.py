@@ -1,7 +1,7 @@
-"""Finds the hosts that `spec.placement` names.
+"""Matches the host names in `spec.placement` with hosts of the inventory.
 
-As in `storage.nodes`, a name may be short or full, in upper or lower case. If hosts have the label
-kubernetes.io/hostname, as in Kubernetes, the name must be exactly the value of this label.
+As in `storage.nodes`, a name may be short or full, in upper or lower case. But if the
+hosts have the label `kubernetes.io/hostname`, a name must equal the label's value.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -37,10 +37,10 @@ def resolve_in_spec(spec: CephClusterSpec, facts: Facts) -> CephClusterSpec:
 
 
 def _hosts_with_daemon(kind: str, hosts: Sequence[Host]) -> Iterator[HostName]:
-    """Yield the hosts that already have a daemon of this type.
+    """Yield the hosts that already have a daemon of the type `kind`. OSDs never count.
 
-    The type `all` matches every type. A short name in `NotIn` must not exclude these hosts,
-    because that would evict their daemons.
+    `kind` may be `all`, which means any type. The caller uses the result to protect these
+    daemons: a short host name in a `NotIn` rule must not evict them.
     """
     for host in hosts:
         for daemon in host.daemons:
@@ -87,8 +87,9 @@ def _resolve_requirement(
 ) -> Requirement:
     """Replace the host names in a node selector requirement with inventory names.
 
-    A short name may match several hosts. Then `In` selects none of them. `NotIn` excludes all of
-    them, except hosts that already have such a daemon (`hosts_with_daemon`).
+    A short name may be ambiguous. For example, `a` matches `a.east` and `a.west`. Then `In`
+    selects neither host, and `NotIn` excludes both hosts. But `NotIn` spares a host in
+    `hosts_with_daemon`, so that its existing daemon can stay.
     """
     if requirement.key != key or requirement.operator not in {IN, NOT_IN}:
         return requirement

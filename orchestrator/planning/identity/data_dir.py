@@ -15,7 +15,7 @@ DEFAULT = "/var/lib/rook"
 
 
 def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
-    """Block the plan if `dataDirHostPath` differs from the folder that the mons use now."""
+    """Report an error if `dataDirHostPath` differs from the mons' present data folder."""
     wanted = posixpath.normpath(spec.data_dir_host_path or DEFAULT)
     held = {posixpath.normpath(one) for host in facts.hosts.values() for one in host.data_dirs}
     others = sorted(held - {wanted})

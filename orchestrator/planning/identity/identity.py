@@ -1,8 +1,10 @@
 """Finds out which cluster this is, so that no second cluster is created by mistake.
 
-The fsid of the cluster is in the data of its mons, in ceph.conf, in answers of the mons, and in the
-stored identity. If two of them differ, nothing is done. If there is no fsid at all, a new cluster
-is created. But first, every host that may have a mon must answer.
+The fsid is read from four places: the mons' data, ceph.conf, the running mons, and the
+identity that the orchestrator has stored. If the fsids differ, nothing is changed.
+
+If no fsid is found, a new cluster is created. Before that, all possible mon hosts must
+be reachable.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -58,10 +60,10 @@ class Claim:
 def identify(
     facts: Facts, mon_hosts: Sequence[Host], tolerated_fsids: Collection[Fsid] = ()
 ) -> Identity:
-    """Identify the cluster on the hosts: it is an existing one, a new one, or unknown.
+    """Decide whether the cluster on the hosts is an existing cluster, a new one, or unknown.
 
-    `mon_hosts` are all hosts that may have a mon. Other clusters on the hosts do not block a new
-    cluster if their fsids are in the list `tolerated_fsids`.
+    - `mon_hosts`: all hosts that may have a mon
+    - `tolerated_fsids`: other clusters; a new cluster may be created even if these are found
     """
     contained = tuple(_containerized_reasons(facts))
     if contained:
@@ -78,10 +80,10 @@ def identify(
 
 
 def fsid_conflict(facts: Facts) -> Reason | None:
-    """Report conflicting fsids that make the cluster's identity unclear.
+    """Return an error if the cluster has conflicting fsids, or None if they all match.
 
-    Return None if all match. The fsid from the mon quorum is compared with the stored fsid.
-    If neither exists, the fsids on the hosts are compared with each other.
+    Two sources are trusted most: the mon quorum, and the fsid that the orchestrator has
+    stored. The fsids on the hosts are compared only if both of these sources are missing.
     """
     claims = tuple(_claims(facts))
     sure = [claim for claim in claims if claim.where in {STORED, QUORUM}]

@@ -1,8 +1,8 @@
-"""Finds mon data of another cluster on the nodes that would get the mons of a new cluster.
+"""Finds old mon data on Kubernetes nodes before a new cluster is created there.
 
-This only concerns Kubernetes. If a new mon needs the folder with that data, the user
-must move the folder away before the cluster is created. Otherwise the folder can stay,
-but the user must name the other cluster in an annotation in the manifest.
+The data belongs to another cluster. If a new mon needs the same folder, the user must
+first move that folder away. If not, the folder can stay. The user must then write the
+other cluster's fsid in an annotation of the manifest.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -31,10 +31,10 @@ class Folder:
 def leftover_data_reasons(
     facts: Facts, mons: Sequence[PlacedMon], tolerated_fsids: Collection[Fsid]
 ) -> Iterator[Reason]:
-    """Report other clusters whose leftover mon data blocks the creation of the new mons.
+    """Report mon data of other clusters that prevents the creation of the new mons.
 
-    The user wants to ignore the clusters in `tolerated_fsids`. Such a cluster is reported
-    only if a new mon needs the folder that holds the leftover data.
+    Data of the clusters in `tolerated_fsids` is normally ignored. It is still reported if a
+    new mon needs the same folder.
     """
     places = {(mon.host, mon.name) for mon in mons}
     found: dict[Fsid, list[Folder]] = {}

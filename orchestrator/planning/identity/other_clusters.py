@@ -1,8 +1,8 @@
 """Finds signs of another Ceph cluster on the hosts where a new cluster would be created.
 
-New mons would take the ports of the other cluster's mons, which may be stopped only for a while. So
-nothing is created until a person names the other cluster in the manifest. The disks and folders of
-the other cluster are never touched.
+The other cluster's mons may be stopped only for a while, and new mons would take their
+ports. So nothing is created until the user writes the other cluster's fsid in an
+annotation of the manifest. The other cluster's disks and folders are never touched.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -37,11 +37,13 @@ class Sign:
 def blocking_reasons(
     facts: Facts, tolerated_fsids: Collection[Fsid], *, begun: bool, claimed: Collection[Fsid]
 ) -> tuple[Reason, ...]:
-    """Report other clusters on the hosts that block the creation of a new cluster.
+    """Report other clusters on the hosts. They prevent the creation of a new cluster.
 
-    - `tolerated_fsids`: clusters that the user wants to ignore
-    - `begun`: whether our cluster is partly created; then only running daemons block
-    - `claimed`: clusters that may be our own; they block only if another tool runs their daemons
+    - `tolerated_fsids`: the user wants to ignore these clusters
+    - `begun`: our cluster is partly created. Then another cluster is reported only if it has
+      running daemons.
+    - `claimed`: fsids that may belong to our own cluster. Such a cluster is reported only if
+      another tool runs its daemons.
     """
     found: dict[Fsid, list[Sign]] = {}
     for host in facts.hosts.values():
@@ -55,10 +57,10 @@ def blocking_reasons(
 
 
 def find_containerized_cluster(host: Host) -> OtherCluster | None:
-    """Return the cluster that ceph-ansible runs in containers on this host.
+    """Return the cluster that ceph-ansible runs in containers on this host, or None.
 
-    Return None if there is none. Its systemd units have the same names as the units of
-    Ceph's packages. So without this check, its daemons would be mistaken for ours.
+    ceph-ansible gives its systemd units the same names as Ceph's packages do. Without this
+    check, we would mistake the containers for our own daemons.
     """
     return next((one for one in host.other_clusters if one.keeper == CONTAINERS), None)
 

@@ -29,9 +29,9 @@ class Member:
     - `group`: the kind of user, one of `GROUPS`; it is not an inventory group
     - `hosts`: the hosts with a copy of the key
     - `shared`: the key belongs to no single daemon, so any host may have a copy
-    - `live`: the running daemon accepts a new key
-    - `listed`: Ceph lists the daemon's processes, so we can wait for a new one
-    - `obstacle`: why the rotation of this member cannot begin
+    - `live`: the daemon can receive a new key while it runs
+    - `listed`: Ceph shows when the daemon is back after a restart, so we can wait for that
+    - `obstacle`: why the key rotation cannot begin for this user or mon
     """
 
     group: str
@@ -107,8 +107,8 @@ def _daemon(host: Host, daemon: Daemon, obstacle: str) -> Member:
 def _without_host(cluster: Cluster, found: list[Member]) -> Iterator[Member]:
     """Yield a `Member` for each mon, mgr or OSD that is in Ceph but not in `found`.
 
-    Its `obstacle` blocks the key rotation. The daemon is not set up on any reachable
-    host, so its keyring cannot be updated.
+    Such a daemon is on no reachable host, so its keyring cannot be updated. Its `Member`
+    gets an `obstacle`, which prevents the key rotation.
     """
     names = {one.name for one in found}
     listed = (

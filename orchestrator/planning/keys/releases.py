@@ -31,7 +31,8 @@ def why_too_old(cluster: Cluster) -> str:
 def can_rotate_mon_key(cluster: Cluster) -> bool:
     """Return whether the mons' Ceph version allows the rotation of the key `mon.`.
 
-    The mons must share the key through their store. That feature came together with cephx key types
-    (19.2.6 and 20.2.4), so this checks whether the mons report key types.
+    The mons must share this key through their store. Ceph 19.2.6 and 20.2.4 added that
+    feature. The same versions also added cephx key types. So the function checks
+    whether the mons report key types.
     """
     return bool(cluster.ciphers)

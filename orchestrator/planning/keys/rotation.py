@@ -1,8 +1,10 @@
 """Plans the rotation of the keys of daemons and of the admin.
 
-The rotation of a key begins only while all hosts answer and all mons are in quorum, and after all
-other steps. An interrupted rotation is finished before all other steps, even if the manifest has
-changed: some keyrings may have the new key already.
+A new rotation comes last in the plan. It begins only if all hosts are reachable and all
+mons are in quorum.
+
+An interrupted rotation comes first in the plan, because some keyrings may already have
+the new key. It is completed even if the manifest has changed.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -20,9 +22,9 @@ from orchestrator.planning.osds import stop_consent
 
 FIELD = "spec.security.cephx.daemon"
 SILENT = frozenset({"HostUnreachable", "HostFailed", "HostnameMismatch"})
-"""The reason codes of skipped hosts that may have keyrings of this cluster.
+"""Error codes that mean: we cannot use the host now, but it may have our keyrings.
 
-A host that is skipped with any other code belongs to another cluster.
+Any other code means that the host belongs to another cluster.
 """
 
 MON_KEY_STAYS = Reason(
@@ -127,11 +129,13 @@ class Rotation:
         return self.context.spec.security.cephx.daemon.key_type or ""
 
     def _holds_up_its_group(self, member: Member) -> bool:
-        """Return whether `member` blocks the key rotation of all other daemons of its type.
+        """Return whether all other daemons of this type must wait for `member` to be available.
 
-        While one daemon is unavailable, the restart of a second daemon could interrupt the
-        service. An unavailable OSD blocks other OSDs only if it already has its new key,
-        because the new key may have caused the failure.
+        A key rotation may restart a daemon. If another daemon is already unavailable, that
+        restart could interrupt the service.
+
+        OSDs are an exception. They wait for an unavailable OSD only if that OSD already has its
+        new key, because the new key may have caused the failure.
         """
         return bool(member.obstacle) and (member.group != "osd" or member not in self._due)
 

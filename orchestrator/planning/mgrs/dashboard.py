@@ -1,8 +1,8 @@
 """Creates the dashboard's certificate and its user `admin`.
 
-Both need a mgr that runs the dashboard, so this step comes last in the plan. If the
-dashboard does not start, the OSDs are not delayed, and the next run tries again. An
-existing certificate is never replaced.
+Both need a running dashboard. So this step comes last in the plan, where it cannot delay
+the OSDs. If the dashboard does not start, the next run tries again. An existing
+certificate is never replaced.
 """
 
 from collections.abc import Iterator

@@ -10,10 +10,11 @@ from orchestrator.planning.mgrs import mgrs
 
 
 def mgr_steps(context: Context) -> Iterator[AbsentStep]:
-    """Yield one step that removes all mgrs beyond `spec.mgr.count`.
+    """Yield one step that removes the extra mgrs, if there are more than `spec.mgr.count`.
 
-    No mgr is removed while Ceph does not list its mgrs. No mgr is removed either while an
-    unreachable host may have a mgr, because that mgr may be among the mgrs to keep.
+    To choose which mgrs stay, we must see all mgrs. So there is no step in these cases:
+    - Ceph did not answer the query for its mgrs.
+    - An unreachable host may have a mgr.
     """
     cluster = context.facts.cluster
     if cluster is None or "mgr" in cluster.unanswered or mgrs.ids_on_unreachable_hosts(context):

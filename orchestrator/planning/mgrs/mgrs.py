@@ -44,9 +44,10 @@ class Work:
 def steps(context: Context) -> Iterator[MgrStep]:
     """Yield the steps that create, start and restart mgrs.
 
-    New and stopped mgrs start in one step. Running mgrs restart one after the other. While no mgr
-    is active, the first step also turns on the modules. So the first mgr starts with its modules
-    and need not restart.
+    All new and stopped mgrs start in one step. Running mgrs restart one after the other.
+
+    If no mgr is active yet, the first step also turns on the mgr modules. Turning them on
+    later would restart the new mgr.
     """
     work = [*_new_mgrs(context), *_repairs(context)]
     together = [item for item in work if not item.alone]
@@ -161,8 +162,8 @@ def ids_on_unreachable_hosts(context: Context) -> set[str]:
 def _exists(mgr: Daemon) -> bool:
     """Return whether the mgr has data, is running, or was set up by the orchestrator.
 
-    A mgr with only a systemd unit name does not count. A mgr that only lacks its keyring
-    counts, so that it is repaired instead of replaced.
+    A leftover systemd unit alone is not enough. A mgr that has lost only its keyring still
+    exists, so it is repaired and not replaced.
     """
     return mgr.data or mgr.running or bool(mgr.record)
 
@@ -232,11 +233,12 @@ def _ids_in_mgr_map(facts: Facts) -> set[str]:
 def _live_unreachable_mgrs(facts: Facts) -> set[str]:
     """Return the ids of mgrs that are still in the mgr map, although their host is unreachable.
 
-    These mgrs are not replaced. Ceph drops a mgr from the map after 30 seconds without a beacon,
-    and then a new mgr replaces it. If the old host comes back, there is one mgr too many, which is
-    better than no mgr.
+    Such a mgr is not replaced yet. After 30 seconds without a beacon, Ceph drops it from the
+    map, and then we replace it. If its host comes back later, there is one mgr too many.
+    That is better than no mgr.
 
-    In Kubernetes, a mgr counts as long as its key exists, because Kubernetes reschedules the pod.
+    In Kubernetes, a mgr is not replaced as long as its cephx key exists, because Kubernetes
+    reschedules the pod.
     """
     moved = facts.in_kubernetes
     found = _ids_known_to_ceph(facts) if moved else _ids_in_mgr_map(facts)
@@ -259,11 +261,12 @@ def _ids_with_key(facts: Facts) -> set[str]:
 def _ids_in_use(facts: Facts) -> set[str]:
     """Return the mgr ids that are in use. A new mgr must not get one of them.
 
-    Ceph's list of cephx keys also reveals mgrs on hosts that are unreachable or not in the
-    inventory. The mgr map is only a fallback, because it still lists a removed mgr for some
-    seconds.
+    The ids come from the hosts and from Ceph's cephx keys. The keys also show mgrs on hosts
+    that we cannot see. The mgr map is only a fallback, because it still lists a removed mgr
+    for some seconds.
 
-    If all hosts answer, and only the systemd unit name is left of a mgr, its id is free.
+    A leftover systemd unit alone does not reserve an id, provided that all hosts are
+    reachable.
     """
     if unfinished_creation.has_only_run_mons(facts):
         return _existing_ids(facts)  # no mgr has used any of the keys

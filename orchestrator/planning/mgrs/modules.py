@@ -75,8 +75,8 @@ def _restart_if_url_differs(
 def expected_endpoint(context: Context, cluster: Cluster, name: str) -> Service | None:
     """Return the port and the path that the web server of a mgr module should use.
 
-    Return None if the active mgr has its own options for this module, and these options do
-    not come from the manifest. Then the module's URL is not checked.
+    Return None if somebody has configured the module for the active mgr alone, outside the
+    manifest. An example is `mgr/dashboard/a/server_port`. Then the URL is not checked.
     """
     active, prefix = cluster.mgr.active, f"mgr/{name}/"
     options = {(one.section, one.name): one.value for one in config.manifest_settings(context)}
@@ -100,8 +100,8 @@ def url_matches(url: str, endpoint: Service) -> bool:
 def _is_not_installed(facts: Facts, name: str) -> bool:
     """Return whether the mgr module `name` is not installed.
 
-    A running mgr lists its modules. Before the first mgr runs, the modules that are installed on
-    the hosts count.
+    Normally, a running mgr reports which modules it has. If no mgr has run yet, look at the
+    modules that are installed on the hosts.
     """
     known = facts.cluster.mgr_modules if facts.cluster else MgrModules()
     if known.available:
@@ -139,7 +139,10 @@ def _format_endpoint(endpoint: Service) -> str:
 
 
 def notices(context: Context) -> Iterator[Reason]:
-    """Report modules that cannot be turned on or off, and Rook's own module if it is on."""
+    """Report mgr modules that cannot be turned on or off as the manifest asks.
+
+    Also report the module `rook` if it is on.
+    """
     cluster = context.facts.cluster
     if cluster and BUILT_IN_OF_ROOK in cluster.mgr_modules.enabled:
         yield ROOKS_MODULE

@@ -24,14 +24,15 @@ This minimum applies even if the failover timeout is very short.
 OUTAGE_PAUSE = 30.0
 """The longest normal pause, in seconds, between two runs while a mon is out of quorum.
 
-The pause is short, so that consecutive runs treat the outage as one continuous outage.
-Otherwise each election would restart the failover timeout. See `mon_outages.MOMENT`.
+The pause must be shorter than `mon_outages.MOMENT`. After a longer gap, we cannot be sure
+that the mon was out of quorum all the time. Each mon election would then reset the
+failover timer.
 """
 
 LONGEST_LOOK = 15.0
-"""The approximate maximum duration, in seconds, of a run that only collects facts.
+"""An estimate of the longest time, in seconds, that a run needs to collect facts.
 
-SSH waits 10 seconds for a dead host.
+It includes the 10 seconds that SSH waits for a dead host.
 """
 
 
@@ -74,9 +75,10 @@ def pause_before_next_run(
 def _pause_in_outage(usual: float, seconds_left: float, look_seconds: float) -> float:
     """Return the seconds until the next run while a mon is out of quorum.
 
-    The pause is chosen so that a run is ready to replace the mon when the failover timeout
-    ends, in `seconds_left` seconds. That run starts `look_seconds` earlier, because it
-    needs this time to collect facts. Earlier runs must be finished by then.
+    The goal is to replace the mon as soon as its failover timeout ends. For example, the
+    timeout ends in 40 seconds (`seconds_left`), and a run needs 15 seconds to collect facts
+    (`look_seconds`). Then a run must start in 25 seconds. An earlier run is scheduled only
+    if it can finish before that start.
     """
     until_timeout = max(0.0, seconds_left - look_seconds)
     pause = min(usual, OUTAGE_PAUSE)

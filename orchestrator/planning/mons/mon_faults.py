@@ -32,9 +32,10 @@ def _start_failed(facts: Facts, mon: PlacedMon) -> bool:
 class Judge:
     """Decides which mons must be replaced.
 
-    `evicted` gives the reason why a host may not keep its mon, or an empty string. A mon in quorum
-    is not replaced just because its host does not list the mon's address: that is normal with
-    address translation (NAT).
+    `evicted` is a callback. It returns why a mon must leave a host, or "" if it may stay.
+
+    With NAT, a mon's address is not among the addresses of its host. That alone is no reason
+    to replace a mon that is in quorum.
     """
 
     spec: CephClusterSpec
@@ -83,8 +84,8 @@ class Judge:
     def _timeout_fault(self, mon: PlacedMon) -> str:
         """Return the reason to replace a mon that was out of quorum for too long.
 
-        The result is empty if it stays. As in Rook, a timeout of 0 turns this failover off. A
-        mon is not replaced if it only needs to be started.
+        Return "" if the mon stays. A mon stays if it only needs to be started. As in Rook, a
+        failover timeout of 0 means that all mons stay.
         """
         limit, outage = timeout(self.spec), self.facts.outages.get(mon.name)
         if not limit or outage is None or outage.seconds <= limit or self._is_any_in_maintenance():

@@ -47,9 +47,10 @@ class Places:
     def rules(self, placed_mons: Sequence[PlacedMon] = (), existing: Collection[str] = ()) -> Rules:
         """Return the rules that decide which hosts may get a new mon.
 
-        The list `placed_mons` has the mons that are already assigned to a host. The list `existing`
-        has the names of the mons that stay. All other mons found on the hosts are ignored, because
-        they will be removed or created again.
+        - `placed_mons`: the mons that are already assigned to a host
+        - `existing`: the names of the existing mons that stay
+
+        The rules ignore any other mon on the hosts, because it will be removed or created again.
         """
         mons = (mon for _, mon in self.facts.daemons(DaemonType.MON) if mon.id not in existing)
         hosts = [mon.host for mon in placed_mons if mon.host and mon.name not in existing]
@@ -144,12 +145,12 @@ class Places:
         only: Host | None = None,
         leaving: Collection[str] = (),
     ) -> PlacedMon | None:
-        """Return the host, address and ports for one more mon.
+        """Return the host, address and ports for one more mon, or None if no host is suitable.
 
-        Return None if no host is left. The list `placed_mons` has the mons that are already
-        assigned to a host. The list `existing` has the names of mons that are already created.
-        The argument `only` restricts the choice to one host. The mons in `leaving` will be
-        removed, so they do not count for their zones.
+        - `placed_mons`: the mons that are already assigned to a host
+        - `existing`: the names of the mons that are already created
+        - `only`: if set, no other host may be chosen
+        - `leaving`: mons that will be removed; their zones can take a new mon
         """
         ready = [host for host in self.candidates if self._unfit_reason(host) is None]
         ready.sort(key=self.networks.is_on_other_network)
@@ -195,9 +196,9 @@ class Places:
         return template is not None and template.spec.storage_class_name in host.free_volumes
 
     def _by_open_zone(self, hosts: Sequence[Host], mons: Sequence[PlacedMon]) -> list[list[Host]]:
-        """Return the hosts of each zone that may get a mon.
+        """Group the hosts by zone, and return the groups whose zone can take a new mon.
 
-        Without zones, all hosts are one group.
+        If the mons use no zones, all hosts form one group.
         """
         if (zones := self.zones) is None:
             return [list(hosts)]
@@ -230,9 +231,9 @@ class Places:
 
     @property
     def doubt(self) -> Reason | None:
-        """The error that no mon can get an address, because several networks are possible.
+        """An error that asks the user to choose between several possible networks for the mons.
 
-        None if the network of the mons is clear.
+        Until then, no new mon can get an address. None if the network of the mons is clear.
         """
         if not self.networks.is_doubtful:
             return None

@@ -78,10 +78,10 @@ def _find_host(
 
 
 def _data_matches_member(daemon: Daemon, mon: PlacedMon) -> bool:
-    """Return whether the daemon's data directory belongs to this member of the monmap.
+    """Return whether the data directory of `daemon` belongs to `mon`.
 
-    An older mon may have had the same name. So the monmap in the data must have the mon's address
-    too.
+    The same name is not enough, because an older mon may have used that name. The monmap in
+    the data directory must also contain the address of `mon`.
     """
     known = any(one.name == mon.name and one.addr == mon.address for one in daemon.monmap)
     return is_data_of(daemon, mon) and known

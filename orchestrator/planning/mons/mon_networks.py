@@ -1,9 +1,11 @@
 """Chooses the network of the mons, and the address that each host has in it.
 
-A mon keeps its address for its whole life. So the address must be permanent and belong to one host
-only, and all mons of a new cluster must be in one network. The networks of bridges and VPNs are
-unsuitable, because they may exist on one host only. If several networks are possible, the one
-through which Ansible reaches the hosts is used.
+A mon can never change its address. So the address must be permanent, and must belong to
+one host only.
+
+All mons of a new cluster must be in one network. The networks of bridges and VPNs are
+unsuitable, because they may exist on one host only. If several networks are possible,
+we prefer the network that Ansible uses to reach the hosts.
 """
 
 import ipaddress
@@ -97,10 +99,10 @@ class MonNetworks:
         return found if self._is_choice_ambiguous(found) else found[:1]
 
     def _is_choice_ambiguous(self, networks: Sequence[Network]) -> bool:
-        """Return whether the user must choose between these networks, because a host is in several.
+        """Return whether the user must choose one of these networks for the mons.
 
-        There is nothing to choose if there is only one host, or if the manifest sets
-        `addressRanges.public`.
+        This is necessary if a host is in two or more of the networks. It is never necessary with
+        only one host, or if the manifest sets `addressRanges.public`.
         """
         if self.ranges or len(self.hosts) == 1:
             return False
@@ -189,10 +191,12 @@ class MonNetworks:
 
     @cached_property
     def _is_ipv6_considered(self) -> bool:
-        """Whether IPv6 addresses are considered for the mons of dual-stack hosts.
+        """Whether a mon may get an IPv6 address on a host that has both IPv4 and IPv6.
 
-        True if the manifest sets an IP family, or if an inventory host or an already created mon
-        has an IPv6 address. Otherwise a dual-stack host uses its IPv4 address.
+        Normally, such a host uses IPv4. IPv6 is considered in these cases:
+        - The manifest sets an IP family.
+        - The inventory address of a host is an IPv6 address.
+        - A mon was already created with an IPv6 address.
         """
         named = (*self.begun, *(host.address for host in self.hosts))
         return self.family is not None or "IPv6" in map(addresses.family_of, named)
