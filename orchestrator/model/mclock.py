@@ -1,7 +1,7 @@
 """The OSD recovery limits that the mClock scheduler controls since Ceph 17."""
 
 OVERRIDE = "osd_mclock_override_recovery_settings"
-"""If this option is on, mClock does not override the recovery limits that users set."""
+"""The Ceph option that lets users set their own recovery limits when mClock is in use."""
 
 LIMITS = frozenset(
     {

@@ -1,8 +1,9 @@
 """Builds `status.mgr`: the active mgr, its host, and the URLs of its modules.
 
-Other tools use these URLs to find the active mgr on bare hosts. In Kubernetes, a Service does
-that job. While no mgr is active, the status keeps the last URLs and sets `available: false`.
-The tools then still have a URL to try.
+On bare hosts, other tools use these URLs to find the active mgr. In Kubernetes, they use a Service.
+
+If no mgr is active, the status shows `available: false`. It keeps the last URLs, so that the tools
+still have a URL to try.
 """
 
 from collections.abc import Mapping

@@ -12,11 +12,11 @@ class Mirrored:
     This covers only mirroring that the orchestrator has set up.
 
     - `checked`: when Ceph was asked
-    - `token`: a digest of the token for peers; empty if its user is missing
-    - `error`: why the other fields are unknown
-    - `drifted`: the parts of our stored mirroring settings that are missing in Ceph
-    - `lost_peers`: the Secrets whose peers Ceph no longer has
-    - `info`, `summary`, `schedules`, `daemons`: as Ceph printed them, for the status
+    - `token`: a digest of the bootstrap token for peers; empty if the token's Ceph user is missing
+    - `error`: why the state could not be read; the other fields are then unknown
+    - `drifted`: mirroring settings that we applied earlier, but that are now missing in Ceph
+    - `lost_peers`: for each peer that is now missing in Ceph, the name of the peer's Secret
+    - `info`, `summary`, `schedules`, `daemons`: Ceph's output, for the resource's status
     """
 
     checked: str = ""

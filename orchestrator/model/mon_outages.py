@@ -1,11 +1,14 @@
 """Measures how long each mon has been out of quorum.
 
 Ceph reports only the age of the current quorum. An outage may be older than that, because a new
-quorum begins whenever any mon joins or leaves. We therefore store in `status.mon` when we first
+quorum begins whenever any mon joins or leaves. So we store in `status.mon` the time when we first
 saw that a mon was missing.
 
-A mon may rejoin and leave again between two checks. So we trust the stored time only if the quorum
-has not changed since the last check, or if the last check was within the last minute.
+The stored time can be wrong, because a mon may rejoin and leave again between two checks. So we
+trust it only in two cases:
+
+- The quorum has not changed since the last check.
+- The last check was at most one minute ago.
 """
 
 from collections.abc import Mapping

@@ -13,14 +13,17 @@ TOPOLOGY_LABELS: Mapping[str, str] = {
         for level in ("datacenter", "room", "pod", "pdu", "row", "rack", "chassis")
     },
 }
-"""The CRUSH levels above a host, widest first, each with the label that names its bucket."""
+"""Maps each CRUSH level above `host` to a node label, from `region` down to `chassis`.
+
+The value of the label is the name of the CRUSH bucket.
+"""
 
 DEFAULT_LABEL = TOPOLOGY_LABELS["zone"]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Zones:
-    """The zones that the manifest names.
+    """The zones in which the manifest places the mons.
 
     - `label`: the host label that contains the zone name
     - `seats`: the maximum number of mons in each zone

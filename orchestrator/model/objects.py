@@ -39,8 +39,8 @@ Children = tuple[Child[Any], ...]
 class Objects:
     """The input for planning: the CephCluster and its resources, which may refer to each other.
 
-    `peers` are resources that are not planned now. They are only used to detect name
-    conflicts in Ceph.
+    `children` are the resources to plan. `peers` are further resources that are not planned now.
+    The planner only reads them, for example to detect two resources with the same name in Ceph.
     """
 
     cluster: CephCluster

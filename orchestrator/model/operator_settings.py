@@ -36,13 +36,13 @@ Raw = Mapping[str, Any]
 class OperatorSettings:
     """The settings of the operator that affect clusters.
 
-    - `command_seconds`: how long a command of Ceph may take
+    - `command_seconds`: the timeout for Ceph commands
     - `on_host_network`: all pods use the network of their node, whatever the manifests say
-    - `revisions`: how many old versions of a Deployment Kubernetes keeps; None means our default
-    - `hostname_label`: the label that names a node
-    - `claim_config`: the keys that `additionalConfig` of a claim may have; None allows all
-    - `provisioner_by_namespace`: whether the name of the buckets' provisioner begins with the
-      cluster's namespace; None accepts both forms
+    - `revisions`: the `revisionHistoryLimit` of Deployments; None means our default
+    - `hostname_label`: the node label that contains the node's name
+    - `claim_config`: the keys allowed in a bucket claim's `additionalConfig`; None allows all
+    - `provisioner_by_namespace`: whether the bucket provisioner's name has the cluster's namespace
+      as a prefix; None accepts the name with or without that prefix
     """
 
     allow_loop_devices: bool = False

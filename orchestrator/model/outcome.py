@@ -38,9 +38,9 @@ class Outcome:
     """How a run of a playbook ended.
 
     - `reports`: the raw answers of `ceph_host_info`, by host
-    - `holder`: another orchestrator's lock, if that lock blocked the run. If somebody took over our
-      lock during the run, the run was stopped, and `canceled` is true too
-    - `differences`: what a check mode run would change; empty for a real run
+    - `holder`: set if another orchestrator's lock prevented or stopped the run. If we lost our own
+      lock during the run, `canceled` is true too.
+    - `differences`: in Ansible's check mode, what would be changed; empty for a real run
     """
 
     ok: bool

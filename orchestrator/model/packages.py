@@ -17,9 +17,9 @@ class Policy(StrEnum):
 class Offers:
     """The Ceph versions that a host's package repositories offer.
 
-    - `versions`: for each version of Ceph, such as `18.2.7`, its packages with their full versions
-    - `others`: the newest version of each package that is not a part of Ceph, such as NFS-Ganesha
-    - `installed`: the full versions of these packages and of Ceph's packages on the host
+    - `versions`: maps a Ceph version, such as `18.2.7`, to the full version of each Ceph package
+    - `others`: the newest version of each non-Ceph package, such as NFS-Ganesha
+    - `installed`: the full version of each installed package, for Ceph and non-Ceph packages
     - `error`: why a repository could not be read
     """
 

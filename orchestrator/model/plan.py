@@ -1,7 +1,7 @@
-"""The types of a plan: the steps to run in order, and the reasons why other work is blocked.
+"""The data types for a plan: the steps to run in order, and the reasons why other work must wait.
 
-Each step is one run of a playbook. Its typed values become Ansible's variables in
-orchestrator.ansible.variables.
+Each step is one run of a playbook. The module `orchestrator.ansible.variables` converts the fields
+of a step to Ansible variables.
 """
 
 from collections.abc import Mapping
@@ -70,11 +70,12 @@ class Reason:
 class PlacedMon:
     """A mon in a plan, with its IP address and its host. The host is None if it is unknown.
 
-    - `served`: the mon gets its address from a Kubernetes Service; until then, the address is empty
+    - `served`: the mon gets its address from a Kubernetes Service; `address` is empty until the
+      Service exists
     - `heard`: the mon's current ports; only set if the ports will change
     - `zone`: only set if the manifest spreads the mons over zones
     - `location`: the zone in Ceph's form, such as `zone=a`; only set in a stretch cluster
-    - `claim`: for a new mon on a claim, a text that describes the claim
+    - `claim`: a description of the PersistentVolumeClaim, if the mon is new and uses one
     """
 
     name: str
@@ -174,9 +175,9 @@ class User:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Service:
-    """The port, scheme and path at which a mgr module must serve.
+    """The expected port, scheme and path of a mgr module's URL.
 
-    An empty field or 0 allows any value.
+    If a field is empty or 0, any value is accepted for it.
     """
 
     port: int = 0
@@ -223,16 +224,17 @@ class OsdHost:
 
     - `osds`: OSDs to activate or start
     - `crush_location`: empty if Ceph or somebody else decides the CRUSH location
-    - `first_place`: if `crush_location` is empty, the CRUSH location for new OSDs that have an
-      initial weight; they are put there before they start
-    - `ignored`: uuids of OSDs that must not run here, although their disks are here
+    - `first_place`: the CRUSH location at which new OSDs with an initial weight are added before
+      they start. It is only used if `crush_location` is empty.
+    - `ignored`: uuids of OSDs that must not run on this host, although it has their disks
     - `restarts`: running OSDs that restart because their startup settings (`restart_on`) changed
-    - `rekeyed`: OSDs whose key changed in Ceph, and whether each OSD must restart
+    - `rekeyed`: maps each OSD with a changed key in Ceph to whether the OSD must restart
     - `renewed`: OSDs that must restart to use a new key or a larger device
-    - `classes`: resources by device class, if there are any; an empty name stands for all other
-      classes
-    - `device_classes`: the class of each OSD, as Ceph says
-    - `claimed`: OSDs on claims, as the role `osd` needs them; the step then touches no disk
+    - `classes`: CPU and memory by device class, if any are set. The key "" stands for all other
+      classes.
+    - `device_classes`: the device class of each OSD, as Ceph reports it
+    - `claimed`: OSDs on PersistentVolumeClaims, as input for the Ansible role `osd`. If this is
+      set, the step changes none of the host's disks.
     """
 
     host: HostName
@@ -302,10 +304,12 @@ class PackageStep(Base):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MonStep(Base):
-    """Sets up mons. All mons of a new cluster are set up in one step, later mons one at a time.
+    """Sets up mons.
 
-    - `settings`, `mutes`, `full_ratios`: for a new cluster, its options, its muted health checks,
-      and the ratios at which OSDs count as full
+    For a new cluster, one step sets up all mons. In an existing cluster, mons are added one by one.
+
+    - `settings`, `mutes`, `full_ratios`: the initial Ceph options, muted health checks and OSD full
+      ratios of a new cluster
     - `readdressed`: mons that get another address in the monmap; `mons` has the new address
     - `restarts`: running mons that must restart so that another mon can join the quorum
     """
@@ -357,8 +361,8 @@ class MgrStep(Base):
 class OsdStep(Base):
     """Prepares blank devices and activates OSDs. The hosts work in parallel.
 
-    - `need_consent`: OSDs restart only if `ceph osd ok-to-stop` allows it
-    - `next`: the OSDs to check with that command after this step
+    - `need_consent`: if true, an OSD restarts only if `ceph osd ok-to-stop` allows it
+    - `next`: the OSDs to check with `ceph osd ok-to-stop` after this step
     """
 
     hosts: tuple[OsdHost, ...]
@@ -373,7 +377,8 @@ Part = MonStep | MgrStep | OsdStep
 class CreationStep(Base):
     """Creates a new cluster in one run: first its mons, then its mgrs, then its OSDs.
 
-    The field `parts` has these sub-steps in order. This step includes their changes and services.
+    `parts` has these sub-steps in order. The fields `changes` and `services` include the entries of
+    all sub-steps.
     """
 
     parts: tuple[Part, ...]
@@ -404,8 +409,8 @@ class HostStep(Base):
 class AdoptedHost:
     """The work of an AdoptionStep on one host.
 
-    - `options`: Ceph options to remove from ceph.conf, by section and name;
-      `orchestrator release` writes them back instead
+    - `options`: Ceph options, by section and name. An adoption removes them from ceph.conf.
+      `orchestrator release` undoes the adoption, and writes them back.
     - `running`: option values to set in running daemons, by daemon and option name
     """
 
@@ -416,11 +421,13 @@ class AdoptedHost:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AdoptionStep(Base):
-    """Saves the original state of hosts during an adoption, or restores that state.
+    """A step that adopts an existing cluster, or undoes the adoption.
 
-    - `releases`: restore the state, for `orchestrator release`
+    An adoption saves the original state of the hosts, so that it can be restored later.
+
+    - `releases`: true if the step restores that state, for the command `orchestrator release`
     - `record`: the cluster's state before the adoption; empty if the mons already store it
-    - `settings`: options to set in the mon config database before their removal from ceph.conf
+    - `settings`: options to set in the mon config database before they are removed from ceph.conf
     """
 
     hosts: tuple[AdoptedHost, ...]
@@ -542,13 +549,14 @@ class Plan:
     """The steps to run in order, the reasons why other work is blocked, and notices.
 
     - `devices`: the decision about each device of the reachable hosts; empty if not decided yet
-    - `restarts`: OSDs that must restart; None while OSDs are not planned
+    - `restarts`: OSDs that must restart; None if the plan does not cover the OSDs yet
     - `upgrade`: all stages of an unfinished upgrade; `steps` covers only the current stage
-    - `asks`: whether Ceph must be asked which OSDs may be stopped
-    - `package_queries`: hosts whose repositories must be asked before their packages are planned
+    - `asks`: whether we must run `ceph osd ok-to-stop` to learn which OSDs may be stopped
+    - `package_queries`: hosts whose package repositories we must query before we can plan an
+      installation
     - `again`: plan again after this many seconds, even if nothing changes; None if unknown
-    - `mons`, `admin_host`: the mons and the host for `ceph` commands; steps for pools and other
-      objects use them too; empty if they are not known
+    - `mons`, `admin_host`: the mons, and the host on which `ceph` commands run. The steps for pools
+      and other resources also use these two values. Both are empty if unknown.
     """
 
     steps: tuple[Step, ...] = ()

@@ -10,7 +10,7 @@ _OTHER_FIELDS = {"dashboard": "spec.dashboard", "prometheus": "spec.monitoring"}
 
 
 def warn_reserved_modules(spec: CephClusterSpec) -> Iterator[Finding]:
-    """Warn about `dashboard` and `prometheus` in `mgr.modules`, where they have no effect.
+    """Warn if `mgr.modules` lists `dashboard` or `prometheus`. Such entries have no effect.
 
     `spec.dashboard` and `spec.monitoring` control these modules.
     """

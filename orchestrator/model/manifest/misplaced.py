@@ -43,7 +43,11 @@ def suggest_fix(model: type[BaseModel], loc: Path, value: object) -> str:
 
 
 def _suggest_outer_section(model: type[BaseModel], loc: Path) -> str:
-    """Suggest less indentation if the unknown field is valid in an outer section, else ""."""
+    """Return the advice to indent an unknown field less, or "".
+
+    The advice is given if the field is valid in an outer section. For example,
+    `spec.mon.dataDirHostPath` belongs directly in `spec`.
+    """
     for depth in range(len(loc) - 2, -1, -1):
         if loc[-1] in fields.names_at(model, loc[:depth]):
             return wording.indentation_advice(str(loc[-1]), loc[:depth])
@@ -53,7 +57,11 @@ def _suggest_outer_section(model: type[BaseModel], loc: Path) -> str:
 def _suggest_inner_section(
     model: type[BaseModel], parent_path: Path, name: str, value: object
 ) -> str:
-    """Suggest more indentation if the unknown field is valid in a sibling section, else ""."""
+    """Return the advice to indent an unknown field further, or "".
+
+    The advice is given if the field is valid inside a section next to it. For example,
+    `spec.useAllNodes` belongs in `spec.storage`.
+    """
     found = tuple(_sections_with_field(model, parent_path, name, value))
     return wording.indentation_advice(name, *found) if 0 < len(found) <= len(_PLACED) else ""
 

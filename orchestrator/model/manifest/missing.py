@@ -19,7 +19,10 @@ _TOOLS: Mapping[str, str] = {
     "HelmRelease": "`helm template`",
     "Kustomization": "`kustomize build`",
 }
-"""Maps each kind that can generate a CephCluster to the command that renders it."""
+"""Kinds that can generate a CephCluster, such as HelmRelease.
+
+Each kind maps to the command that prints the generated YAML.
+"""
 
 Object = tuple[nodes.Node, Mapping[str, object]]
 
@@ -60,9 +63,10 @@ def _misspelt_kind_error(
 
 
 def _helm_values_error(node: nodes.Node, raw: Mapping[str, object], source: str) -> Problem | None:
-    """Return an error if the document has values for Rook's Helm chart, not a CephCluster.
+    """Return an error if the document has Helm values instead of a CephCluster.
 
-    The document may be a values file, or an object that installs the chart.
+    This detects the values of Rook's cluster chart, in a values file or in an object such as a
+    HelmRelease.
     """
     path = next(_helm_values_paths(raw, ()), None)
     if path is None:

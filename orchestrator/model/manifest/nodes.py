@@ -11,7 +11,8 @@ from orchestrator.model.manifest.scalars import Value
 class Node:
     """One YAML value with its line and column.
 
-    `size` counts this value and all values inside it. The values of aliases count too.
+    `size` is the number of values in this node, including the node itself and all nested values.
+    A YAML alias counts as a full copy of its target.
     """
 
     line: int

@@ -1,7 +1,7 @@
-"""Checks the `config` maps of `spec.storage`. Their values are strings, often with numbers.
+"""Checks the `config` maps of `spec.storage`. All their values are strings, even the numbers.
 
-We refuse invalid values, because they could create an OSD with a wrong size or without
-encryption. Rook reads an invalid number as 0, and any `encryptedDevice` except "true" as false.
+Rook accepts invalid values. It reads an invalid number as 0, and `encryptedDevice: "yes"` as
+false. An OSD could then get a wrong size or no encryption, so we refuse such values.
 
 We also allow cephadm's device filters in these maps, such as `size`. Such a manifest is still
 valid for Rook, which ignores unknown keys.
@@ -69,8 +69,8 @@ def _unknown_key_message(path: Path, key: str) -> tuple[str, str]:
 def _checks_by_key(path: Path) -> Mapping[str, Callable[[str], str]]:
     """Return the allowed keys of one storage `config` map, each with its validation function.
 
-    Device filters such as `size` are allowed for the cluster and for a node, but not for one
-    device.
+    Device filters such as `size` are allowed in the `config` of the cluster or of a node. They are
+    not allowed in the `config` of a single device.
     """
     narrows = path == ("storage", "config") or (path[1] == "nodes" and "devices" not in path)
     return {**_CHECKS, **_SELECTORS} if narrows else _CHECKS

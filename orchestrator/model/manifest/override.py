@@ -1,6 +1,6 @@
-"""Warns about options in Rook's ConfigMap `rook-config-override`, because hosts do not use it.
+"""Warns that the options in Rook's ConfigMap `rook-config-override` are ignored on bare hosts.
 
-In Kubernetes, the daemons read the ConfigMap as a part of ceph.conf. Hosts have their own
+In Kubernetes, the daemons read the ConfigMap as a part of ceph.conf. Bare hosts have their own
 ceph.conf. The warning lists the ignored options and says where to put them in `cephConfig`.
 """
 
@@ -56,9 +56,10 @@ def ignored_option_warnings(
 
 
 def _ceph_config_section(name: str, section: str) -> str:
-    """Return the `cephConfig` section to use instead of a section of the override ConfigMap.
+    """Return the `cephConfig` section to which options from `rook-config-override` should move.
 
-    For a per-node ConfigMap, this is `osd/host:<node>`.
+    Normally, the section keeps its name. Options from `rook-config-override-<node>` move to
+    `osd/host:<node>`.
     """
     node = name.removeprefix(_NAME).removeprefix("-")
     return f"osd/host:{node}" if node else section

@@ -34,10 +34,10 @@ from orchestrator.model.operator_settings import OperatorSettings
 from orchestrator.model.spec import API_VERSION, KIND, CephCluster, CephClusterSpec
 
 _UNRESTRICTED = OperatorSettings(claim_config=None)
-"""The operator settings for manifests in a file. They allow all options in bucket claims.
+"""Operator settings that allow all options in bucket claims. Used for manifests in a file.
 
-A file contains no operator settings. Its author is the cluster's admin, who needs no
-limits.
+A file has no operator settings of its own. Its author is the cluster's admin, so there is no
+reason to restrict the options.
 """
 
 
@@ -192,7 +192,8 @@ def _warnings(
 ) -> Iterable[Finding]:
     """Yield the warnings about a CephCluster's spec, including those about unknown fields.
 
-    An unknown field that seems to limit the disks is not included. It is reported as an error.
+    If an unknown field was probably meant to limit which disks are used, it causes an error
+    instead, and is left out here.
     """
     for finding in unknown_fields:
         if not misplaced.seems_to_limit_osds(finding):

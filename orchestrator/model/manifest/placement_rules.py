@@ -1,8 +1,8 @@
-"""Finds mistakes in `spec.placement` that Kubernetes would refuse when the pods are created.
+"""Refuses invalid rules in `spec.placement`, such as a misspelt `operator` or `effect`.
 
-Rook's schema accepts any text for an operator or an effect. In Kubernetes, such a mistake would
-leave pods pending. On hosts, the rule would match every host or no host. So the manifest is
-refused.
+Rook's schema accepts any text in these two fields. In Kubernetes, the mistake would appear only
+when the pods are created, and they would stay pending. On bare hosts, the invalid rule would match
+every host or no host.
 """
 
 import re

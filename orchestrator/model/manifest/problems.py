@@ -1,7 +1,7 @@
-"""Mistakes in a manifest, described so that a person can correct them.
+"""The types that describe mistakes in a manifest, and how to correct them.
 
-A rule returns a `Finding` for a path. The parser converts it to a `Problem`, with file, line,
-field, value, message and remedy.
+A validation rule returns a `Finding`, which has the path of the field but no file position. The
+parser converts it to a `Problem`, which has the file, line, field, value, message and remedy.
 """
 
 import json

@@ -37,7 +37,7 @@ def check_cluster_resources(spec: CephClusterSpec) -> Iterator[Finding]:
 def check_daemon_resources(
     path: Path, daemon: DaemonType, resources: Resources
 ) -> Iterator[Finding]:
-    """Check the limits and requests of a child resource's daemon, such as a filesystem's MDS."""
+    """Check the CPU and memory limits and requests of a daemon such as a filesystem's MDS."""
     yield from _check_minimum_memory(path, daemon.about, resources.limits)
     yield from _check_limits_vs_requests(path, resources, Resources())
 

@@ -14,10 +14,10 @@ Spec = TypeVar("Spec")
 
 @dataclass(frozen=True, slots=True)
 class Rule(Generic[Spec]):
-    """A validation function, and the fields of the spec that it reads.
+    """A validation function (`check`), and the spec fields that the function reads (`reads`).
 
-    The check is skipped if one of these fields is invalid. In a field's path, `*` means any key or
-    index, and `**` at the end means everything below.
+    The function is skipped if one of these fields is invalid. In `reads`, `*` stands for any key
+    or index. `**` at the end of a path stands for all nested fields.
     """
 
     check: Callable[[Spec], Iterator[Finding]]
@@ -42,10 +42,10 @@ def apply(
 
 
 def _affects_field(pattern: str, path: Path) -> bool:
-    """Return whether an invalid value at `path` affects the field that `pattern` names.
+    """Return whether an invalid value at `path` makes the field `pattern` unusable.
 
-    This is true if `path` is the field itself or a parent of the field. If the pattern ends
-    with `**`, it is also true if `path` is below the field.
+    For example, the pattern `mon.count` is affected by the paths `mon.count` and `mon`. The
+    pattern `mon.**` is affected by `mon` and by every path inside `mon`.
     """
     parts = pattern.split(".")
     below = parts[-1] == "**"

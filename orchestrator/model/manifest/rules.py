@@ -1,7 +1,8 @@
-"""Validation rules that compare several fields of a CephCluster, which a schema cannot do.
+"""Validation rules that compare several fields of a CephCluster. A schema cannot do that.
 
-They run before we contact any host. We refuse everything that Rook refuses, and also settings that
-are harmful in Rook. Warnings are for manifests that work, but perhaps not as intended.
+The rules run before we contact any host. We refuse everything that Rook refuses. We also refuse
+some harmful settings that Rook accepts. If a manifest works, but perhaps not as the user intended,
+we only warn.
 """
 
 import posixpath

@@ -1,7 +1,7 @@
 """Converts an unquoted YAML scalar to null, a boolean, a number or a string.
 
-The rules are those of kubectl, so a manifest means the same everywhere: dates and numbers such as
-`12:30` stay text.
+We follow the same rules as kubectl, so that both tools read a manifest in the same way. For
+example, `2024-01-31` and `12:30` stay strings.
 """
 
 import re

@@ -35,7 +35,10 @@ def check_full_ratio_order(spec: CephClusterSpec) -> Iterator[Finding]:
 
 
 def warn_overridden_selectors(spec: CephClusterSpec) -> Iterator[Finding]:
-    """Warn if one disk selector overrides another, as `devices` overrides `deviceFilter`."""
+    """Warn about a field that selects disks but is overridden by another field.
+
+    For example, `deviceFilter` is ignored if `devices` is also set.
+    """
     for path, own in selections(spec):
         given = [one for one in _CHOICES if getattr(own, one) or getattr(spec.storage, one)]
         for name in given[1:]:

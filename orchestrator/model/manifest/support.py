@@ -220,10 +220,10 @@ GIVEN: Mapping[Platform, Mapping[str, object]] = {
     Platform.HOSTS: SATISFIED,
     Platform.KUBERNETES: {},
 }
-"""For each platform, the field values that only ask for what the platform does anyway.
+"""For each platform, the field values that match the platform's fixed behavior.
 
-An example is `hostNetwork: true` on bare hosts. Such a value causes no warning, even if the
-field is not supported.
+For example, bare hosts always use the host network. So `hostNetwork: true` causes no warning
+there, although the field is not supported.
 """
 
 
@@ -236,15 +236,15 @@ def unsupported_fields(
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FieldEffects:
-    """Lists the supported fields of a child resource kind, such as CephBlockPool.
+    """Lists the supported fields of a resource kind, such as CephBlockPool.
 
-    Any other field causes a warning if it is set.
+    If a manifest sets any other field, we warn that the field has no effect.
 
     - `everywhere`: fields that have an effect on hosts and in Kubernetes
     - `in_pods`: fields that have an effect only in Kubernetes
-    - `in_plan`: fields or sections that need no warning here; if they have no effect, the plan says
-      so
-    - `given`: values that need no warning, because they only ask for what happens anyway
+    - `in_plan`: fields or sections that cause no warning here, because the plan itself reports it
+      if they have no effect
+    - `given`: field values that cause no warning, because they match our fixed behavior
     """
 
     everywhere: tuple[str, ...] = ()
@@ -268,8 +268,8 @@ class FieldEffects:
 class _Search:
     """Searches a spec for fields that are set but have no effect.
 
-    Some values only ask for what the platform does anyway, such as `hostNetwork: true` on bare
-    hosts. These values are listed in `given` and are not reported.
+    The values in `given` are not reported, because they match the platform's fixed behavior. An
+    example is `hostNetwork: true` on bare hosts.
     """
 
     acted_on: frozenset[str]
@@ -338,9 +338,9 @@ def _non_default_fields(section: Section) -> Iterator[str]:
 
 
 def no_effect_message(paths: tuple[Path, ...]) -> str:
-    """Return the text of the warning that the given fields have no effect.
+    """Return a warning text that lists the given fields as having no effect.
 
-    It names each field once, even if several entries of a list have it.
+    List indexes are removed, so `nodes[0].x` and `nodes[1].x` appear once, as `nodes[].x`.
     """
     texts = (re.sub(r"\[\d+\]", "[]", path_text(("spec", *path))) for path in paths)
     return f"this release does not act on: {', '.join(dict.fromkeys(texts))}"

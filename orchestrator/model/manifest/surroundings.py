@@ -1,6 +1,6 @@
-"""Gives the parser of a resource access to other Kubernetes objects.
+"""Lets the parser look up other Kubernetes objects while it parses a resource.
 
-For example, an ObjectBucketClaim finds its object store in its StorageClass.
+For example, the parser reads the StorageClass of an ObjectBucketClaim to find the object store.
 """
 
 from collections.abc import Callable, Mapping

@@ -1,4 +1,4 @@
-"""Explains errors in YAML. If a common mistake is the cause, the message names it."""
+"""Explains YAML syntax errors. If a common mistake is the cause, the message says which one."""
 
 import re
 

@@ -18,7 +18,7 @@ _TRACES = (
 )
 _COMMENT = re.compile(r"(?:^|\s)#.*")
 _BEFORE = 2
-"""YAML may report an error up to this many lines after its cause."""
+"""How many lines before a YAML syntax error we search for the cause of the error."""
 
 
 def find_pasted_character(text: str) -> tuple[str, str] | None:

@@ -1,8 +1,11 @@
 """Parses YAML text into nodes with line numbers.
 
-PyYAML's own constructors are not used, because a manifest needs more: the line of every field,
-errors for duplicate keys, the types of Kubernetes (dates and `1:30` stay text), and limits for
-depth and aliases.
+We do not use PyYAML's own constructors, because they lack these features:
+
+- the line number of every field
+- errors for duplicate keys
+- the same value types as in Kubernetes: dates and `1:30` stay strings
+- limits for nesting depth and for aliases
 """
 
 from collections.abc import Iterator
@@ -65,7 +68,7 @@ class _Frame:
 class _Builder:
     """Builds nodes from the events of the YAML parser.
 
-    It uses no recursion, so too deep nesting gives an error message instead of a crash.
+    The builder uses no recursion. So very deep nesting causes an error message, not a crash.
     """
 
     def __init__(self, source: str) -> None:

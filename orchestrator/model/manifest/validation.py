@@ -1,7 +1,8 @@
 """Converts plain values to pydantic models, and reports all mistakes together.
 
-Invalid values are reported and then removed, until the rest forms a valid model. The checks in
-the module `rules` need a valid model. In this way they can run even if the manifest has mistakes.
+Each invalid value is reported and then removed, until the remaining values form a valid model.
+The checks in the module `rules` need a valid model. Because of the removal, they can run even if
+the manifest has mistakes.
 """
 
 from collections.abc import Iterable, Mapping
@@ -20,7 +21,12 @@ Model = TypeVar("Model", bound=BaseModel)
 
 @dataclass(frozen=True, slots=True)
 class Checked(Generic[Model]):
-    """A validation result: the model without invalid values, the errors, and unknown fields."""
+    """The result of a validation.
+
+    - `model`: the parsed model, with the invalid values left out
+    - `refused`: the errors
+    - `unknown`: the unknown fields
+    """
 
     model: Model
     refused: tuple[Finding, ...]
