@@ -33,9 +33,9 @@ _OF_PODS = frozenset(
 
 
 def ansible_host(facts: Facts) -> HostName:
-    """Return the node to use as the Ansible host for the roles that create MDS and RGW pods.
+    """Return the node that serves as the Ansible host when MDS and RGW pods are created.
 
-    The pods need not run on this node: Kubernetes schedules them.
+    Kubernetes schedules these pods, so they can run on other nodes.
     """
     return next(name for name, host in facts.hosts.items() if host.reachable)
 

@@ -32,9 +32,10 @@ class Listing:
 
 
 def drop_redundant_volumes(decisions: Sequence[Decision]) -> tuple[Decision, ...]:
-    """Remove redundant entries for LVM and dm-crypt volumes from the device list.
+    """Return the device list without the LVM and dm-crypt volumes that only repeat an OSD.
 
-    A volume is left out if the entry of its parent device already shows the same OSD.
+    For example, the entry for /dev/sdb already shows osd.3. Then the list leaves out the
+    LVM volume of osd.3 on that disk.
     """
     known = {(one.host, one.disk.name): one for one in decisions}
     return tuple(

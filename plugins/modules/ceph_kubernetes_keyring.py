@@ -95,9 +95,10 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 )
 
 _KEPT = ("mon.", "client.admin", "client.crash", "client.ceph-exporter")
-"""The Ceph users whose Secrets are deleted only together with the whole cluster.
+"""The Ceph users whose Secrets stay until the cluster is deleted.
 
-These Secrets belong to the cluster itself, or pods on other nodes need them.
+Some of these Secrets belong to the whole cluster. The others are shared by pods on
+several nodes.
 """
 
 

@@ -1,7 +1,7 @@
-"""Removes secrets from a task's result, and writes them to a named pipe for the caller.
+"""Moves the secrets from a task's result into a named pipe, which the caller reads.
 
-Ansible gets a result without secrets. So no callback, log or file can show the secrets, with any
-Ansible settings. A named pipe does not store its data on disk either.
+Ansible never receives the secrets. So they cannot appear in a callback, a log or a file,
+however Ansible is configured. A named pipe keeps its data only in memory.
 """
 
 from __future__ import annotations

@@ -62,7 +62,7 @@ NEED_DISKS: Mapping[str, Purpose] = {
     "wipe.yml": jobs.PREPARE,
     "cleanup.yml": jobs.CLEANUP,
 }
-"""Maps each playbook that needs the disks of nodes to the type of Job that it runs in."""
+"""The playbooks that need access to the nodes' disks, each with its type of Kubernetes Job."""
 
 FORM = "mon.yml"
 """The playbook that creates the first mons.
@@ -204,7 +204,10 @@ class ClusterRunner:
         self._more_secrets = names
 
     def at_work(self) -> AbstractContextManager[None]:
-        """Return a context manager in which all steps share the pods that access the disks."""
+        """Return a context manager that keeps the pods for disk access running.
+
+        All steps inside the `with` statement share these pods.
+        """
         return self._disks.staying()
 
     def _image_error(self) -> str:
@@ -226,12 +229,12 @@ class ClusterRunner:
         return Outcome(ok=True, run="", playbook=variables.playbook)
 
     def health(self) -> Raw | None:
-        """Ask Ceph for its state, without a Job. Returns None if there is no cluster yet.
-
-        The query runs in a subprocess. This method first reads the mon addresses and the Ceph key
-        from the API server, and passes them on. The subprocess would take longer to read them.
+        """Return Ceph's state, or None if there is no cluster yet.
 
         Raises OSError if the cluster had a quorum in the past but does not answer now.
+
+        A subprocess queries Ceph, so no Job is needed. This method reads the mon addresses and
+        the Ceph key for the subprocess, because the subprocess would read them more slowly.
         """
         secret = self._api.secret(mon_objects.SECRET)
         endpoints = self._api.config_map(mon_objects.ENDPOINTS)

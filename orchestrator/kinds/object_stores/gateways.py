@@ -1,4 +1,4 @@
-"""Plans the gateways of an object store: where new ones run, and which are repaired or removed."""
+"""Plans which gateways of an object store are created, repaired or removed, and where."""
 
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass, field
@@ -35,10 +35,10 @@ class Work:
 
 @dataclass(frozen=True, kw_only=True)
 class Gateways:
-    """Compares the existing gateways of an object store with its manifest.
+    """Compares the existing gateways of an object store with the store's manifest.
 
-    A host runs at most one gateway of each store. `busy` lists the hosts where another store
-    already uses the port that this store needs.
+    A host runs at most one gateway of each store. `busy` lists the hosts where this store's
+    port is already taken by another store.
     """
 
     store: str
@@ -129,7 +129,7 @@ class Gateways:
     def hosts(self) -> frozenset[HostName]:
         """The hosts of this store's existing and planned gateways.
 
-        On these hosts, no other store can use this store's port.
+        The gateways' port is reserved on these hosts, so other stores cannot use it.
         """
         return frozenset({*(host.name for host, _ in self.present), *self._hosts_of_new})
 

@@ -48,7 +48,7 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts, cluster: Cluster) -> Objec
 
 
 def served_site(child: Child[ObjectStoreSpec], cluster: Cluster) -> sites.Site | None:
-    """Return the CephObjectZone that the store serves. None if the store has its own zone.
+    """Return the CephObjectZone that the store uses, or None for a standalone store.
 
     A CephObjectZone and its pools stay when the store is deleted.
     """

@@ -49,8 +49,8 @@ def _module_input(
 ) -> dict[str, Any]:
     """Return the zone as input for the Ansible module `ceph_object_zone`.
 
-    If we do not know the desired endpoints yet, the zone keeps its current endpoints. Their
-    hash in our record in the mons is also unchanged.
+    The desired endpoints may still be unknown. Then the zone keeps its current endpoints,
+    and the field `record` keeps the stored hash of these endpoints.
     """
     endpoints = list(zone.spec.custom_endpoints) or stores.zone_endpoints(site.zone, wanted, facts)
     stored = sites.records(ZONE, facts.cluster).get(site.zone)

@@ -82,10 +82,10 @@ class Judge:
         return f"its host does not have the address {mon.address} any more"
 
     def _timeout_fault(self, mon: PlacedMon) -> str:
-        """Return the reason to replace a mon that was out of quorum for too long.
+        """Return a reason to replace the mon if it has been out of quorum for too long.
 
-        Return "" if the mon stays. A mon stays if it only needs to be started. As in Rook, a
-        failover timeout of 0 means that all mons stay.
+        Otherwise return "". Also return "" if it is enough to start the mon. As in Rook, a
+        failover timeout of 0 turns this check off.
         """
         limit, outage = timeout(self.spec), self.facts.outages.get(mon.name)
         if not limit or outage is None or outage.seconds <= limit or self._is_any_in_maintenance():
@@ -97,9 +97,10 @@ class Judge:
         return f"out of quorum for {outage.seconds:.0f} s, longer than {limit:.0f} s"
 
     def _is_any_in_maintenance(self) -> bool:
-        """Return whether any mon is under maintenance: it has Rook's label that forbids changes.
+        """Return whether any mon has Rook's maintenance label, `do-not-reconcile`.
 
-        Then no mon is replaced, because the quorum may depend on the mon with the label.
+        The quorum may depend on that mon. So the failover timeout is ignored for all mons
+        while the label is set.
         """
         return any(mon.left_alone for _, mon in self.facts.daemons(DaemonType.MON))
 

@@ -1,8 +1,10 @@
-"""Removes mons: first from the monmap, then the daemon is stopped and its data moved aside.
+"""Removes mons from the cluster.
 
-The data is not deleted, because it has the maps and keys of the whole cluster. It allows a recovery
-if all other mons are lost. The data is never used for a mon again: its folder gets another name,
-and the mon's id is not given to a new mon.
+First a mon is removed from the monmap. Then its daemon is stopped, and its data folder
+is renamed.
+
+We keep the data, because it has the maps and keys of the whole cluster. These allow a
+recovery if all other mons are lost. A new mon never gets the old folder or the old id.
 """
 
 from collections.abc import Iterator
@@ -75,10 +77,10 @@ def leftover_removal_steps(
 
 
 def _is_leftover(mons: Mons, host: Host, mon: Daemon, fsid: Fsid | None) -> bool:
-    """Return whether `mon` on `host` is no longer part of the cluster and must be removed.
+    """Return whether `mon` on `host` is left over from the past and must be removed.
 
-    Suppose that the monmap lists mon.a, but we do not know its host. Then a mon.a on any
-    host could be the real one, so the result is False.
+    Return False if we cannot be sure. For example, the monmap lists mon.a, but its host is
+    unknown. Then a mon.a on any host could be the real one.
     """
     known = (*mons.wanted, *mons.removed)
     if any(one.name == mon.id and one.host in (host.name, None) for one in known):

@@ -189,11 +189,11 @@ def _repairs(facts: Facts, fsid: Fsid | None, mons: Mons) -> Batches:
 
 
 def _is_upgraded_last(facts: Facts, mon: PlacedMon) -> bool:
-    """Return whether this mon must be upgraded last: it is the leader, and is not in a pod.
+    """Return whether this mon must be upgraded after all other mons.
 
-    The upgrade of the leader changes the list of mgr modules, and this restarts all mgrs. A
-    mgr on the leader's host comes back with the new Ceph release. It must not connect to a
-    mon with the old release, so the other mons are upgraded first.
+    This is true for the leader, if it runs outside Kubernetes. Upgrading the leader changes
+    the list of mgr modules, so all mgrs restart. A mgr on the leader's host then runs the
+    new Ceph release. That mgr must not connect to a mon with the old release.
     """
     return any(
         daemon.upgrade_to and daemon.mon_state == "leader" and not host.pods
@@ -281,9 +281,10 @@ def _monmap_change_step(
 
 
 def _restart_of_peer(fsid: Fsid | None, mons: Mons) -> Iterator[MonStep]:
-    """Yield a step that restarts a mon, because it seems to keep another mon out of quorum.
+    """Yield a step that restarts one mon, to help another mon join the quorum.
 
-    Only one mon is restarted. The next reconcile pass checks whether that has helped.
+    For example, mon.a seems to keep mon.c out of quorum, so mon.a is restarted. The next
+    reconcile pass checks whether the restart has helped.
     """
     if mons.kept_out is not None and mons.kept_out.certain:
         why = f"mon.{mons.kept_out.mon.name} is kept out"
@@ -291,9 +292,9 @@ def _restart_of_peer(fsid: Fsid | None, mons: Mons) -> Iterator[MonStep]:
 
 
 def _restarts_of_deadlocked(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[MonStep]:
-    """Yield a step that restarts mons that cannot find each other.
+    """Yield one step that restarts several mons together, if they cannot find each other.
 
-    The mons restart together, because there is no quorum that a restart could break.
+    This is safe, because the cluster has no quorum anyway.
     """
     if found := mon_peers.find_deadlocked_mons(facts, mons.wanted):
         yield _restart_step(fsid, mons, found, "the mons do not find each other")
@@ -357,8 +358,8 @@ def _target(mons: Mons, mon: PlacedMon) -> PlacedDaemon:
 def mon_record(mon: PlacedMon, limits: DaemonResources = UNLIMITED) -> str:
     """Return the hash of a mon's configuration: its name, address, location and resources.
 
-    The ports are not included: they are in the monmap, and a mon follows the monmap by itself. The
-    IP of a Kubernetes Service is not included either.
+    The hash leaves out the ports, because a mon reads its ports from the monmap. It also
+    leaves out the address, if that is the IP of a Kubernetes Service.
     """
     address = {} if mon.served else {"address": mon.address}
     location = {"location": mon.location} if mon.location else {}

@@ -33,9 +33,10 @@ def mgrs_on_host_network(
 
 
 def port_options(spec: CephClusterSpec, places: Places) -> dict[tuple[str, str], str]:
-    """Return the options that give separate ports to the second and later mgrs on a host.
+    """Return the Ceph options that give each additional mgr on a host its own ports.
 
-    The keys are the section and the name of the option.
+    The first mgr on a host needs no such option. Each key of the result is a pair:
+    (config section, option name).
     """
     ports = module_options.ports(spec)
     return {

@@ -1,4 +1,4 @@
-"""Adds the steps that take OSDs and hosts out of service to the cluster's plan."""
+"""Extends the cluster's plan with steps that take OSDs and hosts out of service."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -18,17 +18,17 @@ from orchestrator.planning.retirement import (
 
 LOOK_SECONDS = 30.0
 AWAITED = frozenset({"HostDraining", "HostInMaintenance", "OsdAwaitsDisk"})
-"""The codes of notices that make us check the cluster again at regular intervals.
+"""If the plan has a notice with one of these codes, we poll the cluster.
 
 For example, an OSD waits for a new disk. No event tells us when the disk arrives.
 """
 
 
 def add_to_plan(spec: CephClusterSpec, plan: Plan, facts: Facts) -> Plan:
-    """Return the plan with the steps that take OSDs and hosts out of service.
+    """Return the plan with added steps that take OSDs and hosts out of service.
 
-    Steps for mons stay first. The steps for retiring OSDs come before the rest, because an old OSD
-    must be destroyed before a new OSD gets its id.
+    The steps that retire OSDs come early, after the plan's first mon steps. The reason is that
+    a new OSD can reuse an id only after the old OSD was destroyed.
     """
     cluster = facts.cluster
     if cluster is None or plan.admin_host is None or "osds" in cluster.unanswered:

@@ -15,8 +15,8 @@ def pause_obstacles(
     """Yield an obstacle for each pause that stops the upgrade of this daemon type.
 
     A pause comes from the annotation `ceph-orchestrator/pause-upgrade`, or from
-    `orchestrator upgrade pause`. A pause that names a daemon type stops that type and
-    all types that are upgraded later. Any other pause stops all types.
+    `orchestrator upgrade pause`. A plain pause stops the whole upgrade. A pause can also
+    specify a daemon type, such as `osd`. Then the upgrade goes on until the OSDs are next.
     """
     asked = {}
     if (value := annotations.get(PAUSE_ANNOTATION, "false")) != "false":

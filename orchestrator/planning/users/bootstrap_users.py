@@ -1,11 +1,11 @@
-"""Removes temporary Ceph users that remain after an interrupted OSD preparation.
+"""Removes the temporary Ceph users that an interrupted OSD preparation has left behind.
 
-While we prepare OSDs, we use `client.bootstrap-osd` and `client.ceph-orchestrator-osd`.
-Normally we remove both at the end, in that order. So if `client.ceph-orchestrator-osd`
-still exists, a preparation was interrupted. Only then do we clean up.
+An OSD preparation uses two Ceph users. At its end, it removes `client.bootstrap-osd`
+first and `client.ceph-orchestrator-osd` last. So we clean up only if the last user still
+exists.
 
-`client.bootstrap-osd` may have existed before, for another tool. In that case it stays
-and gets back its old caps, which we saved in the cluster.
+Another tool may have created `client.bootstrap-osd` before we used it. Then we keep this
+user and restore its old caps, which we saved in the cluster.
 """
 
 from collections.abc import Iterator, Sequence
@@ -22,8 +22,7 @@ SHORT_LIVED = ("client.bootstrap-osd", OURS)
 def steps(context: Context, osd_steps: Sequence[OsdStep]) -> Iterator[ConfigStep]:
     """Yield one step that removes the temporary Ceph users of an interrupted OSD preparation.
 
-    There is no step if OSDs are created now, because their preparation removes these users at its
-    end.
+    Yield nothing if this plan creates OSDs. The new preparation removes these users anyway.
     """
     cluster = context.facts.cluster
     if cluster is None or any(host.devices for step in osd_steps for host in step.hosts):

@@ -144,7 +144,10 @@ def list_on_node(snapshot: Known, node: str, *, first: bool) -> list[Object]:
 
 
 def osds_outside_nodes(snapshot: Known, nodes: Collection[str]) -> list[Object]:
-    """List the OSDs that are on none of the given nodes, and so appear in no node's report."""
+    """Return the reports of the OSDs that run outside the given nodes.
+
+    The reports of these nodes do not include such OSDs.
+    """
     found = [one for one in snapshot.daemons if kind_of(one) == "osd"]
     return [
         _daemon_report(snapshot, "osd", one)
@@ -222,8 +225,8 @@ def _pod_spec(deployment: Mapping[str, Any]) -> Mapping[str, Any]:
 def _mons_without_deployment(snapshot: Known, node: str) -> Iterator[Object]:
     """Report the node's mons that are in the endpoints ConfigMap but have no Deployment.
 
-    Normally a mon is skipped if it was never in quorum. While the cluster is being deleted,
-    such a mon is reported too, because it may have left data on the node.
+    While the cluster is being deleted, report all of them, because each may have left data on
+    the node. At other times, report only the mons that were once in quorum.
     """
     made = {id_of(one) for one in snapshot.deployments if kind_of(one) == "mon"}
     for mon in snapshot.mons.mons.values():
@@ -256,10 +259,10 @@ def _is_member(snapshot: Known, mon: str) -> bool:
 
 
 def _max_mon_id_drift(snapshot: Known, mon: str) -> list[str]:
-    """Return a message if maxMonId is lower than the id of this mon in Ceph's monmap.
+    """Return a message if this mon is in the monmap, but its id is above maxMonId.
 
-    maxMonId is a counter in the mon endpoints ConfigMap. It can be too low after an
-    interrupted run. It must be corrected, or a new mon could get an id that was already used.
+    maxMonId is a counter in the mon endpoints ConfigMap. An interrupted run can leave the
+    counter too low. A new mon could then get an id that was already used.
     """
     noted = letters.place(mon) <= snapshot.mons.highest
     if noted or not _is_member(snapshot, mon):
@@ -561,10 +564,10 @@ def _lowest_daemon_id(snapshot: Known, kind: str) -> str:
 
 
 def _missing_config_maps(snapshot: Known, kind: str) -> list[str]:
-    """Return a message for each missing ConfigMap: the mon endpoints and ceph.conf.
+    """Check that two ConfigMaps exist: one with the mon endpoints, and one with ceph.conf.
 
-    All daemons need these two ConfigMaps, but only the setup of a mon creates them. So the
-    result is [] unless `kind` is "mon".
+    Return a message for each missing ConfigMap. The check is done only for mons, because
+    only the setup of a mon can create these ConfigMaps.
     """
     needed = (kubernetes_identity.ENDPOINTS, kubernetes_identity.OVERRIDE)
     lost = [name for name in needed if name not in snapshot.maps] if kind == "mon" else []
