@@ -230,10 +230,10 @@ class Runner:
         return self._ensure_ceph_state(outcome, asked)
 
     def _ensure_ceph_state(self, outcome: Outcome, extra: Mapping[str, Any]) -> Outcome:
-        """Add the state of the Ceph cluster to the outcome, if it is missing.
+        """Add the state of the Ceph cluster to the gathered facts, if that state is missing.
 
-        Usually the host of the leader mon reports this state. If it did not, another mon host is
-        asked.
+        Usually the host of the leader mon reports the state. As a fallback, this method asks
+        another mon host.
         """
         host = fallback_reporting_host(outcome)
         if host is None or outcome.canceled:

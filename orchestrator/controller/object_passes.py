@@ -51,10 +51,10 @@ HARMLESS = frozenset(
         "AUTH_INSECURE_SERVICE_TICKETS",
     }
 )
-"""Ceph health checks that we ignore when we decide whether pools can be created.
+"""Ceph health checks that do not delay the creation of pools.
 
-Normally, pools and other child resources wait while Ceph reports HEALTH_ERR. As in Rook, they
-do not wait if only these checks cause the error.
+Normally, pools and other child resources wait while Ceph reports HEALTH_ERR. The checks
+in this list are an exception, as in Rook.
 """
 
 OF_FILESYSTEMS = ("MDS_", "FS_")
@@ -287,7 +287,7 @@ class ObjectPasses:
         return state.phase
 
     def _profiles(self, resources: Sequence[Found]) -> Profiles:
-        """List all ClientProfiles. The request is skipped if none of the resources needs one."""
+        """List all ClientProfiles. Ask the API server only if some resource needs a profile."""
         namespaces = [one.child.key.namespace for one in resources if one.kind.profile]
         try:
             return self.objects.profiles.held(namespaces[0]) if namespaces else {}
@@ -361,10 +361,10 @@ def _fresh_or_same(old: Found, fresh: Mapping[str, Found]) -> Found:
 
 
 def _is_new_work(due: ObjectStep | None, done: ObjectStep) -> bool:
-    """Return whether the next step (`due`) changes only things that `done` did not change.
+    """Return whether the next step (`due`) and the last step (`done`) change different things.
 
-    `done` is the previous step. For example, `done` created a bucket, and `due` creates a
-    notification: the result is True. If there is no next step, the result is False.
+    For example, `done` created a bucket, and `due` creates a notification: the result is
+    True. The result is False if any item appears in both steps, or if `due` is None.
     """
     subjects = {one.subject for one in done.changes}
     return due is not None and subjects.isdisjoint(one.subject for one in due.changes)
@@ -380,9 +380,10 @@ def _up_to_date_keys(valid: Sequence[Found], wanted: Objects, facts: Facts) -> f
 
 
 def _plan_step(wanted: Objects, to_remove: Sequence[Found], facts: Facts) -> ObjectStep | None:
-    """Plan all work on child resources as one step. Returns None if there is nothing to do.
+    """Plan all work on child resources as one step. Return None if there is nothing to do.
 
-    If the plan for the CephCluster names no admin host, any node is used as the admin host.
+    The Ceph commands run on the admin host from the CephCluster's plan. If that plan has no
+    admin host, they run on the first node.
     """
     found = planning.plan(wanted.cluster.spec, facts)
     known = Plan(

@@ -102,8 +102,8 @@ def _owner(child: Child[Any]) -> dict[str, str]:
 def _is_up_to_date(existing: UserSecret, wanted: Wanted) -> bool:
     """Return whether the existing Secret has the desired values.
 
-    Keys are compared by their digests. If Ceph did not report a key, we have no digest for
-    it. Then the key counts as correct if nobody has edited the Secret since we wrote it.
+    Keys are compared by their digests. Sometimes the digest from Ceph is missing. Then we
+    trust the key in the Secret, provided that the Secret is unchanged since we wrote it.
     """
     digests = {name: wanted.digests.get(key, "") for name, key in wanted.keys.items()}
     values = {**wanted.texts, **digests}

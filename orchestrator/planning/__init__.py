@@ -102,7 +102,7 @@ def plan(
 def survey(spec: CephClusterSpec, facts: Facts) -> tuple[Survey, tuple[Reason, ...]]:
     """Decide for each disk whether it becomes an OSD, and report the skipped hosts.
 
-    This function also works when `plan` can plan no steps.
+    This works even if a problem prevents the planning of any steps.
     """
     usable, excluded = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(facts))
     known = frozenset(reason.host for reason in excluded)
@@ -228,11 +228,11 @@ def _plan_steps_in_order(
 def _plan_without_quorum(mon_plan: Plan, facts: Facts) -> Plan:
     """Return the plan for a cluster whose mons have no quorum.
 
-    The plan has only the steps for mons. All other steps need data from Ceph, and Ceph
-    does not answer without a quorum.
+    The plan has only the steps for mons, because all other steps need data from Ceph.
+    Without a quorum, Ceph does not answer. For example, existing pools would seem to be
+    missing.
 
-    For example, existing pools would look missing and would be created again. To prevent
-    steps for pools, `admin_host` is set to None.
+    `admin_host` is set to None. This prevents other code from adding steps for pools.
     """
     mon_plan = replace(mon_plan, admin_host=None)
     if mon_plan.steps:
@@ -241,9 +241,10 @@ def _plan_without_quorum(mon_plan: Plan, facts: Facts) -> Plan:
 
 
 def _add_remaining_steps(mon_plan: Plan, context: Context, facts: Facts) -> Plan:
-    """Add all remaining steps to a plan that has only the steps for mons.
+    """Extend the plan for mons with all other steps, such as those for mgrs and OSDs.
 
-    `context` describes the state after the steps for mons. `facts` describe the present state.
+    `facts` describe the cluster as it is now. `context` describes the cluster as it will be
+    after `mon_plan` has run.
     """
     settings = tuple(config.steps(context))
     restarted = {name for step in settings for name in step.restarts}

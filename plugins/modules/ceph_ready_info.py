@@ -1,4 +1,4 @@
-"""Waits for a limited time until daemons are ready, and names the daemons that are not ready."""
+"""Waits until daemons are ready. After a timeout, it reports which daemons are not ready."""
 
 from __future__ import annotations
 
@@ -207,10 +207,10 @@ _NOTHING: dict[str, Any] = {"fsid": "", "mons": [], "osds": [], "unknown_osds": 
 
 
 def _is_missing_quorum(parameters: Mapping[str, Any], error: CephError) -> bool:
-    """Return whether a Ceph error only means that the mons are not ready yet.
+    """Return whether a Ceph error only means that the mons have no quorum yet.
 
-    The task then reports the mons as missing, and does not fail. Always return False if the option
-    `fail` is on.
+    If so, the task succeeds and reports the mons as missing. With the module option
+    `fail: true`, the result is always False.
     """
     return bool(parameters["mons"]) and not parameters["fail"] and error.errno in _NOT_YET
 

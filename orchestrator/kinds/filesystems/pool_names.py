@@ -15,12 +15,12 @@ from orchestrator.model.plan import Reason
 
 
 class Renamed:
-    """Compares the pool names in the manifest with the pools that the filesystem has.
+    """Compares a filesystem's pool names in the manifest with its pool names in Ceph.
 
-    - `left`: data pools of the filesystem that the manifest no longer names
-    - `new`: data pools in the manifest that the filesystem does not have
+    - `left`: data pools that are only in Ceph
+    - `new`: data pools that are only in the manifest
 
-    If both lists have entries, the user has perhaps only renamed a pool.
+    If both lists have entries, the user may have renamed a pool in the manifest.
     """
 
     def __init__(
@@ -72,12 +72,12 @@ def refuse_if_reordered(
 ) -> tuple[Reason, ...]:
     """Return an error if the user seems to have reordered unnamed entries of `dataPools`.
 
-    An unnamed entry gets its pool name from its position. For example, the first entry of the
-    filesystem `files` is the pool `files-data0`. We report an error if this entry's settings
-    do not match `files-data0`, but do match `files-data1`.
+    An unnamed entry gets its pool name from its position. For example, the first entry of
+    the filesystem `files` is the pool `files-data0`. If this entry's settings match
+    `files-data1` instead, the entry has probably been moved.
 
-    There is no error if `files-data1` clearly belongs to another entry. That entry must have
-    the pool's name, or the pool's position and settings.
+    This check ignores pools that clearly belong to an entry: by name, or by both position
+    and settings.
     """
     numbered = re.compile(rf"{re.escape(filesystem.name)}-data\d+")
     there = [

@@ -56,10 +56,10 @@ def ignored_option_warnings(
 
 
 def _ceph_config_section(name: str, section: str) -> str:
-    """Return the `cephConfig` section to which options from `rook-config-override` should move.
+    """Return where in `cephConfig` the user should put options from `rook-config-override`.
 
-    Normally, the section keeps its name. Options from `rook-config-override-<node>` move to
-    `osd/host:<node>`.
+    Options from the section `[global]` go to `global`, and so on. Options from the per-node
+    ConfigMap `rook-config-override-<node>` go to `osd/host:<node>`.
     """
     node = name.removeprefix(_NAME).removeprefix("-")
     return f"osd/host:{node}" if node else section

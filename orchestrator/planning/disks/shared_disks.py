@@ -25,7 +25,7 @@ Identity = tuple[str, str, str, int]
 
 
 def skip_shared_disks(facts: Facts, decisions_by_host: Decided) -> Decided:
-    """Update the disk decisions: a disk is skipped if several hosts have selected it."""
+    """Mark a disk as skipped if it is selected on several hosts. Return all disk decisions."""
     refused = {
         (one.host, one.disk.name): _skip_shared_disk(one, reached)
         for reached in _group_by_identity(facts, decisions_by_host).values()

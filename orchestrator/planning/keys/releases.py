@@ -15,10 +15,7 @@ def running_versions(cluster: Cluster) -> set[Version]:
 
 
 def why_too_old(cluster: Cluster) -> str:
-    """Return why no key of this cluster can be rotated.
-
-    The result is empty if keys can be rotated.
-    """
+    """Return a message if the cluster's Ceph version is too old for key rotation, or else ""."""
     oldest = min(running_versions(cluster), default=SINCE)
     if oldest >= SINCE:
         return ""

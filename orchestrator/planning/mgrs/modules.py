@@ -42,9 +42,9 @@ def desired_states(spec: CephClusterSpec) -> dict[str, bool]:
 
 
 def modules_to_change(context: Context, restarted: Collection[str] = ()) -> Iterator[ModuleSetting]:
-    """Yield the modules that must be turned on, turned off or restarted.
+    """Yield the mgr modules that must be turned on, turned off or restarted.
 
-    Modules that an earlier step restarts (`restarted`) are not restarted again.
+    The modules in `restarted` need no restart here, because an earlier step handles that.
     """
     cluster = context.facts.cluster
     if cluster and "mgr_modules" in cluster.unanswered:
@@ -75,8 +75,9 @@ def _restart_if_url_differs(
 def expected_endpoint(context: Context, cluster: Cluster, name: str) -> Service | None:
     """Return the port and the path that the web server of a mgr module should use.
 
-    Return None if somebody has configured the module for the active mgr alone, outside the
-    manifest. An example is `mgr/dashboard/a/server_port`. Then the URL is not checked.
+    Return None to skip the check of the URL. This happens if the active mgr has its own
+    option for this module, and the option is not from the manifest. An example for mgr `a`
+    is `mgr/dashboard/a/server_port`.
     """
     active, prefix = cluster.mgr.active, f"mgr/{name}/"
     options = {(one.section, one.name): one.value for one in config.manifest_settings(context)}
@@ -158,7 +159,7 @@ def notices(context: Context) -> Iterator[Reason]:
 
 
 def is_wanted(context: Context, name: str) -> bool:
-    """Return whether the manifest asks for the module and the mgrs have it."""
+    """Return whether a mgr module is both enabled in the manifest and installed."""
     return desired_states(context.spec).get(name, False) and not _is_not_installed(
         context.facts, name
     )

@@ -1,8 +1,10 @@
-"""Decides when a running OSD may stop. Usually it must pass `ceph osd ok-to-stop`.
+"""Decides when a running OSD may stop. Usually the OSD must pass `ceph osd ok-to-stop`.
 
-The manifest can also require that all placement groups are healthy. If Ceph does not
-answer, no OSD is stopped. Ceph's answer may list extra OSDs that could stop too. We stop
-such an OSD only if it needs a restart.
+The manifest can also require that all placement groups are healthy. While Ceph's answer
+is missing, all OSDs keep running.
+
+Ceph's answer may list more OSDs that can stop at the same time. From this list, we stop
+only the OSDs that need a restart.
 """
 
 from collections.abc import Mapping, Sequence
@@ -58,11 +60,11 @@ def _state(entry: object) -> tuple[str, int]:
 
 
 def pg_wait_message(spec: CephClusterSpec, pgmap: Mapping[str, Any]) -> str:
-    """Return the reason why OSDs must wait for placement groups before a restart.
+    """Return the reason why OSD restarts must wait for healthy placement groups.
 
-    The result is empty if they need not wait. As in Rook, this is only checked if the
-    manifest sets `upgradeOSDRequiresHealthyPGs`. Without this field, it is enough that Ceph
-    allows the restart: Ceph checks that the data has enough copies.
+    Return "" if the restarts can go ahead. As in Rook, this check runs only if the manifest
+    sets `upgradeOSDRequiresHealthyPGs`. By default we rely on `ceph osd ok-to-stop`, which
+    checks that the data has enough copies.
     """
     if spec.skip_upgrade_checks or not spec.upgrade_osd_requires_healthy_pgs:
         return ""
@@ -94,7 +96,7 @@ class Consent:
 
 
 def restart_policy(spec: CephClusterSpec, osd_count: int | None) -> Consent:
-    """Return the rules for restarts of OSDs that follow from the manifest.
+    """Read the rules for OSD restarts from the manifest.
 
     `osd_count` is the number of OSDs in the cluster, or None if it is unknown.
     """
@@ -133,8 +135,8 @@ def next_batch(
 ) -> Batch:
     """Choose the OSDs to restart now: the first group of waiting OSDs that passed `ok-to-stop`.
 
-    An OSD that may not stop does not delay the others. If Ceph refuses all of them, the batch is
-    empty. But if Ceph has refused for longer than the manifest allows, one OSD restarts anyway.
+    OSDs that failed the check are skipped. If all OSDs failed, the batch is empty. The
+    manifest can set a time limit for this wait. After that limit, one OSD restarts anyway.
     """
     if not waiting or not policy.asked:
         return Batch(osds=tuple(waiting[:1]))

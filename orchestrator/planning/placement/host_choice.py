@@ -22,7 +22,7 @@ LONGEST_ID = 2
 
 
 def eligible_hosts(facts: Facts, kind: DaemonType) -> tuple[Host, ...]:
-    """Return the hosts that may have daemons of this type, even if they do not answer."""
+    """Return the candidate hosts for this type of daemon, including unreachable hosts."""
     group = GROUPS[kind]
     members = tuple(host for host in facts.hosts.values() if group in host.groups)
     return members or tuple(facts.hosts.values())
@@ -85,10 +85,10 @@ def _daemon_count(host: Host, chosen_hosts: Sequence[Host], load: Callable[[Host
 
 
 def next_daemon_ids(count: int, used_ids: Collection[str]) -> tuple[str, ...]:
-    """Return the ids for new daemons.
+    """Return the ids for new daemons, in alphabetical order after the highest used id.
 
-    They continue alphabetically after the highest id that is taken. So an id is never used
-    again.
+    For example, if `a` and `c` are used, the next id is `d`. Gaps are not filled, so that
+    an old id is not reused.
     """
     highest = max(
         (names.letter_index(name) for name in used_ids if _is_letter_id(name)), default=-1

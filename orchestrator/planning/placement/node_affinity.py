@@ -11,8 +11,7 @@ from orchestrator.planning.placement.pods import HOSTNAME, node_labels
 def refusal(host: Host, affinity: NodeAffinity | None) -> str:
     """Return the reason why the required nodeAffinity excludes the host.
 
-    The result is empty if it does not. A host must match at least one of the required
-    terms.
+    Return "" if the host is allowed. One matching term is enough to allow the host.
     """
     required = affinity.required_during_scheduling_ignored_during_execution if affinity else None
     if required is None:
@@ -57,10 +56,10 @@ def score(host: Host, affinity: NodeAffinity | None) -> int:
 
 
 def missing_labels_text(hosts: Sequence[Host], affinity: NodeAffinity | None) -> str:
-    """Return a text that lists required nodeAffinity labels that exist on no host.
+    """Return a text that lists the labels that nodeAffinity requires but all hosts lack.
 
-    The terms of a nodeAffinity are alternatives. So the text is empty if the labels of at
-    least one term exist.
+    A nodeAffinity needs only one of its terms to match. So return "" if all labels of any
+    one term exist.
     """
     required = affinity.required_during_scheduling_ignored_during_execution if affinity else None
     terms = required.node_selector_terms if required else ()

@@ -64,9 +64,9 @@ def commit(client: CephClient, user: str, *, live: bool) -> None:
 
 
 def tell_active_key(client: CephClient, daemon: str) -> None:
-    """Send a running daemon its active key from Ceph's auth database.
+    """Read a daemon's active key from Ceph's auth database, and send it to the running daemon.
 
-    Do nothing before Ceph 18, where a daemon must restart to use a new key.
+    Do nothing on releases older than Ceph 18. There, a daemon must restart to use a new key.
     """
     if int(_monmap(client)["min_mon_release"]) >= _FIRST_RELEASE:
         _hand_over(daemon, active_key(client, daemon))
@@ -140,7 +140,7 @@ def _is_done(record: Mapping[str, Any], generation: int) -> bool:
 
 
 def _status(client: CephClient, generation: int, key: str) -> dict[str, Any]:
-    """Return a key's generation, Ceph version and type, with Rook's status field names."""
+    """Return a key's generation number, Ceph version and type, named as in Rook's status."""
     version = re.search(r"(\d+\.\d+\.\d+)(?:-(\d+))?", str(client.command("version")["version"]))
     fields = {
         "keyGeneration": generation,

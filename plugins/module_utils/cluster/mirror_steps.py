@@ -111,8 +111,8 @@ class Peers(ABC):
     def keep(self, wanted: Sequence[Entry]) -> None:
         """Add and remove mirror peers, so that they match the list `wanted`.
 
-        If the token of a peer is missing, leave that peer unchanged and remove no peer at all.
-        Without the token, we cannot tell which of the existing peers must stay.
+        Peers are removed only if every entry in `wanted` has its token. We need all tokens to
+        tell which of the existing peers must stay. An entry without a token is skipped.
         """
         tokens = {one["secret"]: self.parse(one) for one in wanted if one["token"]}
         sites = {token["site"] for token in tokens.values()}

@@ -1,10 +1,10 @@
 """Decides how to clean up after an interrupted OSD preparation.
 
-We touch only OSDs whose uuid was created by the interrupted attempt:
+We touch only the OSDs that this preparation created. We recognize them by their uuids.
 
 - An OSD is purged from Ceph only if it has never been up.
-- The attempt's device is wiped only if its label has such a uuid and mkfs did not complete. An OSD
-  cannot hold data before mkfs completes.
+- Its device is wiped only if the label on the device has the OSD's uuid and mkfs is
+  incomplete. An OSD cannot hold data before mkfs completes.
 
 The functions in this file do no I/O.
 """
@@ -49,10 +49,11 @@ class Known:
     up_from: int = 0
 
     def since(self, epoch: int) -> Known:
-        """Return this OSD, marked as never started if its `up_from` belongs to an older OSD.
+        """Return this OSD, and set `new` if only an older OSD with the same id has been up.
 
-        `epoch` is the OSD map epoch just before this OSD was created. For example, `epoch` is 50
-        and `up_from` is 40. The start in epoch 40 was then by an older OSD with the same id.
+        `epoch` is the OSD map epoch just before this OSD was created. For example, `epoch` is
+        50, and the last start (`up_from`) was in epoch 40. This OSD did not exist in epoch 40,
+        so that start belongs to an older OSD.
         """
         return Known(self.id, new=True) if 0 < self.up_from <= epoch else self
 

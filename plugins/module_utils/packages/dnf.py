@@ -16,7 +16,10 @@ if TYPE_CHECKING:
     from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.packages import repository
 
 _NO_RESTARTS = {"SYSTEMD_OFFLINE": "1"}
-"""With these variables, systemctl still enables units, but does not start or stop them."""
+"""Environment variables that keep systemctl from starting or stopping units.
+
+systemctl can still enable units.
+"""
 
 
 class Dnf:

@@ -40,10 +40,10 @@ _TRIAL = "ceph-orchestrator-trial"
 
 
 def _require_passwords_over_http(sns: client.Client) -> None:
-    """Raise HostError if the gateway does not accept a topic with a password over plain HTTP.
+    """Check that the gateway accepts topic passwords over plain HTTP. Raise HostError if not.
 
-    To find out, create a temporary topic with a dummy password. A real password would cross the
-    network unencrypted before the gateway could refuse it.
+    The check creates a temporary topic with a dummy password. A real password would cross
+    the network unencrypted before the gateway could refuse it.
     """
     attributes = {"push-endpoint": "http://nobody:nothing@trial.invalid"}
     try:
