@@ -18,10 +18,10 @@ PYTHONS = (
     "python3",
     *(f"python3.{minor}" for minor in range(14, 8, -1)),
 )
-"""The Python interpreters that Ansible tries on a host if the inventory names none.
+"""The Python interpreters that Ansible tries on a host if the inventory does not set one.
 
-Our modules need the package `rados`, which is installed for /usr/bin/python3. By default
-Ansible would take the newest Python that it finds.
+By default, Ansible would take the newest Python on the host. But our modules need the package
+`rados`, which is installed for /usr/bin/python3.
 """
 
 SHELL = "ceph_orchestrator.ceph.quick_sh"

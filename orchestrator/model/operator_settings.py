@@ -41,8 +41,8 @@ class OperatorSettings:
     - `revisions`: the `revisionHistoryLimit` of Deployments; None means our default
     - `hostname_label`: the node label that contains the node's name
     - `claim_config`: the keys allowed in a bucket claim's `additionalConfig`; None allows all
-    - `provisioner_by_namespace`: whether the bucket provisioner's name has the cluster's namespace
-      as a prefix; None accepts the name with or without that prefix
+    - `provisioner_by_namespace`: if true, the name of the bucket provisioner starts with the
+      cluster's namespace. If None, the name is accepted with or without the namespace.
     """
 
     allow_loop_devices: bool = False

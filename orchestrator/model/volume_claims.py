@@ -58,11 +58,12 @@ class ClaimedOsd:
     The values come from the OSD's Deployment, or from an annotation of its data claim.
 
     - `node`: the node on which the OSD was created; only a portable OSD can leave this node
-    - `affinity`: a label of the nodes to which a portable OSD may move, as `KEY=VALUE`
+    - `affinity`: a node label, as `KEY=VALUE`; a portable OSD may move to nodes with this label
     - `volumes`: the names of the claims, by role (data, metadata or wal)
     - `plain`: false if Rook created the OSD with encryption or LVM
-    - `settings`: the settings of the device set when the Deployment was last written
-    - `key_store`: where the encryption key is; empty unless this orchestrator encrypted the OSD
+    - `settings`: the settings of the OSD's `storageClassDeviceSets` entry, as they were at the
+      last update of the Deployment
+    - `key_store`: where the encryption key is; set only if this orchestrator encrypted the OSD
     """
 
     id: OsdId

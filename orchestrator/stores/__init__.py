@@ -12,7 +12,7 @@ from orchestrator.model.spec import CephCluster
 
 
 class StoreError(Exception):
-    """A store can't be read or written. The text names the place and the cause."""
+    """A store can't be read or written. The error message gives the location and the cause."""
 
 
 class AccessError(StoreError):

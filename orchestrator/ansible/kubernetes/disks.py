@@ -181,9 +181,9 @@ class Disks:
         return {name: str(job["metadata"]["uid"]) for name, job in made.items()}
 
     def _wait_for_pods(self, uids: Mapping[HostName, str], purpose: Purpose) -> dict[HostName, str]:
-        """Wait until the pods of the given Jobs are running. Returns each node's pod name.
+        """Wait until the pods of the given Jobs are running. Return each node's pod name.
 
-        The wait ends early if all nodes that still lack a pod are NotReady.
+        Stop waiting early if the only missing pods are on NotReady nodes.
         """
         began = time.monotonic()
         while True:

@@ -1,8 +1,8 @@
 """Converts the JSON in `bucketLifecycle` to the XML that an RGW gateway accepts.
 
-A gateway ignores fields that it does not expect. If the gateway ignores a filter, the
-lifecycle rule deletes all objects. So we refuse each field that is unknown, is in the
-wrong place, or has the wrong type.
+We refuse each field that is unknown, is in the wrong place, or has the wrong type. RGW would
+silently ignore such a field, and that is dangerous. For example, a rule with a misspelt filter
+would delete all objects in the bucket.
 """
 
 from collections.abc import Iterator

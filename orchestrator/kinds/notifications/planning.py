@@ -145,8 +145,9 @@ class _Notification:
     def removals(self) -> Iterator[Work]:
         """Yield the changes that remove this notification from buckets that no longer need it.
 
-        The manifest of an existing ObjectBucketClaim may be missing or invalid. We then cannot
-        read the claim's labels, so its bucket keeps the notification.
+        The labels of an ObjectBucketClaim say which notifications its bucket needs. If the claim
+        exists but its manifest is missing or invalid, we cannot read the labels. In that case the
+        bucket keeps the notification.
         """
         joined, described = self._buckets(self._joined), self._buckets(self._claims)
         claimed = {(one.store, one.bucket) for _, _, one in bindings.all_recorded(self.facts)}

@@ -62,11 +62,11 @@ def created_topics(facts: Facts) -> Iterator[topics.Topic]:
 
 
 def created_notifications(facts: Facts) -> Iterator[Child[NotificationSpec]]:
-    """Yield each notification that we created or took over.
+    """Yield each bucket notification that we created or adopted.
 
-    Users may delete these notifications. That is safe even if somebody else created the
-    notification, because no data is lost. A user who removes the notification's label from a
-    bucket claim also deletes the notification from that bucket.
+    The orchestrator may delete any of these notifications when the user asks for it. This is safe
+    even for an adopted notification, because no data is lost. Users can already delete a
+    notification from a bucket by removing a label from the ObjectBucketClaim.
     """
     found = {(one.namespace, one.name): one.topic for one in records.read(NOTIFICATION, facts)}
     for (namespace, name), topic in found.items():

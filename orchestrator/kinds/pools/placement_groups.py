@@ -48,10 +48,10 @@ class Budget:
         return excess
 
     def excess(self, pools_label: str, added_replicas: int) -> tuple[Reason, ...]:
-        """Return a reason to refuse the added PG replicas if they exceed `mon_max_pg_per_osd`.
+        """Check whether the cluster has room for `added_replicas` more PG replicas.
 
-        The limit applies to the existing and the added replicas together. `pools_label` is the
-        text for the pools in the message, such as "all planned pools".
+        Return a reason if the new total would exceed `mon_max_pg_per_osd`. `pools_label` describes
+        the pools in the reason's message, for example "all planned pools".
         """
         each = (self._used + added_replicas) // self._osds
         limit = _int_or_default(self._options.get("mon_max_pg_per_osd"), MOST_PGS)
@@ -68,10 +68,7 @@ class Budget:
         return _int_or_default(spec.parameters.get("pg_num"), default)
 
     def _initial_pg_num(self, spec: PoolSpec) -> int:
-        """Return the `pg_num` that Ceph gives a new pool.
-
-        With the autoscaler, a pool starts with 1.
-        """
+        """Return the `pg_num` that Ceph gives a new pool. It is 1 if the autoscaler is on."""
         usual = self._options.get("osd_pool_default_pg_autoscale_mode", "on")
         if spec.parameters.get("pg_autoscale_mode", usual) == "on":
             return 1

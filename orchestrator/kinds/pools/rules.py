@@ -85,8 +85,11 @@ def _check_replicas_per_domain(spec: PoolSpec) -> Iterator[Finding]:
 def _check_sub_failure_domain(spec: PoolSpec) -> Iterator[Finding]:
     """Refuse a `subFailureDomain` that is the same as `failureDomain`.
 
-    The check applies only if the manifest sets both fields, or if `replicasPerFailureDomain`
-    is above 1. Otherwise it would refuse the defaults, which are both `host`.
+    Both fields default to `host`, and the defaults must stay valid. So the check runs in only
+    two cases:
+
+    - The manifest sets both fields.
+    - `replicasPerFailureDomain` is above 1.
     """
     copies, below = spec.replicated, spec.replicated.sub_failure_domain
     two_steps = (copies.replicas_per_failure_domain or 1) > 1
@@ -135,7 +138,7 @@ def _check_builtin_pool(spec: BlockPoolSpec) -> Iterator[Finding]:
 
 
 def check_against_cluster(spec: PoolSpec, cluster: CephClusterSpec) -> Iterator[Finding]:
-    """In a stretch cluster, refuse a pool unless it has 4 replicas (two in each data zone)."""
+    """In a stretch cluster, require that a pool has 4 replicas (two in each data zone)."""
     if cluster.mon.stretch_cluster is None:
         return
     if spec.is_erasure_coded:

@@ -1,6 +1,6 @@
 """Finds options in `cephConfig` that cannot be stored in the mon config database.
 
-The mons refuse some options. The OSDs delete some other options after they are stored.
+There are two cases: the mons refuse an option, or they store it and the OSDs delete it later.
 """
 
 import re
@@ -62,8 +62,8 @@ def _corrected_section(section: str) -> str:
 def _corrected_mask(mask: str) -> str:
     """Correct a reversed or misspelt config mask: `store-1:host` becomes `host:store-1`.
 
-    Users can define their own CRUSH bucket types. So an unknown type is changed only if it looks
-    like a spelling mistake.
+    An unknown word before the colon may be a CRUSH bucket type that the user has defined. So the
+    word is corrected only if it is very similar to a known type.
     """
     kind, colon, value = mask.partition(":")
     if kind in _LEVELS or not colon:

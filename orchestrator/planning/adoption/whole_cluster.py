@@ -12,8 +12,8 @@ SHOWN = 8
 def missing_daemons(facts: Facts, cluster: Cluster) -> Iterator[Reason]:
     """Report daemons that Ceph lists, but that were not found on any host.
 
-    It is unsafe to adopt such a cluster. A mon that was not found would be replaced,
-    and `orchestrator release` would not restore that mon's host.
+    Adoption is unsafe while a daemon is missing. For example, the orchestrator would replace a
+    missing mon. Later, `orchestrator release` would not restore the host of the old mon.
     """
     seen = {one.name for host in facts.hosts.values() for one in host.daemons}
     known = (

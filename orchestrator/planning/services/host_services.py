@@ -130,8 +130,8 @@ def _wanted_state(context: Context, service: Service, *, present: bool) -> Itera
 def _wanted_csi_state(context: Context, *, present: bool) -> WantedService:
     """Return the desired state of the service that creates Ceph users for CSI drivers.
 
-    The key type for new users is not part of the service's configuration hash. This way,
-    existing keys are not replaced if only that key type changes.
+    A change of the key type for new users must not replace the keys of existing users. So this
+    setting is left out of the hash that detects configuration changes.
     """
     spec, cluster = context.spec, context.facts.cluster
     one = service_from_spec(spec, CSI, present=present)
@@ -144,9 +144,9 @@ def _wanted_csi_state(context: Context, *, present: bool) -> WantedService:
 def budget_recheck_seconds(context: Context) -> float | None:
     """Return the seconds until the next check of the PodDisruptionBudgets.
 
-    Return None if none is needed. The cluster is reconciled immediately when OSDs stop or
-    come back. Other changes are found by this timed check. Without it, a missed change
-    could block evictions for ever.
+    Return None if no check is needed. An OSD that stops or starts triggers a reconcile at once,
+    but other changes do not. The timed check finds these other changes. Without the check, an
+    outdated budget could block pod evictions forever.
     """
     if not context.spec.disruption_management.manage_pod_budgets:
         return None
@@ -180,7 +180,7 @@ def _wanted_budget_state(drain: drains.Wanted) -> WantedService:
 
 
 def _hosts_with_daemons(context: Context, steps: Sequence[Step]) -> set[HostName]:
-    """Return the hosts that have daemons of the cluster, or get some in the planned steps."""
+    """Return the hosts that have daemons of this cluster now, or will have some after `steps`."""
     hosts = context.facts.hosts.values()
     known = (host for host in hosts if host.reachable or host.failed_in_run)
     found = {host.name for host in known if any(_is_ours(host, context))}
@@ -313,11 +313,12 @@ def _difference(service: Service, desired: WantedService) -> tuple[Action, str] 
 
 
 def _removal_action(service: Service, *, forbidden: bool) -> tuple[Action, str] | None:
-    """Return the action that turns off an unwanted service, with its reason, or None.
+    """Return how to turn off an unwanted service, as (action, reason).
 
-    If the orchestrator has set up the service, the service is removed. Other services are
-    not touched, with one exception. Ceph's package brings its own `ceph-crash` unit. That
-    unit is disabled if the manifest turns off the crash collector (`forbidden=True`).
+    - If the orchestrator has set up the service, remove it.
+    - If it is the `ceph-crash` unit from Ceph's package, and the manifest turns off the crash
+      collector (`forbidden=True`), disable the unit.
+    - Otherwise return None. The service stays as it is.
     """
     if service.record:
         return (
@@ -330,9 +331,9 @@ def _removal_action(service: Service, *, forbidden: bool) -> tuple[Action, str] 
 
 
 def kept_items_note(service: Service, *, off: bool = False) -> str:
-    """Return a note for the plan that lists what stays when `service` is removed.
+    """Return a text for the plan that lists what stays on the host when `service` is removed.
 
-    Anything that existed before the orchestrator set up the service stays.
+    For example, a file stays if it is older than the orchestrator's setup of the service.
     """
     found = [one for one in service.stays if not off or one.startswith("/")]
     if not found:

@@ -15,7 +15,7 @@ UNSAFE = "20.2.0"
 
 
 def remove_if_unsafe(cluster: Mapping[str, Any], version: str) -> dict[str, Any]:
-    """Return a copy of the CephCluster manifest, without `csi.readAffinity` on Ceph 20.2.0."""
+    """Return a copy of the CephCluster manifest. On Ceph 20.2.0, leave out `csi.readAffinity`."""
     spec = cluster.get("spec") or {}
     csi = spec.get("csi") or {}
     if version != UNSAFE or "readAffinity" not in csi:

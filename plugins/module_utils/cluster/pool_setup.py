@@ -75,7 +75,7 @@ def commands(
 
 
 def _has_our_rule_or_profile(existing: Pool) -> bool:
-    """Return whether the pool's CRUSH rule or erasure code profile is named in our style.
+    """Return whether the pool's CRUSH rule or erasure code profile has a name that we would use.
 
     For a pool `images`, we use the rule `images` or the profile `images_ecprofile`. After an
     interrupted run, these names show whether we created the pool.

@@ -119,8 +119,8 @@ def with_postponed_restart(
 ) -> list[daemon_description.Daemon]:
     """Return the daemons that need a restart but must not be restarted now.
 
-    The caller does not change these daemons or the files that record their setup. Later
-    runs then see that the restart is still pending.
+    The caller skips these daemons, and does not update their saved settings on the host. So later
+    runs can see that the restart is still pending.
     """
     doubtful = [
         one
@@ -132,14 +132,13 @@ def with_postponed_restart(
 
 
 def fill_from_record(daemon: daemon_description.Daemon) -> daemon_description.Daemon:
-    """Complete a daemon's settings with the values that were saved at its last setup.
+    """Fill in a daemon's missing settings with the values from its last setup.
 
-    This helps a person who runs the Ansible role by hand and omits some settings. The
-    orchestrator always sets `daemon.record`, a hash of the daemon's description. If this hash
-    is set, the daemon is returned unchanged.
+    This is for an admin who runs the Ansible role by hand and omits some settings. In a run by the
+    orchestrator, `daemon.record` (a hash of the settings) is set, and nothing is filled in.
 
-    If the person changes no setting, the result gets the saved hash. Otherwise the hash stays
-    empty. The orchestrator then sees that the daemon was changed by hand.
+    If the admin's settings match the saved ones, `record` is restored too. If they differ, `record`
+    stays empty. This tells the orchestrator that the daemon was changed by hand.
     """
     found = _read_record(daemon)
     if daemon.record or not found.get("record"):

@@ -45,8 +45,8 @@ class Service:
 
     - `every`: the command's interval in seconds
     - `present`: false if the service must be removed
-    - `as_found`: applies when the service is removed. If true, do not stop or disable a unit
-      that was already enabled or active before our setup.
+    - `as_found`: used only for a removal. If true, a unit that was enabled or active before our
+      setup stays enabled or active.
     """
 
     name: str
@@ -154,9 +154,8 @@ class State:
 class Changes:
     """The changes to make on the host. They are applied from the first field to the last.
 
-    `notes` lists files that save the original state of systemd units: was the unit enabled or
-    active? Such a file is written when we first set up a unit from a package. It must be
-    written before we enable the unit, because enabling changes that state.
+    `notes` lists files to write when we first set up a systemd unit from a package. Each file
+    saves whether the unit was originally enabled or active. So `notes` must come before `enable`.
     """
 
     stop: list[str] = field(default_factory=list)

@@ -89,10 +89,11 @@ class Daemons:
     def _deployment_of_resource(
         self, cluster: kubernetes_cluster.Cluster, daemon: Mapping[str, Any]
     ) -> Object:
-        """Return the Deployment of a daemon such as an MDS, which has its own custom resource.
+        """Return the Deployment of an MDS, RGW, NFS or mirror daemon.
 
-        The argument `cluster` must come from `Cluster.seen_by(daemon)`. It then has the name and
-        the pod settings of that resource, for example of the CephFilesystem.
+        Each of these daemons belongs to a custom resource. For example, an MDS belongs to a
+        CephFilesystem. Pass the result of `Cluster.seen_by(daemon)` as `cluster`, because the
+        Deployment needs the name and the pod settings of the custom resource.
         """
         if daemon["type"] == "mds":
             return kubernetes_mds.deployment(cluster, daemon, self.fsid)
@@ -190,9 +191,9 @@ def has_finished_init(pods: Sequence[Mapping[str, Any]]) -> bool:
 
 
 def permanent_init_errors(pods: Sequence[Mapping[str, Any]]) -> list[str]:
-    """Return the messages of the init containers that refused to start their daemon.
+    """Return the error messages of init containers that exited with the code `REFUSED`.
 
-    A refusal is a permanent error: a retry would fail in the same way.
+    This exit code means that the daemon must not start, and that a retry would fail again.
     """
     return [
         f"{pod['metadata']['name']}: {ended.get('message') or 'refused'}".strip()

@@ -69,10 +69,10 @@ def key_mark(admin_keyring: Mapping[str, Any] | None) -> str:
 
 
 def objects(cluster: Cluster, workload: Mapping[str, Any], fsid: str, mark: str) -> list[Object]:
-    """Return the Kubernetes objects of an NVMe-oF gateway. Write them in this order.
+    """Return the Kubernetes objects of an NVMe-oF gateway, in the order for writing them.
 
-    The Deployment comes last, because its annotation `record` tells later runs that all the
-    objects were written.
+    The Deployment must be written last. When a later run sees the Deployment's annotation
+    `record`, it assumes that all the other objects were written too.
     """
     owner, settings = cluster.seen_by({**workload, "type": _TYPE}), workload["settings"]
     labels = kubernetes_cluster.labels(owner, _TYPE, f"{owner.name}-{settings['id']}")

@@ -1,7 +1,7 @@
 """Gets connection settings from a local mon if `mon_host` or the admin keyring is missing.
 
-To repair ceph.conf or the keyring, we must first connect to Ceph. This is because the keys, and the
-lock that we take before any change, are stored in the Ceph cluster.
+We must connect to Ceph before we can repair ceph.conf or the keyring. There are two reasons.
+The keys are stored in Ceph. Also, every change needs a lock, which is stored in Ceph too.
 """
 
 from __future__ import annotations

@@ -51,7 +51,10 @@ class Share:
 
 @dataclass(frozen=True)
 class Group:
-    """The volume group on a device. `total` and `free` count the extents on this device."""
+    """The LVM volume group on a device.
+
+    `total` and `free` are numbers of LVM extents. They count only the extents on this device.
+    """
 
     name: str
     extent: int

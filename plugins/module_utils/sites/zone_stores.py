@@ -31,10 +31,11 @@ if TYPE_CHECKING:
 
 
 def keep(client: CephClient, parameters: Mapping[str, Any], *, check: bool) -> Iterator[str]:
-    """Record in the config-key store which zone each object store uses.
+    """Record in the config-key store which RGW zone each object store uses.
 
-    The Ansible module `ceph_object_store` calls this for object stores that refer to a
-    CephObjectZone. Yield an error message for each object store that must not be removed.
+    Also check the object stores that the caller wants to remove. Yield an error message for each
+    one that is still needed. The Ansible module `ceph_object_store` calls this function for
+    object stores that refer to a CephObjectZone.
     """
     for name in () if check else parameters["forgotten"]:
         made_objects.delete_record(client, STORE, name)
