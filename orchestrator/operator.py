@@ -85,8 +85,8 @@ def identity(environment: Mapping[str, str]) -> str:
 def runner_for(settings: Settings, alone: Callable[[], bool] = lambda: True) -> AnsibleFor:
     """Return a factory that creates the Ansible runner for a CephCluster.
 
-    `alone` is a callback. It returns False if another process may be working on the
-    cluster. In that case, the runner starts no Kubernetes Jobs when it gathers facts.
+    The callback `alone` returns False if another process may be working on the cluster.
+    The runner then gathers facts without starting Kubernetes Jobs.
     """
 
     def made(source: OneCluster, callbacks: Callbacks) -> ClusterAnsible:

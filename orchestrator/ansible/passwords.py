@@ -12,7 +12,7 @@ from pathlib import Path
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Passwords:
-    """The passwords that the user typed, and the password files that the user named.
+    """Passwords that the user typed, and paths of password files that the user gave.
 
     An empty value means that this password isn't needed.
     """

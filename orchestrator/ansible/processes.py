@@ -67,7 +67,7 @@ class Processes:
     def keep(self, private: Path) -> "Run":
         """Register a long-lived private directory, so that it is removed after a crash.
 
-        When you remove the directory yourself, call `forget` on the result.
+        If the caller removes the directory itself, it must call `forget` on the returned Run.
         """
         return self._register_run("home", private)
 

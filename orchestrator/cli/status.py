@@ -14,9 +14,9 @@ from orchestrator.model.names import ClusterKey
 
 HEALTHY = "HEALTH_OK"
 Seen = tuple[ClusterKey, dict[str, Any], bool]
-"""A tuple of the cluster's key, its status, and whether the command exits with code 0.
+"""A tuple: (cluster key, cluster status, success).
 
-Without --wait, the last value is always True.
+If `success` is True, the command exits with code 0. Without --wait, it is always True.
 """
 
 

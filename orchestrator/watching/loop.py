@@ -172,9 +172,9 @@ class Watch:
 
     @contextmanager
     def _poll_in_background(self, work: _Work) -> Iterator[None]:
-        """Poll the watched files in another thread while the `with` block runs.
+        """Poll the watched files in another thread until the `with` statement ends.
 
-        This is needed because a run may take minutes.
+        A run may take minutes, and a change of the files must be noticed during that time.
         """
         over = threading.Event()
 

@@ -1,7 +1,8 @@
-"""Reads which topics and notifications we have set up, from our records in the mons.
+"""Reads our records of the bucket topics and notifications that we have set up.
 
-A record is ignored if the metadata pool of its object store was deleted, because Ceph
-stored the topic or notification in that pool.
+The records are stored in the mons. The topics and notifications themselves are stored
+in the metadata pool of their object store. If that pool was deleted, they are lost, so
+their records are ignored.
 """
 
 from collections.abc import Iterator
@@ -26,7 +27,7 @@ UNKNOWN = Reason(
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Record:
-    """Our record in the mons of either a topic or a bucket's notification.
+    """A record of one topic or one bucket notification. We store these records in the mons.
 
     - `topic`, `bucket`: set only for a notification
     - `settings`: a hash of the settings, or `new` while the creation is unfinished

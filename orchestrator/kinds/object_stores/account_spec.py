@@ -7,7 +7,10 @@ from pydantic import Field
 from orchestrator.model.spec.base import Int64, Section, matching
 
 IAM_NAME = r"[\w+=,.@-]+"
-"""The pattern for display names in an account. It is strict, because policies use these names."""
+"""The pattern for the display name of a user in an RGW account.
+
+Only a few special characters are allowed, because IAM policies refer to users by this name.
+"""
 _NAME = matching(
     "[a-zA-Z0-9 ._-]+", "has a forbidden character", "use letters, digits, spaces and . _ -"
 )

@@ -74,11 +74,12 @@ def _pair_with_setting(
     candidates: Sequence[ConfigSetting],
     sections_by_priority: Sequence[str],
 ) -> Line:
-    """Choose the manifest setting to compare with one line of ceph.conf, and return both.
+    """Pair one line of ceph.conf with the manifest's setting for the same option.
 
-    The manifest may set the same option in several sections; these are the `candidates`.
-    If a candidate has the same value as the line, choose it, so that no conflict is
-    reported. Otherwise choose the candidate with the highest priority for the daemon.
+    The manifest may set one option in several sections, such as `global` and `osd`. These
+    settings are the `candidates`. Prefer a candidate that has the same value as the line,
+    so that no conflict is reported. Otherwise take the candidate whose section has the
+    highest priority.
     """
     found = sorted(
         candidates,

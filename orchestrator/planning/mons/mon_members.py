@@ -45,9 +45,9 @@ def _members_from_disks(facts: Facts) -> Iterator[PlacedMon]:
 
 
 def _hosts_by_address(facts: Facts) -> Mapping[str, HostName]:
-    """Return a map from each IP address to the host that has the address.
+    """Map each IP address to its host.
 
-    Addresses that several hosts have are left out.
+    If several hosts have the same address, that address is left out.
     """
     ambiguous = addresses.shared_ips(facts.hosts.values())
     return {
@@ -61,10 +61,10 @@ def _hosts_by_address(facts: Facts) -> Mapping[str, HostName]:
 def _find_host(
     facts: Facts, hosts_by_address: Mapping[str, HostName], mon: PlacedMon
 ) -> HostName | None:
-    """Return the host of the mon. Return None if the host is unknown or does not answer.
+    """Return the host of the mon, or None if the host is unknown or does not answer.
 
-    First look for the host that has the mon's address. If there is no such host, look for
-    the host that has the mon's data. Return None if several hosts have that data.
+    First search the hosts for the mon's IP address. If no host has the address, search for
+    the mon's data directory instead. That directory must be on exactly one host.
     """
     host = (
         facts.hosts.get(hosts_by_address[mon.address]) if mon.address in hosts_by_address else None
@@ -102,19 +102,20 @@ def has_data_on_host(facts: Facts, mon: PlacedMon) -> bool:
 
 
 def lacks_data(facts: Facts, mon: PlacedMon) -> bool:
-    """Return whether the mon's host answers, but does not have the mon's data.
+    """Return whether the mon's data is missing on its host. The host must be reachable.
 
-    Then the mon is created again on this host. The data is missing after an interrupted creation,
-    or if somebody has deleted its folder.
+    This happens if the mon's creation was interrupted, or if somebody deleted its data
+    directory. The mon is then created again on the same host.
     """
     host = facts.hosts.get(mon.host) if mon.host else None
     return host is not None and host.reachable and not has_data_on_host(facts, mon)
 
 
 def can_be_repaired(facts: Facts, mon: PlacedMon) -> bool:
-    """Return whether a mon that does not run can be started or created again on its host.
+    """Return whether a stopped mon can be repaired on its host.
 
-    The host must answer. If Ceph refuses to open the mon's data, the mon cannot start.
+    To repair a mon, we start it or create it again. This is impossible if the host is
+    unreachable, or if Ceph refuses to open the mon's data.
     """
     host = facts.hosts.get(mon.host) if mon.host else None
     if host is None or not host.reachable:

@@ -71,10 +71,12 @@ def _group(context: Context, name: str, index: int, claims: Mapping[str, VolumeC
 def _new_osd(
     context: Context, claim: VolumeClaim, device_set: StorageClassDeviceSet | None
 ) -> ClaimedOsd | None:
-    """Return the new OSD on this PersistentVolumeClaim, or None if no Job has created it yet.
+    """Return the OSD that a Job has created on this PersistentVolumeClaim, or None.
 
-    The OSD's CRUSH location comes from the Kubernetes node that ran the Job. A portable OSD
-    gets a CRUSH host bucket of its own. So no data moves when its pod goes to another node.
+    The OSD's CRUSH location comes from the Kubernetes node that ran the Job.
+
+    A portable OSD can move between nodes. Its CRUSH host bucket is named after the claim,
+    not after the node, so that Ceph does not rebalance data when the OSD moves.
     """
     job = claim.job
     host = context.facts.hosts.get(HostName(job.node)) if job else None

@@ -31,7 +31,7 @@ The input goes to the Ansible role `volume_claims`.
 def steps(context: Context, groups: Sequence[Group]) -> Iterator[ClaimStep]:
     """Yield the steps that create and enlarge PersistentVolumeClaims and manage their Jobs.
 
-    Claims are enlarged in a separate step, because a storage class may refuse that.
+    Enlarging is a separate step, because a storage class may refuse to enlarge a claim.
     """
     if context.facts.claims is None:
         return

@@ -19,7 +19,7 @@ _INTEGER = re.compile(r"[+-]?[0-9]+")
 def matches(requirement: Requirement, labels: Labels) -> bool:
     """Return whether the labels meet one requirement.
 
-    If the label is missing, `NotIn` is met, but `Gt` and `Lt` are not.
+    For example, a missing label passes a `NotIn` requirement, but fails `Gt` and `Lt`.
     """
     present = requirement.key in labels
     value = labels.get(requirement.key, "")
@@ -61,7 +61,7 @@ def unmet_requirements(
 ) -> tuple[Requirement, ...] | None:
     """Return the requirements of `term` that the node does not meet.
 
-    Return None if the term has no requirements, because such a term matches no node.
+    Return None if the term is empty. In Kubernetes, an empty term rejects every node.
     """
     if not term.match_expressions and not term.match_fields:
         return None

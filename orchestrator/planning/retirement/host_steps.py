@@ -32,8 +32,8 @@ MDS_HINT = " (an active MDS needs a standby for that: metadataServer.activeStand
 def is_back(request: HostRequest, facts: Facts) -> bool:
     """Return whether a host in maintenance has restarted and is reachable again.
 
-    A host has restarted if it has rebooted since the maintenance began. A restart of all its
-    OSDs counts too.
+    The host counts as restarted after a reboot, or after a restart of all its OSDs. Only
+    restarts since the start of the maintenance count.
     """
     host = facts.hosts.get(request.host)
     if host is None or not host.reachable:
@@ -48,9 +48,9 @@ def _state(request: HostRequest, facts: Facts) -> RequestState:
 
 
 def _missing_daemons(request: HostRequest, facts: Facts, cluster: Cluster) -> list[str]:
-    """Return the host's mons and OSDs that ran before the maintenance and are not back yet.
+    """Return the host's mons and OSDs that ran before the maintenance and are still down.
 
-    OSDs that are out, have failed or have lost their disk do not count.
+    An OSD is skipped if it is marked `out`, if its unit has failed, or if its disk is gone.
     """
     down = (one for one in cluster.osds if one.id in request.osds and one.in_ and not one.up)
     osds = [
@@ -75,10 +75,12 @@ def _is_dead(uuid: str, host: Host | None) -> bool:
 
 
 def without_osd_restarts(plan: Plan, facts: Facts, cluster: Cluster) -> Plan:
-    """Return the plan without OSD restarts, if a host in maintenance has OSDs that are up.
+    """Remove all OSD restarts from the plan while a host in maintenance still runs OSDs.
 
-    These OSDs may stop at any moment, but `ceph osd ok-to-stop` assumes that they stay up. Restarts
-    are also dropped if it is unknown which hosts are in maintenance.
+    That host may be switched off at any moment. But `ceph osd ok-to-stop` assumes that its
+    OSDs stay up, so the command could allow an unsafe restart.
+
+    The restarts are also removed if we do not know which hosts are in maintenance.
     """
     up = {one.id for one in cluster.osds if one.up}
     requests = retirement.maintenances(facts)
@@ -151,10 +153,11 @@ def _mds_removal(plan: Plan, host: Host, facts: Facts, cluster: Cluster) -> Iter
 def _is_spare(mds: Daemon, facts: Facts, cluster: Cluster) -> bool:
     """Return whether the filesystems keep working if this MDS is removed.
 
-    Normally they do if the MDS is not active, or if a standby can take over.
+    The first rule that applies decides:
 
-    We are stricter while a rank has no active MDS, or while there are fewer other MDS
-    daemons than ranks. Then only a stopped MDS may be removed.
+    1. If some rank lacks an active MDS, only a stopped MDS may be removed.
+    2. The same holds if too few running MDS daemons would remain to fill all ranks.
+    3. Otherwise the MDS may be removed if it is not active, or if a standby can take over.
     """
     if cluster.filesystems is None or any(len(f.active) < f.ranks for f in cluster.filesystems):
         return not mds.running
@@ -196,10 +199,11 @@ def _remaining_daemons(request: HostRequest, facts: Facts, cluster: Cluster) -> 
 def _lost_mgrs(facts: Facts, cluster: Cluster) -> set[str] | None:
     """Return the names of mgrs that have a cephx key, but were not found on any host.
 
-    We assume that these mgrs belong to a drained host that does not answer. Return None if
-    we cannot be sure: Ceph listed no keys, or some unreachable host is not being drained.
+    We assume that these mgrs are on an unreachable host that is being drained. This is safe
+    only if all unreachable hosts are being drained. Otherwise return None, for "unknown".
+    Also return None if Ceph's list of keys is empty.
 
-    In Kubernetes, the result is always empty.
+    In Kubernetes, the result is always an empty set.
     """
     silent = (host for host in facts.hosts.values() if not host.reachable)
     if facts.in_kubernetes:

@@ -39,8 +39,9 @@ def release(connection: Connection, claim: Object) -> None:
 def _delivered(connection: Connection, kind: Kind, claim: Object) -> Object | None:
     """Return the Secret or ConfigMap that belongs to a bucket claim, or None.
 
-    The object has the same name as the claim. It is also returned if it has no owner at all.
-    This happens after `kubectl delete --cascade=orphan`, and our finalizer must still be removed.
+    The object must have the same name as the claim. It must be owned by the claim, or have
+    no owner. `kubectl delete --cascade=orphan` leaves objects without an owner, and we must
+    still remove our finalizer from them.
     """
     key = key_of(claim)
     found = connection.get(kind, key.namespace, key.name)

@@ -13,7 +13,10 @@ if TYPE_CHECKING:
     )
 
 _SERVICES = {"rgw": "rgw", "rbd-mirror": "rbd-mirror", "fs-mirror": "cephfs-mirror"}
-"""Maps our daemon types to their names in Ceph's service map. Other types are not in it."""
+"""Maps our name of a daemon type to the name that Ceph's service map uses.
+
+Of our daemon types, only these appear in the service map.
+"""
 
 
 def objection(client: CephClient, daemon: str) -> str:

@@ -77,7 +77,7 @@ def _is_printable(link: str) -> bool:
 
 
 def ambiguous_links(records: Iterable[Record]) -> frozenset[str]:
-    """Return the udev symlinks that more than one device claims.
+    """Return the symlinks that udev lists for more than one device.
 
     These symlinks are unreliable: udev may point them to a different device at any time.
     """
