@@ -31,9 +31,9 @@ from orchestrator.model.plan import (
 )
 
 REMOVING = frozenset({DaemonType.MON, DaemonType.MGR, DaemonType.OSD})
-"""The daemon types that have their own Ansible role for removing a daemon.
+"""The daemon types that are removed by their own Ansible role.
 
-The general role `daemon` removes the daemons of all other types.
+All other types are removed by the general role `daemon`.
 """
 
 
@@ -189,7 +189,7 @@ def _device_class_variables(host: OsdHost) -> dict[str, Any]:
 
 
 def _device(device: WantedDevice) -> dict[str, Any]:
-    """Return the settings of a device that differ from the role's defaults, ready for YAML."""
+    """Return a device's settings, ready for YAML. Settings with default values are left out."""
     plain = asdict(WantedDevice(path=""))
     values = {name: value for name, value in asdict(device).items() if value != plain[name]}
     values |= {"osd_ids": list(device.osd_ids)} if device.osd_ids else {}

@@ -29,7 +29,8 @@ TO_BE_DELETED = "metadata.deletionTimestamp is set; `orchestrator delete` remove
 def cluster_key(home: files.Home, path: Path | None, name: str, *, warn: bool = True) -> ClusterKey:
     """Return the namespace and name of the cluster in the manifest file.
 
-    If no file is given, return the only cluster whose status is stored on this workstation.
+    Without a file, use the cluster that has a stored status on this workstation. There must be
+    exactly one such cluster.
     """
     return manifest(path, name, warn=warn).cluster.key if path else _only_cluster(home)
 
@@ -55,7 +56,7 @@ def manifest(
     platform: Platform = Platform.HOSTS,
     kinds: Collection[Kind] = CHILDREN,
 ) -> Manifest:
-    """Read the manifest from a file and print its warnings, if `warn` is on.
+    """Read the manifest from a file. If `warn` is true, also print the manifest's warnings.
 
     Raises click.UsageError if the file can't be read, and SpecError if its content is wrong.
     """

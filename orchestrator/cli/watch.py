@@ -1,4 +1,7 @@
-"""`orchestrator run --watch`: reconciles the cluster in a loop, using the `watching` code."""
+"""Implements `orchestrator run --watch`, which reconciles the cluster again and again.
+
+The loop itself is in `watching`.
+"""
 
 import os
 import sys
@@ -58,11 +61,10 @@ class Manifest:
     def station(
         self, cluster: CephCluster, view: ProgressView, ansible_passwords: Passwords
     ) -> app.Workstation:
-        """Build the Workstation for one run.
+        """Build the Workstation object for one run.
 
-        Before each step, the run takes the child resources, such as pools, from the latest
-        manifest. So if the user adds a pool during a long run, this run creates the pool and does
-        not have to start again.
+        The run gets the child resources, such as pools, from the latest manifest before each step.
+        For example, the user adds a pool during a long run. The same run then creates this pool.
         """
         found = app.build_workstation(
             manifest.Manifest(cluster=cluster),

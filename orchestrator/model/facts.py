@@ -30,10 +30,10 @@ NO_FSID = Fsid("")
 
 
 class Store(StrEnum):
-    """The state of a mon's data.
+    """The state of a mon's data store.
 
-    `REFUSED` means that Ceph refuses to open the store until an administrator intervenes. `BROKEN`
-    means that parts of the data are missing or damaged.
+    - `REFUSED`: Ceph refuses to open the store until an administrator acts
+    - `BROKEN`: parts of the data are missing or damaged
     """
 
     USUAL = ""
@@ -117,7 +117,10 @@ class LvmOsd:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Unfinished:
-    """A device whose preparation for OSDs was interrupted, according to a marker on the host."""
+    """A device that we began to prepare for OSDs, but did not finish.
+
+    We know this from a marker on the host.
+    """
 
     by_id: str
     device: str = ""
@@ -238,7 +241,7 @@ class OtherCluster:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OtherMon:
-    """The data of a mon of another Ceph cluster, found on a Kubernetes node.
+    """A mon's data that was found on a Kubernetes node and belongs to another Ceph cluster.
 
     The fsid is empty if it is unknown.
     """
@@ -250,10 +253,10 @@ class OtherMon:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Listener:
-    """A program that listens on a mon port of the host.
+    """A program on the host that listens on a mon port, such as 3300.
 
-    The `ceph-mon` from the host's Ceph package is not reported. The field `program` is empty if
-    the program's name is unknown.
+    The facts leave out the `ceph-mon` program of the host's own Ceph package. The field `program`
+    is empty if the name is unknown.
     """
 
     address: str
@@ -451,9 +454,9 @@ class Host:
 
     @property
     def skipped(self) -> bool:
-        """Whether the rest of this run skips the host, because a task failed there.
+        """Whether the host is skipped for the rest of this run, because a task failed there.
 
-        A Kubernetes node is never skipped, because its tasks use the Kubernetes API.
+        A Kubernetes node is never skipped, because its tasks only talk to the Kubernetes API.
         """
         return self.failed_in_run and not self.pods
 
@@ -598,7 +601,10 @@ class RequestState:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Mgr:
-    """The active mgr with its IP, the standby mgrs, and the URL of each module."""
+    """The state of the mgrs.
+
+    It includes the active mgr and its IP, the standby mgrs, and the URL of each mgr module.
+    """
 
     available: bool = False
     active: str = ""
@@ -647,7 +653,7 @@ class Owned:
 
     - `settings`, `secrets`: our config options, by section and name
     - `replaced`: the old values that we overwrote
-    - `users`: if we changed a user's caps temporarily, the user's original caps
+    - `users`: the original caps of each Ceph user that we changed temporarily
     - `clients`: the Ceph users that we created for applications
     """
 
@@ -767,9 +773,9 @@ class Restarts:
     - `waiting`: the OSDs that must still restart, in the order of the `ok-to-stop` checks
     - `begun`: all OSDs that needed a restart at the beginning; used to show the progress
     - `at_once`: the maximum number of OSDs that restart together
-    - `refused`, `refused_seconds`: whether Ceph refuses all these restarts, and for how long it has
-      done so
-    - `sizes`: whether we also ask Ceph which OSDs have grown
+    - `refused`: whether Ceph allows none of the waiting OSDs to stop
+    - `refused_seconds`: how long `refused` has been true
+    - `sizes`: whether we also ask Ceph which OSDs are now larger than their CRUSH weight
     """
 
     waiting: tuple[OsdId, ...] = ()

@@ -19,8 +19,8 @@ _IDENTITY = ("name", "size", "type", "serial", "wwn")
 class Discovered:
     """The devices in a discovery daemon's report.
 
-    Each key identifies a device by its name, size, type, serial number and WWN. The value says
-    whether the device is empty.
+    `devices` maps each device to True if it is empty, or else to False. The key is made of the
+    device's name, size, type, serial number and WWN.
     """
 
     devices: Mapping[str, bool] = field(default_factory=dict)

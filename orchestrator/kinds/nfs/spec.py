@@ -28,7 +28,7 @@ VolumeSource = Mapping[str, Any]
 
 
 class Rados(Section):
-    """These fields have no effect, as in Rook.
+    """The `rados` section of a CephNFS. It has no effect, as in Rook.
 
     The pool is always `.nfs`, and the RADOS namespace has the name of the CephNFS.
     """
@@ -93,7 +93,7 @@ class Security(Section):
 
 
 class Export(Section):
-    """A directory of a filesystem that clients can mount. Rook does not have this section."""
+    """An NFS export: a CephFS directory for clients to mount. Rook does not have this section."""
 
     filesystem_name: Annotated[
         str, matching(r"[-A-Za-z0-9_.]+", "must be the name of a filesystem", "correct the name")

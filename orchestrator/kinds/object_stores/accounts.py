@@ -33,7 +33,7 @@ def qualified_name(account: Account) -> str:
 
 
 def records(cluster: Cluster | None) -> dict[str, Record]:
-    """Return the records that the mons store for accounts, by `<store>/<name>`.
+    """Return what we have saved in the mons about each RGW account, by `<store>/<name>`.
 
     Each record has three parts: a hash, the account's id, and the root user's id.
     """
@@ -168,9 +168,9 @@ def status_fields(account: Account, facts: Facts) -> Mapping[str, Any]:
 
 
 def plan_removal(account: Account, facts: Facts) -> ObjectPlan:
-    """Return the plan that removes an account.
+    """Return the plan that removes an RGW account.
 
-    The role refuses if the account has buckets or users.
+    Later, the Ansible role refuses the removal if the account still has buckets or users.
     """
     cluster, store = facts.cluster, account.spec.store
     if cluster is None or cluster.made is None or cluster.pools is None:

@@ -22,7 +22,7 @@ from orchestrator.planning.disks.selectors import Selector, device_names, find_d
 OURS = "/dev/mapper/ceph--"
 """The path prefix of all logical volumes that ceph-volume creates.
 
-Volumes with other paths do not belong to the orchestrator.
+The orchestrator can own a volume only if its path has this prefix.
 """
 
 PARTS = frozenset({"part", "lvm"})
@@ -59,10 +59,9 @@ Draft = tuple[Decision, OsdSettings]
 def check_metadata_devices(
     metadata: Metadata, tree: Tree, fsid: Fsid | None, drafts: Sequence[Draft]
 ) -> Iterator[Decision]:
-    """Check the metadata device of each selected disk, and yield the updated decisions.
+    """Check the metadata device of each selected disk, and yield a Decision for each disk.
 
-    A disk is skipped if its metadata device cannot be used. The decision then has the
-    reason.
+    If the metadata device cannot be used, the Decision says that the disk is skipped, and why.
     """
     missing = next(_missing_devices(metadata, drafts), "")
     conflicts = _conflicts(metadata, drafts)
@@ -98,10 +97,10 @@ def _mark_skipped(decision: Decision, finding: Finding) -> Decision:
 
 
 def _conflicts(metadata: Metadata, drafts: Sequence[Draft]) -> dict[str, Finding]:
-    """Find metadata devices whose data disks have conflicting settings, with the reasons.
+    """Map each metadata device that has conflicting settings to a description of the conflict.
 
-    Disks that share a metadata device must have the same number of OSDs and the same size of
-    database. Rook has the same rule.
+    As in Rook, all disks that share a metadata device must have the same number of OSDs and the
+    same database size. It is also a conflict if a metadata device is used as a `walDevice`.
     """
     wishes: dict[str, tuple[str, set[tuple[int, int]]]] = {}
     for _, wanted in drafts:

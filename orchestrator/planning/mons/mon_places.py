@@ -1,8 +1,7 @@
 """Finds the hosts of existing mons, and decides which mons to add or remove.
 
-The list of existing mons comes from the monmap, not from the manifest or the hosts. So
-it includes a mon whose host does not answer. New mons get their hosts by the placement
-rules.
+The list of existing mons comes from the monmap. So a mon is in the list even if its host does
+not answer. The placement rules choose the hosts for new mons.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -44,9 +43,9 @@ class Mons:
     - `missing`: mons that will be created
     - `remade`: mons that lost their data and will be created again
     - `moves`: the changes of the monmap, in order
-    - `removed`: mons that `moves` remove
+    - `removed`: mons that will be removed from the monmap
     - `readdressed`: mons that get new ports
-    - `kept_out`: a mon that its peers keep out of the quorum
+    - `kept_out`: a mon that cannot join the quorum, because the other mons reject it
     - `forming`: whether the cluster is new
     """
 
@@ -100,10 +99,10 @@ def _mark_mons_without_data(facts: Facts, mons: Mons) -> Mons:
 
 
 def _mons_of_new_cluster(places: Places) -> Mons:
-    """Return the mons of a new cluster.
+    """Choose the mons of a new cluster, and their hosts.
 
-    An interrupted run may have created some mons already. The hosts are chosen as if these
-    mons did not exist, so that the same hosts are chosen again.
+    An interrupted run may have created some mons already. They do not affect the choice of
+    hosts. So this run chooses the same hosts as the interrupted run.
     """
     if places.doubt:
         return Mons(blocked=(places.doubt,))
@@ -129,9 +128,10 @@ def _mons_of_new_cluster(places: Places) -> Mons:
 
 
 def _reuse_earlier_address(places: Places, mon: PlacedMon) -> PlacedMon:
-    """Return the mon with its address from an earlier, interrupted run, if still usable.
+    """Return the mon with the address that an interrupted run chose for it.
 
-    That run may have created other mons already. They expect this mon at the earlier address.
+    That run may have created other mons, and they expect this mon at that address. If there is
+    no such address, or it is no longer usable, return the mon unchanged.
     """
     known = places.begun.get(mon.name, "")
     host = places.facts.hosts.get(mon.host) if mon.host else None
@@ -153,9 +153,9 @@ def _stray_mon_reasons(places: Places, planned_mons: Sequence[PlacedMon]) -> Ite
 
 
 def _mixed_family_reasons(spec: CephClusterSpec, mons: Sequence[PlacedMon]) -> Iterator[Reason]:
-    """Say that some mons would have IPv4 addresses, and others IPv6 addresses.
+    """Report a problem if the planned mons have a mix of IPv4 and IPv6 addresses.
 
-    By default a daemon uses only one of these families, so it would reach only some of the mons.
+    By default, a daemon uses either IPv4 or IPv6. So it would reach only some of the mons.
     """
     families = {addresses.family_of(mon.address) for mon in mons}
     if len(families) > 1 and not spec.network.dual_stack:
@@ -224,10 +224,10 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
 
 
 def _unreadable_monmap_reason(names: Sequence[str]) -> Reason:
-    """Return the message that the addresses of some mons cannot be read from the monmap.
+    """Report that the addresses of some mons cannot be read from the monmap.
 
-    This stops all changes, because every step writes the mon addresses into ceph.conf. With
-    an incomplete ceph.conf, clients and daemons would not find the mons.
+    This problem stops all changes, because every step writes the mon addresses into ceph.conf.
+    With an incomplete ceph.conf, clients and daemons would not find the mons.
     """
     listed = ", ".join(f"mon.{name}" for name in names)
     text = f"the monmap has no address for {listed} that can be read; nothing is changed: "
@@ -268,11 +268,12 @@ def _may_change_ports(seats: Seats, mon: PlacedMon) -> bool:
 def _place_next_mon(
     places: Places, seats: Seats, unjoined_mons: Iterator[tuple[str, Host]], names: Iterator[str]
 ) -> PlacedMon | None:
-    """Return the name, host and address of the next new mon, or None if no host is left.
+    """Return the name, host and address of the next new mon, or None if no host is available.
 
-    An interrupted run may have left a mon that never joined the cluster. Such a mon is used
-    first, with its name and host. If an old mon must be replaced because of its address,
-    its host is free for the new mon.
+    An interrupted run may have created a mon that never joined the cluster. We prefer to reuse
+    the name and host of that mon.
+
+    If the new mon replaces a mon with a wrong address, it may use the host of that old mon.
     """
     kept = [mon for mon in seats.members if not _frees_its_host(places, seats, mon)]
     for name, host in unjoined_mons:
@@ -331,11 +332,12 @@ def _too_few_hosts_reason(spec: CephClusterSpec, possible: int) -> Reason:
 
 
 def electing(facts: Facts) -> bool:
-    """Return whether a mon election is the reason why queries to Ceph have failed.
+    """Return whether queries to Ceph have failed because the mons are in an election.
 
-    There are two cases:
+    We assume an election in two cases:
     - Ceph did not answer at all, although a majority of the mons is running.
-    - Some queries failed, and the state of a mon contradicts the reported quorum.
+    - Some queries failed, and Ceph's list of the mons in quorum is out of date. For example, the
+      list includes a mon that has stopped.
     """
     if facts.cluster:
         return bool(facts.cluster.errors) and _is_quorum_outdated(facts, facts.cluster.quorum_names)

@@ -20,9 +20,9 @@ from orchestrator.planning.upgrades import parts
 
 
 def startup_options_hash(record: str) -> str:
-    """Extract the hash of the startup-only options from an OSD's configuration hash.
+    """Return the part after the dot in an OSD's configuration hash.
 
-    It is the part after the dot.
+    This part covers the options that an OSD reads only when it starts.
     """
     return record.partition(".")[2]
 
@@ -50,9 +50,9 @@ class Trials:
     def first(self, batch: Sequence[OsdId]) -> tuple[OsdId, ...]:
         """Return the OSDs in `batch` that may restart now.
 
-        OSDs restart together only if their startup options are proven: another OSD is already up
-        with the same options. If the first OSD has unproven options, it restarts alone, as a
-        canary.
+        Startup options are "proven" if some OSD is already up with them. If the first OSD in
+        `batch` will get proven options, return all OSDs that will get proven options. Otherwise,
+        return only the first OSD, as a canary.
         """
         known = tuple(osd for osd in batch if self.wanted.get(osd) in self.proven)
         return known if known and known[0] == batch[0] else tuple(batch[:1])

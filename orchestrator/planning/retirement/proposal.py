@@ -1,7 +1,7 @@
-"""Describes what a command such as `osd remove` will do, and checks whether it is done.
+"""Describes what a command such as `osd remove` will do, and checks whether it has finished.
 
-The command stores requests in the cluster. A request is a record that names an OSD or
-a host, and an operation (its `goal`), such as drain or remove.
+Such a command stores requests in the cluster. An example of a request is "drain osd.3". Each
+request has a target (an OSD or a host) and a `goal`, such as drain or remove.
 """
 
 from dataclasses import dataclass
@@ -16,7 +16,7 @@ from orchestrator.planning.retirement.work import Work
 
 
 class NotFoundError(Exception):
-    """The command names an OSD or a host that the cluster does not have."""
+    """The OSD or host in the user's command does not exist in the cluster."""
 
 
 class RefusedError(Exception):
@@ -25,7 +25,9 @@ class RefusedError(Exception):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Proposal:
-    """The changes that a command such as `osd remove` will make to the stored requests.
+    """What a command such as `osd remove` will change.
+
+    Such a command stores or deletes requests in the cluster, for example "remove osd.3".
 
     - `lines`: text that explains the changes to the user
     - `stored`: the OSD and host requests to store
@@ -40,9 +42,9 @@ class Proposal:
         return retirement.with_requests(facts, self.stored, (one.key for one in self.forgotten))
 
     def step(self, plan: Plan, facts: Facts) -> RetirementStep | None:
-        """Return the step that stores the requests and marks OSDs out.
+        """Return the step that saves this proposal in the cluster and marks OSDs `out` or `in`.
 
-        Return None if nothing is new.
+        Return None if there is nothing to change.
         """
         known = (*retirement.osd_requests(facts), *retirement.host_requests(facts))
         new = [one for one in self.stored if one not in known]

@@ -1,11 +1,11 @@
-"""Checks the start and the end of a device, where programs store their signatures.
+"""Checks the start and the end of a device, to help decide whether the device is empty.
 
-The first 4 MiB must be zeros. A device without a known signature may still hold a raw database, an
-unknown file system or a container with a hidden header. ceph-volume's command `zap` clears more
-than 4 MiB, so a device passes this check after a `zap`.
+The first 4 MiB must be zeros. A search for known signatures is not enough, because it would
+miss data such as a raw database, an unknown file system or a container with a hidden
+header. A device passes this check after `ceph-volume lvm zap`, which clears more than 4 MiB.
 
-The last MiB must be readable. RAID, ZFS and GPT keep metadata there. If blkid and wipefs cannot
-read it, they wrongly report a blank device.
+The last MiB must be readable, because RAID, ZFS and GPT keep metadata there. If it is
+unreadable, blkid and wipefs wrongly report a blank device.
 """
 
 from __future__ import annotations

@@ -38,7 +38,7 @@ def is_running() -> bool:
 
 
 def closed_ports(errors: list[str], ports: Iterable[str]) -> list[str]:
-    """Return the given ports that are closed in at least one active firewalld zone."""
+    """Return each port in `ports` that is closed in at least one active firewalld zone."""
     zones = _read_active_zones(errors)
     return [port for port in ports if any(not _is_open(port, words) for words in zones)]
 

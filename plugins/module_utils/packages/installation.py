@@ -112,8 +112,9 @@ def _versions(
 ) -> dict[str, dict[str, str]]:
     """Map each version of Ceph, such as `18.2.7`, to its packages and their full versions.
 
-    A version may have several builds, such as `18.2.7-1` and `18.2.7-2`. The installed build is
-    preferred. Otherwise, adding one package could replace all the installed packages.
+    A version may have several builds, such as `18.2.7-1` and `18.2.7-2`. We prefer the build
+    that is already installed. If we added a package from another build, the package manager
+    could replace all the installed Ceph packages to match it.
     """
     offered = manager.offered(sorted({*names, *installed}))
     found: dict[str, dict[str, str]] = {}
@@ -201,8 +202,8 @@ def _others_to_install(manager: apt.Apt | dnf.Dnf, names: Sequence[str]) -> dict
 def _unknown_units() -> list[str]:
     """List the systemd units in `_UNUSED_UNITS` that are not installed on this host yet.
 
-    Nobody on this host uses these units yet. So if our package installation adds them, it is
-    safe to disable them.
+    Our package installation may add these units. We can then safely disable them, because nobody
+    used them before.
     """
     units = systemctl.show(_UNUSED_UNITS) if systemctl.is_systemd_running() else {}
     return [name for name, unit in units.items() if not unit.loaded]
