@@ -40,8 +40,9 @@ class Cause(StrEnum):
 class Condition:
     """A Rook condition, with the matching values for `phase` and `state` in the status.
 
-    The field `lacking` describes a problem that remains after a successful reconcile pass,
-    such as refused disks. This text becomes the message of the condition UpToDate.
+    A reconcile pass can succeed and still leave a problem, for example a refused disk.
+    The field `lacking` describes that problem. Its text becomes the message of the
+    condition UpToDate.
     """
 
     type: str

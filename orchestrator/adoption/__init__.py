@@ -1,10 +1,11 @@
-"""Describes a running cluster in manifests, for `orchestrator adopt`.
+"""Writes manifests that describe a running cluster, for `orchestrator adopt`.
 
-This package does no I/O. It tests the manifests by computing a plan from them:
+Adopting a cluster must not change it. So this package computes a trial plan from the manifests:
 
-- If the plan would change the running cluster, the adoption is refused.
-- If the plan would change only a child resource, such as a pool, that resource is left
-  out of the manifests.
+- If the CephCluster manifest would cause a change, the adoption is refused.
+- If another manifest would cause a change, for example to a pool, that manifest is left out.
+
+This package does no I/O.
 """
 
 from collections.abc import Collection

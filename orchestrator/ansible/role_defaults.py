@@ -17,10 +17,10 @@ USERS = frozenset({"daemon_supervisor"})
 
 
 def defaults_to_restore(inventory_variables: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the role defaults that must be protected from a host's inventory variables.
+    """Return the role defaults that a host's inventory variables would override by accident.
 
-    An inventory variable overrides a role default if both have the same name. For some variables,
-    such as timeouts, this is allowed. They are not in the result.
+    In Ansible, an inventory variable overrides a role default of the same name. Users may
+    override timeouts and `daemon_supervisor` on purpose, so these are left out of the result.
     """
     roles = {name.partition("_")[0] for name in inventory_variables}
     known = {name: value for role in roles for name, value in _defaults(role).items()}

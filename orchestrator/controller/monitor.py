@@ -43,7 +43,10 @@ class DataState(NamedTuple):
 
 @dataclass(slots=True, kw_only=True)
 class Monitor:
-    """Runs the health checks of one CephCluster until it is deleted or the operator stops."""
+    """Runs the health checks of one CephCluster.
+
+    The checks end when the CephCluster is deleted or the operator stops.
+    """
 
     managed: ManagedCluster
     intervals: Callable[[], Intervals]

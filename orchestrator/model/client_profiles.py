@@ -11,7 +11,7 @@ from typing import Any
 from orchestrator.model import kube_names
 
 IMPLICIT = "<implicit>"
-"""The `spec.name` with which a CephBlockPoolRadosNamespace selects the default namespace."""
+"""A special `spec.name` for a CephBlockPoolRadosNamespace. It means the default namespace."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,8 +1,8 @@
 """Computes the timeline chart of the HTML report: a row for each host, a bar for each task.
 
-Bar positions go from 0 to 1000 and are not pixels, so the page can have any width.
-In a large cluster, the chart shows only the failed hosts and the slowest hosts, and
-gives the number of the other hosts. This module does no I/O.
+Bar positions use a relative scale from 0 to 1000, so the page can have any width.
+In a large cluster, only the failed hosts and the slowest hosts get a row. The other hosts
+are only counted. This module does no I/O.
 """
 
 from collections.abc import Sequence

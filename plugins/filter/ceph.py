@@ -61,9 +61,9 @@ def addressed(
 def mon_host(members: Iterable[Mapping[str, Any]]) -> str:
     """Return the value of Ceph's option `mon_host`: the addresses of all mons.
 
-    Normally a mon's field `addrs` is used. During an address change, the mon still listens on
-    its old addresses. They are in the field `heard`, which is then used instead. Mons without
-    addresses are skipped.
+    Each mon's addresses come from its field `heard` if that is set, or else from `addrs`.
+    `heard` is for an address change: it holds the old addresses, where the mon still listens.
+    Mons without addresses are skipped.
     """
     listed = (member.get("heard") or member["addrs"] for member in members)
     return ",".join(addrs for addrs in listed if addrs)
@@ -119,11 +119,11 @@ def booting(
 ) -> list[dict[str, Any]]:
     """Add the field `booted_after`, an OSD map epoch, to each OSD.
 
-    The readiness check accepts an OSD only if it booted after this epoch. A restarted OSD
-    gets the epoch of its previous boot. All other OSDs get -1, so any boot counts.
+    An OSD counts as ready only if it booted after this epoch. For a restarted OSD, the value is
+    the epoch of its previous boot. For all other OSDs it is -1, so any boot is accepted.
 
     - `restarted`: the names of the restarted OSDs, such as "osd.3"
-    - `booted`: the epoch of the previous boot, by OSD id
+    - `booted`: maps each OSD id to the epoch of the previous boot
     """
     epochs = {f"osd.{osd}": epoch for osd, epoch in (booted or {}).items()}
     last = {name: epochs.get(name, -1) for name in restarted}
@@ -137,12 +137,12 @@ def classed(
 ) -> list[dict[str, Any]]:
     """Give each OSD the options of its device class.
 
-    `classes` has the options by device class, and the default options under the key "".
-    An OSD's class is the first of these values that is set:
+    `classes` maps each device class to its options. The key "" holds the default options.
+    An OSD's class is looked up in this order:
 
-    1. its current class in Ceph, which `known` has by OSD id
-    2. its field `device_class`
-    3. its disk type: hdd or ssd
+    1. in `known`, which maps OSD ids to their current class in Ceph
+    2. in the OSD's field `device_class`
+    3. from its disk type: hdd or ssd
     """
     if not classes:
         return [dict(osd) for osd in osds]

@@ -622,7 +622,8 @@ def _find_unfinished_osds(disks: Sequence[devices.Device]) -> list[dict[str, Any
 def _lvm_osds(disks: Sequence[devices.Device]) -> tuple[list[lvm_list.LvmOsd], list[str]]:
     """Return the OSDs on logical volumes, and any errors from listing them.
 
-    ceph-volume is slow, so it runs only if it may find OSDs that the disk labels do not show.
+    The list comes from ceph-volume, which is slow. So ceph-volume runs only if the host has
+    LVM devices that might hold an OSD.
     """
     errors: list[str] = []
     found = lvm_list.list_osds(_LVM_SECONDS, errors) if lvm_list.may_hold_osds(disks) else []

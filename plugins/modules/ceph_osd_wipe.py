@@ -97,8 +97,8 @@ def volumes_to_wipe(volumes: Mapping[str, Sequence[str]], given: Mapping[str, An
 def devices_to_wipe(found: Sequence[devices.Device], given: Mapping[str, Any]) -> list[str]:
     """Return the paths of the devices whose BlueStore label has the OSD's uuid.
 
-    The data device is included only if `given["data"]` is true. It is recognized by the OSD
-    id in its label. The labels of DB and WAL devices have no OSD id.
+    If `given["data"]` is false, return only the DB and WAL devices. The label tells them apart
+    from the data device: only the data device's label contains an OSD id.
     """
     return [
         one.path

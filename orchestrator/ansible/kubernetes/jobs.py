@@ -46,10 +46,10 @@ PREPARE = Purpose(
     beside=("all", "osd"),
 )
 BEGIN = replace(PREPARE, beside=_MONS_AND_OSDS, looks_for_mons=True)
-"""The Job that searches a node for mon data of other clusters.
+"""The Job that checks whether a node holds mon data from another cluster.
 
-It runs on the nodes that will get the first mons of a new cluster. After the search, its
-pod keeps running and is reused for the node's disk scan.
+It runs before a new cluster is created, on each node that is chosen for a mon. After the check,
+the Job's pod is reused to scan the node's disks.
 """
 
 CLEANUP = Purpose(
@@ -219,7 +219,8 @@ def _mon_search_container(spec: Mapping[str, Any], purpose: Purpose) -> Object:
 def tolerations(spec: Mapping[str, Any], purpose: Purpose) -> list[Object]:
     """Return the Job's tolerations.
 
-    They include the tolerations of the daemons that the Job prepares or removes.
+    The Job must be able to run on the same nodes as the daemons it works on, such as OSDs.
+    So it also gets their tolerations.
     """
     placement = spec.get("placement") or {}
     sets = (spec.get("storage") or {}).get("storageClassDeviceSets") or ()

@@ -54,10 +54,10 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 
 
 def expected(wanted: Objects, facts: Facts) -> dict[ObjectKey, Binding]:
-    """Return the bucket and the user that each claim is expected to have after this run.
+    """Predict which bucket and S3 user each claim will have after this run.
 
-    Claims that get no bucket are left out. A new claim can still fail during the run, if its
-    bucket belongs to somebody else.
+    Claims that get no bucket are left out. The prediction can be wrong for a new claim:
+    the claim fails during the run if its bucket belongs to somebody else.
     """
     found = {one.key: bindings.bound(one, facts) for one in wanted.of(names.KIND)}
     planned = {one.claim.key: one.binding for one in _plan_claims(wanted, facts) if one.binding}

@@ -70,8 +70,8 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 def is_managed(user: AuthEntity, cluster: Cluster) -> bool:
     """Return whether we created this Ceph user or took it over.
 
-    We recognize a user that we took over by a stored hash of its key. If somebody deletes and
-    re-creates the user, the key is different, and the result is False.
+    When we take over a user, we store a hash of its key. The key must still match this hash.
+    So the result is False if somebody has since re-created that user with a new key.
     """
     record = takeover.stored_record(f"{access.KIND}/{user.entity}", cluster)
     return user.entity in cluster.owned.clients or record == f"{takeover.TAKEN}{user.key_digest}"
@@ -132,10 +132,12 @@ def _plan_client(
 def _with_key_copies(
     user: _Client, client: Child[ClientSpec], found: AuthEntity | None, facts: Facts
 ) -> _Client:
-    """Return the plan `user`, extended with the changes that give applications the key.
+    """Add the changes that deliver a Ceph user's key to applications, and return the new plan.
 
     Applications read the key from a Secret in Kubernetes, or from keyring files on hosts.
-    `found` is the existing Ceph user. It is None if this run creates or rotates the key.
+
+    - `user`: the plan so far for this Ceph user
+    - `found`: the existing Ceph user, or None if this run creates or rotates the key
     """
     if facts.in_kubernetes:
         work, notices = (

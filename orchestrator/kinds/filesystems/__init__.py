@@ -1,4 +1,4 @@
-"""The entries for CephFilesystem and CephFilesystemSubVolumeGroup in the table of kinds."""
+"""Defines the resource kinds CephFilesystem and CephFilesystemSubVolumeGroup."""
 
 from orchestrator.kinds import field_effects
 from orchestrator.kinds.filesystems import (

@@ -27,7 +27,7 @@ def check(pattern: str) -> None:
 
 
 def search(pattern: str, text: str) -> bool:
-    """Return whether the pattern occurs anywhere in the text. It need not match the whole text."""
+    """Return whether the pattern matches any part of the text. For example, `sd` matches `sda`."""
     return _compile_pattern(pattern).search(text) is not None
 
 

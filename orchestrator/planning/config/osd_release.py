@@ -14,12 +14,12 @@ _RELEASE = re.compile(r"ceph version \S+ \(\S*\) ([a-z]+)\b")
 
 
 def release_to_require(cluster: Cluster | None) -> str:
-    """Return the new value for `require-osd-release`, or "" if the value must not change.
+    """Return the new value for `require-osd-release`, or "" to keep the current value.
 
-    The value changes when all OSDs and mons run one release that is newer than the value.
-    Ceph names its releases in alphabetical order, so the names are compared as strings.
+    All OSDs and mons must run the same release, and it must be newer than the current value.
+    Release names are compared as strings, because they are alphabetical: reef, squid.
 
-    The value does not change while an OSD is `in` but `down`. That OSD may have an older
+    The current value is kept while an OSD is `in` but `down`. That OSD may have an older
     release, and must be able to start again.
     """
     if cluster is None or not cluster.required_osd_release or "osds" in cluster.unanswered:

@@ -20,7 +20,11 @@ MINIMUM_BYTES = 5 * 1024**3
 DATA_TYPES = frozenset({"disk", "ssd", "part", "loop", "lvm", "mpath", "crypt", "linear"})
 
 VOLATILE = ("zram", "ram", "nbd", "rbd", "zd")
-"""Kernel names of devices that lose their content at a reboot, or store it on another device."""
+"""Name prefixes of devices that are refused as OSD disks.
+
+Some, such as `zram`, lose their data at a reboot. Others, such as `rbd`, are virtual and store
+their data elsewhere.
+"""
 
 ATARI = "atari"
 
@@ -45,9 +49,10 @@ class Tree:
 
     @cached_property
     def _lvm_devices(self) -> Mapping[str, Sequence[OsdLabel]]:
-        """Maps the path of each logical volume, and of each disk below it, to the OSDs on it.
+        """Maps each device path to the LVM-based OSDs on that device.
 
-        The mapping is needed because a disk below LVM has no OSD label of its own.
+        The keys are the paths of logical volumes and of their physical disks. This mapping
+        is needed because the physical disks have no OSD label.
         """
         found: dict[str, list[OsdLabel]] = {}
         for osd in self.host.osds_lvm:

@@ -1,7 +1,7 @@
 """Decides the next step for each OSD that is drained, removed or replaced.
 
-The order is Ceph's: mark out, wait for safe-to-destroy, stop, then destroy or purge. A device is
-wiped only when Ceph no longer has its OSD.
+The steps follow Ceph's procedure: mark out, wait for safe-to-destroy, stop, then destroy or purge.
+A device is wiped only after its OSD has been destroyed or purged.
 """
 
 from collections.abc import Iterator, Sequence
@@ -19,7 +19,10 @@ from orchestrator.planning.retirement.work import Work
 
 TIB = 1024**4
 SAME_SIZE = 0.1
-"""A replacement disk keeps the old CRUSH weight if its size differs by less than this fraction."""
+"""Two disks count as equal in size if they differ by less than this fraction.
+
+If a replacement disk is equal in size to the old disk, the OSD keeps its CRUSH weight.
+"""
 
 
 def steps(plan: Plan, facts: Facts, osds: Sequence[RetiringOsd]) -> Iterator[RetirementStep]:
@@ -36,7 +39,11 @@ def steps(plan: Plan, facts: Facts, osds: Sequence[RetiringOsd]) -> Iterator[Ret
 
 
 def out_or_in_work(osd: RetiringOsd) -> Iterator[Work]:
-    """Yield the work that marks the OSD out, or restores it if its request was canceled."""
+    """Yield the work that marks the OSD `out`.
+
+    If the admin has canceled the drain, removal or replacement, the work restores the OSD's
+    earlier state instead.
+    """
     request = osd.request
     if request.goal is OsdGoal.KEEP:
         text = "the request was taken back"
@@ -123,11 +130,13 @@ def _units_of_purged_osds(facts: Facts, osds: Sequence[RetiringOsd]) -> Iterator
 
 
 def _newly_found_disks(osd: RetiringOsd) -> Iterator[Work]:
-    """Yield the work that corrects the stored list of a removed OSD's disks.
+    """Yield the work that updates the stored list of a removed OSD's disks.
 
-    The list was made when the admin asked for the removal. At that time, a disk may have
-    been missing or had another path. After a disk is wiped, only this list tells us that it
-    belonged to the OSD and must stay unused.
+    The listed disks must stay unused. After a wipe, only the list shows that they belonged to
+    the OSD.
+
+    The list can be outdated, because it was made when the admin asked for the removal. At that
+    time, a disk may have been missing or may have had another path.
     """
     request = osd.request
     if request.goal is OsdGoal.REMOVE and osd.old is None and osd.host:
@@ -170,8 +179,8 @@ def _completion(osd: RetiringOsd) -> Iterator[Work]:
 def _weight_of_new_disk(osd: RetiringOsd, uuid: str) -> float | None:
     """Return the CRUSH weight for a replaced OSD, scaled to the size of its new disk.
 
-    Return None if the size is unknown or nearly unchanged. Ceph itself keeps the old
-    weight, so a smaller disk would become too full.
+    Ceph does not adjust the weight itself. With the old weight, a smaller disk would become
+    too full. Return None if the size is unknown or nearly unchanged.
     """
     request, disks = osd.request, osd.host.devices if osd.host else ()
     new = next((disk.size for disk in disks if disk.osd and disk.osd.uuid == uuid), 0)

@@ -77,7 +77,8 @@ def _monitor(cluster: Cluster, name: str, port: str, record: str) -> Object:
 def report_state(cluster: Cluster, live: Sequence[Mapping[str, Any]] | None) -> Object:
     """Report the state of the ServiceMonitors.
 
-    `live` has the existing ServiceMonitors. It is None if the server does not have this kind.
+    `live` lists the existing ServiceMonitors. It is None if the ServiceMonitor CRD is not
+    installed in Kubernetes.
     """
     held = {one["metadata"]["name"]: one for one in live or ()}
     made = held.get(MGR)

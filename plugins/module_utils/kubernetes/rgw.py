@@ -41,7 +41,7 @@ As in Rook, clients use the port in the manifest, and the Service forwards it to
 """
 
 CERTIFICATE_AND_KEY = "cert"
-"""The Secret entry that may contain both the certificate and its private key, as in Rook."""
+"""The name of a Secret entry that can hold a certificate plus its private key, as in Rook."""
 
 _DATA, _MIME, _TLS = "ceph-daemon-data", "mime-types", "rook-ceph-rgw-cert"
 _CERTIFICATES = "/etc/ceph/private"

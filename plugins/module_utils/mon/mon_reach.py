@@ -1,8 +1,9 @@
-"""Finds the other mons that are unreachable from a mon that is out of quorum.
+"""Checks whether a mon that is out of quorum can reach the other mons over the network.
 
-The result shows whether it can help to restart another mon. If that mon is reachable but does not
-respond, a restart can help. If the cause is the network, such as a firewall, a restart only puts
-the quorum at risk.
+The result helps to decide whether to restart one of the other mons:
+
+- If that mon is reachable but hangs, a restart can help.
+- If the network is the problem, for example a firewall, a restart only puts the quorum at risk.
 """
 
 from __future__ import annotations
@@ -22,9 +23,10 @@ _ADDRESS = re.compile(r"^(?:v\d:|any:)?\[?([^\[\]]+?)\]?:(\d+)(?:/\d+)?$")
 
 
 def unreachable_peers(mon_id: str, view: MonView) -> list[str]:
-    """List the peers of a mon that do not accept a TCP connection from this host.
+    """List the other mons that do not accept a TCP connection from this host.
 
-    The list is empty unless the mon is `probing` or `electing`.
+    The check runs only while the mon `mon_id` is `probing` or `electing`. In any other state,
+    the list is empty.
     """
     if view.state not in _SEARCHING:
         return []

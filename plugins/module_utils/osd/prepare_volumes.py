@@ -61,9 +61,9 @@ def destroy_unfinished(
 
 @contextlib.contextmanager
 def blanking_freed_disks(groups: Collection[str]) -> Iterator[None]:
-    """Let the caller remove LVM volume groups, then wipe the start of the freed disks.
+    """Wipe the start of each disk whose LVM volume group is removed inside the `with` statement.
 
-    Only the volume groups in `groups` are considered. LVM leaves the metadata of a removed
+    This applies only to the volume groups in `groups`. LVM leaves the metadata of a removed
     group on its disks. Without the wipe, we would treat this metadata as unknown data and
     never use the disks again.
     """

@@ -157,7 +157,8 @@ def _of_service(api: kubernetes_api.Api, store: str) -> list[Endpoint]:
 def _certificate(api: kubernetes_api.Api, service: str) -> str:
     """Return the TLS certificate of the gateway pods, read from their Secret.
 
-    The result contains neither the issuers' certificates nor the private key.
+    Only the first certificate is returned. The rest of the chain and the private key are
+    left out.
     """
     pod = (api.get("Deployment", f"{service}-a") or {}).get("spec", {}).get("template", {})
     for volume in pod.get("spec", {}).get("volumes") or ():
