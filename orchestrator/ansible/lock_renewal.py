@@ -7,10 +7,10 @@ from contextlib import contextmanager
 from orchestrator.ansible.variables import Variables
 
 PARTS = 3
-"""The number of times that the cluster lock is renewed within its lifetime.
+"""How often the cluster lock is renewed during the time for which it is valid.
 
-With three renewals, the lock does not expire if one renewal fails, for example during a
-mon restart.
+With three renewals, the lock survives one failed renewal, for example during a mon
+restart.
 """
 
 Renew = Callable[[Variables, Callable[[], bool]], None]

@@ -112,7 +112,7 @@ class Templates:
 
 
 def templates_in(value: object) -> Iterator[str]:
-    """Yield each string in a nested value that contains `{{`.
+    """Search nested dicts and lists, and yield each string that contains `{{`.
 
     Strings that start with `#jinja2:` are skipped, because they set their own syntax.
     """

@@ -13,8 +13,8 @@ from orchestrator.model.upgrade import ORDER, TIMES_PREFIX
 def variables(step: Step, facts: Facts) -> dict[str, Any]:
     """Return the Ansible variables for a step that upgrades daemons, or {} for other steps.
 
-    The variables list the daemons to upgrade. They also name the key in the mon store under
-    which the playbook saves the duration of the upgrade.
+    The variables list the daemons to upgrade. One variable holds the name of a key in the mon
+    store. The playbook saves the duration of the upgrade there.
     """
     prefixes = tuple(f"{kind}." for kind in ORDER)
     upgraded = (one for one in step.changes if one.action is Action.UPGRADE)

@@ -75,7 +75,7 @@ def add_foreign_mons(
     names: Iterable[HostName],
     mons_by_node: Mapping[HostName, list[dict[str, str]]],
 ) -> Outcome:
-    """Add to each node's report the mon data that other clusters have left on the node.
+    """Extend each node's report with the mon data that other clusters have left there.
 
     `names` lists the nodes that were searched, and `mons_by_node` has the results. A node without
     a result is marked as unreachable, because its search failed.

@@ -9,10 +9,10 @@ from orchestrator.planning.daemons.daemon_repair import parse_mon_host
 
 
 def admin_host(facts: Facts, mons: Sequence[PlacedMon]) -> HostName:
-    """Choose the host on which `ceph` commands run, preferably one with a mon in quorum.
+    """Choose a reachable mon host for running `ceph` commands.
 
-    The fallback is any reachable mon host. Hosts whose ceph.conf and admin key are intact are
-    preferred, because `ceph` commands need both.
+    First, prefer the hosts whose mon is in quorum. Among the candidates, prefer a host with an
+    intact ceph.conf and the admin key, because `ceph` commands need both.
     """
     quorum = facts.cluster.quorum_names if facts.cluster else ()
     best = reachable_hosts(facts, [mon for mon in mons if mon.name in quorum])

@@ -94,14 +94,15 @@ def _has_config_changed(daemon: Daemon, record: str) -> bool:
 
 
 def did_not_come_back(daemon: Daemon, record: str) -> bool:
-    """Return whether `daemon` is down after an attempt to start it with its new configuration.
+    """Return whether `daemon` is down after we tried to start it with a new configuration.
 
-    While such a daemon is down, no other daemon is restarted.
+    In that case, restarts of other daemons must wait.
 
-    After a successful start, the host stores a hash of the daemon's configuration. So we
-    recognise an attempt in two ways:
-    - The stored hash equals `record`, the new hash. The daemon started, and stopped later.
-    - The stored hash is old, but the daemon's files have changed. The start failed.
+    `record` is the hash of the new configuration. The host stores this hash after a
+    successful start. The result is True in two cases:
+
+    - The host has the new hash: the daemon started, but stopped later.
+    - The host has an old hash, but the daemon's files have changed: the start failed.
     """
     tried = daemon.record == record or bool(daemon.drifted)
     return tried and bool(daemon.record) and not daemon.running and not daemon.left_alone
@@ -147,10 +148,9 @@ def _ceph_conf_fault(
 
 
 def _crush_location_fault(host: Host, wanted: str) -> tuple[Action, str] | None:
-    """Return what is wrong with the line `crush_location` in ceph.conf.
+    """Return the fault in the line `crush_location` of ceph.conf, or None if it is correct.
 
-    Return None if it is right. Only the step for OSDs writes this line. For other daemons,
-    the desired location is empty, and the line is not checked.
+    Only OSDs need this check. For other daemons, `wanted` is empty and the result is None.
     """
     found = host.conf.crush_location
     if not wanted or found is None or found == wanted:

@@ -31,11 +31,13 @@ def settings(spec: CephClusterSpec, mons: Iterable[PlacedMon]) -> Mapping[tuple[
 
 
 def _mgr_family(spec: CephClusterSpec, mons: Iterable[PlacedMon]) -> dict[tuple[str, str], str]:
-    """Return the option that turns off IPv6 for mgrs, if they need it.
+    """Return the option that turns off IPv6 for mgrs in a dual-stack cluster with IPv4 mons.
 
-    They need it if `dualStack` is on and all mons have IPv4 addresses. A mgr learns its own
-    address from a mon, so it learns only its IPv4 address. For IPv6 it would publish `[::]`.
-    OSDs would use that address first, and could not report to the mgr.
+    In other clusters, return {}.
+
+    A mgr learns its own address from a mon. With only IPv4 mons, the mgr never learns its IPv6
+    address, and would publish `[::]` instead. OSDs would try `[::]` first, and their reports
+    would not reach the mgr.
     """
     families = {addresses.family_of(mon.address) for mon in mons}
     only_ipv4 = spec.network.dual_stack and families == {"IPv4"}
@@ -59,10 +61,13 @@ def range_options(spec: CephClusterSpec) -> dict[str, str]:
 def bind_options(spec: CephClusterSpec, mons: Iterable[PlacedMon] = ()) -> dict[str, str]:
     """Return the options that make daemons use IPv4, IPv6 or both.
 
-    The manifest decides. If it does not, and all mons have IPv6 addresses, IPv6 is chosen.
-    Otherwise the result is empty, and Ceph uses its default, IPv4.
+    The first matching rule wins:
 
-    Choosing IPv6 turns off IPv4, and the reverse, because the hosts may have only one family.
+    1. The manifest sets `dualStack` or `ipFamily`: follow the manifest.
+    2. All mons have IPv6 addresses: use IPv6.
+    3. Otherwise return {}. Ceph then uses its default, IPv4.
+
+    If one IP family is chosen, the other is turned off, because the hosts may lack it.
     """
     if spec.network.dual_stack:
         return {"ms_bind_ipv4": "true", "ms_bind_ipv6": "true"}

@@ -1,7 +1,7 @@
-"""Builds messages about PersistentVolumeClaims.
+"""Builds messages about the PersistentVolumeClaims of OSDs.
 
-The messages say why an OSD is not created, and which differences from the manifest are
-not corrected.
+Some messages explain why an OSD cannot be created. Others report a difference from the
+manifest that we do not correct.
 """
 
 from collections.abc import Iterator, Sequence

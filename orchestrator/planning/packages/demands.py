@@ -46,12 +46,15 @@ def find_demands(wanted: Objects, facts: Facts) -> Iterator[Demand]:
 def _managed_hosts(facts: Facts) -> list[Host]:
     """Return the hosts on which we may install packages.
 
-    Unreachable hosts and hosts in maintenance are left out.
+    Unreachable hosts and hosts in maintenance are left out. For the other hosts, the inventory
+    variable `ceph_packages` decides.
 
-    The inventory variable `ceph_packages` says who installs the packages. If it is not set
-    and the host has no Ceph yet, we look at the cluster. We include the host if the cluster
-    is new, or if we have installed packages on any host before. Otherwise we assume that
-    the admins install the packages themselves.
+    A host may have neither this variable nor Ceph. We include such a host in two cases:
+
+    - The cluster is new.
+    - We have installed packages on some host before.
+
+    Otherwise we assume that the admins install the packages themselves.
     """
     hosts = facts.hosts.values()
     requests = retirement.host_requests(facts)
@@ -77,9 +80,11 @@ def _is_new(facts: Facts) -> bool:
 def _cluster_version(asked: Tag, facts: Facts) -> Tag:
     """Return the Ceph version to install on a host that joins the cluster.
 
-    This is the version of the oldest mon, because no daemon may be newer than the mons. If
-    there are no mons, use the newest installed version that matches the requested version
-    (`asked`). If there is no such version either, return `asked`.
+    Use the first of these that exists:
+
+    1. The lowest version among the mons, because no daemon may be newer than the mons.
+    2. The highest installed version that matches `asked`, the requested version.
+    3. `asked` itself.
     """
     mons = facts.daemons(DaemonType.MON)
     running = versions(mon.version or host.ceph_version for host, mon in mons)
@@ -91,8 +96,8 @@ def _cluster_version(asked: Tag, facts: Facts) -> Tag:
 def _host_demand(joining: Demand, asked: Tag, facts: Facts) -> Demand | None:
     """Return the programs and the Ceph version to install on one host.
 
-    Return None if nothing is needed. `joining` describes what the host would need if it had
-    no Ceph packages.
+    Return None if the host needs nothing. `joining` is the Demand for a fresh installation on
+    this host.
     """
     host, usual, upgrade = joining.host, joining.tag, facts.upgrade
     installed = releases.parse_version(host.ceph_version)
@@ -113,9 +118,9 @@ def _host_demand(joining: Demand, asked: Tag, facts: Facts) -> Demand | None:
 def _has_turn(host: Host, upgrade: Upgrade) -> bool:
     """Return whether it is this host's turn to get the new packages of an upgrade.
 
-    An upgrade handles one daemon type after another, mons first. A host's turn comes with
-    the first type that runs on it. A host without daemons comes after the mons. While the
-    upgrade is blocked, no host has its turn.
+    An upgrade handles one daemon type after another, mons first. A host gets the packages when
+    the upgrade reaches any of the host's daemon types. A host without daemons gets them after
+    the mons. While the upgrade is blocked, all hosts wait.
 
     Installing earlier is unsafe: a daemon could crash and restart with a newer version than
     the mons.

@@ -123,8 +123,8 @@ class Objects:
     ) -> Mapping[str, tuple[str, ...]]:
         """Return the names of the resources that depend on `resource`, grouped by kind.
 
-        An example is `{"CephFilesystems": ("myfs",)}`. Pass the result of `found()` as `every`.
-        That list is needed to find dependents in other namespaces.
+        An example is `{"CephFilesystems": ("myfs",)}`. To find dependents in other namespaces
+        too, pass all child resources of the cluster in the argument `every`.
         """
         named = {
             other.plural: _dependents_anywhere(resource, other, every)
@@ -210,8 +210,8 @@ class Objects:
     def _is_profile_shared(self, raw: Object) -> bool:
         """Return whether another resource uses the same ClientProfile as the resource `raw`.
 
-        Both then have the same clusterID. For example, two resources may refer to one RADOS
-        namespace.
+        Two resources share a ClientProfile if they have the same clusterID. This happens, for
+        example, if they refer to the same RADOS namespace.
         """
         kinds = (kind for kind in CHILDREN if kind.profile)
         others = (one for kind in kinds for one in self._list_objects(kind, key_of(raw).namespace))
@@ -276,10 +276,9 @@ class Objects:
         return current if same else None
 
     def _reread_object(self, kind: Kind, raw: Object) -> Object | None:
-        """Read the object again. Returns None if it is gone.
+        """Read the object again. Returns None if it was deleted.
 
-        It also counts as gone if a new object with the same name and a different uid has replaced
-        it.
+        A new object with the same name but another uid is ignored.
         """
         key = key_of(raw)
         current = self.connection.get(kind, key.namespace, key.name)
@@ -299,9 +298,12 @@ def _dependents_anywhere(
 ) -> Iterator[str]:
     """Yield the names of the objects of kind `other` that refer to `resource`.
 
-    An object from another namespace is yielded as `namespace/name`. But some kinds, such as
-    CephBucketTopic, can be in any namespace. If `resource` has such a kind, only its own
-    namespace is searched.
+    The search depends on the kind of `resource`:
+
+    - For a kind that can be in any namespace, such as CephBucketTopic, search only the
+      namespace of `resource`.
+    - For other kinds, search all namespaces. A name from another namespace has the form
+      `namespace/name`.
     """
     key, reference = resource.child.key, resource.kind.needed_by[other.name]
     for one in every:

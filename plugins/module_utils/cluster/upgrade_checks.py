@@ -47,10 +47,10 @@ def _has_version(client: CephClient, daemon: str, version: str) -> bool:
 
 
 def why_next_osds_wait(client: CephClient, restarted: Sequence[str], osds: Sequence[int]) -> str:
-    """Return why none of `osds` may stop yet, or "" if at least one may.
+    """Return "" if at least one of `osds` may stop now. Otherwise return the reason to wait.
 
-    `restarted` lists the daemons that have just restarted. We first wait for new placement group
-    statistics from each restarted OSD. Otherwise `ok-to-stop` would use old data.
+    `restarted` lists the daemons that have just restarted. Each restarted OSD must first send
+    new placement group statistics, so that `ok-to-stop` uses current data.
     """
     for daemon in restarted:
         if daemon.startswith("osd.") and not _has_fresh_reports(client, daemon):

@@ -2,8 +2,8 @@
 
 When the cluster is removed or handed over, we use this record to restore the original lines.
 
-Early versions of this code wrote no record. Without a record, we look at the beginning of
-ceph.conf. We treat the lines as ours only if the file begins like our generated files.
+Early versions of this code wrote no record. In that case we check whether ceph.conf begins
+like a file that we generate. If it does, we assume that we wrote the options in `WRITTEN`.
 """
 
 from __future__ import annotations
@@ -75,11 +75,11 @@ def revert_our_lines(text: str) -> str:
 
 
 def remove_daemon_options(text: str, settings: Mapping[str, Sequence[str]]) -> str:
-    """Delete options from the text of ceph.conf after their daemons were removed.
+    """Return the text of ceph.conf without the options of removed daemons.
 
-    `settings` lists the options by section. Normally an option is deleted only if we wrote it.
-    A file on the host tells us which options we wrote. If that file is missing, all listed
-    options are deleted, because no daemon reads them any more.
+    `settings` lists these options by section. If the host has a record of our edits, only the
+    options that we wrote are deleted. Otherwise all listed options are deleted, because no
+    daemon reads them any more.
     """
     if Path(PATH).exists():
         known = _entries(text)

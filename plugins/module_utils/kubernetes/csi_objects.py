@@ -42,8 +42,8 @@ _PROVISIONERS = {"cephFs": "rook-csi-cephfs-provisioner", "rbd": "rook-csi-rbd-p
 def read_existing(api: Api, cluster: Cluster) -> Held:
     """Return the existing CephConnections, ClientProfiles and CephRBDMirrors, by kind.
 
-    A kind maps to None if its CRD is not installed or if access is denied. If this happens for
-    CephConnection, the whole result is {}.
+    A kind is unreadable if its CRD is missing or access is denied. If CephConnection is
+    unreadable, return {}. Any other unreadable kind has the value None in the result.
     """
     place = api.elsewhere(cluster.operator_namespace)
     connections = place.custom(VERSION, PLURALS[CONNECTION], "")

@@ -1,4 +1,6 @@
-"""Builds the containers that encrypt and open the PVCs of an OSD, and that rotate the key.
+"""Builds the containers for an encrypted OSD on PVCs.
+
+These containers encrypt the volumes, open them, and rotate the encryption key.
 
 Only these containers get a token for the Kubernetes API. They fetch the encryption key
 themselves, so the operator and Ansible never see the key.

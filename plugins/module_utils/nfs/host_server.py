@@ -1,8 +1,7 @@
 """Describes the files of an NFS server on a host, and checks that its port is free.
 
-Each server has its own systemd unit and ganesha.conf. We never use
-`nfs-ganesha.service` and /etc/ganesha from the package, because somebody else may use
-them.
+Each server has its own systemd unit and ganesha.conf. We leave the package's
+`nfs-ganesha.service` and /etc/ganesha alone, because somebody else may need them.
 """
 
 from __future__ import annotations

@@ -56,8 +56,10 @@ def prepare(
 ) -> None:
     """Run a ceph-volume command that writes to devices, and append its output to a file.
 
-    ceph-volume prints each action before it performs it. The argument `lock_descriptors` lists the
-    file descriptors of our locks. ceph-volume inherits them, so the locks last until it exits.
+    The file shows how far ceph-volume got, because each action is printed before it starts.
+
+    `lock_descriptors` lists the file descriptors of our locks. The ceph-volume process
+    inherits them, so the locks are held until that process exits.
     """
     with _private_log() as folder, _unmount_tmpfs_on_exit(), output.open("ab") as stream:
         output.chmod(0o600)
