@@ -1,6 +1,6 @@
 """Checks before each playbook that the operator may still run it.
 
-The reconcile pass must not be cancelled, and the operator must still hold the Lease.
+The operator stops if the reconcile pass was cancelled, or if it has lost the Lease.
 """
 
 from collections.abc import Callable, Mapping

@@ -62,10 +62,10 @@ class OneSpec:
 
 
 def with_generation(home: Home, cluster: CephCluster) -> CephCluster:
-    """Return a copy of the CephCluster with its `generation` field set.
+    """Return a copy of the CephCluster with its generation number (`generation`) set.
 
-    As in Kubernetes, the generation grows with each change of the spec. This function writes
-    nothing. `store_generation` stores the new generation.
+    As in Kubernetes, this number grows with each change of the spec. The number is only
+    computed here. Call `store_generation` to save it.
     """
     seen, digest = _read(_generation_path(home, cluster)), _digest(cluster)
     known = int(seen.get("generation", 0))
@@ -73,7 +73,10 @@ def with_generation(home: Home, cluster: CephCluster) -> CephCluster:
 
 
 def store_generation(home: Home, cluster: CephCluster) -> None:
-    """Store the CephCluster's generation when `orchestrator run` starts to apply its spec."""
+    """Save the CephCluster's generation number.
+
+    `orchestrator run` calls this when it starts to apply the spec.
+    """
     path, digest = _generation_path(home, cluster), _digest(cluster)
     if _read(path).get("spec") != digest:
         _write(path, {"generation": with_generation(home, cluster).generation, "spec": digest})
@@ -101,7 +104,7 @@ class StatusFile:
         _write(self.home.of(key) / "status.json", status)
 
     def forget(self, key: ClusterKey) -> None:
-        """Delete the status and the generation, because the cluster is gone."""
+        """Delete the stored status and generation number, because the cluster is gone."""
         for name in ("status.json", "generation.json"):
             _remove(self.home.of(key) / name)
 
@@ -145,11 +148,15 @@ class IdentityFile:
             raise StoreError(f"{self._path(key)}: has no {error}; restore or remove it") from error
 
     def begin(self, key: ClusterKey, fsid: Fsid | None) -> Fsid:
-        """Choose the fsid for a new cluster and store it.
+        """Choose the fsid for a new cluster, and store it so that a later run can continue.
 
-        Use the argument `fsid` if it is given. Otherwise use the stored fsid, or generate a
-        UUID. The stored fsid is not reused if its mons ever had a quorum, because such an
-        fsid belongs to an earlier cluster.
+        The choices are, in this order:
+        1. The argument `fsid`.
+        2. The stored fsid of an unfinished creation, whose mons never had a quorum. This method
+           never overwrites that fsid in the file.
+        3. A new UUID.
+
+        If the mons of a stored fsid had a quorum, that fsid belongs to an earlier cluster.
         """
         stored = self.remembered(key)
         begun = stored.fsid if stored and not stored.established else None
@@ -208,7 +215,7 @@ def _user() -> str:
 
 @dataclass(frozen=True, slots=True)
 class FileLock:
-    """A lock (flock) that allows one run of a cluster at a time on this workstation."""
+    """A file lock (flock) that prevents parallel runs for one cluster on this workstation."""
 
     home: Home
 

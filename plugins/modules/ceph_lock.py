@@ -205,7 +205,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
 
 
 def _has_acquired_lock(holder: Claim | None) -> bool:
-    """Return whether the other run has acquired the lock, and not only requested it."""
+    """Return whether `holder` already holds the lock. A request for the lock is not enough."""
     return holder is not None and holder.held
 
 

@@ -180,9 +180,9 @@ def _removal_refusal(current: Members, removals: Sequence[str]) -> str:
 
 
 def _address_change_refusal(current: Members, changes: Changes) -> str:
-    """Return why the mons' addresses must not change now. Return "" if they may change.
+    """Return the reason to refuse a change of mon addresses now, or "" if the change is safe.
 
-    A mon restarts when its addresses change, so all mons must be in quorum before that.
+    A mon restarts when its addresses change, so all mons must be in quorum first.
     """
     outside = [name for name in current.all if name not in current.quorum]
     if not changes.addresses or not outside:
@@ -217,8 +217,9 @@ def apply(
 def _next_tiebreaker(monmap: Mapping[str, Any], leaving: str, in_quorum: set[str]) -> str:
     """Return the mon that should replace `leaving` as the tiebreaker of a stretch cluster.
 
-    Ceph refuses to remove the tiebreaker, so another mon of the same site must take over.
-    Return "" if `leaving` is not the tiebreaker, or if there is no such mon.
+    Ceph refuses to remove the tiebreaker. So another mon must take over first. That mon must
+    be in quorum, and in the same site as `leaving`. Return "" if no replacement is needed or
+    possible.
     """
     if not monmap.get("stretch_mode") or monmap.get("tiebreaker_mon") != leaving:
         return ""

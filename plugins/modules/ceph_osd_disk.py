@@ -140,7 +140,8 @@ def decide_lvm_removals(
 ) -> list[Done]:
     """Decide which of the OSDs on logical volumes may be removed.
 
-    The volumes' tags must name this cluster. An OSD that is not found counts as already removed.
+    The LVM tags of an OSD must contain this cluster's fsid. A missing OSD counts as already
+    removed.
     """
     by_uuid = {osd.uuid: osd for osd in lvm_osds}
     found = []

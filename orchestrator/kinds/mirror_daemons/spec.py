@@ -12,7 +12,10 @@ from orchestrator.model.spec.kube import Placement, Resources
 
 
 class MirrorSpec(Section):
-    """The fields that both kinds have. A CephFilesystemMirror has no others."""
+    """The fields that CephRBDMirror and CephFilesystemMirror have in common.
+
+    CephFilesystemMirror has only these fields.
+    """
 
     annotations: StringMap = Field(default_factory=dict)
     labels: StringMap = Field(default_factory=dict)

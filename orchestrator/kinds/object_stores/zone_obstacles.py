@@ -30,10 +30,11 @@ def secret_name(realm: str) -> str:
 
 
 def given_keys(realm: Child[Any], facts: Facts) -> Mapping[str, str]:
-    """Return hashes of the realm's access key and secret key, if the user provided them.
+    """Return hashes of the realm's access key and secret key, if the user provided the keys.
 
-    The keys are in a Secret. If we wrote that Secret ourselves, the result is empty. The exception
-    is a realm with `spec.pull.endpoint`, for which we always use the Secret.
+    The keys come from the realm's Secret. For a realm with `spec.pull.endpoint`, this Secret
+    always counts as provided by the user. For other realms, the result is empty if we wrote
+    the Secret ourselves.
     """
     name = secret_name(realm.key.name)
     ours = any(one.name == name for one in user_secrets.owned_secrets(realm, facts))
@@ -95,8 +96,8 @@ def of_zone(zone: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]
 def _moved(child: Child[Any], word: int, parent: str, facts: Facts) -> Iterator[Reason]:
     """Refuse to move a zone group to another realm, or a zone to another zone group.
 
-    `parent` is the realm or zone group that the manifest asks for. We compare it with
-    `record.words[word]`, the name that we stored at creation.
+    `parent` is the realm or zone group in the manifest. We compare it with the parent that
+    we stored when `child` was created. `word` is the index of that name in the stored record.
     """
     record = sites.records(child.key.kind, facts.cluster).get(child.key.name)
     if record and record.finished and record.words[word] != parent:

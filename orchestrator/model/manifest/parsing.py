@@ -161,9 +161,9 @@ class _Reader:
     def _no_effect_warnings(
         self, spec: CephClusterSpec, already_warned: tuple[Path, ...]
     ) -> tuple[Problem, ...]:
-        """Return warnings about fields that have no effect.
+        """Return a warning for each field that has no effect.
 
-        Fields that already have a warning are skipped, and so are their children.
+        Skip a field if it, or a field that contains it, already has another warning.
         """
         found = [("spec", *path) for path in support.unsupported_fields(spec, self.platform)]
         below = [
@@ -190,10 +190,10 @@ def _spec_errors(
 def _warnings(
     spec: validation.Checked[CephClusterSpec], unknown_fields: Iterable[Finding]
 ) -> Iterable[Finding]:
-    """Yield the warnings about a CephCluster's spec, including those about unknown fields.
+    """Yield the warnings about a CephCluster's spec, including warnings about unknown fields.
 
-    If an unknown field was probably meant to limit which disks are used, it causes an error
-    instead, and is left out here.
+    Some unknown fields look like an attempt to limit which disks are used. These fields get
+    no warning here, because other code reports them as errors.
     """
     for finding in unknown_fields:
         if not misplaced.seems_to_limit_osds(finding):

@@ -42,10 +42,10 @@ def apply_requests(
 
 
 def hold_blank_disks(decisions: Sequence[Decision]) -> tuple[Decision, ...]:
-    """Return the decisions, with every disk that would get a new OSD marked as skipped.
+    """Mark every disk that would get a new OSD as skipped, and return all disk decisions.
 
-    This is used while the list of removed OSDs is unknown. Any blank disk may then be the
-    disk of a removed OSD.
+    Use this while the list of removed OSDs is unknown. Any blank disk might come from a
+    removed OSD, and those disks must stay unused.
     """
     return tuple(mark_skipped(one, UNKNOWN) if one.wanted else one for one in decisions)
 
@@ -122,8 +122,8 @@ def _is_disk_of(request: OsdRequest, decision: Decision) -> bool:
 def _awaits_disk(request: OsdRequest, cluster: Cluster, host: Host) -> bool:
     """Return whether `request` replaces an OSD on this host, and still needs a new disk.
 
-    The need ends when a new OSD with the old id exists. But if the creation of the new OSD
-    was interrupted, a disk is still needed, because the creation is undone and repeated.
+    A disk is needed until the new OSD has been created with the old id. An interrupted
+    creation does not count, because it will be undone and repeated.
     """
     if request.goal is not OsdGoal.REPLACE or request.done or request.host != host.name:
         return False
@@ -161,11 +161,12 @@ def _assign(request: OsdRequest, decisions: list[Decision], *, ready: bool) -> l
 def _with_old_database_size(
     decision: Decision, decisions: Sequence[Decision], waiting: Sequence[OsdRequest]
 ) -> Decision:
-    """Return `decision`, changed so that a replacement OSD keeps the old database size.
+    """Give a replacement OSD the database size of the old OSD. Return the updated decision.
 
-    A database size in the manifest has priority. Without any size, the new OSDs would take
-    all free space of the metadata device. No space would remain for OSDs that are replaced
-    later.
+    If the manifest sets a database size, that size is used instead.
+
+    Without a size limit, the first replacements would fill the shared metadata device.
+    Later replacements would then find no space there.
     """
     wanted = decision.wanted
     if wanted is None or wanted.database_size_mb or not wanted.metadata_device:

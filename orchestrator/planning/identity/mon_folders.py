@@ -1,8 +1,8 @@
-"""Finds old mon data on Kubernetes nodes before a new cluster is created there.
+"""Finds mon data of other clusters on Kubernetes nodes, before a new cluster is created.
 
-The data belongs to another cluster. If a new mon needs the same folder, the user must
-first move that folder away. If not, the folder can stay. The user must then write the
-other cluster's fsid in an annotation of the manifest.
+If a new mon needs a folder that holds such data, the user must move that folder away.
+Other folders with old mon data can stay. To accept them, the user writes the other
+cluster's fsid in an annotation of the manifest.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -33,8 +33,8 @@ def leftover_data_reasons(
 ) -> Iterator[Reason]:
     """Report mon data of other clusters that prevents the creation of the new mons.
 
-    Data of the clusters in `tolerated_fsids` is normally ignored. It is still reported if a
-    new mon needs the same folder.
+    A folder with such data is always reported if a new mon needs that folder. Other folders
+    are ignored if their cluster is in `tolerated_fsids`.
     """
     places = {(mon.host, mon.name) for mon in mons}
     found: dict[Fsid, list[Folder]] = {}

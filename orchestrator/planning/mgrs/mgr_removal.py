@@ -1,4 +1,4 @@
-"""Removes mgrs that the manifest no longer asks for, and decides which ones."""
+"""Chooses and removes the extra mgrs if there are more than the manifest asks for."""
 
 from collections.abc import Iterator
 

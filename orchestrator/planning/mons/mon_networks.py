@@ -43,9 +43,9 @@ class MonNetworks:
     shared: Collection[str] = ()
 
     def address(self, host: Host) -> str | None:
-        """Return the IP for a mon on this host.
+        """Return the IP address for a mon on this host.
 
-        Return None if the other mons could probably not reach it.
+        Return None if the host seems to have no address that is reachable for the other mons.
         """
         if self.is_doubtful:
             return None
@@ -57,9 +57,10 @@ class MonNetworks:
         return str(found.ip) if found else None
 
     def is_on_other_network(self, host: Host) -> bool:
-        """Return whether `host` has no usable address in the network that all mons share.
+        """Return whether all mons share one network and `host` is outside that network.
 
-        Such a host is the last choice for a mon. Return False if the mons share no network.
+        A host outside that network is the last choice for a new mon. Only addresses that are
+        usable for a mon count here.
         """
         if not self.common or len(self.mons) != self._count_mons_in(self.mons, self.common[0]):
             return False
@@ -101,8 +102,9 @@ class MonNetworks:
     def _is_choice_ambiguous(self, networks: Sequence[Network]) -> bool:
         """Return whether the user must choose one of these networks for the mons.
 
-        This is necessary if a host is in two or more of the networks. It is never necessary with
-        only one host, or if the manifest sets `addressRanges.public`.
+        The result is False if there is only one host, or if the manifest sets
+        `addressRanges.public`. Otherwise the user must choose if any host is in two or more of
+        the networks.
         """
         if self.ranges or len(self.hosts) == 1:
             return False

@@ -1,10 +1,10 @@
-"""Removes the systemd unit of an OSD from its old host, if the disk is now in another host.
+"""Removes an OSD's systemd unit from the old host after its disk has moved to a new host.
 
-We recognize the disk by its OSD label. The disk counts as moved if that label is found
-only once, and on another host.
+We recognize the disk by its OSD label. The disk counts as moved if the new host is the
+only place where we find that label.
 
-The OSD's directory on the old host is moved aside, not deleted. It holds no unique data,
-because it can be recreated from the label.
+The OSD's directory on the old host is moved aside, not deleted. All data in this
+directory can be recreated from the label.
 """
 
 from collections.abc import Iterator

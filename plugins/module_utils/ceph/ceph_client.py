@@ -117,10 +117,10 @@ class CephClient:
         target: str = "mon",
         **arguments: Any,  # noqa: ANN401 - each command has its own
     ) -> Any:  # noqa: ANN401 - JSON
-        """Send a command to the cluster and return its answer.
+        """Send a command to the cluster and return its answer. Raise CephError if it fails.
 
-        A JSON answer is parsed. Any other answer stays text. Raise CephError if the command fails.
-        The command goes to a mon. With `target` it goes to "mgr", or to an OSD such as "osd.3".
+        `target` says who gets the command: "mon" (the default), "mgr", or an OSD such as
+        "osd.3". A JSON answer is parsed. Any other answer is returned as text.
         """
         given = {"inbuf": inbuf, "target": target, **arguments}
         (answer,) = self.together([(prefix, given)])
@@ -291,9 +291,9 @@ def _explain_connect_error(error_number: int, text: str, settings: dict[str, Any
 
 
 def _conf_problem(conf: str) -> str:
-    """Describe what is wrong with a ceph.conf file: "is empty" or "names no mon".
+    """Return "is empty" or "names no mon" if a ceph.conf file has one of these problems.
 
-    Return "" if the file has neither problem, or if it cannot be read.
+    Otherwise return "". An unreadable file also gives "".
     """
     try:
         with open(conf, encoding="utf-8", errors="replace") as file:  # noqa: PTH123

@@ -57,7 +57,8 @@ _GROUPS = {
 }
 """Maps a resource kind to its API group, for example CronJob to `batch`.
 
-Only kinds whose API version varies are listed. Old Kubernetes serves them as v1beta1.
+The map has only the kinds whose API version depends on the Kubernetes release. Old
+releases serve these kinds as v1beta1.
 """
 
 merged = kubernetes_merging.merged
@@ -298,7 +299,8 @@ def wait_until(condition: Callable[[], bool], seconds: float) -> bool:
 def _client() -> Any:  # noqa: ANN401 - kubernetes.dynamic's
     """Connect to the API server.
 
-    Use the kubeconfig file that the environment names, or else the pod's service account.
+    If an environment variable has the path of a kubeconfig file, use that file. Otherwise
+    use the pod's service account.
     """
     try:
         import kubernetes.dynamic  # noqa: PLC0415 - only where it is needed

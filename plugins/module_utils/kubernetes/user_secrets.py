@@ -65,10 +65,10 @@ def differs(live: Mapping[str, Any], wanted: Mapping[str, Any]) -> bool:
 
 
 def owner_uid(live: Mapping[str, Any]) -> str:
-    """Return the uid of the Secret's owner, such as a CephClient.
+    """Return the uid of the Ceph custom resource that owns the Secret, or "" if there is none.
 
-    Return "" if the owner is not a Ceph custom resource. Also return "" if the owner is a
-    CephCluster, unless the Secret holds the cluster's peer token for mirroring.
+    The owner is a CephClient, for example. A CephCluster counts as an owner only for the
+    Secret with the cluster's peer token for mirroring.
     """
     listed = live["metadata"].get("ownerReferences") or ()
     ours = (one for one in listed if one.get("apiVersion") == _VERSION and one.get("controller"))
