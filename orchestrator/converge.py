@@ -84,9 +84,10 @@ def _skip_failed_hosts(result: Result, world: World) -> bool:
 def _skip_failed_changes(result: Result, world: World, earlier_failures: Sequence[Failure]) -> bool:
     """Add a failed step's changes to `world.given_up`, so that they are not tried again.
 
-    Returns False if nothing was added. For example, an earlier step may have failed with
-    exactly the same errors (`earlier_failures`). That points to a general problem, such as a
-    lost connection, so we do not give up the changes.
+    Return whether anything was added.
+
+    Add nothing if all of the step's errors are already in `earlier_failures`. Repeated errors
+    point to a general problem, such as a lost connection, and not to a fault in these changes.
     """
     step, outcome = result.step, result.outcome
     if (
@@ -161,9 +162,9 @@ def _is_same_work(next_step: Step | None, done: Step) -> bool:
 
 
 def _no_progress_failure(result: Result) -> Result:
-    """Mark the result as failed, because its step succeeded twice without any effect.
+    """Mark the result as failed, because the same step ran twice and is still needed.
 
-    This prevents an endless loop.
+    Both runs reported success. Without this failure, the step would repeat forever.
     """
     changes = result.plan.first.changes if result.plan.first else ()
     failures = tuple(

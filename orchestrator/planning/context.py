@@ -46,9 +46,9 @@ class Context:
 
     @cached_property
     def told_classes(self) -> Mapping[OsdId, str]:
-        """The device class of OSDs, by the OSD's id.
+        """Maps OSD ids to device classes, for classes with their own CPU or memory settings.
 
-        An OSD is listed only if `spec.resources` has an entry for its class, such as `osd-ssd`.
+        For example, the OSDs of class `ssd` are included only if `spec.resources` has `osd-ssd`.
         """
         own, known = resources.osd_classes(self.spec), self.known_osds or {}
         return {osd: one.device_class for osd, one in known.items() if one.device_class in own}

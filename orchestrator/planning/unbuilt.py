@@ -1,7 +1,8 @@
-"""Refuses manifest fields that are not implemented in Kubernetes and are unsafe to ignore.
+"""Refuses a few manifest fields that we do not support yet in Kubernetes.
 
-Most fields without effect only cause a warning. But if these fields were ignored, OSDs could
-be created in the wrong place, or on the wrong network.
+Most unsupported fields only cause a warning. But ignoring a field such as
+`storage.volumeClaimTemplates` is unsafe: OSDs could be created in the wrong place. Other
+fields could put them on the wrong network.
 """
 
 from collections.abc import Iterator

@@ -109,7 +109,10 @@ _CLAIM: dict[str, dict[str, Any]] = {
 def _write(
     api: kubernetes_api.Api, claim: str, entry: Mapping[str, Any] | None, given: Mapping[str, Any]
 ) -> list[str]:
-    """Write the objects of one claim. If `entry` is None, mark the claim as released."""
+    """Write the Kubernetes objects for one bucket claim.
+
+    If `entry` is None, only set the phase of the claim's ObjectBucket to Released.
+    """
     if entry is None:
         return ["phase of ObjectBucket"] if bucket_claims.release(api, claim) else []
     delivery = bucket_claims.Delivery(api, entry)

@@ -1,6 +1,6 @@
-"""Plans what is removed with a deleted CephNFS: its servers, and the exports of its manifest.
+"""Plans the removal of a deleted CephNFS: its servers, and the exports listed in its manifest.
 
-The files and the pool `.nfs` stay. Exports that somebody created with `ceph nfs export` stay too.
+The exported files and the pool `.nfs` stay. Exports created with `ceph nfs export` stay too.
 """
 
 from collections.abc import Iterator

@@ -73,12 +73,13 @@ def _removal(child: Child[ObjectStoreSpec], what: dict[str, Any], cluster: Clust
 def _pools_to_delete(store: str, manifest_pools: list[str], cluster: Cluster) -> list[str]:
     """Return the names of the pools to delete together with an object store.
 
-    A pool from `manifest_pools` is included in three cases:
+    A pool from `manifest_pools` is included in each of these cases:
 
     - We created the pool for this store.
     - The pool is already gone. Its CRUSH rule may still need to be deleted.
-    - We took the pool over, and it is empty or we can check the store for buckets. That check
-      needs the pool `<store>.rgw.meta`.
+    - We adopted the pool, and it is empty.
+    - We adopted the pool, and `<store>.rgw.meta` exists. That metadata pool lets us check for
+      buckets before we delete anything.
     """
     there = {pool.name for pool in cluster.pools or ()}
     own = {

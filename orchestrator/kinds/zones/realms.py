@@ -82,8 +82,8 @@ def _plan_group(group: Child[ZoneGroupSpec], wanted: Objects, facts: Facts) -> O
 def changes_for(child: Child[Any], record: str, why_new: str, facts: Facts) -> Iterator[Change]:
     """Yield the change that creates or updates a realm, zone group or zone.
 
-    `record` describes the desired settings. Yield nothing if the mons already store the
-    same record.
+    `record` is the desired settings as text. The mons store this text for the settings that
+    were last applied. If the two texts are equal, yield nothing.
     """
     subject = f"{zone_obstacles.NOUNS[child.key.kind]} {child.key.name}"
     stored = sites.records(child.key.kind, facts.cluster).get(child.key.name)
@@ -98,11 +98,11 @@ def changes_for(child: Child[Any], record: str, why_new: str, facts: Facts) -> I
 def join(plans: Sequence[ObjectPlan]) -> ObjectPlan:
     """Merge the plans of several resources into one plan.
 
-    The Ansible role `pools` must run before the role `zones`. Otherwise, `radosgw-admin` would
-    create the missing pools with its own settings.
+    The merged plan lists the Ansible role `pools` before the role `zones`. In the opposite
+    order, `radosgw-admin` would create the missing pools with its own settings.
 
-    `pools` is listed first even if these plans need no pools. This keeps the order right when
-    the plan for another resource kind adds pools to the same run.
+    The role `pools` is listed even when it has no work. Another plan may add pools to the same
+    Ansible run, and the order must still be right then.
     """
     roles: dict[str, dict[str, list[Any]]] = {pools.ROLE: {}, ROLE: {}}
     changes = tuple(change for one in plans for change in one.changes)

@@ -3,9 +3,9 @@
 Our rules are on the same fields as Rook's rules, and are never stricter. API servers before
 Kubernetes 1.25 ignore CEL rules, so the parser and the planner must not rely on them.
 
-Attach each rule to the smallest possible field. The reason: a stored object may already break
-the rule. Kubernetes then refuses edits anywhere inside the field that has the rule. So a rule
-on all of `network` could prevent unrelated edits in `network`.
+Attach each rule to the smallest possible field, because a stored object may already break
+the rule. For example, if an object breaks a rule on all of `network`, Kubernetes refuses
+even unrelated edits inside `network`.
 """
 
 from dataclasses import dataclass

@@ -2,9 +2,11 @@
 
 `cleanupPolicy.allowUninstallWithVolumes` turns this check off.
 
-If Ceph does not answer, the deletion waits, because the pools may have data. But the
-deletion itself may have stopped the OSDs, or removed too many mons for a quorum. Then
-no answer can come, so the deletion continues.
+If Ceph does not report what the pools contain, there are two cases:
+
+- Ceph may answer later. The deletion waits, because the pools may have data.
+- Ceph can never answer, because the deletion has stopped the OSDs or removed too many mons.
+  The deletion continues.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -23,9 +25,9 @@ REMEDY = "set spec.cleanupPolicy.allowUninstallWithVolumes"
 def blocking_reasons(
     spec: CephClusterSpec, facts: Facts, found: Sequence[ClusterParts]
 ) -> Iterator[Reason]:
-    """Yield the reason why the cluster's data may not be destroyed yet.
+    """Yield a reason to delay the cluster's deletion if its pools have data, or might have data.
 
-    There is no such reason if the manifest allows the loss of data in pools.
+    `cleanupPolicy.allowUninstallWithVolumes` turns this check off.
     """
     if spec.cleanup_policy.allow_uninstall_with_volumes:
         return

@@ -1,4 +1,4 @@
-"""Lists the Ceph users for key rotation, and how each user receives its new key.
+"""Lists the Ceph users whose keys are rotated, and says how each user gets its new key.
 
 The rotation of these keys is configured in `spec.security.cephx.daemon`.
 """

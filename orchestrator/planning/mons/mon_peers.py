@@ -4,8 +4,8 @@ Example (seen with Ceph 20): mon.a gets a new address and restarts. But mon.b ke
 connection to the old address, and rejects the new connection. Then mon.a stays in the
 state `probing` until mon.b restarts.
 
-We restart mon.b only if it has been running since before the last monmap change. After
-the restart, this no longer applies. So mon.b restarts only once, and we store no state.
+We restart mon.b only if it started before the last monmap change. The restart gives mon.b
+a later start time. So mon.b restarts only once, and we store no state.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -18,9 +18,9 @@ GRACE = 20.0
 """How many seconds a mon may need after its start to find the other mons."""
 
 SOON = 300.0
-"""Seconds after a monmap change in which we blame that change for a mon's outage.
+"""The longest time, in seconds, between a monmap change and a mon outage that it caused.
 
-If a mon leaves the quorum later, we do not suspect that another mon rejects it.
+If a mon leaves the quorum later than this, we assume that the outage has another cause.
 """
 
 SURE = 90.0

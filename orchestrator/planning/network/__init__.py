@@ -1,1 +1,1 @@
-"""Finds addresses of hosts, and the options of Ceph that follow from `spec.network`."""
+"""Finds the addresses of hosts, and turns `spec.network` into Ceph options."""

@@ -33,7 +33,8 @@ def for_daemon_type(spec: CephClusterSpec, kind: DaemonType | str) -> DaemonReso
 def for_osd(spec: CephClusterSpec, node: Node | None, device_class: str) -> DaemonResources:
     """Return the CPU and memory resources of an OSD.
 
-    The node's values have priority, then the values for the device class, then those for all OSDs.
+    Start with the entry for the OSD's device class in `spec.resources`, such as `osd-ssd`. If
+    it is missing, start with the entry `osd`. Values set for the node override these values.
     """
     every = spec.resources.get("osd", Resources())
     common = spec.resources.get(f"osd-{device_class}", every) if device_class else every

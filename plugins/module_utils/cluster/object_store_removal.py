@@ -77,8 +77,8 @@ def pool_commands(
 ) -> Iterator[Command]:
     """List the commands that remove the store's pools.
 
-    `last` means that no other object store remains. The shared pool `.rgw.root` is then removed
-    too, unless other RGW pools exist.
+    The shared pool `.rgw.root` is removed too if nothing needs it any more. This means that the
+    store is the last one (`last`), and that `.rgw.root` is the only RGW pool left.
     """
     gone = list(store["pools"])
     others = [pool for name, pool in existing_pools.items() if name not in gone]

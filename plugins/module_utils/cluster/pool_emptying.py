@@ -1,7 +1,7 @@
 """Deletes the RBD images in a pool, even while clients use them.
 
-If a snapshot has a clone, neither the snapshot nor its image is deleted. The clone may be in
-another pool, and it would lose its data.
+A snapshot that has a clone stays, and so does the snapshot's image. Deleting them would
+destroy the data of the clone, which may be in another pool.
 """
 
 from __future__ import annotations

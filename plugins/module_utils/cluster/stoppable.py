@@ -31,10 +31,10 @@ _OBJECTIONS = {
     "bad_already_inactive": "already inactive",
     "bad_become_inactive": "would become inactive",
 }
-"""Texts that explain why `ok-to-stop` said no.
+"""Our texts that explain why `ok-to-stop` said no.
 
-Ceph's answer has lists of placement groups, such as `bad_already_inactive`. Each key here is
-the start of such a list's name. The value is the text for our message.
+Ceph's answer lists the affected placement groups under names such as `bad_already_inactive`.
+This table maps the prefix of each name to the words in our message.
 """
 
 

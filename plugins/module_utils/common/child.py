@@ -1,8 +1,10 @@
 """Runs work that may hang. The work is done in a child process, which can be killed.
 
-If a thread is stuck inside librados or reads a broken disk, its whole process cannot end, and
-Ansible's connection stays open. A child process can be killed. If even that fails, the parent can
-go on without the child, because the child does not hold the parent's streams.
+A thread would not be enough. A thread can get stuck in librados or on a broken disk. Its whole
+process then cannot exit, and Ansible's connection stays open.
+
+Even if a child survives the kill, the parent can go on, because the child does not hold the
+parent's standard streams open.
 """
 
 from __future__ import annotations

@@ -1,6 +1,7 @@
-"""Asks `ceph-volume raw list` about a device whose label we cannot read ourselves.
+"""Runs `ceph-volume raw list` for a device whose BlueStore label we cannot read ourselves.
 
-The command is skipped for readable labels: it adds no information and takes a second per host.
+If we can read the label, we skip this command. It would tell us nothing new, and it takes
+a second per host.
 """
 
 from __future__ import annotations

@@ -46,8 +46,8 @@ _LONGEST = 253
 def budgets(cluster: Cluster, version: str, asked: Mapping[str, Any]) -> list[Object]:
     """Return the PodDisruptionBudgets for the OSDs.
 
-    Normally one budget covers all OSDs. While a failure domain is being drained, each other domain
-    gets its own budget, which blocks evictions.
+    Normally one budget covers all OSDs. During a drain, there is one budget per failure domain
+    instead, and these budgets forbid evictions. Only the domain that is being drained has none.
     """
     if not asked.get("draining"):
         most = int(asked.get("most") or 0)

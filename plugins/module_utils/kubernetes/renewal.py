@@ -46,7 +46,7 @@ _TOLD = ("encrypted", "device-class", "device-type", "rook.io/operator-namespace
 """Pod labels that only give information to people and to Rook. No selector uses them."""
 
 _BOUND = "--public-bind-addr="
-"""The start of the mon's command-line argument that binds it to the pod IP.
+"""The prefix of the command-line argument that binds a mon to its pod IP.
 
 Some releases add a port to the IP, and others do not. This difference must not restart the
 mon, so we ignore the argument when we compare pods.
@@ -70,7 +70,8 @@ def with_compatible_hash(
 def needs_new_pod(live: Mapping[str, Any], wanted: Object) -> bool:
     """Return whether the daemon needs a new pod.
 
-    This is true if the manifest or the daemon's description changed, or if somebody edited the pod.
+    It does if the desired pod settings have changed since we last wrote the Deployment. It also
+    does if somebody else edited the pod template.
     """
     before = kubernetes_drift.last_applied(live)
     if before is None or any(
@@ -90,7 +91,7 @@ def with_previous_template(live: Mapping[str, Any], wanted: Object) -> Object:
 
 
 def pod_hash(wanted: Mapping[str, Any]) -> str:
-    """Return a hash of the Deployment's fields that require a new pod when they change."""
+    """Return a hash of a Deployment. The hash changes only when the daemon needs a new pod."""
     parts = _restart_relevant_parts(wanted["spec"]["template"])
     hashed = [_settings_hash(wanted), kubernetes_quantities.normalize_resources(parts)]
     return hashlib.sha256(json.dumps(hashed, sort_keys=True).encode()).hexdigest()[:16]

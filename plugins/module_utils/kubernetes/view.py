@@ -122,7 +122,7 @@ class Objects:
 
     @cached_property
     def maps(self) -> frozenset[str]:
-        """The names of the required ConfigMaps that exist.
+        """The names of the ConfigMaps that the cluster needs. Missing ConfigMaps are left out.
 
         Each ConfigMap is looked up by name, because Rook's ConfigMaps have no label to search for.
         """
@@ -304,10 +304,10 @@ def collect(parameters: Mapping[str, Any]) -> Object:
 def cluster_wide_facts(
     snapshot: kubernetes_daemons.Known, nodes: Collection[str], *, first: bool
 ) -> dict[str, Any]:
-    """Report two cluster-wide facts: the mons' data folders, and the OSDs outside `nodes`.
+    """Report the mons' data folders, and the OSDs whose node is not in `nodes`.
 
-    These facts are needed only once, so they go into the report of the first node. Return {}
-    if `first` is false.
+    These facts describe the whole cluster, so only the first node reports them. For all other
+    nodes, `first` is false and the result is {}.
     """
     if not first:
         return {}
@@ -406,11 +406,11 @@ def service_facts(snapshot: kubernetes_daemons.Known, node: str, *, first: bool)
 
 
 def _with_orphans(report: Object, snapshot: kubernetes_daemons.Known, node: str) -> Object:
-    """Report leftover crash collector or exporter Deployments whose node was deleted.
+    """Add the leftover Deployments of deleted nodes to the report about a service.
 
-    A deleted node has no facts of its own. So the drift messages are added to the facts of the
-    first ready node that runs this service. The next update of the service on that ready node
-    also deletes the leftover Deployments.
+    The service is the crash collector or the exporter. A deleted node has no report of its own.
+    So the first ready node that runs the service reports the leftovers as drift. They are
+    deleted when the service is next updated on the reporting node.
     """
     if not snapshot.deleted_nodes:
         return report

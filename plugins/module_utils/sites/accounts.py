@@ -55,8 +55,8 @@ def _commands(account: Raw, found: Raw | None, root: Raw | None) -> Iterator[Wor
 def removal(account: Raw, leaving: Collection[str]) -> list[Words]:
     """List the commands that remove the account. Raise HostError if it has buckets or users.
 
-    `leaving` lists the users that this Ansible task also removes. They are ignored, because in
-    check mode they still exist.
+    The root user and the users in `leaving` cause no error. The same Ansible task removes them,
+    but in check mode they still exist.
     """
     found, root = _read(account)
     own = f"--account-id={account['id']}"
