@@ -114,12 +114,12 @@ def _object_stores(facts: Facts, cluster: Cluster) -> Iterator[Document]:
 
 
 def _common_options(found: list[found_gateways.FoundGateway]) -> dict[str, str]:
-    """Return the Ceph options that all given RGW gateways share, with their values.
+    """Return the Ceph options that have the same value on all given RGW gateways.
 
-    Only gateway-specific options count. New gateways will need these options too.
+    New gateways will need these options too. Only gateway-specific options count.
 
-    The result has no secrets and no empty values. It also has no values that contain a
-    special character of ceph.conf, such as `#` or a quote.
+    An option is left out if its value is secret or empty. It is also left out if the value
+    contains a special character of ceph.conf, such as `#` or a quote.
     """
     return {
         name: value

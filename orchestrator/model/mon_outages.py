@@ -18,10 +18,10 @@ from typing import Any
 from orchestrator.model.facts import Cluster, Outage
 
 MOMENT = timedelta(seconds=60)
-"""The longest gap between two checks that still counts as one continuous mon outage.
+"""The longest time between two quorum checks in which we assume that an outage went on.
 
-If a mon is out of quorum in both checks, we assume that it did not rejoin in between. For
-comparison, Rook checks every 45 seconds.
+Example: a mon is out of quorum in two checks. If the checks are at most this far apart,
+we count one long outage, not two short ones. For comparison, Rook checks every 45 seconds.
 """
 
 

@@ -96,7 +96,7 @@ def closed_ports_notice(host: Host, ports: Sequence[str], purpose: str) -> Reaso
 
 
 def _needed_ports(context: Context, host: Host) -> Iterator[str]:
-    """Yield the ports of the daemons that the host has or will get, except for gateways."""
+    """Yield the ports of the host's existing and planned daemons. Gateways are left out."""
     yield from _mon_ports(context, host)
     for daemon in host.daemons:
         if daemon.type in _WITH_RANGE:

@@ -57,8 +57,8 @@ class HostDaemons:
     def _present(self) -> tuple[tuple[Host, Daemon], ...]:
         """The existing mirror daemons that we manage, as (host, daemon) pairs.
 
-        This includes a daemon that somebody else set up, if we need a daemon with its id. We
-        take over such a daemon.
+        We also take over a daemon that somebody else set up, if the manifest needs the same id.
+        For example, we take over `rbd-mirror.a` if the manifest asks for one rbd-mirror daemon.
         """
         found = self.facts.daemons(self.kind)
         return tuple((host, one) for host, one in found if one.record or one.id in self.wanted)

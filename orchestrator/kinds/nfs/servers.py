@@ -47,7 +47,7 @@ def with_keys(name: str, facts: Facts) -> list[str]:
 
 
 def recorded(name: str, facts: Facts) -> list[str]:
-    """Return the ids of the servers that have a user in Ceph, and that we have set up."""
+    """Return the ids of the servers that we have set up. Each must still have its Ceph user."""
     made = known.records("NfsServer", facts.cluster)
     return [one for one in with_keys(name, facts) if one in made]
 

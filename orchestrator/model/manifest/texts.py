@@ -53,7 +53,7 @@ def merge_findings(
 ) -> Iterator[Finding]:
     """Merge the findings of the string checks with the other validation errors.
 
-    If both report the same field, keep only the finding of the string check.
+    If a field has a finding from a string check, drop the other errors of that field.
     """
     places = {one.path for one in string_findings}
     yield from string_findings

@@ -17,7 +17,8 @@ from orchestrator.planning.daemons.daemon_repair import CONF
 def with_present_ports(facts: Facts, mons: Sequence[PlacedMon]) -> tuple[PlacedMon, ...]:
     """Return the mons, each with the ports that clients can use now.
 
-    If a mon is about to get a msgr2 port, its current ports are stored in `PlacedMon.heard`.
+    This matters for a mon that will get a msgr2 port, but does not listen on it yet. The
+    field `PlacedMon.heard` then holds the mon's current ports.
     """
     members = facts.cluster.mons if facts.cluster else ()
     known = {

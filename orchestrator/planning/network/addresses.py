@@ -31,9 +31,9 @@ def mon_address(
 def permanent_addresses(host: Host) -> tuple[Interface, ...]:
     """Return the host's own permanent addresses. The address that Ansible uses comes first.
 
-    The addresses are those that the host itself reports. The address in the inventory is
-    not trusted, because it may belong to a NAT gateway. It is added only for a Kubernetes
-    node, or for a host that reports no addresses.
+    The list comes from the host itself, because the address in the inventory may belong to
+    a NAT gateway. The inventory's address is added in only two cases: the host is a
+    Kubernetes node, or it reports no addresses.
     """
     texts = (host.address, *host.addresses) if host.pods or not host.addresses else host.addresses
     found = [one for one in map(_interface, texts) if one and is_usable(one.ip)]
@@ -64,8 +64,8 @@ def _rank(host: Host, interface: Interface) -> int:
 def _is_virtual_ip(interface: Interface, others: Iterable[Interface]) -> bool:
     """Return whether the address looks like a virtual IP of a service.
 
-    That is a /32 or /128 address inside the network of another address of the host, such as
-    10.0.0.9/32 beside 10.0.0.2/24.
+    For example, 10.0.0.9/32 is a virtual IP if the host also has 10.0.0.2/24. The prefix must
+    be /32 or /128, and the IP must be inside one of the host's larger networks.
     """
     return interface.network.num_addresses == 1 and any(
         other.network.num_addresses > 1 and is_in_network(interface.ip, other.network)

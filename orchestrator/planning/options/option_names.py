@@ -6,8 +6,8 @@ from orchestrator.model.option_spelling import with_underscores
 def option_key(section: str, name: str) -> tuple[str, str]:
     """Return the section and the name of an option in Ceph's own form.
 
-    For example, the name `osd max-backfills` becomes `osd_max_backfills`. The name of a mgr
-    keeps its dashes, as in `mgr/dashboard/node-1/server_addr`.
+    For example, the name `osd max-backfills` becomes `osd_max_backfills`. Only the part after
+    the last slash changes. So `mgr/dashboard/node-1/server_addr` keeps the dash in `node-1`.
     """
     scope, slash, option = name.strip().rpartition("/")
     return _normalize_section(section), scope + slash + with_underscores(option)

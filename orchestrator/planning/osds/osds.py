@@ -62,8 +62,8 @@ class Part:
 class Work:
     """The OSD work that one step does on one host.
 
-    `ignored` has the uuids of OSDs that are not touched. Only the OSDs in `restarts` may be
-    stopped.
+    - `ignored`: the uuids of the OSDs that the step leaves alone
+    - `restarts`: the only OSDs that the step may stop
     """
 
     host: Host
@@ -382,9 +382,10 @@ def _activation(context: Context, host: Host, osd: OsdId) -> Need:
 
 
 def _osd_uuids_on_host(context: Context, host: Host) -> dict[OsdId, str]:
-    """Return the uuids of this cluster's OSDs on the host, by id.
+    """Map the id of each OSD on the host to its uuid. Only this cluster's OSDs count.
 
-    OSDs that Ceph does not know and OSDs that are on two devices are left out.
+    An OSD is left out if it is unknown to Ceph, if it was found on two devices, or if it is
+    on a PersistentVolumeClaim.
     """
     known = context.known_osds
     return {

@@ -55,7 +55,11 @@ def _annotations(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) ->
 
 
 def _gone_nodes(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) -> Iterator[Work]:
-    """Remove the OSDs of a deleted Node once Ceph has marked them out and restored their data."""
+    """Yield the work that requests the removal of a deleted Node's OSDs.
+
+    The removal is requested only after Ceph has rebuilt the OSD's data on other OSDs. It is
+    cancelled if the Node comes back.
+    """
     for osd in _without_node(facts, cluster, osds):
         if osd.id in (cluster.safe_to_destroy or ()):
             request = osd_requests.new_request(facts, cluster, osd)
@@ -67,10 +71,12 @@ def _gone_nodes(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) -> 
 
 
 def _without_node(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) -> list[Osd]:
-    """Return the down OSDs of deleted Kubernetes Nodes.
+    """Return the OSDs that are down and whose Kubernetes Node was deleted.
 
-    An OSD is skipped if its drain, removal or replacement was already requested. The result
-    is empty while any Node is NotReady, because the disks may have been moved to that Node.
+    An OSD is skipped if its drain, removal or replacement was already requested.
+
+    The result is empty while any remaining Node is NotReady. Somebody may have moved the
+    disks to the NotReady Node, and we cannot check its disks.
     """
     hosts = facts.hosts.values()
     stranded = {one.osd_uuid for host in hosts for one in host.stranded if not one.left_alone}

@@ -48,8 +48,8 @@ None of these actions changes the bucket's settings.
 def with_grant(policy: Policy, bucket: str, user: str) -> Policy:
     """Return the policy with an added statement that gives the user access to the bucket.
 
-    If the user already has such a statement, the policy is unchanged. That statement may come
-    from Rook, which allows more actions than we do.
+    If the policy already has a statement for this purpose, nothing changes. For example, a
+    statement from Rook is kept, although it allows more actions than ours.
     """
     if any(_is_grant(one, user) for one in _statements(policy)):
         return policy
@@ -69,11 +69,13 @@ def without_grant(policy: Policy, user: str) -> Policy:
 
 
 def replaced(policy: Policy, text: str, guests: Collection[str] = ()) -> Policy:
-    """Return the new bucket policy from `text`, plus the statements for other bucket claims.
+    """Build a new bucket policy from `text`, but keep the access of other bucket claims.
 
-    These statements are copied from the old `policy`, so the other claims keep their access.
-    Most are found by their user name, which starts with a prefix such as `obc-`. A claim with
-    the setting `bucketOwner` can have any user name, so `guests` lists the claims' users too.
+    Each of these claims has a statement in the old `policy`. The statement's `Sid` is the
+    name of the claim's user. We copy the statement in two cases:
+
+    - The name starts with a prefix for claims, such as `obc-`.
+    - The name is in `guests`. This is needed because `bucketOwner` allows any user name.
     """
     wanted = json.loads(text) if text else {"Version": "2012-10-17"}
     own = _statements(wanted)

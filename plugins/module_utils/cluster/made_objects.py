@@ -47,8 +47,9 @@ class ForeignError(HostError):
 class Record:
     """A config-key entry that marks one resource, such as a subvolume group, as managed by us.
 
-    The resource is inside a pool or a filesystem, whose id is `parent`. The entry stores this id.
-    A recreated pool or filesystem gets a new id, so the old entry no longer counts.
+    The entry stores `parent`, the id of the pool or filesystem that contains the resource.
+    If somebody deletes the pool and creates it again, the pool gets a new id. The old entry
+    is then ignored. The same is true for a filesystem.
     """
 
     def __init__(

@@ -45,7 +45,10 @@ def parse(text: str) -> dict[str, dict[str, str]]:
 
 
 def edit(text: str, settings: Mapping[str, Mapping[str, str | None]]) -> str:
-    """Set options, or remove those whose value is None. All other text stays exactly as it is."""
+    """Set options in the text of ceph.conf. The value None removes an option.
+
+    All other text stays exactly as it is.
+    """
     wanted = {
         section: {option_name(name): value for name, value in options.items()}
         for section, options in settings.items()

@@ -1,7 +1,7 @@
 """Finds OSDs on logical volumes by ceph-volume's LVM tags.
 
-BlueStore labels are not enough. Only the tags reveal encrypted OSDs, OSDs on inactive volumes, and
-the owner of a DB volume.
+BlueStore labels are not enough. They cannot be read if a volume is encrypted or inactive.
+We also need the tags to find out which OSD a DB volume belongs to.
 """
 
 from __future__ import annotations

@@ -194,7 +194,8 @@ def _init_container(  # noqa: PLR0913, PLR0917 - what an init container is made 
 def admin_mount() -> Object:
     """Return the volume mount of the admin keyring for the init container `activate`.
 
-    That container asks Ceph for the OSD's key, which may be newer than the key on the OSD's disk.
+    That container needs the keyring to fetch the OSD's current key from Ceph. The copy on
+    the OSD's disk may be outdated.
     """
     return {"name": _ADMIN, "mountPath": "/etc/ceph/admin-keyring-store/", "readOnly": True}
 
@@ -223,8 +224,9 @@ def _privileged_container(cluster: Cluster, name: str, volume_mounts: Sequence[O
 def _resources(cluster: Cluster, daemon: Mapping[str, Any], node: str) -> Object:
     """Return an OSD's resource requests and limits from the manifest.
 
-    Start with the values for the OSD's device class, such as `resources.osd-ssd`. If there are
-    none, start with `resources.osd`. Values for the OSD's node have priority, as in Rook.
+    The base values come from the entry for the OSD's device class, such as
+    `resources.osd-ssd`, or else from `resources.osd`. If the manifest also sets values for
+    the OSD's node, they override the base values, as in Rook.
     """
     kind = f"osd-{daemon.get('device_class') or ''}"
     every, here = kubernetes_pod.resources(cluster, kind, "osd"), _node_resources(cluster, node)
@@ -238,7 +240,8 @@ def _resources(cluster: Cluster, daemon: Mapping[str, Any], node: str) -> Object
 def _node_resources(cluster: Cluster, node: str) -> Object:
     """Return the node's resource requests and limits from the manifest's `storage.nodes`.
 
-    Case and domain may differ in the node's name: `Node1` matches `node1.example.com`.
+    An exact match of the node's name is preferred. Otherwise upper and lower case and the
+    DNS domain are ignored, so `Node1` matches `node1.example.com`.
     """
     storage = cluster.section("storage")
     listed = [] if storage.get("useAllNodes") else storage.get("nodes") or []

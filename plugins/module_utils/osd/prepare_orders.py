@@ -61,7 +61,10 @@ def list_lvm_osds() -> list[lvm_list.LvmOsd]:
 def osds_on_device(
     osds: Sequence[lvm_list.LvmOsd], device: str, fsid: str, kind: str = "block"
 ) -> list[lvm_list.LvmOsd]:
-    """List the cluster's OSDs that have a volume of this kind on the given device."""
+    """List the cluster's OSDs that have a logical volume on `device`.
+
+    `kind` selects the type of volume. The default, "block", is the OSD's data volume.
+    """
     return [
         osd
         for osd in lvm_list.filter_by_cluster(osds, fsid)

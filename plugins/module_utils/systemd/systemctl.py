@@ -99,8 +99,8 @@ def wait_running(
 ) -> dict[str, Unit]:
     """Wait until every unit is running or has failed, or until the timeout expires.
 
-    Return the units that do not run. The timeout starts only after the units' ExecStartPre commands
-    have finished, because they can be slow.
+    Return the units that are not running. ExecStartPre commands can be slow, so the timeout
+    starts only after these commands have finished.
     """
     begun, first = time.monotonic(), dict(read_units(units))
     until, state = begun + timeout, first
