@@ -13,8 +13,8 @@ def build_workstation(
 ) -> app.Workstation:
     """Build the Workstation for the command's options, either for hosts or for Kubernetes.
 
-    `preview` matters only in Kubernetes. If it is true, the manifest file is allowed to differ from
-    the CephCluster that is stored there.
+    With `preview=True`, the manifest file may differ from the CephCluster in Kubernetes. On hosts,
+    `preview` is ignored.
     """
     if target.kubeconfig:
         if target.inventories:

@@ -10,7 +10,7 @@ ORDER = tuple(DaemonType)
 PAUSE_INTENT = "upgrade/pause"
 """The key under which `orchestrator upgrade pause` stores its request in the mons.
 
-If the request's field `before` names a daemon type, the upgrade pauses before that type.
+For example, if the request's field `before` is `osd`, the upgrade pauses before the OSDs.
 """
 
 PAUSE_ANNOTATION = "ceph-orchestrator/pause-upgrade"
@@ -46,10 +46,10 @@ class Part:
     """The progress of the upgrade for all daemons of one type.
 
     - `waiting`: the names of the daemons that still have an old version
-    - `unseen`: how many more daemons have an old version according to Ceph. We did not
-      find these daemons, for example because their hosts are unreachable.
-    - `absent`: how many daemons were upgraded, but are not yet back in Ceph with the new
-      version
+    - `unseen`: the number of old-version daemons that Ceph reports but that are missing from
+      `waiting`, for example because their hosts are unreachable
+    - `absent`: the number of daemons that were upgraded, but have not yet rejoined the cluster
+      with the new version
     """
 
     type: DaemonType

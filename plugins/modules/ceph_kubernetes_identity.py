@@ -106,9 +106,9 @@ if TYPE_CHECKING:
 
 
 def conflict_message(mon_secret: Mapping[str, Any] | None, parameters: Mapping[str, Any]) -> str:
-    """Return an error message if the existing Secret conflicts with the task, else "".
+    """Return an error message if the mon Secret has a different fsid or key than `parameters`.
 
-    The fsid and the keys are compared. The message never contains a key.
+    Otherwise return "". The message never contains a key.
     """
     held = kubernetes_identity.read_identity(mon_secret)
     where = f"the Secret {kubernetes_identity.MON}"
@@ -135,12 +135,12 @@ class Writer:
 
         Also add missing metadata:
 
-        - The ownerReference. An object that was restored by hand may lack it, and would then
-          not be deleted with the cluster.
-        - Our label, on a ConfigMap that Rook created. We need it to notice changes there.
+        - The ownerReference, so that the object is deleted with the cluster. It may be missing
+          after a restore by hand.
+        - Our label, so that we notice changes. It is missing on a ConfigMap that Rook created.
 
-        Pass `users=True` for an object that people edit themselves. Missing metadata alone then
-        causes no update.
+        Pass `users=True` for an object that people edit by hand. Such an object is written only
+        if data is missing.
         """
         live = self._api.get(body["kind"], body["metadata"]["name"]) or {}
         held = live.get("data") or {}

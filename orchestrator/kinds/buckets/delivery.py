@@ -25,8 +25,8 @@ class Delivery:
     """The plan that gives applications the address, name and keys of one claim's bucket.
 
     - `objects`: in Kubernetes, the data for writing the Secret, ConfigMap and ObjectBucket
-    - `files`: outside Kubernetes, maps a host to True (write the file with these values) or
-      to False (remove that file)
+    - `files`: outside Kubernetes, the address, name and keys go into a file on hosts. Each host
+      maps to True (write the file) or False (remove the file).
     """
 
     changes: tuple[Change, ...] = ()

@@ -143,11 +143,10 @@ class _Judged:
         return pools.plan_pools(self.renamed.made(self.pools), cluster)
 
     def _takeover_refusal(self) -> tuple[Reason, ...]:
-        """Return the reason why we cannot take over a filesystem that somebody else created.
+        """Return why we cannot take over an existing filesystem. Empty if it matches the manifest.
 
-        The result is empty if the filesystem matches the manifest. We do not compare the number
-        of wanted standbys. That setting only controls a health warning, and the manifest has no
-        field for it.
+        Ceph's setting `standby_count_wanted` is not compared. It only controls a health warning,
+        and the manifest has no field for it.
         """
         if self.found is None or self.is_ours:
             return ()
@@ -177,7 +176,7 @@ class _Judged:
     def blocked(self) -> tuple[Reason, ...]:
         """The reasons why we must not create or change the filesystem now. May be empty.
 
-        We cannot leave these checks to Ceph, because Ceph also creates unusable filesystems.
+        We do these checks ourselves, because Ceph would accept an unusable filesystem.
         """
         return tuple(self._blocking_reasons())
 

@@ -108,8 +108,8 @@ def _module_changes(wanted: Objects, facts: Facts) -> Iterator[Change]:
 def _compare(children: Sequence[Child[NfsSpec]], wanted: Objects, facts: Facts) -> Iterator["_Nfs"]:
     """Compare each CephNFS with its current state in the cluster.
 
-    Two servers on one host need different ports. So a new server avoids the hosts on which
-    its port is in use.
+    Two NFS servers on one host cannot share a port. So a new server is placed on a host where its
+    port is still free.
     """
     filesystems = usable_filesystem_names(wanted, facts)
     used = {

@@ -15,7 +15,10 @@ _COPIES = 3
 
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
-    """Plan to create `.rgw.root`, unless the pool exists or a CephBlockPool describes it."""
+    """Plan to create the pool `.rgw.root`.
+
+    The plan is empty if the pool already exists, or if a CephBlockPool defines it.
+    """
     if zone_pools.has_root(facts) or sites.ROOT in map(pools.pool_name, wanted.of(pools.KIND)):
         return ObjectPlan()
     owner = owners.build_tag(sites.REALM, wanted.of(sites.REALM)[0].key.name)

@@ -1,8 +1,8 @@
 """Suggests corrections for unknown fields, and decides which unknown fields are dangerous.
 
-An unknown field usually causes only a warning, because a default applies. But an unknown field
-that seems to limit the disks or hosts is an error. If we ignored such a field, Ceph would get
-more disks than the user intended.
+Most unknown fields cause only a warning, because a default applies. A field is dangerous if it
+was probably meant to limit the disks or hosts, like a misspelt `deviceFilter`. Ignoring it would
+give Ceph more disks than the user intended, so it causes an error.
 """
 
 from collections.abc import Iterator, Mapping

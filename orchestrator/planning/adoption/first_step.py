@@ -20,13 +20,12 @@ RECORD = Change(
 
 
 def prepend_adoption_step(plan: Plan, facts: Facts) -> Plan:
-    """Add a first step to the plan that saves the original state of an adopted cluster.
+    """Make the plan start with a step that saves the original state of an adopted cluster.
 
-    The step stores the mon addresses and the caps. It also makes a copy of each host's
-    ceph.conf. Nothing is saved twice. On a host without daemons, such as a client, the
-    copy is made only if the plan changes that host.
+    The step saves the mon addresses, the cephx caps and each host's ceph.conf. Nothing is saved
+    twice. A host without daemons, such as a client, is included only if the plan changes that host.
 
-    If a part of the original state is unknown, return a plan without steps that says why.
+    If a part of the original state is unknown, return a blocked plan: it has a reason and no steps.
     """
     if plan.first is None or not plan.fsid or not as_found.is_adopted(facts):
         return plan

@@ -1,1 +1,1 @@
-"""Decides which inventory hosts belong to the cluster, and matches host names with hosts."""
+"""Decides which inventory hosts belong to the cluster, and finds hosts by their names."""

@@ -22,8 +22,8 @@ def limits(context: Context, host: Host, device_class: str) -> DaemonResources:
 def resources_by_class(context: Context, host: Host) -> dict[str, DaemonResources]:
     """Return the CPU and memory of the host's OSDs, by device class.
 
-    The result is empty if the manifest sets none. The key `""` is for all classes that have
-    no entry in `spec.resources`.
+    The key `""` stands for all classes without their own entry in `spec.resources`. The result is
+    empty if the manifest sets no CPU or memory for OSDs.
     """
     names = (REST, *resources.osd_classes(context.spec))
     found = {name: limits(context, host, name) for name in names}
@@ -31,8 +31,8 @@ def resources_by_class(context: Context, host: Host) -> dict[str, DaemonResource
 
 
 def are_classes_unknown(context: Context) -> bool:
-    """Return whether OSD resources depend on device classes that Ceph did not report.
+    """Return whether we need the device classes of the OSDs, but Ceph did not report them.
 
-    Return False if the manifest sets no resources for a specific device class.
+    We need them if the manifest sets CPU or memory for a specific class, as in `osd-ssd`.
     """
     return context.known_osds is None and bool(resources.osd_classes(context.spec))

@@ -85,7 +85,7 @@ def _restarts(context: Context, order: Sequence[OsdId], max_parallel: int) -> Re
 def _pg_wait_reason(context: Context, waiting: Sequence[OsdId]) -> Reason | None:
     """Return the reason why all restarts must wait for healthy placement groups.
 
-    Return None if the restarts need not wait.
+    Return None if the placement groups allow restarts now.
     """
     why = stop_consent.pg_wait_message(context.spec, stop_consent.pgmap(context.facts.cluster))
     if not why:

@@ -101,10 +101,10 @@ def run_for_user(user: Mapping[str, Any], arguments: Sequence[str]) -> str:
 
 
 def meta_pool(user: Mapping[str, Any]) -> str:
-    """Return the name of a pool that must exist before the object store can have users.
+    """Return the name of the pool that must exist before RGW users or buckets are created.
 
-    The same is true for buckets. Normally the pool is `<store>.rgw.meta`. In a multisite zone,
-    the pool names are not predictable, so the result is the shared pool `.rgw.root`.
+    Normally this is `<store>.rgw.meta`. For a multisite zone it is `.rgw.root`, because we cannot
+    predict the names of the zone's own pools.
     """
     return ".rgw.root" if user.get("zone") else f"{user['store']}.rgw.meta"
 

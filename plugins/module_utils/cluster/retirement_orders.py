@@ -1,8 +1,10 @@
 """Runs the Ceph commands that remove or replace OSDs, and drain or maintain hosts.
 
-A "request" is a config-key entry that describes such work, and an "order" is one step of it.
-Before each step, the request and the OSD map are read again, to avoid destroying an OSD by
-mistake. The user may have cancelled the request, or a new OSD may now have the old OSD's id.
+Each such task is stored as a "request" in the config-key store. An "order" is one step of a
+request.
+
+The request and the OSD map are read again before each step, so that no OSD is destroyed by
+mistake. For example, the user may have cancelled the request, or a new OSD may have reused the id.
 """
 
 from __future__ import annotations
@@ -88,10 +90,10 @@ class Order:
         self.forget()
 
     def destroy(self) -> None:
-        """Purge the OSD for a removal, or mark it as destroyed for a replacement.
+        """Purge an OSD that is being removed. Mark it as destroyed if it is being replaced.
 
-        The caller must first check that this is safe, and then stop the OSD. The safety check is
-        not repeated here: Ceph cannot check a stopped OSD while any data is moving.
+        This method does not check that the data is safe, because Ceph cannot check a stopped OSD
+        while data is moving. The caller must do that check first, and then stop the OSD.
         """
         request = self._request
         if request.get("goal") not in _DESTROYING or request["done"]:
@@ -123,11 +125,11 @@ class Order:
             self._note("done")
 
     def set_noout(self) -> None:
-        """Set `noout` on the CRUSH bucket of a host in maintenance, unless it is already set.
+        """Set `noout` on the CRUSH bucket of a host in maintenance, if the flag is missing.
 
-        We later remove the flag only if we set it, and not if an admin did. So we first write
-        into the stored maintenance request that the flag is ours. The next run then knows this,
-        even if this run is interrupted.
+        First, note in the stored maintenance request that we are setting the flag. The note
+        survives an interrupted run. After the maintenance, the note tells us to remove the flag.
+        An admin's own `noout` has no note, so it stays.
         """
         bucket = self._request.get("bucket")
         if bucket and self._request["goal"] == "maintenance" and not self._checks.has_noout(bucket):

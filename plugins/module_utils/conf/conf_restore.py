@@ -22,9 +22,8 @@ def restored(copy: str, present: str, *added: Sections) -> str:
     - `present`: the current text, without the lines that we wrote
     - `added`: more options to set, by section
 
-    Somebody may have added comments since the adoption. To keep these comments, the result
-    then has the layout of `present`. If no comment and no option has changed, the result is
-    exactly `copy`.
+    If `present` has new comments, its layout is used instead, so that the comments are kept.
+    If all comments and options are unchanged, the result is exactly `copy`.
     """
     wanted = ceph_conf.parse(present)
     for sections in added:

@@ -1,6 +1,6 @@
-"""Adopts a host: saves its original state, and removes moved options from its ceph.conf.
+"""Adopts a host: saves its original state, and cleans up its ceph.conf.
 
-Moved options are those that are now in the mons' config database.
+An option is removed from ceph.conf after it has moved to the mons' config database.
 """
 
 from __future__ import annotations
@@ -69,12 +69,12 @@ def record_files() -> list[managed_file.ManagedFile]:
 def files_without(moved: Mapping[str, Mapping[str, str]]) -> list[managed_file.ManagedFile]:
     """Return the files to write after options have moved from ceph.conf to the mons.
 
-    `moved` has these options by section. There are two files:
+    `moved` has these options, by section. The result has two files:
 
-    - the adoption record, with the moved options added
-    - ceph.conf, with the moved options removed
+    - the file with the host's original state, which now also lists the moved options
+    - ceph.conf without the moved options
 
-    An option stays in ceph.conf if it has another value there than in `moved`. Return [] if
+    An option is removed only if it has the same value in ceph.conf and in `moved`. Return [] if
     there is nothing to remove.
     """
     text, record = managed_file.read(cluster.CONF), as_found.read() or as_found.Record()
@@ -112,10 +112,12 @@ def links() -> list[str]:
 
 
 def dependent_osds(record: as_found.Record) -> list[str]:
-    """List the OSDs that cannot start without our systemd drop-in.
+    """List the OSDs that need our systemd drop-in to start.
 
-    If an OSD was created after the adoption, only the drop-in finds its disk at boot. If an
-    OSD's key was rotated, only the drop-in installs the new key.
+    There are two cases:
+
+    - The OSD was created after the adoption. The drop-in finds the OSD's disk at boot.
+    - The OSD's key was rotated. The drop-in installs the new key.
     """
     return sorted(
         name

@@ -49,9 +49,9 @@ StartLimitBurst=100
 class Step:
     """A setup command that is skipped if the path `creates` exists, as in Ansible.
 
-    `staging` is an optional temporary folder for the command's files. When the command has
-    succeeded, the files are moved one folder up. `creates` is moved last. So after an
-    interruption `creates` is missing, and the command runs again.
+    If `staging` is set, the command writes its files into that temporary folder. After the command
+    succeeds, the files are moved to the parent folder. The file `creates` is moved last, so that
+    an interrupted step runs again.
     """
 
     argv: tuple[str, ...]
@@ -61,9 +61,9 @@ class Step:
 
 @dataclass(frozen=True)
 class Daemon:
-    """A role's description of one daemon.
+    """An Ansible role's description of one daemon.
 
-    Roles need not know whether systemd or Kubernetes runs the daemon.
+    The description is the same for systemd and for Kubernetes.
     """
 
     type: str

@@ -158,12 +158,10 @@ def _services_started_by_us() -> Iterator[str]:
 def _added_keyrings(record: as_found.Record, new: Collection[str]) -> Iterator[Path]:
     """Yield the paths of the keyrings that were added after the adoption and must be deleted.
 
-    The admin keyring is not deleted in two cases:
+    The admin keyring always stays if this host may have the only copy. There are two such cases:
 
     - The host had no mon when it was adopted.
     - The host got a new mon after the adoption.
-
-    Such a host may have the only copy of the admin keyring.
     """
     kinds = {name.partition(".")[0] for name in record.daemons}
     had_mon = "mon" in kinds and not any(name.startswith("mon.") for name in new)

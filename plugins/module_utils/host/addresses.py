@@ -86,7 +86,7 @@ def _attributes(data: bytes) -> Iterator[tuple[int, bytes]]:
 
 
 def connection_address(known: Iterable[Address]) -> str:
-    """Return the address of this host to which Ansible connected.
+    """Return the IP address that Ansible used to connect to this host.
 
     If Ansible did not connect over a network, return an address of the default route's interface.
     Return "" if no address is found.
@@ -152,7 +152,7 @@ def _parent_pid(process: int) -> int:
 def _ssh_server_address(connection: str) -> str:
     """Return the server's address from the variable SSH_CONNECTION.
 
-    The address ::ffff:10.1.2.3 becomes 10.1.2.3, because the kernel lists it in this form.
+    An address like ::ffff:10.1.2.3 is returned as 10.1.2.3, to match the kernel's address list.
     """
     try:
         found = ipaddress.ip_address(connection.split()[_SERVER])

@@ -26,8 +26,8 @@ _CEPH = re.compile(r"ceph version (\d+\.\d+\.\d+)(?:-(\d+))?")
 def knows_only_aes(image: str, detected: Mapping[str, Any] | None) -> bool:
     """Return whether the Ceph version in the image supports only cephx keys of the type `aes`.
 
-    The Ceph tools in the operator's pod generate a newer type by default. Return False if the
-    image's version is unknown.
+    This matters because the Ceph tools in the operator's pod create keys of a newer type by
+    default. Return False if the image's version is unknown.
     """
     label = labels(image, detected).get("ceph-version", "")
     version = tuple(int(part) for part in re.findall(r"\d+", label)[:3])
