@@ -161,9 +161,9 @@ class _Reader:
     def _no_effect_warnings(
         self, spec: CephClusterSpec, already_warned: tuple[Path, ...]
     ) -> tuple[Problem, ...]:
-        """Return a warning for each field that has no effect.
+        """Return one warning that lists the fields without an effect, if there are any.
 
-        Skip a field if it, or a field that contains it, already has another warning.
+        The fields in `already_warned` are left out, together with their subfields.
         """
         found = [("spec", *path) for path in support.unsupported_fields(spec, self.platform)]
         below = [
