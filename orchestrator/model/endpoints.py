@@ -98,15 +98,15 @@ def parse(text: str) -> tuple[tuple[Endpoint, ...], tuple[str, ...]]:
 
 
 def mon_host(mons: Iterable[Endpoint], out_of_quorum: Collection[str] = ()) -> str:
-    """Return the value for the Ceph option `mon_host`, without the mons that are out of quorum."""
+    """Return the value for the Ceph option `mon_host`. Mons in `out_of_quorum` are left out."""
     return ",".join(mon.addrs for mon in mons if mon.name not in out_of_quorum)
 
 
 def bind_address(address: str, *, require_msgr2: bool, dual_stack: bool = False) -> str:
     """Return the value for a mon's option `--public-bind-addr`.
 
-    If msgr2 is required, port 3300 is added, as in `[fd00::1]:3300`. Dual-stack networks are
-    an exception, because Ceph refuses a port there.
+    On a dual-stack network, this is always the plain address, because Ceph refuses a port
+    there. On other networks, port 3300 is added if msgr2 is required, as in `[fd00::1]:3300`.
     """
     if dual_stack or not require_msgr2:
         return address

@@ -11,4 +11,7 @@ LIMITS = frozenset(
         "osd_recovery_max_active_ssd",
     }
 )
-"""OSDs remove these options from the mon config database, unless `OVERRIDE` is on."""
+"""The Ceph options for recovery limits. Users can set them only while `OVERRIDE` is on.
+
+Otherwise the OSDs remove these options from the mon config database.
+"""

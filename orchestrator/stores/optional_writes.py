@@ -42,11 +42,12 @@ class Statuses:
 
 @dataclass(frozen=True, slots=True)
 class Identities:
-    """An IdentityStore that reports a write error in `establish()` but does not raise it.
+    """An IdentityStore that lets the run continue after a write error in `establish()`.
 
-    `establish()` stores that the mons have had a quorum. After an error, this fact is kept only
-    in memory. That is enough, because later runs can ask the mons. `begin()` still raises on a
-    write error, because a new fsid must be stored.
+    `establish()` stores that the mons have had a quorum. If the write fails, we report the
+    error and keep this fact in memory. That is enough, because later runs can ask the mons.
+
+    A write error in `begin()` is still raised, because a new fsid must be stored.
     """
 
     inner: IdentityStore

@@ -121,8 +121,8 @@ def _apply_mutes(
 ) -> None:
     """Mute and unmute the given health codes.
 
-    If Ceph refuses a command, some codes may not have been muted. Remove these codes from
-    our stored list of mutes, and then raise the error.
+    If Ceph refuses a command, first correct our stored list of mutes, and then raise the
+    error. The correction removes the requested codes that are still unmuted.
     """
     try:
         apply(client, to_mute, to_unmute)

@@ -324,8 +324,8 @@ def _remove_user(
 ) -> Iterator[str]:
     """Remove an object store user unless it owns buckets. Also delete our record of the user.
 
-    If the store's metadata pool is missing, the user cannot exist. `radosgw-admin` is then not run,
-    because it would create the store's pools.
+    If the store's metadata pool is missing, the user is already gone. We then skip
+    `radosgw-admin`, because that command would create the store's pools.
     """
     name, store = user["name"], user["store"]
     try:

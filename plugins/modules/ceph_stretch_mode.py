@@ -109,8 +109,9 @@ def turn_on(client: CephClient, monmap: Mapping[str, Any], given: Mapping[str, A
 def _ensure_a_pool(client: CephClient, rule: str) -> None:
     """Create the pool `.mgr` if the cluster has no pool yet.
 
-    Normally the mgr creates this pool, without specifying a CRUSH rule. In stretch mode, Ceph then
-    takes the rule from the existing pools. If there are no pools, the mgr's request fails.
+    Normally the mgr creates this pool, without specifying a CRUSH rule. In stretch mode,
+    Ceph copies the missing rule from an existing pool. So the mgr would fail to create the
+    very first pool.
     """
     if not client.command("osd pool ls"):
         client.command(

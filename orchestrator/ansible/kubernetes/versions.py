@@ -61,7 +61,7 @@ def parse_programs(output: str) -> tuple[str, ...]:
 
 
 def image_error(version_output: str, image: str, *, allow_unsupported: bool) -> str:
-    """Return the reason why an image must not be used, or "" if there is none.
+    """Return the reason to reject a container image, or "" if the image is acceptable.
 
     `version_output` is the output of `ceph --version` in the image.
     """
@@ -171,10 +171,9 @@ class Detector:
         self._api, self._cluster, self._canceled, self._begun = api, cluster, canceled, begun
 
     def trouble(self) -> str:
-        """Return the reason why the manifest's image must not be used, or "" if there is none.
+        """Return the reason to reject the manifest's image, or "" if the image is acceptable.
 
-        If no detection result is cached for the image, this first runs a Job to detect the Ceph
-        version.
+        This needs the image's Ceph version. If the version is not cached, a Job detects it first.
         """
         version = self._ceph_version_spec()
         image = str(version.get("image") or "")

@@ -85,9 +85,9 @@ def _rule_change(
 def new_crush_rule_name(spec: PoolSpec, existing: Pool, cluster: Cluster) -> str:
     """Return a name for the pool's new CRUSH rule, or "" if the pool keeps its current rule.
 
-    We build the name as Rook does, such as `rbd_host_ssd`. If a rule with other settings already
-    has that name, we append a number. This can happen after a change of `crushRoot`, which is not
-    part of the name.
+    We build the name as Rook does, such as `rbd_host_ssd`. If a different rule already has
+    that name, we append a number. For example, a change of `crushRoot` needs a new rule but
+    gives the same name.
     """
     can_move = spec.enable_crush_updates and not (existing.erasure_coded or spec.is_erasure_coded)
     if not can_move or _rule_matches_spec(spec, _rule_of(existing, cluster)):
@@ -112,7 +112,7 @@ def _rule_of(pool: Pool, cluster: Cluster | None) -> CrushRule | None:
 def _rule_matches_spec(spec: PoolSpec, rule: CrushRule | None) -> bool:
     """Return whether a CRUSH rule does what the manifest asks for.
 
-    Also true if `rule` is None (unknown), so that the pool's rule is not replaced.
+    An unknown rule (None) counts as a match, so that the pool keeps it.
     """
     if rule is None:
         return True

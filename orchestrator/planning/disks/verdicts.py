@@ -74,7 +74,7 @@ If such a device is listed in `devices`, the manifest has an error.
 """
 
 ROOM = 0.9
-"""One more OSD fits on a disk if this fraction of the OSD's normal size is free.
+"""The free space that one more OSD needs on a disk, as a fraction of the normal OSD size.
 
 The normal size is the disk size divided by `osdsPerDevice`. The fraction is below 1,
 because LVM rounds the sizes of volumes.

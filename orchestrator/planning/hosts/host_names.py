@@ -87,9 +87,10 @@ def _resolve_requirement(
 ) -> Requirement:
     """Replace the host names in a node selector requirement with inventory names.
 
-    A short name may be ambiguous. For example, `a` matches `a.east` and `a.west`. Then `In`
-    selects neither host, and `NotIn` excludes both hosts. But `NotIn` spares a host in
-    `hosts_with_daemon`, so that its existing daemon can stay.
+    A short name may be ambiguous. For example, `a` matches `a.east` and `a.west`. Then:
+    - `In` selects neither of the two hosts.
+    - `NotIn` excludes each of the two hosts that is not in `hosts_with_daemon`. This lets
+      existing daemons stay where they are.
     """
     if requirement.key != key or requirement.operator not in {IN, NOT_IN}:
         return requirement

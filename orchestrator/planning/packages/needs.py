@@ -1,4 +1,4 @@
-"""Decides which programs a host needs, and knows the packages that have them."""
+"""Decides which programs a host needs, and which packages provide these programs."""
 
 from collections.abc import Collection, Iterator
 from dataclasses import replace
@@ -77,7 +77,7 @@ def packages(host: Host, needed: Collection[str], release: int = _VOLUME_APART) 
 
 
 def other_packages(host: Host, needed: Collection[str]) -> tuple[str, ...]:
-    """Return the packages that the host lacks, and that are not a part of Ceph."""
+    """Return the non-Ceph packages that the host still needs, such as `nfs-ganesha`."""
     if GANESHA not in lacking(host, needed):
         return ()
     urls = ("nfs-ganesha-rados-urls",) if host.packages.manager == "dnf" else ()

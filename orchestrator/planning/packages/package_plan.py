@@ -52,8 +52,8 @@ class PackagePlan:
     def prepend_to(self, rest: Plan) -> Plan:
         """Return the plan `rest`, with the installation of packages as its first step.
 
-        If `rest` was refused as a whole, nothing is installed. We recognize a refused plan by
-        its missing admin host.
+        The step is added only if `rest` has an admin host. A plan without an admin host has been
+        refused as a whole.
         """
         admin_host = rest.first.admin_host if rest.first else rest.admin_host
         if admin_host and self.orders:
@@ -129,7 +129,7 @@ def _ganesha_unavailable(demand: Demand) -> Reason:
 
 
 def _old_hosts(facts: Facts) -> list[Host]:
-    """Return the hosts that do not have the packages of the present upgrade."""
+    """Return the hosts that still lack the Ceph packages for the current upgrade."""
     if facts.upgrade is None:
         return []
     target = releases.parse_version(facts.upgrade.target)
@@ -139,10 +139,10 @@ def _old_hosts(facts: Facts) -> list[Host]:
 
 
 def _left_behind(facts: Facts, found: Sequence[Demand]) -> Iterator[Reason]:
-    """Report mon hosts that would not get the new packages, and so block the upgrade.
+    """Report mon hosts that cannot get the new packages. These hosts prevent the upgrade.
 
-    If the upgrade began anyway, it could not finish. It could not be undone either,
-    because mons cannot be downgraded.
+    Otherwise the upgrade would get stuck halfway. There would be no way back, because mons
+    cannot be downgraded.
     """
     served = {one.host.name for one in found}
     for host in _old_hosts(facts):
@@ -155,11 +155,11 @@ def _left_behind(facts: Facts, found: Sequence[Demand]) -> Iterator[Reason]:
 
 
 def _too_old_for_a_mon(facts: Facts) -> dict[HostName, Host]:
-    """Return changed facts that keep new mons away from hosts with old Ceph packages.
+    """Return changed host facts that keep new mons away from hosts with old Ceph packages.
 
-    Once all mons are upgraded, a mon with the old version could not join them. So the
-    returned facts pretend that these hosts have no `ceph-mon` program. Hosts that already
-    have a mon are left out. Until all mons are upgraded, the result is empty.
+    The result is empty until all mons are upgraded. After that, a mon with the old version
+    could not join them. So we pretend that hosts with old packages lack the `ceph-mon`
+    program. This applies only to hosts without a mon.
     """
     hosts = _old_hosts(facts) if demands.mons_are_upgraded(facts) else ()
     return {

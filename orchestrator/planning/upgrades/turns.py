@@ -54,7 +54,7 @@ def mark_daemons_for_upgrade(
 
 
 def is_image_ahead(facts: Facts) -> bool:
-    """Return whether a mon, mgr or OSD does not run the version in the container image yet."""
+    """Return whether any mon, mgr or OSD runs a Ceph version that differs from the image's."""
     image = target.image_version(facts)
     running = {
         one for kind in CORE for one in releases.count_daemons_by_version(facts.cluster, kind)
@@ -65,11 +65,11 @@ def is_image_ahead(facts: Facts) -> bool:
 def _is_unfinished(part: Part, facts: Facts, wanted: Version) -> bool:
     """Return whether daemons of this type still need the upgrade.
 
-    They do if we found an outdated daemon on a host.
+    The result is True if we found an outdated daemon on a host.
 
-    Ceph may also report outdated daemons that we did not find. This is often harmless: with
-    an image tag such as `v20`, pods may run different patch releases. We believe that such
-    daemons need the upgrade only if one of these is true:
+    Sometimes only Ceph reports an outdated daemon. This is often harmless: with an image tag
+    such as `v20`, pods may run different patch releases. So Ceph's report counts only in
+    these cases:
     - Ceph reports an older major version.
     - A host is unreachable.
     - One of our daemons on a bare host did not report its version.
@@ -100,11 +100,11 @@ def _hold_for_unknown_image(_host: Host, daemon: Daemon) -> Daemon:
 
 
 def _hold_without_quorum(host: Host, daemon: Daemon, wanted: Version) -> Daemon:
-    """Return the daemon, marked as `held` if a restart would upgrade it.
+    """Forbid the restart of a working daemon if the restart would upgrade it.
 
-    A held daemon is not restarted. This is used while Ceph does not answer, because we then
-    cannot tell which daemons may be upgraded. A broken daemon is not held, so that it can be
-    repaired.
+    Return the daemon with `held` set accordingly. This rule applies while Ceph does not
+    answer, because the safe order of upgrades is then unknown. A broken daemon may still
+    restart, so that it can be repaired.
     """
     works = daemon.running_seconds >= 0 and daemon.keyring and not daemon.drifted
     changes = (

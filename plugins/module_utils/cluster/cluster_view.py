@@ -211,9 +211,10 @@ def require_dict(answer: Any) -> dict[str, Any]:  # noqa: ANN401 - JSON
 def capacity(answer: Mapping[str, Any]) -> dict[str, Any]:
     """Return the cluster's total and used space, and the number of RADOS objects in each pool.
 
-    The key `pools` leaves out empty pools and Ceph's own pools. If Ceph's pool list cannot be
-    parsed, the whole key is missing. It must not be empty in that case, because the caller would
-    conclude that the cluster has no data and may be deleted.
+    The object counts are in `pools`. Empty pools and Ceph's own pools are left out.
+
+    If Ceph's pool list is unreadable, `pools` is omitted. An empty `pools` would be
+    dangerous: it tells the caller that the cluster has no data and may be deleted.
     """
     pools = _pool_object_counts(answer.get("pools"))
     return {**require_dict(answer["stats"]), **({} if pools is None else {"pools": pools})}
@@ -392,8 +393,8 @@ def describe_users(auth_list: Mapping[str, Any]) -> list[dict[str, Any]]:
 def _may_have_key_copies(user: Mapping[str, Any]) -> bool:
     """Return whether hosts may have copies of this Ceph user's key.
 
-    This is true for OSDs and clients that have a key. The caller reports a digest of such a key, so
-    that the copies can be compared with it.
+    This is true for an OSD or a client, if it has a key. The caller then reports a digest of
+    the key, for comparison with the copies.
     """
     return str(user["entity"]).startswith(("osd.", "client.")) and bool(user.get("key"))
 

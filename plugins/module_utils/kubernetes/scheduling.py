@@ -59,8 +59,9 @@ def placement(cluster: Cluster, daemon_type: str) -> Object:
 def mon_placement(cluster: Cluster, arguments: str) -> Object:
     """Return the scheduling rules for a mon's pod, normally from `placement.mon`.
 
-    The tiebreaker mon of a stretch cluster uses `placement.arbiter`, if the manifest has it.
-    This mon is recognized by its CRUSH location, such as `zone=a`, at the end of `arguments`.
+    The tiebreaker mon of a stretch cluster uses `placement.arbiter`, if that field is set.
+    To recognize the tiebreaker, we read the mon's zone from the end of `arguments`, such as
+    `zone=a`.
     """
     zones = cluster.section("mon", "stretchCluster").get("zones") or ()
     arbiters = (str(one["name"]).replace(".", "-") for one in zones if one.get(_ARBITER))
