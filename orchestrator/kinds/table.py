@@ -1,8 +1,11 @@
-"""The table of all kinds of manifests.
+"""The table of all kinds of manifests, such as CephCluster and CephBlockPool.
 
-Everything that needs a list of the kinds uses this table: the CustomResourceDefinitions, the chart,
-the operator's RBAC rules and watches, the pages of the manual, the command line, and the check for
-resources that block the deletion of a cluster.
+These parts of the project get their list of kinds from this table:
+
+- the CustomResourceDefinitions and the Helm chart
+- the operator's RBAC rules and watches
+- the manual and the command line
+- the check for resources that prevent the deletion of a cluster
 """
 
 from orchestrator.kinds import (

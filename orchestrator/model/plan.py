@@ -100,7 +100,8 @@ class PlacedMon:
 class PlacedDaemon:
     """A daemon that a step sets up on a host. `record` is a hash of its configuration.
 
-    For a mgr, `closed_ports` lists the dashboard and metrics ports that the firewall blocks.
+    `closed_ports` is only for a mgr. It lists the dashboard and metrics ports that are closed in
+    the firewall.
     """
 
     id: str
@@ -189,8 +190,8 @@ class Service:
 class ModuleSetting:
     """A mgr module that must be on or off.
 
-    `serves` is normally None. It is set only if the module listens at a wrong address and must
-    restart. It then holds the correct address.
+    If the module listens at a wrong address and must restart, `serves` holds the correct address.
+    Otherwise `serves` is None.
     """
 
     name: str

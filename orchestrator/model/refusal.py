@@ -1,7 +1,7 @@
 """Reads and writes `status.storage.restartsRefusedSince`.
 
-The field holds the time when Ceph began to refuse all OSD restarts. From this time, a
-later run computes how long the OSDs have waited for their restart.
+The field holds the time when Ceph began to refuse all OSD restarts. A later run uses the
+field to compute how long the OSDs have waited for their restart.
 """
 
 from collections.abc import Mapping

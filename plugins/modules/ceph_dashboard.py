@@ -196,9 +196,9 @@ def apply(
 ) -> None:
     """Create the dashboard's certificate and user, or set the password, as needed.
 
-    `save_password` stores the password in the cluster. A generated password is saved first, so
-    that it cannot be lost. A password from the task is saved only after the dashboard has
-    accepted it.
+    `save_password` stores the password in the cluster. If we generate a password, we save it
+    before the dashboard gets it, so that it cannot be lost. If the Ansible task gives a password,
+    we save it after the dashboard has accepted it.
     """
     if "certificate" in changes:
         send_to_mgr("dashboard create-self-signed-cert")

@@ -128,9 +128,10 @@ def new(claim: Claim, asked: BucketClass, facts: Facts) -> Binding:
 
 
 def retained(claim: Claim, store: str, bucket: str, facts: Facts) -> Binding | None:
-    """Return the last binding of a bucket that was retained after its claim was deleted.
+    """Return the last binding (bucket and user) of a retained bucket, or None.
 
-    The deleted claim must have been in the same namespace as `claim`.
+    A retained bucket still exists, although its old claim was deleted. Only old claims from the
+    namespace of `claim` are considered.
     """
     return _read(f"{RETAINED}/{claim.key.namespace}/{store}/{bucket}", facts)
 
@@ -149,14 +150,13 @@ def _parse(text: str) -> Binding | None:
 def _of_object_bucket(found: ObjectBucket, asked: BucketClass | None) -> Binding:
     """Return the binding (bucket and user) that an ObjectBucket describes.
 
-    `granted` means that the bucket existed before the claim. Rook does not store this field,
-    so we guess it:
+    The field `granted` means that the bucket existed before the claim. Rook's ObjectBuckets lack
+    this field, so we guess its value. The first matching case decides:
 
-    - If the StorageClass exists, `granted` is True if its `bucketName` is this bucket.
-    - Otherwise, `granted` is True if the user comes from `bucketOwner`. Such a user may have
-      other buckets.
-    - Otherwise, Rook created the user, and `granted` is False. A wrong guess does no harm,
-      because we delete a bucket only if this user owns it.
+    1. The StorageClass exists: True if its `bucketName` is this bucket, or else False.
+    2. The user comes from `bucketOwner`: True, because this user may have other buckets.
+    3. Rook created the user: False. A wrong guess is harmless here, because we delete a bucket
+       only if this user owns it.
     """
     user = found.state["cephUser"]
     own_user = user.startswith(_ROOKS_USERS) and not found.state.get(additional_config.OWNER)

@@ -41,7 +41,7 @@ def plan(child: Child[ClientSpec], facts: Facts) -> ObjectPlan:
 def created_clients(facts: Facts) -> Iterator[Child[ClientSpec]]:
     """Yield a CephClient for each Ceph user that we created.
 
-    A deleted user is included only while one of its keyring files still exists.
+    The user must still exist in Ceph, or still have a keyring file on a host.
     """
     users = {one.entity for one in (facts.cluster.auth or ())} if facts.cluster else set()
     if facts.cluster is None or not users:

@@ -24,13 +24,14 @@ _POOL, _FILESYSTEM = "pool ", "filesystem "
 def plan(child: Child[FilesystemSpec], facts: Facts) -> ObjectPlan:
     """Return the plan that removes the filesystem of a deleted CephFilesystem.
 
-    The filesystem and its pools are kept in two cases:
+    If the filesystem has subvolumes, the Ansible role refuses the removal. Everything stays,
+    including the MDS daemons.
+
+    Otherwise the MDS daemons are removed. The filesystem and its pools are removed too, except in
+    two cases:
 
     - The manifest sets `preserveFilesystemOnDelete` or `preservePoolsOnDelete`.
     - The manifest has no `dataPools`.
-
-    If the filesystem has subvolumes, the Ansible role refuses the removal. It then also keeps
-    the MDS daemons, even in the two cases above.
     """
     cluster = facts.cluster
     if cluster is None or cluster.filesystems is None or cluster.pools is None:
@@ -101,11 +102,12 @@ def _storage_to_delete(
 ) -> Iterator[str]:
     """Yield the filesystem and the pools to delete, as `filesystem <name>` and `pool <name>`.
 
-    A pool is deleted only if it belongs to the CephFilesystem and has no other use.
+    A pool must belong to the CephFilesystem and have no other use. Outside Kubernetes, it must
+    also be a pool that we created.
 
-    If somebody else created the pool, we are more careful. Outside Kubernetes, we never delete
-    it. In Kubernetes, we delete it only if it is empty or attached to the filesystem. The reason
-    is that the Ansible role looks for data only in the filesystem's subvolumes.
+    In Kubernetes, somebody else may have created the pool. Such a pool must be empty or attached
+    to the filesystem. In a detached pool, the Ansible role would overlook data, because it checks
+    only the filesystem's subvolumes.
     """
     name, spec = child.key.name, child.spec
     own = next((one for one in cluster.filesystems or () if one.name == name), None)

@@ -59,8 +59,8 @@ class AdoptedGateways(Gateways):
     def _conf_options(self) -> dict[str, str]:
         """The ceph.conf options for new gateways of an adopted store.
 
-        Realm and zone group are included only if the manifest sets them. We do not default them
-        to the store's name, because an adopted zone usually has no realm or uses other names.
+        Realm and zone group are included only if the manifest sets them. For other stores, they
+        default to the store's name. That default would usually be wrong for an adopted store.
         """
         usual = super()._conf_options.items()
         given = options.given_options(self.spec)

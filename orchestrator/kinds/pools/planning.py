@@ -1,6 +1,7 @@
 """Plans which pools must be created or changed.
 
-Ceph accepts even a pool that can never work. So we check each pool, and refuse such pools.
+Ceph accepts some pool settings that can never work. So we check each pool first, and refuse it
+if it has such settings.
 """
 
 from dataclasses import dataclass, replace
@@ -145,8 +146,10 @@ class _Judged:
     def _compare(self, existing: Pool, cluster: Cluster) -> None:
         """Compare the existing pool with the manifest, and update the planned changes.
 
-        The cluster may have too few OSDs for the pool. Normally, this only causes a notice. But
-        a change that needs a new CRUSH rule is then refused, because it would move data.
+        If the cluster has too few OSDs for the pool, the result depends on the change:
+
+        - A change that needs a new CRUSH rule is refused, because it would move data.
+        - Any other change is allowed, and the user gets a notice.
         """
         wanted, owner = self.wanted, owners.next_tag(self.wanted.owner, existing, cluster)
         self.wanted = replace(wanted, owner=owner)
@@ -170,8 +173,9 @@ def differences(
 ) -> tuple[list[Change], list[Reason]]:
     """Return the differences between an existing pool and its manifest, as two lists.
 
-    A run can fix the differences in the first list, but not those in the second list. The
-    pool's application, such as `rbd`, is compared only if the existing pool has one.
+    The first list has the differences that we can fix. The second list has the others.
+
+    If the existing pool has no application tag, such as `rbd`, that tag is ignored.
     """
     application = wanted.application if existing.applications else ""
     changed = [

@@ -77,9 +77,9 @@ def check_schedule(spec: CephClusterSpec) -> Iterator[Finding]:
 def warn_unused_settings(spec: CephClusterSpec) -> Iterator[Finding]:
     """Warn about settings in `spec.security` that have no effect.
 
-    `kms` and `keyRotation` apply only to encrypted device sets. Users may wrongly expect
-    them to apply to `encryptedDevice` too. If there are encrypted device sets, warn about
-    unknown options in `connectionDetails`.
+    - With encrypted device sets: warn about unknown options in `connectionDetails`.
+    - Without them: warn if `kms` or `keyRotation` is set. Users may expect these two settings
+      to work for `encryptedDevice`, but they work only for device sets.
     """
     if key_stores.is_needed(spec):
         yield from _unknown_options(spec)

@@ -1,6 +1,7 @@
-"""Defines `Rule`, a check that compares several fields of a spec. A schema cannot do that.
+"""Defines `Rule`, a check that compares several fields of a spec.
 
-Every kind of manifest has its own rules.
+Rules are needed because a schema checks each field alone. Every kind of manifest has its own
+rules.
 """
 
 from collections.abc import Callable, Iterator

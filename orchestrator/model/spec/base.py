@@ -1,6 +1,7 @@
-"""The base class for spec sections, which are frozen, strict, and use Rook's field names.
+"""Defines the base class for the sections of a spec, and common formats for their fields.
 
-Formats such as quantities, durations, patterns and 32-bit numbers are defined here once.
+Sections are immutable, are validated strictly, and use Rook's field names. The formats include
+quantities, durations, patterns and 32-bit numbers.
 """
 
 import json
@@ -57,11 +58,11 @@ def refuse(message: str, remedy: str) -> PydanticCustomError:
 
 
 def check_unquoted_values(check: Callable[[str], object]) -> Callable[[object], object]:
-    """Return a validator that applies a string check to unquoted booleans and numbers too.
+    """Return a validator that runs `check` when a string field gets a boolean or a number.
 
     This gives a better error message. For example, YAML reads `confirmation: yes` as true.
-    Pydantic alone would tell the user to add quotes, although "yes" is also invalid. With this
-    validator, the message lists the valid values.
+    Pydantic would only tell the user to add quotes, but the string "yes" is invalid too. The
+    message from `check` lists the valid values.
     """
 
     def judged(value: object) -> object:

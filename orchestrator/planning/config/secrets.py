@@ -1,7 +1,9 @@
-"""Options that take their value from a Secret. The plan only knows digests of these values.
+"""Handles Ceph options whose value comes from a Secret.
 
-On bare hosts, a Secret is an entry of the inventory's `ceph_secrets`, which may be encrypted. Only
-Ansible reads the value, on the host that needs it.
+The plan has only a digest of each value.
+
+Outside Kubernetes, a Secret is an entry in the inventory variable `ceph_secrets`. The entry may
+be encrypted. Only Ansible reads the value, on the host that needs it.
 """
 
 from collections.abc import Iterator
@@ -17,11 +19,11 @@ PATH = "spec.cephConfigFromSecret"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Secrets:
-    """Options that take their value from a Secret.
+    """The Ceph options whose value comes from a Secret.
 
     - `settings`: the options whose value was found
-    - `missing`: the required options whose value was not found, each with the Secret and
-      the key that should hold the value
+    - `missing`: the required options that lack a value. Each entry says in which Secret and
+      under which key the value was expected.
     """
 
     settings: tuple[ConfigSetting, ...]

@@ -56,9 +56,10 @@ def assign(spec: CephClusterSpec, hosts: Sequence[Host]) -> Assignment:
 
 
 def matching_hosts(names: Iterable[str], hosts: Sequence[Host]) -> Iterator[tuple[HostName, ...]]:
-    """Find the hosts that match each given name, by their full or short name.
+    """Yield the matching hosts for each name in `names`.
 
-    If a host has exactly this name, only that host is returned.
+    An exact match wins. Otherwise a short name also matches a full name: for example, `node1`
+    matches `node1.example.com`.
     """
     full = {str(host.name).lower(): host.name for host in hosts}
     short: dict[str, list[HostName]] = {}

@@ -48,9 +48,10 @@ class Places:
         """Return the rules that decide which hosts may get a new mon.
 
         - `placed_mons`: the mons that are already assigned to a host
-        - `existing`: the names of the existing mons that stay
+        - `existing`: the names of the existing mons that we keep
 
-        The rules ignore any other mon on the hosts, because it will be removed or created again.
+        A host may also have a mon that is missing from `existing`. That mon will be removed or
+        created again, so the rules ignore it.
         """
         mons = (mon for _, mon in self.facts.daemons(DaemonType.MON) if mon.id not in existing)
         hosts = [mon.host for mon in placed_mons if mon.host and mon.name not in existing]
@@ -115,7 +116,10 @@ class Places:
         return {one.name: one.addr for mon in held if mon.data for one in mon.monmap if one.addr}
 
     def may_keep(self, host: Host, address: str) -> bool:
-        """Return whether a mon that an earlier run created on this host can keep this address."""
+        """Return whether `address` is still valid for a mon on this host.
+
+        The mon got this address in an earlier run.
+        """
         return address in addresses.host_ips(host, own=True) and self.networks.accepts(address)
 
     @cached_property
@@ -231,9 +235,9 @@ class Places:
 
     @property
     def doubt(self) -> Reason | None:
-        """An error that asks the user to choose between several possible networks for the mons.
+        """An error if several networks are possible for the mons, or else None.
 
-        Until then, no new mon can get an address. None if the network of the mons is clear.
+        The error asks the user to choose one network. New mons get an address only after that.
         """
         if not self.networks.is_doubtful:
             return None

@@ -1,7 +1,7 @@
-"""Builds the scheduling fields of the pod spec for the pods of a device set.
+"""Builds the scheduling fields, such as affinity, for the pods of a device set.
 
 As in Rook, the placement of the device set is merged with `spec.placement.all`. The
-entries `osd` and `prepareosd` do not apply.
+entries `osd` and `prepareosd` in `spec.placement` are ignored.
 """
 
 from typing import Any

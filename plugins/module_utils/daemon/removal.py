@@ -116,13 +116,14 @@ def check(daemons: Sequence[daemon_description.Daemon], fsid: str) -> None:
 def _may_rename_mon_data(daemon: daemon_description.Daemon, fsid: str) -> bool:
     """Return whether we may rename the data directory of a mon whose store is unreadable.
 
-    The task must request this with `data: aside`. The mon must also belong to our cluster.
-    There are two checks for that:
+    The task must request this with `data: aside`. We also need proof that the mon belongs to our
+    cluster. We make two comparisons:
 
-    - ceph.conf has our fsid.
-    - The mon's key equals the key in the host's mon keyring.
+    - the fsid in ceph.conf with our fsid
+    - the mon's key with the key in the host's mon keyring
 
-    A check is skipped if a value is missing. At least one check must pass, and none may fail.
+    A comparison is possible only if both values exist. At least one must be possible, and each
+    possible comparison must match.
     """
     conf = ceph_conf.parse(managed_file.read(cluster.CONF)).get("global", {})
     own = keyring.key_of(managed_file.read(f"{daemon.data_dir}/keyring"), "mon.")
@@ -227,7 +228,7 @@ def _rename_data_folder(path: Path, fsid: str) -> None:
 
 
 def delete_tree(path: Path) -> None:
-    """Delete a folder or a file. If `path` is a link to a folder, delete both.
+    """Delete a folder or a file. For a symlink to a folder, delete the link and the folder.
 
     Raise HostError if something is mounted in the folder.
     """
