@@ -181,10 +181,10 @@ def end_of_pass_condition(
 
 
 def _unused_disk_messages(decisions: Iterable[Decision]) -> Iterator[str]:
-    """Yield a message for each host that uses none of the disks in the manifest.
+    """Yield a message for each host where the manifest selects disks, but none is used.
 
-    A host that uses at least one disk gets no message. Some unused disks are normal, because
-    a device filter can match more disks than the user wanted.
+    One used disk is enough to avoid the message. It is normal that some selected disks stay
+    unused, because a device filter can match more disks than the user wanted.
     """
     by_host: dict[str, list[Decision]] = {}
     for one in decisions:

@@ -21,10 +21,10 @@ def directory() -> Iterator[Path]:
 
 
 def long_lived_directory(owner: object, processes: Processes) -> Path:
-    """Create a private directory that is removed when the given object is garbage-collected.
+    """Create a private directory that is removed when `owner` is garbage-collected.
 
-    If an earlier orchestrator process was killed, its Ansible runs and directories are cleaned up
-    first.
+    A killed orchestrator process can leave Ansible runs and directories behind. This function
+    cleans them up first.
     """
     processes.end_leftovers()
     made = Path(tempfile.mkdtemp(prefix=PRIVATE, dir=base_directory()))

@@ -14,9 +14,10 @@ from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 
 ANNOTATION, CONSENT = "ceph-orchestrator/take-over", "yes-change-its-settings"
 TAKEN = "taken-"
-"""The prefix of a resource's record in the mons if we took the resource over.
+"""The prefix that marks a resource as taken over, rather than created by us.
 
-The records are in `Cluster.made`.
+We store a record in the mons for each resource that we own (see `Cluster.made`). After a
+takeover, the record starts with this prefix.
 """
 NEW = "new"
 """The value that the mons store for a resource while its creation is unfinished.
@@ -33,17 +34,17 @@ def is_allowed(child: Child[Any]) -> bool:
 def module_option(child: Child[Any]) -> dict[str, bool]:
     """Return `{"take_over": True}` if the resource's annotation allows a takeover, else {}.
 
-    Some Ansible modules need this option, because they do their own comparison of the existing
-    settings with the manifest.
+    The result is passed to Ansible modules that check for themselves whether an existing
+    resource matches the manifest.
     """
     return {"take_over": True} if is_allowed(child) else {}
 
 
 def if_exists_message(child: Child[Any]) -> str:
-    """Return a text for the plan: what happens if the resource already exists in Ceph.
+    """Return a sentence for the plan that says what happens if the resource already exists.
 
-    The text is for things such as RGW users. The plan cannot know whether they exist. Only the
-    Ansible module finds that out, during the run.
+    For some resources, such as RGW users, the planner cannot see whether they exist in Ceph.
+    The Ansible module finds that out later, during the run.
     """
     how = "and changed" if is_allowed(child) else "only if its settings agree"
     return f"if it exists already, it is taken over {how}"

@@ -248,9 +248,9 @@ class Keeper:
     def _may_update_now(self, daemon: Mapping[str, Any]) -> bool:
         """Return whether the daemon may be updated now.
 
-        MDS and RGW daemons provide failover for each other, so only one may stop at a time.
-        For these types, first wait for earlier rollouts. Return False if a rollout does not
-        finish in time.
+        Only one MDS or RGW daemon may stop at a time, because the others must take over its
+        work. So for MDS and RGW, this method first waits for earlier rollouts to finish. It
+        returns False if the wait times out.
         """
         if not self.run.rolling or daemon["type"] not in kubernetes_cluster.OF_OBJECTS:
             return True

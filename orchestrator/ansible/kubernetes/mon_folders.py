@@ -85,8 +85,8 @@ def from_other_clusters(
 ) -> list[dict[str, str]]:
     """Return the mon data directories that belong to other clusters.
 
-    Directories of our own cluster are left out. They can exist if an earlier attempt to create
-    the cluster was interrupted. They are recognized by the fsid or the mon key in `secret`.
+    A directory belongs to our own cluster if its fsid or its mon key matches `secret`. It is then
+    left out. An interrupted attempt to create our cluster can leave these directories behind.
     """
     fsid, key = _own_fsid_and_key_digest(secret)
     return [

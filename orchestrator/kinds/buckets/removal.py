@@ -20,8 +20,10 @@ from orchestrator.model.plan import Action, Change, ObjectPlan
 def plan(claim: Claim, facts: Facts) -> ObjectPlan:
     """Return the plan that cleans up after a deleted ObjectBucketClaim.
 
-    The plan is empty if the cleanup is already done. That means that our record of the claim
-    is gone from the mons, and that its ObjectBucket has the phase `Released`.
+    The plan is empty if the cleanup is already done. The cleanup is done when:
+
+    - our record of the claim is gone from the mons, and
+    - the claim's ObjectBucket is gone or has the phase `Released`.
     """
     if facts.cluster is None or facts.cluster.made is None:
         return ObjectPlan(blocked=(planning.UNKNOWN,))

@@ -77,10 +77,10 @@ class HostServers:
 
     @cached_property
     def _extra(self) -> list[str]:
-        """The ids of the NFS servers that exceed the number in the manifest.
+        """The ids of the NFS servers to remove when there are more than the manifest asks for.
 
-        We first pick servers that must leave their host. Then we pick by id, such as `c`
-        before `b`.
+        Servers that must leave their host are chosen first. After them, the highest id is
+        chosen first: `c` before `b`.
         """
         ordered = sorted(self.present, key=lambda one: one not in self._staying)[::-1]
         return ordered[: max(0, len(self.present) - self.spec.server.active)]

@@ -61,7 +61,7 @@ class Index:
     def get(self, kind: str, namespace: str, name: str) -> Mapping[str, object] | None:
         """Return the document with this kind, namespace and name, or None.
 
-        If several documents match, return the last one, as `kubectl apply` would use it too.
+        If several documents match, the last document wins, as with `kubectl apply`.
         """
         for one in reversed(self.documents):
             if (one.kind, one.key.name) == (kind, name) and namespace in {"", one.key.namespace}:

@@ -5,9 +5,11 @@ The options in `cephConfig` always get the values in the manifest.
 Rook's defaults are set only in a new cluster. For example, if an admin later turns off
 `mon_allow_pool_delete`, the option stays off.
 
-An option that is removed from the manifest gets its original value back. If there was
-no original value, the option is unset. But if somebody else has changed the option in
-the meantime, their value stays.
+When an option is removed from the manifest, the first matching rule applies:
+
+1. If somebody else has changed the option, their value stays.
+2. If the option had a value before we set it, that value is restored.
+3. Otherwise the option is unset.
 """
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
@@ -78,11 +80,11 @@ def settings_from_spec(
 ) -> tuple[ConfigSetting, ...]:
     """Return the Ceph options that the manifest asks for, sorted by section and name.
 
-    Some options are written in `cephConfig`. Others follow from fields such as
+    Some options are written in `cephConfig`. Others are derived from fields such as
     `spec.network`. In a conflict, `cephConfig` wins.
 
-    `lacked` lists the options that the mons are too old to support. Such an option is
-    returned only if it is written in `cephConfig`.
+    `lacked` lists the options that need a newer Ceph version on the mons. These options are
+    not derived from `spec.network`. The user can still set them in `cephConfig`.
     """
     meant = network_options.settings(spec, mons).items()
     found: dict[Key, str] = {key: value for key, value in meant if key[1] not in lacked}
@@ -202,7 +204,7 @@ def blocking_reasons(context: Context) -> Iterator[Reason]:
 
 
 def notices(context: Context) -> Iterator[Reason]:
-    """Report options of the manifest that have no effect, and say why."""
+    """Report each option in the manifest that has no effect, with the reason."""
     yield from moved_options.unapplied(context, "cmdline", "env", "override")
     yield from moved_options.remembered(context)
     yield from mon_release.notices(context)
@@ -230,11 +232,10 @@ def _differing_settings(
 
 
 def _would_change_clients(context: Context, setting: ConfigSetting, current: Current) -> bool:
-    """Return whether `setting` would add `rbd_default_map_options` without need.
+    """Return whether `setting` would add an unnecessary `rbd_default_map_options`.
 
-    Normally, `spec.network` causes this option to be set. An adopted cluster does not need
-    it if the mons had only v2 addresses before the adoption. Its clients already work
-    without the option.
+    Normally we derive this option from `spec.network`. It is unnecessary in an adopted cluster
+    whose mons already had only v2 addresses: the clients there already work without it.
 
     Return False if the option is already in `cephConfig` or in the config database.
     """
@@ -249,10 +250,11 @@ def _would_change_clients(context: Context, setting: ConfigSetting, current: Cur
 def _required_settings(context: Context) -> tuple[ConfigSetting, ...]:
     """Return the options that the config database must contain once the mons have a quorum.
 
-    - New cluster: only the secret options. The others are set when it is created.
-    - Existing cluster: all options in the manifest, and workarounds for OSD bugs.
-    - Existing cluster with no OSD and no mgr: Rook's defaults too, because an
-      interrupted creation may not have set them.
+    For a new cluster, return only the secret options. The creation of the cluster sets the rest.
+
+    For an existing cluster, return all options in the manifest, plus workarounds for OSD bugs.
+    If the cluster has neither OSDs nor mgrs, its creation may have been interrupted. In that
+    case, add Rook's defaults too.
     """
     cluster, own = context.facts.cluster, manifest_settings(context)
     named = {_key(setting) for setting in own}
@@ -288,10 +290,10 @@ def _has_wanted_value(current: str | None, setting: ConfigSetting, owned: Owned)
 def _dropped_options(
     context: Context, current: Current, owned: Owned
 ) -> tuple[tuple[ConfigOption, ...], tuple[ConfigOption, ...]]:
-    """Return the options that we set earlier and that are no longer in the manifest, in two groups.
+    """Return the options that we once set and that the manifest no longer has, in two groups.
 
-    Options in the first group still have our value, so they are unset. Options in the second group
-    were changed or unset by somebody else, so they stay as they are.
+    1. Options that still have our value. The caller restores their original value or unsets them.
+    2. Options that somebody else has changed or unset. The caller leaves them alone.
     """
     cluster = context.facts.cluster
     if cluster is None:
@@ -313,7 +315,8 @@ def _settings_to_restore(
 ) -> Iterator[ConfigSetting]:
     """Yield the original values of options that were removed from the manifest.
 
-    An option is left out if it had no value before the manifest set it.
+    The original value is the value from before we first set the option. Options without an
+    original value are skipped.
     """
     for one in dropped_options:
         before = owned.replaced.get(one.section, {}).get(one.name)

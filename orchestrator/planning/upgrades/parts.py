@@ -1,6 +1,6 @@
-"""Finds out how far the upgrade of each type of daemon is, and how long it took last time.
+"""Computes the upgrade progress of each daemon type, and how long its last upgrade took.
 
-No progress is stored. It follows from the versions that the daemons and Ceph report.
+The progress is not stored. It is computed from the versions that the daemons and Ceph report.
 """
 
 from collections.abc import Iterator, Sequence
@@ -29,8 +29,8 @@ def without_version(kind: DaemonType, facts: Facts) -> list[str]:
 def died_before_upgrade(osd: Osd, facts: Facts) -> bool:
     """Return whether the OSD had already failed before the upgrade began.
 
-    Such an OSD is `out`, and it went `down` before the first mon was upgraded. The time
-    matters, because an OSD that crashes with the new version is also marked `out`.
+    The OSD must be `out`, and must have gone `down` before the first mon was upgraded.
+    Checking `out` alone is not enough: an OSD that crashes on the new version is `out` too.
     """
     if osd.in_ or osd.down_since is None or not (facts.upgrade and facts.cluster):
         return False

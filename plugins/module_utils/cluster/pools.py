@@ -9,7 +9,7 @@ if TYPE_CHECKING:
 
 _ERASURE = 3
 OWNER = "ceph-orchestrator"
-"""A key in a pool's application metadata. Its value names the resource that owns the pool."""
+"""A key in a pool's application metadata. Its value says which resource owns the pool."""
 _FLAGS = {
     "bulk": "bulk",
     "ec_optimizations": "allow_ec_optimizations",
@@ -23,7 +23,7 @@ _FLAGS = {
     "nosizechange": "nosizechange",
     "write_fadvise_dontneed": "write_fadvise_dontneed",
 }
-"""Maps the flags of a pool to the parameters of `ceph osd pool set` that set them."""
+"""Maps each pool flag to its parameter name in `ceph osd pool set`."""
 _FIELDS = {
     "fast_read": "fast_read",
     "min_size": "min_size",
@@ -87,9 +87,9 @@ def _stored_bytes(df: Mapping[str, Any]) -> dict[int, int]:
 
 
 def parameters(pool: Mapping[str, Any]) -> dict[str, str]:
-    """Map the pool's parameters to their values. The names are those of `ceph osd pool set`.
+    """Return the pool's parameters and their values, named as in `ceph osd pool set`.
 
-    A parameter that is not set is missing.
+    Parameters without a value are left out.
     """
     flags = set(str(pool.get("flags_names") or "").split(","))
     found = {

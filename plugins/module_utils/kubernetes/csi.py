@@ -55,7 +55,8 @@ def user_secret_data(entity: str, key: str) -> dict[str, str]:
 def secret_has_user(secret_data: Mapping[str, str], entity: str, key: str) -> bool:
     """Return whether the existing Secret data already contains this Ceph user and key.
 
-    Also true if Rook has rotated the user, for example from `csi-rbd-node` to `csi-rbd-node.1`.
+    When Rook rotates a key, it creates a numbered user, such as `csi-rbd-node.1` for
+    `csi-rbd-node`. A Secret with the numbered user also gives True, whatever its key is.
     """
     wanted = user_secret_data(entity, key)
     return secret_data == wanted or secret_data.get("userID", "").startswith(f"{wanted['userID']}.")

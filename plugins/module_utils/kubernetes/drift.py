@@ -87,8 +87,8 @@ def paths_to_update(live: Mapping[str, Any], wanted: Object) -> list[str]:
     The selector is ignored, because it is immutable. Quantities such as `1Gi` and `1024Mi`
     count as equal.
 
-    If only the `last-applied` annotation differs, return the path of this annotation.
-    This happens when a field was removed from the desired object.
+    The `last-applied` annotation is listed only if it is the sole difference. That happens
+    when a field was removed from the desired object.
     """
     found = differences(live, with_last_applied(wanted))
     note = f".metadata.annotations.{APPLIED}"
@@ -110,9 +110,9 @@ def template_differences(live: Mapping[str, Any], wanted: Mapping[str, Any]) -> 
 def describe_missing_or_edited(
     kind: str, names: Sequence[str], live: Mapping[str, Mapping[str, Any]]
 ) -> list[str]:
-    """Return a message for each named Kubernetes object that is missing or was edited.
+    """Check the given Kubernetes objects, and return a message for each missing or edited object.
 
-    `live` has the existing objects by name.
+    `live` maps names to the existing objects.
     """
     found = []
     for name in names:

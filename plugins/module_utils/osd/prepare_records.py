@@ -35,9 +35,9 @@ _NEW_VOLUME = re.compile(r"\blvcreate .*?-n (osd-[a-z]+-[0-9a-f-]{36}) (\S+)")
 class Record:
     """One attempt to create OSDs on one device.
 
-    - `by_id`, `size`: the device's stable path and its size. A later run uses both to
-      recognize the device.
-    - `epoch`: the OSD map epoch before the attempt. It is set only if the attempt is to reuse
+    - `by_id`, `size`: the device's stable path and its size. A later run recognizes the device
+      by these two values.
+    - `epoch`: the OSD map epoch before the attempt. It is set only when the new OSDs reuse
       the ids of destroyed OSDs.
     """
 

@@ -89,8 +89,8 @@ class Apt:
     def download(self, wanted: Mapping[str, str]) -> None:
         """Download the given packages and their dependencies, without installing them.
 
-        Raise HostError if the installation would remove a manually installed package that is not
-        a library.
+        First simulate the installation. Raise HostError if it would remove a manually installed
+        package. Removing a library is allowed.
         """
         self._pin(wanted)
         self._refuse_removals(self._install(wanted, "--simulate"))

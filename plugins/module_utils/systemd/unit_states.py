@@ -41,9 +41,10 @@ class Unit:
 
     @property
     def wanted(self) -> bool:
-        """Whether the unit is in use: it is enabled, or its state is not `inactive`.
+        """Whether the unit is in use.
 
-        This test is needed because systemd also lists units that are disabled and inactive.
+        systemd also lists unused units. A unit counts as unused if it is both disabled and
+        inactive.
         """
         return self.enabled or self.active not in _IDLE
 
