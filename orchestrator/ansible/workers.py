@@ -29,9 +29,10 @@ This limits memory use. Each worker needs about 20 MB, including its ssh process
 """
 
 MOST_PATIENCE = 4
-"""The largest factor by which high CPU load extends the time until a host counts as slow.
+"""The upper limit for the factor by which we multiply the time `slow_after`.
 
-When the machine that runs Ansible is overloaded, all hosts seem slow. So they get more time.
+A host counts as slow after `slow_after` seconds. But if the machine that runs Ansible is
+overloaded, all hosts seem slow. So we multiply this time by the machine's CPU load.
 """
 
 POLL_SECONDS = 0.005

@@ -66,11 +66,13 @@ def report_user_errors(command: Callable[P, R]) -> Callable[P, R]:
 
 
 SHOWN_AFTER_FAILURE = ("OsdNotBack", "MgrNotBack", "TakeoverRefused")
-"""After a failed run, only the plan's "blocked" messages with these codes are shown.
+"""The reason codes that are still printed after a failed run.
+
+A plan lists the reasons why some work is blocked. After a failure, we print only these:
 
 - OsdNotBack and MgrNotBack: the run itself may have caused these problems.
-- TakeoverRefused: a run fails if it is not allowed to take over an existing S3 user. The user
-  should then also see all other refused takeovers.
+- TakeoverRefused: a run fails if it is not allowed to take over an existing S3 user. The
+  admin should then see all other refused takeovers too.
 """
 
 

@@ -96,7 +96,8 @@ class Lease:
     def held(self) -> bool:
         """Return whether this operator holds the Lease.
 
-        This is true while the last renewal is so recent that no other operator can take the Lease.
+        This operator holds it for a limited time after each renewal. During that time, other
+        operators cannot take the Lease.
         """
         renewed = self._renewed
         return renewed is not None and self.clock() - renewed < self.times.deadline
@@ -113,7 +114,7 @@ class Lease:
             return self.held
 
     def release(self) -> None:
-        """Release the Lease, so that a waiting operator need not wait until it expires."""
+        """Release the Lease, so that another operator can take it before it expires."""
         with self._lock:
             if not self.held:
                 return

@@ -92,8 +92,8 @@ class ManagerInputs:
     - `namespace`: the Manager handles only CephClusters in this namespace. Empty means all.
     - `operator_namespace`: the namespace with the reports of the disk discovery daemons
     - `settings_changed`: a callback for changes of the operator's ConfigMap
-    - `awaited_namespaces`: takes a kind, such as ObjectBucketClaim. Deleted objects of this
-      kind wait for a cleanup by their CephCluster. Returns the namespaces of these clusters.
+    - `awaited_namespaces`: a function that takes a kind, such as ObjectBucketClaim. It returns
+      the namespace of each CephCluster that must still clean up a deleted object of this kind.
     """
 
     connection: Connection
@@ -316,8 +316,8 @@ class Manager:
     def _on_discovery(self, change: News, raw: Raw) -> None:
         """Queue a reconcile pass for all clusters, because the disks of a node have changed.
 
-        This does not shorten the retry delay after a failed pass. The failed pass itself may
-        have changed the disks, and would then repeat without a pause.
+        If a cluster's last pass failed, the cluster still waits for its full retry delay. A
+        failing pass may itself change the disks, so it could otherwise trigger itself forever.
         """
         del change, raw
         for key in tuple(self.managed_clusters):
@@ -347,10 +347,10 @@ class Manager:
                 lane.wake()
 
     def _on_child(self, change: News, raw: Raw) -> None:
-        """Reconcile a namespace's child resources after one of them, such as a pool, changed.
+        """Handle a change of a child resource, such as a pool.
 
-        If the CephCluster is being deleted, it gets a reconcile pass too. The deletion may be
-        waiting for this resource to disappear.
+        All child resources in the same namespace are reconciled. If their CephCluster is being
+        deleted, it is reconciled too, because its deletion may be waiting for this child.
         """
         del change
         for key, managed in tuple(self.managed_clusters.items()):

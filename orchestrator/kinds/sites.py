@@ -34,9 +34,10 @@ class Site:
 
 @dataclass(frozen=True, slots=True)
 class Record:
-    """Our record in the mons of a realm, a zone group, a zone, or an object store in a zone.
+    """A record that we store in the mons for a realm, zone group, zone or object store.
 
-    The parts of the record (`words`) depend on the kind:
+    Only an object store that uses a CephObjectZone has such a record. The parts of the record
+    (`words`) depend on the kind:
 
     - Realm: a hash of its settings.
     - Zone group: the word `made`, and its realm.

@@ -1,7 +1,7 @@
 """Plans the exports of a CephNFS.
 
-When we create an export from a manifest, we store a record of it in the mons. We never change
-an export that has no record and is not in the manifest.
+When we create an export from a manifest, we store a record of it in the mons. We change an
+export only if it has such a record, or if it is in the manifest.
 """
 
 from collections.abc import Collection, Iterator, Mapping
@@ -28,7 +28,10 @@ class Work:
 
 
 def records(name: str, facts: Facts) -> dict[str, str]:
-    """Map the pseudo path of each export of a CephNFS to our record of it in the mons."""
+    """Return our records of a CephNFS's exports. The keys are the exports' pseudo paths.
+
+    The records are stored in the mons.
+    """
     found = known.records(f"{RECORDS}/{name}", facts.cluster)
     return {f"/{path}": text for path, text in found.items()}
 

@@ -1,4 +1,4 @@
-"""The entries for CephObjectStore, its users and its accounts in the table of kinds."""
+"""Registers the resource kinds for object stores, their users and their accounts."""
 
 from typing import Any
 

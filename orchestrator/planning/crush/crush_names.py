@@ -141,10 +141,10 @@ class Buckets:
         return [(name, bucket) for *_, name, bucket in sorted(claims, key=lambda one: one[:2])]
 
     def _match_by_disks(self, free: Mapping[HostName, Host]) -> list[tuple[HostName, str]]:
-        """Pair each unmatched host with the CRUSH buckets that contain the OSDs on its disks.
+        """Find possible CRUSH buckets for the hosts in `free`, which have no bucket yet.
 
-        A disk may have come from another host. So a bucket that is named after another host is left
-        out.
+        Return a (host, bucket) pair if the bucket contains an OSD from that host's disks. Skip
+        a bucket that is named after another host, because the disk may have come from there.
         """
         return [
             (name, bucket)

@@ -82,8 +82,8 @@ def identify(
 def fsid_conflict(facts: Facts) -> Reason | None:
     """Return an error if the cluster has conflicting fsids, or None if they all match.
 
-    Two sources are trusted most: the mon quorum, and the fsid that the orchestrator has
-    stored. The fsids on the hosts are compared only if both of these sources are missing.
+    Normally, we compare only the fsid of the mon quorum and the fsid that the orchestrator has
+    stored. If both are missing, we compare the fsids that were found on the hosts.
     """
     claims = tuple(_claims(facts))
     sure = [claim for claim in claims if claim.where in {STORED, QUORUM}]

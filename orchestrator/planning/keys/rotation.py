@@ -129,13 +129,13 @@ class Rotation:
         return self.context.spec.security.cephx.daemon.key_type or ""
 
     def _holds_up_its_group(self, member: Member) -> bool:
-        """Return whether all other daemons of this type must wait for `member` to be available.
+        """Return whether `member` delays the key rotation of the other daemons of its type.
 
-        A key rotation may restart a daemon. If another daemon is already unavailable, that
-        restart could interrupt the service.
+        An unavailable OSD delays the other OSDs only if it already has its new key. The new key
+        may be the cause of its failure.
 
-        OSDs are an exception. They wait for an unavailable OSD only if that OSD already has its
-        new key, because the new key may have caused the failure.
+        An unavailable daemon of any other type always causes a delay. A rotation may restart a
+        second daemon, and two missing daemons could interrupt the service.
         """
         return bool(member.obstacle) and (member.group != "osd" or member not in self._due)
 
@@ -183,7 +183,7 @@ class Rotation:
 
     @cached_property
     def _obstacle(self) -> Reason | None:
-        """The reason why no rotation may begin. None if a rotation may begin."""
+        """The reason why a key rotation must not begin now, or None."""
         if why := releases.why_too_old(self.cluster) or self._key_type_refusal():
             return Reason(code="KeyRotationRefused", message=f"{FIELD}: no key is rotated: {why}")
         if self._silent_hosts:
@@ -228,9 +228,10 @@ class Rotation:
         }
 
     def _step(self, batch: Sequence[Member], generation: int) -> KeyStep:
-        """Return the step that rotates the keys of `batch`, whose members are all of one kind.
+        """Return the step that rotates the keys in `batch`. All keys in it are of one kind.
 
-        If `batch` is empty, the step only records that all keys have reached `generation`.
+        If `batch` is empty, the step only records that all keys now have the generation number
+        `generation`.
         """
         pods = self.context.facts.in_kubernetes
         hosts = [] if pods else list(dict.fromkeys(host for one in batch for host in one.hosts))
@@ -274,9 +275,9 @@ class Rotation:
 
 
 def _batch_key(member: Member) -> object:
-    """Return the value for `groupby` that decides which members share a step.
+    """Return a value for `groupby`. Members with the same value get new keys in one step.
 
-    Daemons of the same type and host share a step if they need no restart. Every other member gets
+    Daemons that need no restart are grouped by type and host. Each other daemon or user gets
     its own step.
     """
     return (member.group, member.hosts) if member.live and not member.restarts else member.name

@@ -63,7 +63,7 @@ class RetiringOsd:
 
     @property
     def wanted_weight(self) -> float | None:
-        """The CRUSH weight to set, or None if the weight need not change.
+        """The OSD's new CRUSH weight, or None to keep the current weight.
 
         An OSD that is being removed gets the weight 0. Without this, data would move twice:
         first when the OSD is marked `out`, and again when the purge lowers its host's weight.
@@ -91,9 +91,13 @@ class RetiringOsd:
     def should_run(self) -> bool:
         """Whether the OSD is up, or must be started because Ceph still needs its data.
 
-        An OSD that was already down when the admin asked to retire it may have a failing disk.
-        We start it only if some data is unavailable. We never start an OSD in Kubernetes, or
-        an OSD whose systemd unit has failed.
+        For an OSD that is down, the first rule that applies decides:
+
+        1. In Kubernetes, or if the OSD's systemd unit has failed, we never start it.
+        2. If some data in the cluster is unavailable, we start it.
+        3. If the admin's request was forced, the OSD stays down.
+        4. If the OSD was already down before the request, it stays down. Its disk may be failing.
+        5. Otherwise we start it.
         """
         if self.old and self.old.up:
             return True
@@ -118,7 +122,10 @@ class RetiringOsd:
 
     @property
     def awaits_disk(self) -> bool:
-        """Whether the OSD's replacement waits only for a new disk to take over the OSD id."""
+        """Whether the OSD is being replaced, and only the new disk is still missing.
+
+        The OSD on the new disk will reuse the old OSD's id.
+        """
         request = self.request
         if request.goal is not OsdGoal.REPLACE or request.done or request.needs_wipe:
             return False

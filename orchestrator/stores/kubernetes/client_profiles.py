@@ -129,11 +129,11 @@ class ClientProfiles:
     def forgotten(self, namespace: str, now: datetime) -> bool:
         """Delete the ClientProfile and the CephConnection of a deleted cluster.
 
-        The CephConnection is deleted last, when no ClientProfile uses it. Without the
-        CephConnection, the CSI operator could not finish the deletion of a ClientProfile.
+        The CSI operator needs the CephConnection to finish deleting a ClientProfile. So we
+        delete the CephConnection only after all of the cluster's ClientProfiles are gone.
 
-        Returns False if the CSI operator is still deleting a ClientProfile. Call this method
-        again later in that case. The waiting ends after the timeout `PATIENCE`.
+        Returns False while the CSI operator is still deleting a ClientProfile. The caller must
+        then try again later. After the timeout `PATIENCE`, the method returns True anyway.
         """
         home = self.home or namespace
         if not self._is_crd_installed:

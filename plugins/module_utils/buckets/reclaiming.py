@@ -58,10 +58,10 @@ def _revoke(store: Store, bucket: str, owner: str, user: str) -> None:
 
 
 def _end_access(store: Store, name: str) -> None:
-    """End the access of an S3 user by deleting the user.
+    """End the access of an S3 user.
 
-    A user that still owns buckets is not deleted. Its keys are replaced, so the old keys stop
-    working.
+    If the user still owns buckets, replace its keys, so that the old keys stop working.
+    Otherwise delete the user.
     """
     user, uid = store.user(name), f"--uid={name}"
     if user is None:

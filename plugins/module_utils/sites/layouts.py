@@ -56,9 +56,9 @@ def _refuse_move(present: str, wanted: str) -> None:
 
 
 def in_group(group: Raw, layout: Raw, zone: str) -> dict[str, Any]:
-    """Return the zone group's document with the placement targets of the layout.
+    """Return the zone group's JSON with the placement targets from `layout` added.
 
-    The layout changes the default placement only if `zone` is the group's master zone.
+    The default placement is taken from `layout` only if `zone` is the group's master zone.
     """
     targets = {one["name"]: one for one in group["placement_targets"]}
     for name, wanted in (layout.get("placements") or {}).items():
