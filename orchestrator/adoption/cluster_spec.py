@@ -1,7 +1,7 @@
 """Builds the spec of a CephCluster from the facts of a running cluster.
 
-The spec sets a field explicitly if leaving it out could turn a feature on or off in
-the cluster.
+The default value of a field could turn a feature of the running cluster on or off. In that
+case, the spec sets the field explicitly.
 """
 
 import re

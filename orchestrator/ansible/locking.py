@@ -62,9 +62,9 @@ def add_lock_variables(
 
 
 def merge_locked_hosts(current: Variables, previous: Variables | None) -> Variables:
-    """Add the hosts that the previous playbook run locked to the current run's variables.
+    """Return the playbook variables `current`, with the locked hosts of `previous` added.
 
-    Then `unlock.yml` has to run only once to release the locks of both runs.
+    A single call of `unlock.yml` can then release the locks of both playbooks.
     """
     if previous is None:
         return current

@@ -46,7 +46,7 @@ def _preload() -> None:
 
 
 def _wait_for_places(places: workers.Places) -> None:
-    """Patch Ansible to sleep before it forks a worker, while too many workers are busy."""
+    """Patch Ansible so that it waits for a free worker slot before it forks a new worker."""
     usual = StrategyBase._queue_task
 
     def queue_task(self: Any, *given: Any, **named: Any) -> Any:  # noqa: ANN401

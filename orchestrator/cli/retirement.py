@@ -97,7 +97,11 @@ def shared_options(command: Callable[..., None]) -> Callable[..., None]:
 
 
 def carry_out(call: Invocation, propose: Propose) -> NoReturn:
-    """Show an OSD or host request, ask for confirmation, store it, reconcile, and exit."""
+    """Carry out a user's request, such as an OSD drain, and exit.
+
+    Show what will happen and ask for confirmation. Then store the request in the mons and
+    reconcile the cluster.
+    """
     session = _Session(call, propose)
     others = tuple(one for one in session.plan.steps if not isinstance(one, RetirementStep))
     if others or session.plan.blocked:

@@ -120,10 +120,10 @@ class WorkQueue:
             return sum(1 for due in self._due.values() if due <= now)
 
     def _schedule(self, key: ClusterKey, due: float) -> None:
-        """Schedule a reconcile pass for the time `due`, unless an earlier pass is scheduled.
+        """Schedule a cluster's next reconcile pass for the time `due`.
 
-        If a later pass was scheduled, its entry stays in the heap. That entry is ignored,
-        because its time no longer matches `self._due`.
+        If the cluster already has a scheduled time, the earlier time wins. A replaced time stays
+        in the heap, but is ignored because it no longer matches `self._due`.
         """
         if due < self._due.get(key, float("inf")):
             self._due[key] = due

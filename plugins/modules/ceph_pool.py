@@ -271,12 +271,13 @@ def _add_crush_rules(
     *,
     check: bool,
 ) -> Iterator[str]:
-    """Add the CRUSH rules that can only be added by rewriting the whole CRUSH map.
+    """Add the CRUSH rules that require a rewrite of the whole CRUSH map.
 
-    `pending_commands` has a list of Ceph commands for each pool. This function takes the commands
-    for such rules out of the lists, and runs them one at a time.
+    `pending_commands` has a list of commands for each pool. The commands that add these rules
+    are removed from the lists, and are run here one at a time.
 
-    If a rule fails, yield the error and empty the pool's list, so that the pool is not created.
+    If a rule cannot be added, yield the error and drop all commands of its pool. The pool is
+    then not created.
     """
     for pool, found in pending_commands.items():
         rules = [one for one in found if one.prefix == pool_setup.TEXT_RULE]
@@ -342,9 +343,10 @@ def _set_rbd_statistics(
 
 
 def _rbd_contents(pool: Mapping[str, Any]) -> str:
-    """Describe the pool's RBD content. Return "" if there is none.
+    """Describe the pool's RBD images or leftover objects. Return "" if there are none.
 
-    Only a replicated pool can contain images. But any pool can be the data pool of an image.
+    An erasure-coded pool has no images of its own. But it can hold the data of images that
+    belong to another pool.
     """
     listed = "" if pool["erasure_coded"] else pool_removal.describe_images(pool["name"])
     return listed or pool_removal.describe_remaining_objects(pool["name"])

@@ -1,4 +1,4 @@
-"""Waits until upgraded daemons have rejoined the cluster and the next OSDs may stop."""
+"""Waits until upgraded daemons are back in the cluster, and it is safe to stop the next OSDs."""
 
 from __future__ import annotations
 

@@ -85,11 +85,11 @@ def possible_osd_nodes(
 ) -> list[Host]:
     """Return the nodes that may have OSDs on their disks, now or later.
 
-    The result is empty while Ceph has not answered (`asked=False`), because OSDs need a mon
-    quorum.
+    Normally these are the nodes that the manifest selects for OSDs. But OSDs need a mon quorum,
+    so the result is empty until Ceph has answered (`asked`).
 
-    While the cluster is being deleted, only its cleanup policy matters. If the policy wipes the
-    disks, return every node that the cluster may have used. Otherwise return no nodes.
+    During the cluster's deletion, the cleanup policy decides instead. If it wipes the disks,
+    return every node that the cluster may have used. Otherwise return no nodes.
     """
     deleting = "deletionTimestamp" in cluster["metadata"]
     spec = _spec(cluster)
@@ -109,8 +109,8 @@ def possible_osd_nodes(
 def _may_be_used(node: Host, cluster: Raw) -> bool:
     """Return whether the Ceph cluster may have used this node.
 
-    A node counts if it has a mon or an OSD. It also counts if no taint keeps the cluster's pods
-    away from it. For example, a control plane node usually does not count, because of its taint.
+    A node counts if it has a mon or an OSD. It also counts if the cluster's pods tolerate its
+    taints. For example, the taint of a control plane node usually excludes that node.
     """
     of_scan = jobs.tolerations(cluster["spec"], jobs.LAST_SCAN)
     allowed = [Toleration.model_validate(one) for one in of_scan]

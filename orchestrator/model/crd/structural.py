@@ -107,7 +107,8 @@ def _map_value_schemas(raw: Mapping[str, Any]) -> Iterator[Mapping[str, Any]]:
 def _use_integer_format(field_schema: dict[str, Any]) -> dict[str, Any]:
     """Replace an integer's `minimum` and `maximum` with `format: int32` or `int64`.
 
-    This applies only to the limits of the 32-bit or 64-bit type. Narrower limits stay.
+    For example, `maximum: 2147483647` becomes `format: int32`. A narrower limit, such as
+    `maximum: 100`, stays.
     """
     field_schema = {key: value for key, value in field_schema.items() if value != ()}
     if field_schema.get("type") != "integer":

@@ -1,6 +1,6 @@
-"""Tables of the fields that have an effect. The warnings and the documentation use these tables.
+"""Lists the manifest fields that we support. Warnings and documentation use these lists.
 
-We warn if a manifest gives a non-default value to a field that is not in these tables. For a new
+Any other field causes a warning when a manifest changes it from its default. For a new
 feature, add its fields to `ACTED_ON`, or to the table of one platform.
 """
 
@@ -220,10 +220,10 @@ GIVEN: Mapping[Platform, Mapping[str, object]] = {
     Platform.HOSTS: SATISFIED,
     Platform.KUBERNETES: {},
 }
-"""For each platform, the field values that match the platform's fixed behavior.
+"""For each platform, the values that cause no warning although their field is unsupported.
 
-For example, bare hosts always use the host network. So `hostNetwork: true` causes no warning
-there, although the field is not supported.
+These values ask for what the platform does anyway. An example is `hostNetwork: true` on bare
+hosts, which always use the host network.
 """
 
 
@@ -242,9 +242,8 @@ class FieldEffects:
 
     - `everywhere`: fields that have an effect on hosts and in Kubernetes
     - `in_pods`: fields that have an effect only in Kubernetes
-    - `in_plan`: fields or sections that cause no warning here, because the plan itself reports it
-      if they have no effect
-    - `given`: field values that cause no warning, because they match our fixed behavior
+    - `in_plan`: fields or sections for which the planner gives its own warnings
+    - `given`: field values that cause no warning, because they ask for what we do anyway
     """
 
     everywhere: tuple[str, ...] = ()
@@ -268,8 +267,8 @@ class FieldEffects:
 class _Search:
     """Searches a spec for fields that are set but have no effect.
 
-    The values in `given` are not reported, because they match the platform's fixed behavior. An
-    example is `hostNetwork: true` on bare hosts.
+    `given` lists the exceptions: values that ask for what the platform does anyway. An example
+    is `hostNetwork: true` on bare hosts.
     """
 
     acted_on: frozenset[str]

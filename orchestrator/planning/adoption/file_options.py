@@ -1,7 +1,7 @@
 """Decides which options can move from ceph.conf to the mons' config database.
 
-An option moves only if the move does not change its value for any daemon. If several
-lines of ceph.conf set the option, they all move together. A remaining line would
+An option can move if every daemon keeps the same value afterwards. If several lines of
+ceph.conf set the option, they all move together, because a line left in the file would
 override the database.
 """
 

@@ -49,9 +49,9 @@ def volumes(connection: Connection, namespace: str) -> tuple[str, ...]:
 def _is_stored_in_cluster(volume: Mapping[str, Any], namespace: str) -> bool:
     """Return whether a PersistentVolume uses the Ceph cluster in `namespace`.
 
-    This is true if the volume's clusterID equals `namespace`, or if the volume's Secret is in
-    `namespace`. The second check finds volumes in a RADOS namespace or subvolume group, which
-    have a different clusterID.
+    This is true if the volume's clusterID equals the Kubernetes namespace `namespace`. But
+    volumes in a RADOS namespace or a subvolume group have a different clusterID. So it is also
+    true if the volume's Secret is in `namespace`.
     """
     csi = (volume.get("spec") or {}).get("csi") or {}
     attributes = csi.get("volumeAttributes") or {}

@@ -38,8 +38,8 @@ class Records:
     def begin(self, binding: Mapping[str, Any]) -> None:
         """Store the bucket and the S3 user of a bucket claim in Ceph's config-key store.
 
-        The bucket may be left over from a deleted claim, and marked as "retained". If the new
-        claim takes over this bucket, the mark is removed, so no other claim can take it.
+        A bucket that was kept after its owner was deleted has the mark "retained". If this claim
+        becomes the new owner, remove the mark. Then nobody else can take the bucket.
         """
         self.write(binding)
         if not binding["granted"]:

@@ -4,7 +4,8 @@ A claim is a stored request for the lock. Ceph's config-key store has no compare
 each run first writes its own claim and then reads all claims. If two runs compete, at least
 one sees the other's claim and withdraws. So two runs never hold the lock together.
 
-Claims expire by the hosts' clocks, which must be synchronized for the mons anyway.
+Each claim has an expiry time, so the hosts' clocks must be synchronized. The mons need
+synchronized clocks anyway.
 """
 
 from __future__ import annotations
@@ -73,10 +74,10 @@ def parse_claim(text: str) -> Claim | None:
 
 
 def seconds_left(claim: Claim, now: float) -> float:
-    """Return for how many more seconds a lock request keeps other runs from the lock.
+    """Return how many more seconds other runs must wait because of a lock request.
 
-    Return 0 if the request has expired. Also return 0 if the clock was set back after the
-    request was written.
+    Return 0 if the request has expired. Also return 0 if it ends too far in the future, which
+    means that the clock was set back.
     """
     left = claim.expires + SKEW_SECONDS - now
     return left if 0.0 < left <= claim.seconds + 2 * SKEW_SECONDS else 0.0
@@ -141,9 +142,9 @@ def _try_acquire(store: Store, own_claim: Claim, clock: Callable[[], float]) -> 
 def _blocking_claim(
     claims: Mapping[str, Claim], own_id: str, now: float, granted_claim: Claim | None
 ) -> Claim | None:
-    """Return another run's lock request that blocks us, or None if there is none.
+    """Return another run's lock request that we must wait for, or None if there is none.
 
-    If we already hold the lock (`granted_claim`), requests that are only waiting do not block us.
+    If we already hold the lock (`granted_claim`), ignore the requests that are still pending.
     """
     others = [one for one in claims.values() if one.held or not _is_lock_valid(granted_claim, now)]
     return find_competing_claim(others, own_id, now)

@@ -119,7 +119,7 @@ class Checks:
 
     @cached_property
     def _objection_to_force(self) -> str:
-        """Return why it is not safe to destroy the OSDs even with `force`, or "" if it is safe.
+        """Return why a forced removal of OSDs could lose data, or "" if it is safe.
 
         `force` may reduce redundancy, but must never lose data. So the OSDs must pass
         `ok-to-stop`. Also, the cluster must have no unfound objects, and no inactive or stale
@@ -186,11 +186,12 @@ def _is_inactive(state: str) -> bool:
 
 
 def request_states(client: CephClient, stored: Any, dump: Any, mgrs: Any) -> dict[str, Any]:  # noqa: ANN401 - JSON
-    """Return the state of each request for an OSD or for host maintenance, by name.
+    """Return the state of each stored request, by the request's name.
 
-    A request is a config-key entry that asks, for example, to remove an OSD. `stored` is the
-    config-key dump of these entries, and `dump` is the OSD map. If there is no request, Ceph
-    is not queried. Return {} if the data cannot be parsed.
+    A request is a config-key entry. It asks, for example, to remove an OSD or to put a host into
+    maintenance. `stored` is the dump of these entries, and `dump` is the OSD map.
+
+    Ceph is queried only if there are requests. Return {} if the data cannot be parsed.
     """
     try:
         checks = Checks(client, intents.parse(stored), dump)

@@ -71,8 +71,9 @@ class Way:
 class Verdict:
     """The decision whether to wipe one device.
 
-    `clear` is true if the device must be wiped. `refusal` says why it must not be wiped. If neither
-    is set, the device is already blank.
+    - `clear` is true: wipe the device
+    - `refusal` is set: leave the device alone; the text says why
+    - otherwise: the device is already blank
     """
 
     path: str

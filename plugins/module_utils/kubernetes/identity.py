@@ -1,6 +1,7 @@
-"""Builds and reads the Secrets with a cluster's fsid and keys, and the mon endpoints ConfigMap.
+"""Builds and reads the Kubernetes objects that identify a Ceph cluster.
 
-These objects have the same format as in Rook.
+Secrets hold the fsid and the keys. A ConfigMap lists the addresses of the mons. These objects
+have the same format as in Rook.
 
 The functions in this file do no I/O.
 """
@@ -346,9 +347,9 @@ def read_identity(mon_secret: Mapping[str, Any] | None) -> Identity:
 
 
 def with_credentials(current: Identity, credentials_secret: Mapping[str, Any] | None) -> Identity:
-    """Return the cluster's identity, with the Ceph user and key filled in if the key is missing.
+    """Add a Ceph user and its key to the identity `current`, if `current` has no user key yet.
 
-    Both values come from the Secret `rook-ceph-operator-creds`. Older versions of Rook's
+    The user and the key come from the Secret `rook-ceph-operator-creds`. Older versions of Rook's
     import script create this Secret for an external cluster.
     """
     given = secret_values(credentials_secret)
