@@ -395,8 +395,8 @@ def _record_lock_state(
 ) -> None:
     """Store in `world.locks` whether we still hold the cluster lock after a playbook run.
 
-    If we do, `release_lock` releases it later. After the last step of a plan we no longer
-    hold the lock, because the playbook of that step releases it.
+    Normally the playbook of a plan's last step releases the lock. If we still hold the lock,
+    `release_lock` uses `world.locks` to release it later.
     """
     before = world.locks.pop(key, None)
     done = outcome.ok and run_variables.extra["lock_release_hosts"]
@@ -405,7 +405,7 @@ def _record_lock_state(
 
 
 def release_lock(key: ClusterKey, world: World) -> None:
-    """Release the cluster lock if we still hold it, so that other users need not wait.
+    """Release the cluster lock if we still hold it, so that other users can take it at once.
 
     If the release fails, the lock expires by itself.
     """
@@ -419,9 +419,9 @@ def _end_pass_locked_out(
 ) -> Result:
     """End the reconcile pass as blocked, because somebody else holds the cluster lock.
 
-    The lock is taken on several hosts, and we may already have it on some of them. We
-    release it there, so that we and the other holder do not wait for each other. The next
-    pass gathers facts again.
+    Locking the cluster means locking several hosts. We may have locked some hosts already. These
+    hosts are unlocked again, to avoid a deadlock with the other holder. The next pass gathers
+    facts again.
     """
     if len(run_variables.extra["lock_renewal_hosts"]) > 1:
         world.ansible.release(locking.unlock_variables(run_variables))

@@ -77,10 +77,9 @@ def update_facts(facts: Facts, outcome: Outcome) -> Facts:
 
 
 def with_offers(facts: Facts, asked: Iterable[HostName], outcome: Outcome) -> Facts:
-    """Return a copy of `facts` that includes what the hosts' package repositories offer.
+    """Return a copy of `facts` that includes the packages available in the hosts' repositories.
 
-    Only the hosts in `asked` are updated. If such a host sent no result, it gets the error
-    "no answer".
+    Only the hosts in `asked` are updated. A host that sent no result gets the error "no answer".
     """
     silence = Offers(error="no answer")
     return facts.merged(
@@ -188,11 +187,11 @@ def parse_host(name: HostName, raw: Mapping[str, Any]) -> Host:
 def fallback_reporting_host(outcome: Outcome) -> HostName | None:
     """Choose another host to report Ceph's state, if no host has reported it yet.
 
-    Usually the host of the leader mon reports the state. But that host may be unreachable,
-    may fail to gather facts, or may be missing from the inventory. Then any other host can be
-    chosen if its mon is in the quorum.
+    Usually the host of the leader mon reports the state. But that host may be unreachable, may
+    fail to gather facts, or may be missing from the inventory. In that case, choose the host of
+    another mon in the quorum.
 
-    Returns None if the state is already known, or if no host is suitable.
+    Return None if the state is already known, or if no host is suitable.
     """
     if not outcome.ok and not outcome.unreachable and outcome.playbook != "facts.yml":
         return None  # the facts after a failed step are not used

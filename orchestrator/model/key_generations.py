@@ -1,8 +1,8 @@
-"""Reads the generations of the cephx keys, and builds `status.cephx` from them.
+"""Reads the generation numbers of the cephx keys, and builds `status.cephx` from them.
 
-A "key group" is all keys of one type, such as `osd` or `admin`. The rotation state of
-each key group is in the mon store; `plugins/module_utils/cluster/key_rotation.py` writes
-it. Keys that were never rotated have generation 1, as in Rook.
+Each rotation raises a key's generation number. A key that was never rotated has number 1, as in
+Rook. Keys are rotated in groups, such as `osd` or `admin`. The mons store the rotation state of
+each group. `plugins/module_utils/cluster/key_rotation.py` writes this state.
 """
 
 import re
@@ -27,7 +27,7 @@ The keys of MDS daemons and gateways are reported in the status of their own res
 """
 
 CSI_USER = "client.csi-rbd-node"
-"""The Ceph user from which we read the key generation of CSI.
+"""The Ceph user from which we read the generation number of the CSI keys.
 
 CSI has several users, but their keys are rotated together. So it is enough to read one user.
 """
@@ -70,12 +70,12 @@ def is_rotating(facts: Facts, *groups: str) -> bool:
 def group_status(facts: Facts, group: str) -> Mapping[str, Any]:
     """Return the `status.cephx` entry for one group of keys, such as `osd` or `admin`.
 
-    If we have rotated these keys, return our own record of the rotation. Otherwise, Rook may have
-    rotated them. Rook records rotations only in the CephCluster's status, so the entry is copied
-    from the previous status.
+    If we have rotated these keys, return our stored rotation state. Otherwise copy the entry from
+    the CephCluster's previous status. Rook may have rotated the keys, and Rook records this only
+    in the status.
 
-    That status has no entry for `mds` or `rgw`. For these groups, the `mgr` entry is copied,
-    because Rook gives them the same key generation as the mgrs.
+    The groups `mds` and `rgw` have no entry in that status, so the `mgr` entry is copied for them.
+    In Rook, these three groups have the same generation number.
     """
     listed = group if group in STATUS_FIELDS else "mgr"
     inherited = None if record(facts, listed) else facts.cephx_status.get(STATUS_FIELDS[listed])
@@ -92,7 +92,7 @@ def peer_status(facts: Facts) -> Mapping[str, Any]:
 
 
 def csi_users(entities: Iterable[str], base: str) -> dict[int, str]:
-    """Return the Ceph users of one CSI component by key generation, oldest first.
+    """Return the Ceph users of one CSI component by generation number, oldest first.
 
     For example, if `base` is `client.csi-rbd-node`, generation 2 is `client.csi-rbd-node.2`.
     The user without a number counts as generation 0.
@@ -102,7 +102,7 @@ def csi_users(entities: Iterable[str], base: str) -> dict[int, str]:
 
 
 def cluster_status(facts: Facts) -> dict[str, Any]:
-    """Return `status.cephx` for a CephCluster, or {} if the key generations are unknown."""
+    """Return `status.cephx` for a CephCluster, or {} if the generation numbers are unknown."""
     if facts.cluster is None or facts.cluster.intents is None:
         return {}
     groups = {field: dict(group_status(facts, group)) for group, field in STATUS_FIELDS.items()}

@@ -166,8 +166,8 @@ def record_files(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile
 def keyrings_to_restore(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
     """Return the keyring files that stay on the host when their service is removed.
 
-    A keyring that existed before we wrote it gets its original content back. A keyring that
-    somebody edited afterwards keeps the edited content.
+    - If somebody edited a keyring after we wrote it, the edited content stays.
+    - Otherwise, if the keyring existed before our setup, it gets its original content back.
     """
     texts = {
         entry["path"]: keyring_record.content_after_removal(entry["service"], entry["path"])

@@ -13,7 +13,7 @@ from orchestrator.model.spec import CephClusterSpec
 
 WITHOUT = ": it has no effect on hosts"
 _ALWAYS = frozenset({"external.enable"})
-"""Fields in which an invalid value is an error, although they are not supported on hosts.
+"""Fields that are unsupported on bare hosts, but whose invalid values are still errors.
 
 For example, a user who mistypes the value of `external.enable` wants an external cluster.
 If we ignored the mistake, we would create a new cluster instead.
@@ -27,7 +27,7 @@ A mistake in such a section is never ignored. For example, an unknown key there 
 
 
 def matters(finding: Finding, platform: Platform) -> bool:
-    """Return whether the field with this validation error can have an effect on the platform."""
+    """Return whether a validation error is in a field that this platform may use."""
     if platform is Platform.KUBERNETES or finding.path[:1] != ("spec",):
         return True
     return _has_effect(finding.path[1:], support.EFFECTS[platform] | _ALWAYS)

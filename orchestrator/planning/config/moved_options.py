@@ -30,7 +30,7 @@ ORIGINS = {
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Stale:
-    """An option of `cephConfig` for which a running daemon has another value."""
+    """An option whose value in a running daemon differs from its value in `cephConfig`."""
 
     daemon: str
     name: str
@@ -79,9 +79,10 @@ def unapplied(context: Context, *sources: str) -> Iterator[Reason]:
 
 
 def remembered(context: Context) -> Iterator[Reason]:
-    """Report options for which running daemons still use a value from an old ceph.conf.
+    """Report options that were removed from the manifest but are still active in daemons.
 
-    These options were moved to the config database, and later removed from the manifest.
+    This happens with options that we moved from ceph.conf to the config database. A running daemon
+    keeps the old value from ceph.conf until it restarts.
     """
     wanted = _wanted(context)
     for host in context.facts.hosts.values():
@@ -135,9 +136,9 @@ def _work(context: Context, host: Host, moving: Sequence[ConfigSetting]) -> Adop
 
 
 def _stale(context: Context, host: Host) -> Iterator[Stale]:
-    """Yield the options of `cephConfig` for which a daemon on `host` uses another value.
+    """Yield each option whose value in a daemon on `host` differs from `cephConfig`.
 
-    Options that ceph.conf still overrides are skipped, because overruled.py reports them.
+    Skip an option if ceph.conf still overrides it. overruled.py reports that case.
     """
     wanted = _wanted(context) if host.running_options else {}
     moved = {name for options in host.adoption.moved.values() for name in options}

@@ -15,7 +15,7 @@ from orchestrator.planning.daemons.daemon_repair import needed_repair
 
 
 def mark_plain_restarts(plan: Plan, facts: Facts) -> Plan:
-    """Return the plan with `only_restarts` set in the steps that need nothing else."""
+    """Return a copy of the plan. Each step that only restarts daemons gets `only_restarts=True`."""
     steps = (
         replace(step, only_restarts=True) if _only_restarts(step, facts) else step
         for step in plan.steps

@@ -1,8 +1,8 @@
 """Finds the devices of a host that the manifest asks for.
 
-As in Rook, only the first of these fields that is set has an effect: `devices`, `deviceFilter`,
-`devicePathFilter`, `useAllDevices`. If a node and the whole cluster set the same field, the value
-of the node wins. The `config` maps of both are merged.
+Four fields can select devices: `devices`, `deviceFilter`, `devicePathFilter`, `useAllDevices`.
+If several are set, only the first in this order is used, as in Rook. A node's field overrides the
+same cluster-wide field. A node's `config` map is merged with the cluster-wide `config` map.
 """
 
 from collections.abc import Mapping, Sequence
@@ -84,11 +84,10 @@ class Selector:
         return Request(asked_by=asked_by, settings=entry.settings, name=entry.name)
 
     def _selecting_field(self, disk: Disk) -> str:
-        """Return the manifest field that selects `disk`.
+        """Return the manifest field that selects `disk`, or "" if the disk is not selected.
 
-        The result is empty if `disk` is not selected. Only the first of these fields that is
-        set counts: `deviceFilter`, `devicePathFilter`, `useAllDevices`. If that field does not
-        match, the later fields are not tried.
+        The possible fields are `deviceFilter`, `devicePathFilter` and `useAllDevices`. If several
+        are set, only the first in this order is checked.
         """
         if self.device_filter:
             found = patterns.search(self.device_filter, disk.name)
@@ -99,11 +98,10 @@ class Selector:
         return EVERY if self.use_all_devices else ""
 
     def filtered_link(self, disk: Disk) -> str:
-        """Return a symlink to `disk` that matches `deviceFilter`.
+        """Return a symlink to `disk` that matches `deviceFilter`, or "" if there is none.
 
-        The result is empty if no symlink matches. The result is only a hint for the user, who
-        probably meant this device. `deviceFilter` selects devices only by kernel names such as
-        `sda`.
+        `deviceFilter` selects devices only by kernel names such as `sda`. If it matches a symlink,
+        the user probably meant this disk. The result is used only to give the user a hint.
         """
         if self.entries or not self.device_filter:
             return ""

@@ -1,7 +1,7 @@
-"""Refuses to change the folder where mons in Kubernetes keep their data.
+"""Refuses to change `dataDirHostPath`, the folder where mons in Kubernetes keep their data.
 
-Rook's CustomResourceDefinition also refuses a new `dataDirHostPath`, but not every API server
-checks such rules. With a new folder, one mon after the other would start again without its data.
+With a new folder, each mon would restart without its data. Rook's CustomResourceDefinition has a
+rule against this change too, but some API servers ignore such rules.
 """
 
 import posixpath

@@ -50,8 +50,8 @@ def misplaced(
 ) -> dict[str, str]:
     """Return the mons that must move to another zone, each with the reason.
 
-    Newer mons move, and older mons stay. Mons with other faults are skipped, and so are
-    mons whose zone is unknown.
+    If a zone has too many mons, the newest ones move. A mon is skipped if it already has a problem
+    in `faults`, or if both its zone and its host are unknown.
     """
     found: dict[str, str] = {}
     taken: Counter[str] = Counter()

@@ -1,7 +1,7 @@
 """Translates manifest fields such as `spec.dashboard` into options of mgr modules.
 
 These options are stored in the mons' config database before the first mgr starts, like
-the options in `cephConfig`. As in Rook, most options are not set if their value is
+the options in `cephConfig`. As in Rook, an option is usually left out if its value equals
 Ceph's default.
 """
 
@@ -105,11 +105,11 @@ def _format_bool(*, on: bool) -> str:
 
 
 def module_to_restart(option_name: str, mgrs: Collection[str]) -> str:
-    """Return the mgr module that must restart to read this option, or "" if none must.
+    """Return the mgr module that must restart to read this option, or "" for no restart.
 
-    A module reads most options only when it starts. Some options are for a single mgr, such
-    as `mgr/dashboard/b/ssl`. Such an option needs a restart only if that mgr is running,
-    which means that it is in `mgrs`.
+    A module reads most options only when it starts. `mgrs` lists the running mgrs. An option for
+    a single mgr needs a restart only if that mgr is running. For example, `mgr/dashboard/b/ssl`
+    is only for mgr `b`.
     """
     if not option_name.startswith("mgr/") or option_name.startswith(LIVE):
         return ""

@@ -38,8 +38,8 @@ class _Spare:
 def unneeded_osds(context: Context) -> Mapping[OsdId, Osd]:
     """Return the OSDs that are down, out and safe to destroy, by id.
 
-    The result is empty on bare hosts, and if `spec.removeOSDsIfOutAndSafeToRemove` is not
-    set.
+    This applies only in Kubernetes, with `spec.removeOSDsIfOutAndSafeToRemove` turned on.
+    Otherwise the result is empty.
     """
     cluster = context.facts.cluster
     if cluster is None or not _is_removal_enabled(context):
@@ -60,10 +60,11 @@ def _is_down_and_out(osd: Osd) -> bool:
 def needed_osds(context: Context, host: Host, present: Mapping[OsdId, str]) -> dict[OsdId, str]:
     """Return the OSDs on the host that should run.
 
-    Some OSDs should not run:
-    - An OSD that is down, out and safe to destroy, unless it has a recent Deployment.
-    - An OSD that Ceph could not check for this state, unless it has a Deployment.
-    - An OSD that is down and is being removed, unless it has a systemd unit or Deployment.
+    An OSD is left out in three cases:
+
+    - It is down, out and safe to destroy. Its Deployment is old or already gone.
+    - It has no Deployment, and Ceph could not tell us whether it is safe to destroy.
+    - It is down and is being removed. Its systemd unit or Deployment is already gone.
     """
     found = unneeded_osds(context)
     idle = _osds_of_unknown_safety(context, present) | set(found)

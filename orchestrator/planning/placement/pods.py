@@ -102,9 +102,10 @@ def term_selects(term: PodAffinityTerm, declaring_pod: Pod, other: Pod, namespac
 def with_label_keys(
     selector: LabelSelector | None, pod_labels: Labels, term: PodAffinityTerm | None
 ) -> LabelSelector | None:
-    """Extend the selector with the term's `matchLabelKeys` and `mismatchLabelKeys`.
+    """Add the `matchLabelKeys` and `mismatchLabelKeys` of a pod affinity term to a selector.
 
-    The label values (`pod_labels`) come from the pod that declares the term.
+    These two fields list only label keys. The values come from `pod_labels`, the labels of the pod
+    that has this affinity term.
     """
     if selector is None or term is None:
         return selector

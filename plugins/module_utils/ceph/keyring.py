@@ -36,9 +36,8 @@ def new_aes_key() -> str:
 def generate_identity(mon_key: str, admin_key: str, *, only_aes: bool = False) -> dict[str, str]:
     """Generate an fsid, a mon key and an admin key for a new cluster.
 
-    If the argument `mon_key` or `admin_key` is not empty, that key exists already. It is not
-    generated, and the result has "" in its place. Set `only_aes` if the mons support only the key
-    type `aes`.
+    If a key exists already, pass it as `mon_key` or `admin_key`. The result then has "" instead of
+    a new key. Set `only_aes` if the mons support only the key type `aes`.
     """
     generate = new_aes_key if only_aes else new_key
     return {

@@ -72,7 +72,7 @@ class Namespace:
                 change.write_full(line + text if wanted else text.replace(line, b""))
 
     def add_servers(self, ids: Collection[str]) -> None:
-        """Add servers to the grace database. A server does not start without its entry."""
+        """Add NFS servers to the grace database. A server can start only if it is listed there."""
         new = tuple(sorted(set(ids) - set(self._servers())))
         if new:
             with self._writing(_GRACE, f"add {', '.join(new)} to") as change:

@@ -71,10 +71,10 @@ class Work:
         self.unfinished = word == made_objects.NEW
 
     def claim(self, *, exists: bool, differences: Sequence[str] = ()) -> None:
-        """Mark the realm, zone group or zone as managed by us.
+        """Mark an RGW realm, zone group or zone as managed by us.
 
-        Raise ForeignError if somebody else created it with different settings. The option
-        `take_over` turns this check off.
+        Raise ForeignError if somebody else created it and its settings differ from the manifest.
+        The option `take_over` turns this check off.
         """
         if not exists:
             self.begin()
