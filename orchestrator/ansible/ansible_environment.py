@@ -190,8 +190,8 @@ def load_environment(environment: Mapping[str, str]) -> AnsibleEnvironment:
 def _locale_override(_variables: tuple[str | None, ...]) -> dict[str, str]:
     """Return an LC_ALL setting for a UTF-8 locale, or {} if the current locale works.
 
-    The current locale may be unusable after an ssh login, because ssh passes on the locale of the
-    user's own computer.
+    After an ssh login, the session has the locale of the user's own computer. That locale may not
+    be installed here.
     """
     before = locale.setlocale(locale.LC_ALL)
     try:

@@ -185,13 +185,13 @@ def _targets(step: PlainStep) -> tuple[HostName, ...]:
 
 
 def _ceph_reporting_host(step: PlainStep, facts: Facts) -> dict[HostName, dict[str, Any]]:
-    """Choose the leader mon's host as the only host that reports Ceph's state after a step.
+    """Choose a single host to report Ceph's state after a step, if one host is enough.
 
-    The result is `{host: {"facts_speaks": True}}`. One host is enough for an ObjectStep and for a
-    step that only restarts OSDs, because these steps change no mon.
+    One host is enough when the mons stay unchanged: after an ObjectStep, or after a step that only
+    restarts OSDs. We choose the host of the leader mon, and return
+    `{host: {"facts_speaks": True}}`.
 
-    For other steps, the result is empty. It is also empty in Kubernetes, and if the leader is
-    unreachable.
+    Return {} for other steps, in Kubernetes, or if the leader's host is unreachable.
     """
     if not (isinstance(step, ObjectStep) or (isinstance(step, OsdStep) and step.only_restarts)):
         return {}
@@ -202,8 +202,8 @@ def _ceph_reporting_host(step: PlainStep, facts: Facts) -> dict[HostName, dict[s
 def _mon_hosts(step: PlainStep, facts: Facts) -> tuple[HostName, ...]:
     """Return the reachable hosts that have a mon or will get one in this step.
 
-    Only the host of the leader mon reports Ceph's state. Any of these mons may be the leader, so
-    facts are gathered from all these hosts.
+    We gather facts from all of them, because any mon may be the leader. Only the leader's host
+    reports Ceph's state.
     """
     placed = {mon.host for mon in step.mons if mon.host}
     holders = {host.name for host, _ in facts.daemons(DaemonType.MON)}

@@ -167,9 +167,9 @@ class Passes:
         return tuple(sorted(key_of(one).name for one in found if uid_of(one) != managed.uid))
 
     def _owns_ceph_cluster(self, managed: ManagedCluster) -> bool:
-        """Return whether this CephCluster resource owns the Ceph installation in its namespace.
+        """Return whether this CephCluster may manage the Ceph installation in its namespace.
 
-        The result is also True if the installation has no owner.
+        It may if it is the installation's owner, or if there is no owner.
         """
         return owns_ceph_cluster(self.connection, managed.key.namespace, managed.uid)
 

@@ -35,12 +35,13 @@ class Difference:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Outcome:
-    """How a run of a playbook ended.
+    """The result of running an Ansible playbook.
 
-    - `reports`: the raw answers of `ceph_host_info`, by host
-    - `holder`: set if another orchestrator's lock prevented or stopped the run. If we lost our own
-      lock during the run, `canceled` is true too.
-    - `differences`: in Ansible's check mode, what would be changed; empty for a real run
+    - `reports`: the raw output of the module `ceph_host_info`, for each host
+    - `holder`: another orchestrator's lock on the cluster, if this lock prevented or stopped
+      the run
+    - `canceled`: whether the run was canceled. Losing our own lock also cancels a run.
+    - `differences`: the changes that Ansible found in check mode; empty for a real run
     """
 
     ok: bool

@@ -114,9 +114,10 @@ class Setting(NamedTuple):
 
 
 class Wanted(NamedTuple):
-    """The desired state of one Ceph option. `value` is None if the option must not be set.
+    """The desired state of one Ceph option.
 
-    `hidden` masks the value in the output, even if the task does not set `secret`.
+    - `value`: the desired value, or None to remove the option
+    - `secret`, `hidden`: if either is true, the output shows only a digest of the value
     """
 
     value: str | None
@@ -148,10 +149,10 @@ def _section(entry: Mapping[str, Any]) -> str:
 
 
 def _option_name(name: str) -> str:
-    """Return the option name with underscores in place of spaces and dashes.
+    """Replace the spaces and dashes in a Ceph option's name with underscores.
 
-    Only the part after the last slash changes, so the mgr name in `mgr/dashboard/node-1/ssl`
-    keeps its dash.
+    Only the part after the last slash changes. For example, `mgr/dashboard/node-1/server-port`
+    becomes `mgr/dashboard/node-1/server_port`.
     """
     scope, slash, option = name.rpartition("/")
     return scope + slash + option.replace(" ", "_").replace("-", "_")
@@ -246,10 +247,10 @@ def record_planned_changes(
     changes: Changes,
     current: Mapping[Setting, str],
 ) -> None:
-    """Record the Ceph options that we are about to set, together with their old values.
+    """Add the Ceph options that we are about to set to our list of managed options (`record`).
 
-    `record` lists the options that we manage. A secret option is recorded even if it does not
-    change now. A later run can then detect that its value has changed.
+    The list also stores their old values, except for secrets. Secret options are added even when
+    unchanged, so that a later run can detect a new value.
     """
     for setting, wish in settings.items():
         if wish.value is None or not wish.owned:
@@ -282,10 +283,10 @@ def roll_back_refused(
     current: Mapping[Setting, str],
     failures: Failures,
 ) -> None:
-    """Undo the entries in `record` for the changes that Ceph refused.
+    """Undo our bookkeeping for the option changes that Ceph refused.
 
-    `record` lists the options that we manage, and is written before the changes are sent. After
-    other failures, such as a timeout, the entry stays, because Ceph may have applied the change.
+    We add each change to our list of managed options (`record`) before we send it to Ceph. Only a
+    clear refusal is undone. After a timeout, for example, Ceph may have applied the change.
     """
     for setting, failure in failures.items():
         if failure.refused and setting in current:
@@ -342,12 +343,12 @@ def _apply_and_record(
     settings: Mapping[Setting, Wanted],
     changes: Changes,
 ) -> tuple[bool, Failures]:
-    """Apply the changes, and update the record of which options we manage.
+    """Change the Ceph options, and update our list of managed options.
 
-    The record is written before the changes and corrected afterwards. Return a pair:
+    The list is saved first, and is corrected after Ceph has answered. Return two values:
 
-    - whether the record needed a correction, for example to drop an option
-    - the error for each setting that failed
+    - whether the list needed a correction, for example to drop an option
+    - the error for each option that could not be changed
     """
     record = owned.Owned(old_record.document())
     record_planned_changes(record, settings, changes, current)

@@ -102,7 +102,8 @@ _MOVING_SECONDS = 8.0
 class Modules(NamedTuple):
     """The state of the mgr modules.
 
-    `available` says whether a mgr is active, and `active` is the id of this mgr.
+    - `available`: whether the cluster has an active mgr
+    - `active`: the id of the active mgr
     """
 
     available: bool
@@ -202,9 +203,9 @@ def _are_modules_serving(client: CephClient, names: Sequence[str], before: Modul
 
 
 def _is_disable_pending(client: CephClient, names: Sequence[str], before: Modules) -> bool:
-    """Return whether the mgr still runs the modules that were turned off.
+    """Return whether the active mgr still serves any of the modules that we just disabled.
 
-    When the mgr notices the change, it restarts with a new id.
+    A mgr needs a moment to notice that a module was disabled. It then restarts with a new id.
     """
     now = observe(client)
     same = now.available and now.active == before.active
@@ -238,9 +239,10 @@ def _enable(client: CephClient, name: str, deadline: float) -> None:
 
 
 def _try_enable(client: CephClient, name: str, *, last: bool) -> bool:
-    """Try to enable a mgr module. Return False if the mgr does not know the module yet.
+    """Try to enable a mgr module, and return whether it worked.
 
-    On the last attempt, raise CephError instead of returning False.
+    The mgr may not know the module yet. Then the result is False, so that the caller can retry.
+    With `last=True`, CephError is raised instead.
     """
     try:
         client.command("mgr module enable", module=name)

@@ -25,9 +25,9 @@ def build_tag(kind: str, name: str, *, stays: bool = False) -> str:
 def interrupted_creation_tag(pool: Pool, cluster: Cluster) -> str:
     """Return the owner tag of a pool whose creation was interrupted, or else "".
 
-    We store the tag in the mons before the pool is complete. If our attempt fails, somebody
-    else may later create a pool with the same name. That pool must not get our tag. So the
-    tag is returned only if the pool looks like a pool that we create:
+    Before we create a pool, we save its tag in the mons. But the creation may fail, and an admin
+    may later use the same pool name. To avoid claiming the admin's pool, we check that the pool
+    follows our naming convention:
 
     - A replicated pool `data` uses the CRUSH rule `data`.
     - An erasure coded pool `data` uses the profile `data_ecprofile`.
@@ -37,9 +37,9 @@ def interrupted_creation_tag(pool: Pool, cluster: Cluster) -> str:
 
 
 def current_tag(pool: Pool, cluster: Cluster) -> str:
-    """Return the pool's owner tag. Empty if the pool has no owner.
+    """Return the pool's owner tag, such as `CephBlockPool=data`, or "" if it has no owner.
 
-    Also empty if the pool was created for a CephBlockPool and somebody has renamed it since.
+    A CephBlockPool must have the same name as its pool. So a renamed block pool has no owner.
     """
     found = pool.owner or interrupted_creation_tag(pool, cluster)
     kind, name = _parse_owner(found)
@@ -47,9 +47,9 @@ def current_tag(pool: Pool, cluster: Cluster) -> str:
 
 
 def is_foreign(expected_tag: str, pool: Pool, cluster: Cluster) -> bool:
-    """Return whether the pool's owner is missing or differs from the owner in `expected_tag`.
+    """Return False if the pool belongs to the resource in `expected_tag`, otherwise True.
 
-    Always False for Ceph's built-in pools, such as `.mgr`. Any resource may configure them.
+    Ceph's built-in pools, such as `.mgr`, also give False, because any resource may configure them.
     """
     return not pool.name.startswith(".") and _parse_owner(
         current_tag(pool, cluster)
@@ -97,9 +97,10 @@ def is_disposable(pool: Pool, cluster: Cluster) -> bool:
 
 
 def creator_names(kind: str, cluster: Cluster) -> Iterator[str]:
-    """Yield the name of each resource of this kind that owns a pool created by us.
+    """Yield the names of the resources for which we created pools.
 
-    For the kind `CephFilesystem`, a pool with the tag `CephFilesystem=files` gives `files`.
+    Only resources of the given kind count. For example, with the kind `CephFilesystem`, the pool
+    tag `CephFilesystem=files` gives `files`.
     """
     found = (
         _parse_owner(current_tag(pool, cluster))

@@ -138,9 +138,9 @@ class Survey:
 
     @cached_property
     def unplaced(self) -> Mapping[HostName, str]:
-        """Hosts that get no OSD only because another host owns their bucket in the CRUSH map.
+        """Hosts that get no OSD only because of a name conflict in the CRUSH map.
 
-        Each value is a message that explains the conflict.
+        Another host already uses the same bucket name. Each value is a message about the conflict.
         """
         shared = self.buckets.shared
         return {name: why for name, why in shared.items() if self._would_get_osd(name, why)}
@@ -163,13 +163,13 @@ class Survey:
 
     @cached_property
     def disks_of_few_hosts(self) -> frozenset[str]:
-        """The names in `storage.devices` that exist on at most half of the hosts.
+        """The disks in `storage.devices` that only a few hosts have: half of the hosts or fewer.
 
-        For example, a WWN exists on only one host. The other hosts get no warning that this
-        disk is missing.
+        For example, a disk that is listed by its WWN exists on only one host. It would be
+        pointless to warn that the other hosts lack this disk.
 
-        A name that exists on no host is normally left out. It is included while a host is
-        unreachable, because the disk may be in that host.
+        A disk must be found on at least one host, or some host must be unreachable. In the second
+        case, we assume that the unreachable host has the disk.
         """
         listed = {one.fullpath or one.name for one in self.spec.storage.devices}
         hosts = [host for host in self.hosts if self.selector(host)] if listed else []

@@ -8,13 +8,13 @@ from orchestrator.model.plan import Reason
 
 
 def holds_restart(facts: Facts, name: str) -> bool:
-    """Return whether the restart of the mon `name` must wait because of a host in maintenance.
+    """Return whether host maintenance must delay the restart of the mon `name`.
 
-    A mon that is out of quorum never waits. Any other mon waits in these cases:
+    Only a mon in the quorum is delayed, in any of these cases:
+
     - Its own host is in maintenance.
-    - During the restart, the quorum would depend on a mon on a host in maintenance.
-      That mon may stop at any moment.
-    - It is unknown which hosts are in maintenance.
+    - The quorum would be lost if the hosts in maintenance shut down during the restart.
+    - We do not know which hosts are in maintenance.
     """
     cluster = facts.cluster
     if cluster is None or name not in cluster.quorum_names:

@@ -64,10 +64,10 @@ def blocking_reasons(spec: CephClusterSpec, cluster: Cluster | None) -> Iterator
 
 
 def _misordered_pairs(desired: Ratios, current: Ratios) -> list[tuple[str, str, Ratios]]:
-    """Return the pairs of ratios that would be in the wrong order, such as `nearfull` above `full`.
+    """Find full ratios that would be in the wrong order, such as `nearfull` above `full`.
 
-    A pair counts only if the manifest sets at least one of its ratios. Each item has the two names,
-    and the values of all ratios.
+    Each item looks like `("nearfull", "backfillfull", all_ratios)`. We check only the pairs in
+    which at least one ratio comes from the manifest.
     """
     if not current:
         return []

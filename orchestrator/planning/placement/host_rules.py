@@ -82,19 +82,21 @@ class Rules:
     def is_unusual(self, host: Host) -> bool:
         """Return whether this host is only a second choice for a new mgr.
 
-        As in ceph-ansible, the hosts in the inventory's mon group are the first choice. This
-        rule applies only if the inventory has no group for mgrs.
+        If the inventory has no group for mgrs, we prefer the hosts in the mon group, as
+        ceph-ansible does. All other hosts are then a second choice.
         """
         if self.kind is not DaemonType.MGR or self.group or self.alike:
             return False
         return bool(inventory_groups.exclusion_message(host, self._mon_groups))
 
     def daemons_in_site(self, host: Host, added: Sequence[Host]) -> float:
-        """Return how many daemons of this type run in the same stretch cluster site as `host`.
+        """Count the daemons of this type in the host's site of a stretch cluster.
 
-        New daemons go to the site with the lowest number. A site that stores no data, such as
-        the tiebreaker's site, gets infinity, so it is the last choice. The result is 0 outside a
-        stretch cluster. It is also 0 for mons, which have their own zone rules.
+        New daemons go to the site with the lowest count. Special results:
+
+        - 0 if this is not a stretch cluster
+        - 0 for mons, because they have their own zone rules
+        - infinity for a site without data, such as the tiebreaker's, so that it is chosen last
         """
         zones = mon_zones.of_stretch_cluster(self.spec)
         if zones is None or self.kind is DaemonType.MON:
@@ -250,9 +252,9 @@ def osd_refusal(spec: CephClusterSpec, host: Host) -> str:
 def excluded_host_reasons(
     rules: Rules, hosts: Sequence[Host], added: Sequence[Host] = ()
 ) -> Iterator[Reason]:
-    """Report hosts that answer, but may not get a new daemon.
+    """Yield messages that explain why some reachable hosts may not get a new daemon.
 
-    Hosts with the same reason share one message.
+    Hosts that are excluded for the same reason share one message.
     """
     found: dict[str, list[str]] = {}
     for host in hosts:

@@ -18,10 +18,7 @@ Domain = tuple[str, str]
 """A topology key and its value."""
 
 HARD_WEIGHT = 1
-"""The score that a host gains if an existing pod requires the new pod as its neighbour.
-
-The existing pod says this in its required podAffinity.
-"""
+"""A host's bonus score when the new pod matches a nearby pod's required podAffinity."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -45,13 +42,13 @@ class Neighbours:
         )
 
     def _affinity_refusal(self, labels: Labels) -> str:
-        """Return why a host with these labels fails the new pod's required podAffinity, or "".
+        """Check a host against the new pod's required podAffinity. Return the problem, or "".
 
-        The host passes if it is near a daemon that matches all affinity terms, for example in
-        the same zone.
+        The host must be near a daemon that matches all affinity terms, for example in the same
+        zone.
 
-        There is one exception, for pods that must run near each other. The first such pod has
-        no neighbour yet, so it may run anywhere.
+        One exception: suppose that mgrs must run near other mgrs. The first mgr has no neighbour
+        yet, so it may run on any host that has the topology labels.
         """
         terms = required_affinity_terms(self.pod.placement)
         if not terms:

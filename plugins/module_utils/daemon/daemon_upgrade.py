@@ -68,8 +68,8 @@ def wait_until_ended(units: Sequence[str], seconds: float) -> list[str]:
 def wait_for_installed_version(daemons: Sequence[str], seconds: float) -> None:
     """Wait until the daemons run the installed Ceph version. Raise HostError on timeout.
 
-    Without this wait, a readiness check could pass because Ceph still lists the old
-    processes.
+    Just after a restart, Ceph may still list the old processes. Without this wait, a readiness
+    check could mistake them for the new processes.
     """
     seen, _ = readiness.wait_until_ready(
         lambda: readiness.Look(outdated_units(daemons), {}), _STOP_SECONDS + seconds

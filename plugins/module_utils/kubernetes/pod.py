@@ -325,9 +325,9 @@ def settings_hash(cluster: Cluster, kind: str, held: str = "") -> str:
 
     A Deployment with a different hash is outdated.
 
-    Older operator releases computed the hash without normalizing quantities (`1024Mi` to
-    `1Gi`). `held` is the hash on the existing Deployment. If the old method gives `held` for
-    the current settings, return `held`. This avoids a needless restart.
+    Older operator releases computed the hash differently: they did not convert `1024Mi` to `1Gi`.
+    This difference alone must not restart a pod. So if the Deployment's existing hash (`held`) is
+    correct by the old method, we return it unchanged.
     """
     shape = _pod_settings(cluster, kind)
     return held if held == _hash(shape) else _hash(kubernetes_quantities.normalize_resources(shape))

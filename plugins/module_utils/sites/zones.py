@@ -70,7 +70,7 @@ def has_joined(admin: Admin) -> bool:
 
 
 def _refuse_other_place(admin: Admin, period: Period, zone: Raw | None, group: Raw) -> None:
-    """Raise HostError if a zone with this name is in another cluster or another zone group."""
+    """Raise HostError if another cluster or another zone group already uses the zone's name."""
     for other in period.groups:
         known = periods.member(other, admin.zone)
         if known and other["name"] != admin.zonegroup:
@@ -102,9 +102,9 @@ def _lacks_layout(entry: Raw, zone: Raw, group: Raw) -> bool:
 
 
 def _lacks(thing: Raw, endpoints: Sequence[str]) -> bool:
-    """Return whether the endpoints of a zone or zone group differ from `endpoints`.
+    """Return whether a zone or zone group must be updated to have the given endpoints.
 
-    Return False if `endpoints` is empty, which means that the endpoints are not known.
+    An empty `endpoints` means "unknown", and gives False.
     """
     return bool(endpoints) and set(thing["endpoints"]) != set(endpoints)
 
