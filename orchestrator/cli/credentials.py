@@ -130,7 +130,7 @@ def _parse_kind_and_name(
 ) -> tuple[Kind, Granting, str]:
     """Parse an argument such as `CephClient/app` into (kind, function, name).
 
-    The function in the result describes the credentials for that kind of resource. As in kubectl,
+    The caller uses `function` to get a description of the resource's credentials. As in kubectl,
     the user may write the kind in several ways, such as `CephClient` or `cephclients`.
     """
     word, _, name = argument.partition("/")

@@ -125,7 +125,7 @@ VAULT = _Kind(
 
 
 def prompt_for_passwords(options: Asked) -> Passwords:
-    """Ask for the passwords that the options or ansible.cfg demand.
+    """Prompt for passwords, if an option such as `--ask-pass` or an Ansible setting says so.
 
     Raises click.UsageError if there is no terminal where the user can type.
     """

@@ -1,7 +1,7 @@
 """Computes the phase and conditions in the status of CephBlockPools and other child resources.
 
-Phases and conditions have the same names as in Rook, because other tools wait for these names.
-While the state of a resource is unchanged, its status and timestamps are unchanged too.
+We use Rook's names for phases and conditions, because other tools wait for these names. The status
+and its timestamps change only when the state of the resource changes.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -19,7 +19,10 @@ from orchestrator.model.outcome import Failure
 from orchestrator.model.plan import Change, Reason
 
 NOT_EMPTY = "is not empty"
-"""Part of an Ansible role's error message: the resource has data, so it was not removed."""
+"""Text in an Ansible role's error which tells us that a resource still has data.
+
+The role has then refused to remove the resource.
+"""
 
 READY = "Ready"
 DEPENDENTS = "DeletionIsBlocked"
@@ -87,10 +90,12 @@ def compute_after_run(
 def up_to_date_keys(
     kind: Kind, children: Sequence[Child[Any]], wanted: Objects, facts: Facts
 ) -> Iterator[ObjectKey]:
-    """Yield the keys of the resources that need no change, are not blocked and have no notices.
+    """Yield the key of each resource that is up to date.
 
-    This uses bisection, to stay fast with thousands of resources. It plans all given resources
-    together. If that plan is not empty, it plans each half separately.
+    A resource is up to date if its plan is empty: no changes, no blockers and no notices.
+
+    To stay fast with thousands of resources, we first make one plan for all of them. If that plan
+    has any entries, we split the resources into two halves and check each half in the same way.
     """
     if kind.plan is None or not children:
         return
@@ -153,9 +158,9 @@ def _resource_label(kind: Kind, child: Child[Any]) -> str:
 def blocked_by_dependents_state(
     kind: Kind, child: Child[Any], dependents: Mapping[str, Sequence[str]]
 ) -> State:
-    """Return the state of a resource whose deletion is blocked by dependent resources.
+    """Return the state of a resource that cannot be deleted while other resources depend on it.
 
-    `dependents` maps the plural name of a kind to the names of its dependent resources.
+    `dependents` has the names of those other resources, grouped by the plural name of their kind.
     """
     listed = ", ".join(f"{plural}: [{' '.join(names)}]" for plural, names in dependents.items())
     text = (
@@ -173,11 +178,8 @@ def _join_messages(reasons: Iterable[Reason]) -> str:
 def _explain_pending_changes(changes: Sequence[Change], failures: Sequence[Failure]) -> str:
     """Return a message that explains why a run did not apply some planned changes.
 
-    The message is the first of these lists that is not empty:
-
-    1. the run's failures that are about these changes
-    2. all failures of the run
-    3. the changes themselves
+    Prefer the run's errors that are about these changes. If there are none, use all errors of the
+    run. If the run had no errors, say which changes are still needed.
     """
     told = [part for failure in failures for part in failure.message.split("; ")]
     own = [part for part in told if _is_about(part, changes)]

@@ -1,7 +1,7 @@
 """Redacts secret keys in the HTML report, and escapes invisible characters.
 
-The function `redact` comes from the Ansible collection, because the Ansible modules
-must hide secret keys too. This file does not escape HTML. The template does that.
+The Ansible modules must hide secret keys too, so we share their function `redact`. HTML is escaped
+by the report's template, not here.
 """
 
 import importlib.util

@@ -1,6 +1,6 @@
-"""Reads the time and the state of each task on each host from Ansible's artifacts.
+"""Reads Ansible's artifacts to get the timing and status of each task on each host.
 
-The values that a task returned are never read, so no secret can get into the page.
+The values that a task returned are never read, so no secret can get into the HTML report.
 """
 
 import json

@@ -291,8 +291,8 @@ class Work:
     def remove_notification(self, entry: Entry) -> bool:
         """Remove a notification from its bucket. Return whether there was one to remove.
 
-        If the notification with this id has a different topic, we did not create it, and
-        it is not removed.
+        Both the id and the topic must match. A notification with the same id and another topic
+        belongs to somebody else, so it stays.
         """
         bucket, name = entry["bucket"], entry["name"]
         owner = self._store(entry).bucket_owner(bucket) if self._pool(entry) else ""

@@ -1,8 +1,9 @@
 """Runs the playbooks and roles for a cluster in Kubernetes.
 
-The hosts of the inventory are the nodes. The Kubernetes objects in the namespace show which daemons
-run on the nodes. Most tasks run in the operator. Only tasks that need a node's disks run on the
-node, in the pod of a Job.
+Each node is a host in the Ansible inventory. To learn which daemons run on a node, we read the
+Kubernetes objects in the namespace.
+
+Most tasks run in the operator's pod. A task that needs a node's disks runs in a Job on that node.
 """
 
 from orchestrator.ansible.kubernetes.runner import ClusterRunner

@@ -1,7 +1,4 @@
-"""The entry for CephClient in the table of kinds.
-
-A CephClient is a Ceph user for an application.
-"""
+"""Defines the resource kind CephClient, which describes a Ceph user for an application."""
 
 from orchestrator.kinds import field_effects
 from orchestrator.kinds.clients import access, planning, removal, rules, secrets

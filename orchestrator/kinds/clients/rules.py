@@ -1,4 +1,7 @@
-"""Finds mistakes in a CephClient. Ceph would refuse most of them, and Rook refuses the others."""
+"""Finds mistakes in a CephClient.
+
+Most checks repeat a rule of Ceph. The other checks repeat a rule of Rook.
+"""
 
 import re
 from collections.abc import Iterator

@@ -65,10 +65,10 @@ class Daemons:
     cluster: CephClusterSpec
     facts: Facts
     adopted: tuple[str, ...] = ()
-    """The ids of MDS daemons that somebody else set up and that we have adopted.
+    """The ids of the MDS daemons that we took over from another tool or person.
 
-    When we choose the daemons that the filesystem needs, these daemons come first. We do not
-    change their Ceph options.
+    We use these daemons first, and add our own only if the filesystem needs more. We do not
+    change the Ceph options of adopted daemons.
     """
 
     @cached_property
@@ -155,7 +155,10 @@ class Daemons:
 
     @property
     def reason(self) -> str:
-        """The reason that the plan shows for a new MDS: how many the filesystem needs."""
+        """The text that explains a new MDS in the plan.
+
+        An example is "2 active wanted for filesystem files".
+        """
         server = self.spec.metadata_server
         reason = f"{server.active_count} active wanted for filesystem {self.name}"
         return f"{reason}, each with a standby" if server.active_standby else reason
@@ -177,8 +180,8 @@ class Daemons:
     def is_upgrade(self) -> bool:
         """Whether the MDS daemons are being upgraded. Ceph then requires a single active MDS.
 
-        A paused upgrade also counts, if the daemons run different versions. We assume that an
-        MDS on an unreachable host runs the old version.
+        The result is also true while an upgrade is paused and the daemons run a mix of versions.
+        For an MDS on an unreachable host, we assume the old version.
         """
         upgrade = self.facts.upgrade
         if upgrade is None:

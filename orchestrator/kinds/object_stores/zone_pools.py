@@ -36,7 +36,7 @@ def pools_in_spec(spec: WithPools) -> Iterator[tuple[str, PoolSpec]]:
 
 
 def pool_names(zone: str) -> list[str]:
-    """Return the names of the pools that only this zone uses. Ceph expects these names."""
+    """Return the names that Ceph expects for a zone's own pools. Shared pools are left out."""
     return [f"{zone}.rgw.{part}" for part in (*METADATA, DATA)]
 
 
@@ -63,7 +63,10 @@ def metadata_pool(name: str, spec: PoolSpec, owner: str) -> WantedPool:
 
 
 def missing_pools(zone: str, described: list[WantedPool], facts: Facts) -> list[str]:
-    """Return the pools that a zone needs, and that are neither in Ceph nor in the manifest."""
+    """Return the names of the zone's missing pools.
+
+    A pool counts as present if it exists in Ceph, or if the manifest describes it.
+    """
     there = {*known.pools(facts.cluster), *(pool.name for pool in described)}
     return [name for name in pool_names(zone) if name not in there]
 

@@ -65,8 +65,8 @@ def _misspelt_kind_error(
 def _helm_values_error(node: nodes.Node, raw: Mapping[str, object], source: str) -> Problem | None:
     """Return an error if the document has Helm values instead of a CephCluster.
 
-    This detects the values of Rook's cluster chart, in a values file or in an object such as a
-    HelmRelease.
+    We look for values of Rook's cluster chart. They may be in a plain values file, or inside an
+    object such as a HelmRelease.
     """
     path = next(_helm_values_paths(raw, ()), None)
     if path is None:

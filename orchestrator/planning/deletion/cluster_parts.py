@@ -1,7 +1,7 @@
 """Finds everything on a host that belongs to a cluster: daemons, disks, keys and other files.
 
-Two clusters may share a host. The data of a mon or OSD contains the fsid. The data of a mgr does
-not, so the host's ceph.conf decides to which cluster the mgr belongs.
+Two clusters may share a host, so we compare fsids. A mon or OSD has the fsid in its own data.
+For a mgr, we use the fsid in the host's ceph.conf.
 """
 
 from collections.abc import Collection, Sequence
@@ -117,10 +117,10 @@ def _is_ours(host: Host, daemon: Daemon, fsid: Fsid) -> bool:
 def _is_host_of(host: Host, fsid: Fsid) -> bool:
     """Return whether the host belongs to the cluster with this fsid.
 
-    Normally, the fsid in ceph.conf decides. If ceph.conf is already removed, return False
-    only if the host has a daemon of another cluster.
+    Normally, the fsid in ceph.conf decides. If ceph.conf is already removed, the daemons decide:
+    a daemon of another cluster means False, and otherwise the result is True.
 
-    Some files, such as keys, contain no fsid. They count as files of the host's cluster.
+    The result tells us who owns the files that contain no fsid, such as keys.
     """
     if host.conf.fsid:
         return host.conf.fsid == fsid
@@ -130,7 +130,10 @@ def _is_host_of(host: Host, fsid: Fsid) -> bool:
 def installed_daemons(
     parts: Sequence[ClusterParts], *kinds: DaemonType
 ) -> list[tuple[Host, Daemon]]:
-    """Return the daemons of these kinds that still run or may start again, ordered by kind."""
+    """Return the daemons that are still set up, for each daemon type in `kinds`, in that order.
+
+    A daemon is set up if it runs, may start again, or still has its configuration.
+    """
     return [
         (one.host, daemon)
         for kind in kinds

@@ -1,9 +1,9 @@
 """Decides which OSDs Kubernetes may evict from their nodes, so that data stays available.
 
-These are Rook's rules. In a healthy cluster, one OSD may be evicted at a time.
+We follow Rook's rules. In a healthy cluster, one OSD may be evicted at a time.
 
-Now suppose that an OSD in rack A is down, and placement groups lack copies. Then all
-OSDs in this failure domain may be evicted, so that its nodes can be drained. OSDs in
+Now suppose that the failure domain is the rack. An OSD in rack A is down, and placement groups
+lack copies. Then all OSDs in rack A may be evicted, so that its nodes can be drained. OSDs in
 other racks must stay until the placement groups have all their copies again.
 """
 
@@ -19,7 +19,7 @@ from orchestrator.planning.osds import stop_consent
 
 CORDONED = "node.kubernetes.io/unschedulable"
 SETTLING = 60.0
-"""Seconds from the start of a node drain until Ceph has surely noticed the evicted OSDs."""
+"""How many seconds we give Ceph to notice the evicted OSDs after a node drain starts."""
 
 LOOK_SECONDS = 60.0
 """Rook's default interval between two health checks of OSDs, in seconds."""
@@ -29,10 +29,10 @@ LEVELS = (OSD, HOST, *reversed(tuple(topology.LEVELS)))
 """Failure domains, narrowest first."""
 
 WEAK = ("degraded", "undersized", "stale", "down", "incomplete")
-"""The states that mean that a placement group has too few copies.
+"""A placement group in one of these states has too few copies.
 
-A placement group that is only being created or moved has all its copies. It does not
-delay a node drain.
+The states for creating or moving a placement group are left out. No copy is missing then, so a
+node drain can continue.
 """
 
 
@@ -40,12 +40,16 @@ delay a node drain.
 class Wanted:
     """The rules that say which OSDs may be evicted.
 
-    - `level`: the type of failure domain, such as `host`
-    - `draining`: the domain that is drained now; all its OSDs may be evicted
-    - `domains`: while a domain is drained, all other domains; their OSDs must stay
-    - `most`: while no domain is drained, how many OSDs of the whole cluster may be evicted
-    - `noout`: whether the drained domain gets Ceph's `noout` flag
-    - `released`: domains whose `noout` flag must be unset
+    Normally, the field `most` says how many OSDs of the cluster may be evicted at a time.
+
+    While a failure domain is being drained, these fields apply instead:
+
+    - `draining`: the name of that domain; all its OSDs may be evicted
+    - `noout`: whether that domain gets Ceph's `noout` flag
+    - `domains`: all other domains; their OSDs must stay
+
+    `level` is the type of failure domain, such as `host`. `released` lists the domains whose
+    `noout` flag must be unset.
     """
 
     level: str
@@ -208,9 +212,9 @@ def eviction_rules(context: Context, notes: Mapping[str, str]) -> Wanted | None:
 
 
 def recheck_seconds(spec: CephClusterSpec) -> float:
-    """Return the seconds between two checks of temporary PodDisruptionBudgets.
+    """Return how often to check temporary PodDisruptionBudgets, in seconds.
 
-    Budgets are temporary during a drain, for example. The value is
+    For example, the budgets during a node drain are temporary. The interval comes from
     `healthCheck.daemonHealth.osd.interval` in the manifest.
     """
     found = float(durations.seconds(spec.health_check.daemon_health.osd.interval))

@@ -20,8 +20,8 @@ from orchestrator.planning.retirement.proposal import (
 def drain(facts: Facts, name: HostName, *, zap: bool = False, force: bool = False) -> Proposal:
     """Build the requests that `orchestrator host drain` will store.
 
-    A drain moves or removes all daemons of a host. The host need not be reachable, and
-    need not be in the inventory.
+    A drain moves or removes all daemons of a host. It also works if the host is unreachable, or
+    is no longer in the inventory.
     """
     cluster, (host, bucket) = require_cluster(facts), _find(facts, name)
     stored = retirement.host_request(facts, name)
@@ -95,9 +95,10 @@ def maintenance(facts: Facts, name: HostName, *, force: bool = False) -> Proposa
 
 
 def _has_last_mgr(facts: Facts, cluster: Cluster, host: Host) -> bool:
-    """Return whether `host` has a mgr, and no mgr runs on any other host that is in service.
+    """Return whether stopping `host` would leave the cluster without a running mgr.
 
-    Always false in Kubernetes, which starts the mgr on another node by itself.
+    Mgrs on hosts that are drained or in maintenance do not count. The result is False if `host`
+    has no mgr. It is also False in Kubernetes, which starts the mgr on another node by itself.
     """
     away = {
         mgr.id
@@ -135,8 +136,8 @@ def return_to_service(facts: Facts, name: HostName) -> Proposal:
 def _find(facts: Facts, name: HostName) -> tuple[Host, str]:
     """Return the host with this name, and the name of its CRUSH bucket.
 
-    A host that is no longer in the inventory is found by its stored request or by the name
-    of its bucket. Raise NotFoundError if there is no such host.
+    Search the inventory first. Then search the stored drain and maintenance requests, and the
+    CRUSH buckets. Raise NotFoundError if there is no such host.
     """
     buckets = Buckets(facts=facts).known
     if name in facts.hosts:
@@ -155,11 +156,10 @@ def _osds(cluster: Cluster, host: Host, bucket: str) -> list[Osd]:
 
 
 def _mons(facts: Facts, host: Host) -> tuple[str, ...]:
-    """Return the names of the mons in the monmap that belong to `host`.
+    """Return the names of the monmap's mons that are on `host`.
 
-    An unreachable host cannot report its mons. So we assume that it has every mon that was
-    not found on another host. If several hosts are unreachable, that is not enough, and the
-    mon's IP address must also match `host`.
+    If `host` is unreachable, we must guess. We take the mons that we did not find on any host.
+    If other hosts are unreachable too, we keep only the mons with the IP address of `host`.
     """
     members = require_cluster(facts).mons
     if host.reachable:

@@ -38,10 +38,10 @@ _CONNECT_SECONDS = 3.0
 
 
 def build(mon_dump: Mapping[str, Any], key: str, filesystem: str = "", namespace: str = "") -> str:
-    """Build the mirroring bootstrap token for `filesystem`.
+    """Build a bootstrap token for mirroring a filesystem, or for mirroring pools.
 
-    If `filesystem` is "", build the token for pools. All pools share this token. It
-    contains the `namespace` of the CephCluster, because Rook expects that field.
+    If `filesystem` is "", the token is for pools, and all pools share it. The pool token also
+    contains the Kubernetes `namespace` of the CephCluster, because Rook expects that field.
     """
     fsid = str(mon_dump["fsid"])
     mons = ",".join(sorted(_addresses(mon) for mon in mon_dump["mons"]))
@@ -104,8 +104,8 @@ def create_pool_user(client: CephClient, key_type: str) -> None:
 def lacks_filesystem_caps(client: CephClient, filesystem: str) -> bool:
     """Return whether the Ceph user for mirror peers lacks write access to the filesystem.
 
-    Raise HostError if this user exists but belongs to an application. The peers get the user's
-    key in the bootstrap token, and they must not get an application's key.
+    Raise HostError if an application already has a user with this name. Otherwise, the bootstrap
+    token would give the application's key to the peers.
     """
     user = _find_user(client, FILESYSTEM_USER)
     caps = [one.strip() for one in user["caps"].get("mds", "").split(",")] if user else []

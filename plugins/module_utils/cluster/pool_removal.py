@@ -72,10 +72,10 @@ def namespaces(pool: str) -> list[str]:
 
 
 def describe_remaining_objects(pool: str) -> str:
-    """Return a text that says how many RADOS objects are left in a pool without RBD images.
+    """Return a text that says how many RADOS objects are left in a pool that lists no RBD images.
 
-    Return "" if no data is left. Such objects can belong to another application. They can also
-    be the data of an RBD image from another pool, if this pool is the image's data pool.
+    These objects may belong to another application. Or an RBD image in another pool may use this
+    pool as its data pool. Return "" if no data is left.
     """
     lines = program.run(["rados", "--pool", pool, "ls", "--all"], _SECONDS).splitlines()
     listed = [line.split("\t")[1] for line in lines if "\t" in line]

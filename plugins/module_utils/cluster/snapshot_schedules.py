@@ -78,7 +78,7 @@ def drift(record: Entry, listed: Mapping[str, Sequence[Entry]]) -> Iterator[str]
 class Schedules:
     """Changes the snapshot schedules of one filesystem.
 
-    A schedule that was never in a manifest is left unchanged.
+    It touches only the schedules that are in the manifest, or were in it earlier.
     """
 
     def __init__(self, session: mirror_steps.Session, filesystem: str) -> None:

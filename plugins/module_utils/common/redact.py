@@ -26,5 +26,8 @@ def is_secret(name: str) -> bool:
 
 
 def redact_file(text: str) -> str:
-    """Replace keys, and the values of options whose names suggest a secret."""
+    """Hide the Ceph keys in a file's text. Also hide option values that may be secret.
+
+    The option's name decides whether its value counts as secret.
+    """
     return redact(_SECRET_LINE.sub(rf"\g<name>{HIDDEN}", text))

@@ -1,8 +1,8 @@
 """Finds the Ceph daemons of a host.
 
-There are three sources: the data directories, the files that record our setup, and
-systemd's units. Each source may be incomplete or out of date. A daemon is listed if at
-least one source names it.
+It looks in three places: the data directories, the files that we write when we set up a daemon,
+and the systemd units. Each place may be incomplete or out of date. So a daemon is listed if it
+appears in at least one of them.
 """
 
 from __future__ import annotations
@@ -37,7 +37,7 @@ if TYPE_CHECKING:
 
 DATA = Path("/var/lib/ceph")
 ASIDE_PREFIX = "removed-"
-"""The name prefix for the data directory of a removed daemon whose data is kept.
+"""When we remove a daemon but keep its data, we rename its data directory with this prefix.
 
 The full name is `removed-<old name>-<fsid>-<number>`.
 """
@@ -281,9 +281,10 @@ def fill_osd_uuids(
 ) -> None:
     """Fill in the missing uuids of OSDs from the BlueStore labels on the disks.
 
-    A uuid is missing if the OSD's directory is empty, for example after a reboot. The label is
-    found by the OSD's id and the cluster's fsid, because two clusters on one host may both
-    have an osd.0. If the matching labels have different uuids, nothing is filled in.
+    A uuid is missing if the OSD's directory is empty, for example after a reboot.
+
+    A label must match both the OSD's id and the cluster's fsid, because two clusters on one host
+    may each have an osd.0. If several labels match and their uuids differ, the uuid stays empty.
     """
     found = list(labels)
     for daemon in daemons:

@@ -31,7 +31,8 @@ An example is `PodDisruptionBudget/NAME`, which all MDS of a CephFilesystem shar
 ADOPTED_AS = f"{GROUP}/adopted-as"
 """An annotation on a Deployment that was adopted from Rook.
 
-Its value is a hash of the pod that we would have built at the time of the adoption.
+At adoption, we build our own pod template and store its hash here. The Deployment keeps Rook's
+pod template as long as ours still has this hash.
 """
 
 LEFT_ALONE = "ceph.rook.io/do-not-reconcile"
@@ -67,8 +68,9 @@ _MANAGER = "rook-ceph-operator"
 class Cluster:
     """The fields of a CephCluster that are needed to build Kubernetes objects.
 
-    `operator` has the operator's settings. `kind`, `name` and `uid` identify the owner of the built
-    objects. The owner is the CephCluster, except in a copy that `seen_by` returns.
+    - `operator`: the operator's settings
+    - `kind`, `name`, `uid`: the owner of the objects. Normally this is the CephCluster. The method
+      `seen_by` returns a copy with another owner, such as a CephFilesystem.
     """
 
     name: str
@@ -80,11 +82,11 @@ class Cluster:
     operator: Mapping[str, Any] = field(default_factory=dict)
 
     def seen_by(self, daemon: Mapping[str, Any]) -> Cluster:
-        """Return a copy of this `Cluster` in which the daemon's own resource is the owner.
+        """Return a copy of this `Cluster` for building the Kubernetes objects of one daemon.
 
-        For example, an MDS belongs to a CephFilesystem, and an RGW to a CephObjectStore.
-        `daemon["object"]` describes this resource. The copy gets the resource's kind, name, uid
-        and pod settings. Use the copy to build the daemon's Kubernetes objects.
+        Some daemons have an owner other than the CephCluster. For example, a CephFilesystem owns
+        its MDS daemons. `daemon["object"]` describes that owner. The copy gets the owner's kind,
+        name, uid and pod settings.
 
         If `daemon` has no key `object`, return this `Cluster` unchanged.
         """
@@ -218,7 +220,8 @@ def parse(raw: Mapping[str, Any]) -> Cluster:
 def pinned_node(pod: Mapping[str, Any]) -> str:
     """Return the node name in the pod's nodeSelector, or "" if it has no nodeSelector.
 
-    Use the value of the standard hostname label, or else of the selector's first label.
+    Read the name from the standard hostname label. If the selector lacks that label, use its
+    first label.
     """
     selector = pod.get("nodeSelector") or {}
     return str(selector.get(HOSTNAME) or next(iter(selector.values()), ""))

@@ -47,10 +47,10 @@ def read_pools(client: CephClient) -> dict[str, Raw]:
 
 
 def refuse_if_needed(admin: Admin, existing_pools: Mapping[str, Raw], *, buckets: bool) -> None:
-    """Raise HostError if this zone is the master of other zones.
+    """Raise HostError if this zone is still needed, because it is the master of other zones.
 
-    If `buckets` is true, also raise HostError if the zone has buckets whose data is in no
-    other zone.
+    If `buckets` is true, also protect the data: raise HostError if this zone has the only copy
+    of some buckets.
     """
     period = Period(admin.find("period", "get") or {})
     if others := period.followers(admin.zone):
@@ -103,8 +103,9 @@ def _leave(admin: Admin, zone: Raw) -> None:
 def _commit_without_zone(admin: Admin) -> None:
     """Commit a new RGW period that does not contain this zone.
 
-    `radosgw-admin` refuses to commit if this zone is missing from the local zone group. So the
-    steps are: remove the zone from the group, prepare the period, add the zone again, and commit.
+    We remove the zone from its zone group, and prepare the new period. Then we add the zone
+    back before we commit. The reason is that `radosgw-admin` can commit only while the zone is
+    in the local zone group.
     """
     if periods.member(admin.query("zonegroup", "get"), admin.zone):
         admin.change("zonegroup", "remove")
@@ -125,10 +126,10 @@ def _remove_pools(
 def remove_group(admin: Admin, records: Records, leaving: Collection[str]) -> None:
     """Delete a zone group if it has no zones.
 
-    If the group still has zones in other clusters, it stays until the realm is deleted.
+    The zones in `leaving` do not count, because the same Ansible task removes them. In check
+    mode, they would still be listed in the group.
 
-    `leaving` lists the zones that this Ansible task also removes. They are ignored, because in
-    check mode they still exist.
+    A group with zones in other clusters stays until the realm is deleted.
     """
     group = admin.find("zonegroup", "get")
     if group:
@@ -139,10 +140,10 @@ def remove_group(admin: Admin, records: Records, leaving: Collection[str]) -> No
 
 
 def _refuse_local_zones(admin: Admin, groups: Collection[Raw], leaving: Collection[str]) -> None:
-    """Raise HostError if the zone groups still have zones in this cluster, other than `leaving`.
+    """Raise HostError if one of the zone groups still has a zone in this cluster.
 
-    Check the period too. After an interrupted removal, a zone may be listed only in the
-    period.
+    The zones in `leaving` do not count. We also look for zones in the RGW period, because an
+    interrupted removal can leave a zone listed only there.
     """
     period, local = Period(admin.find("period", "get") or {}), set(admin.names("zone"))
     both = (*groups, *(period.group(one["name"]) for one in groups))
