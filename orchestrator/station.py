@@ -87,9 +87,10 @@ class Wanted:
 
 
 def _find_cluster(connection: Connection, key: ClusterKey | None, namespace: str) -> Object:
-    """Return the CephCluster with this key. Without a key, return the only CephCluster.
+    """Return the CephCluster with the namespace and name in `key`.
 
-    Raises StoreError if there is no such CephCluster, or if there is no key and several exist.
+    If `key` is None, exactly one CephCluster must exist, and it is returned. Raises StoreError
+    if the search finds none or several.
     """
     if key is not None:
         found = connection.get(CEPH_CLUSTER, key.namespace, key.name)

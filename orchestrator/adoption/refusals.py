@@ -49,8 +49,9 @@ def find_refusals(facts: Facts, *, take_options: bool) -> Iterator[Reason]:
 def _other_tools(host: Host, cluster: Cluster | None) -> Iterator[Reason]:
     """Yield a refusal if another tool, such as cephadm, manages Ceph daemons on the host.
 
-    There is one exception: stopped daemons that belong to a different cluster. They are
-    ignored, but only while the mons of the cluster being adopted have a quorum.
+    Stopped daemons of a different cluster are ignored. To recognize them, we need the fsid
+    of the cluster that we adopt. If its mons have no quorum, the fsid is unknown, and these
+    daemons also cause a refusal.
     """
     for one in host.other_clusters:
         if cluster is None or one.running or one.fsid == cluster.fsid:

@@ -47,8 +47,7 @@ def _step_lines(plan: Plan) -> Iterator[str]:
 def _summarize_takeovers(changes: tuple[Change, ...], plan: Plan) -> tuple[Change, ...]:
     """Merge all takeovers of existing daemons into one entry, such as "12 daemons".
 
-    The single takeovers need not be shown, because the plan already has a `TakenOver` notice for
-    each affected host.
+    One entry is enough, because the plan also has a `TakenOver` notice for each affected host.
     """
     hosts = {one.host for one in plan.notices if one.code == "TakenOver"}
     rest = tuple(one for one in changes if one.reason != NOT_SET_UP or one.host not in hosts)

@@ -25,9 +25,11 @@ def change_keys(step: Step) -> tuple[Work, ...]:
 def drop_failed_steps(plan: Plan, given_up: Mapping[Work, str]) -> Plan:
     """Remove failed steps from the plan, and report their changes in `Plan.blocked`.
 
-    `given_up` maps each failed change to the cause. A step is dropped if all its changes
-    have failed. If one mon step is dropped, all mon steps are dropped. The steps that
-    rotate keys are also dropped together.
+    `given_up` maps each failed change to the cause. A step counts as failed if all its changes
+    have failed.
+
+    Mon steps are removed as a group: if one has failed, all are removed. The same rule
+    applies to key rotation steps.
     """
     if not given_up:
         return plan

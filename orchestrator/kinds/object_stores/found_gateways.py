@@ -69,11 +69,11 @@ def find_gateways(facts: Facts) -> list[FoundGateway]:
 def realm_input(store: str, facts: Facts, wanted: Objects | None = None) -> dict[str, str]:
     """Return the store's realm, zone group and zone, as input for Ansible modules.
 
-    - By default, all three are named after the store. The result is then empty.
     - For a store with `spec.zone`, the result has `realm`, `zonegroup` and `zone`.
     - For an adopted store, the result has `realm` and `zonegroup`.
+    - For any other store, the result is empty. The modules then use the store's name for all three.
 
-    If the store may not exist yet, pass the manifests as `wanted`.
+    If the store might not exist yet, pass the manifests as `wanted`.
     """
     if site := sites.of_store(store, facts.cluster, wanted):
         return site.as_input

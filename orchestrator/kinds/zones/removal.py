@@ -22,7 +22,8 @@ from orchestrator.model.plan import Action, Change, ObjectPlan
 def plan(child: Child[Any], facts: Facts) -> ObjectPlan:
     """Return the plan that removes a zone, a zone group or a realm.
 
-    The plan is empty if the mons have no record that we manage the resource.
+    We remove only resources that we manage, according to our records in the mons. For any
+    other resource, the plan is empty.
     """
     kind, name, cluster = child.key.kind, child.key.name, facts.cluster
     if cluster is None or cluster.made is None or cluster.pools is None:

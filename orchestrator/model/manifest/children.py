@@ -139,9 +139,9 @@ def parse_one(
 def _all_warnings(
     resource: Object, child: Child[Any], warnings: Collection[Finding]
 ) -> Iterator[Problem]:
-    """Yield a resource's warnings, and add one warning about fields that have no effect.
+    """Yield a resource's warnings, plus one more that lists the fields without effect.
 
-    The added warning leaves out fields that already have their own warning.
+    A field that already has its own warning is not listed again.
     """
     yield from resource.place.problems(warnings)
     found = (

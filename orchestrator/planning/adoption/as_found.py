@@ -1,4 +1,4 @@
-"""Decides whether a cluster is adopted, and which of its settings stay as they were found."""
+"""Decides whether a cluster is adopted, and which of its original settings we must keep."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -49,9 +49,10 @@ def stored_record(cluster: Cluster | None) -> Mapping[str, Any]:
 
 
 def build_record(cluster: Cluster) -> dict[str, Any]:
-    """Describe the present mon addresses and caps, and whether `client.crash` exists.
+    """Return the facts that we save when we adopt a cluster.
 
-    Caps are listed by type of user, such as `osd.`, so that the result stays small.
+    They are the mon addresses, the caps of Ceph users, and whether `client.crash` exists.
+    To keep the result small, caps are grouped by user type. For example, all OSDs share one list.
     """
     caps: dict[str, list[dict[str, str]]] = {}
     for user in cluster.auth:

@@ -1,8 +1,7 @@
-"""Finds options in the manifest that must be skipped, because OSDs would remove them again.
+"""Finds options in the manifest that we must skip, because the OSDs would delete them.
 
-Since Ceph 17, the mClock scheduler of the OSDs removes custom recovery limits from the
-mons' config database. If these options were not skipped, every run would set them
-again.
+Since Ceph 17, the mClock scheduler of the OSDs deletes custom recovery limits from the
+mons' config database. Without skipping, every run would set these limits, only to lose them again.
 """
 
 from collections.abc import Iterator, Mapping, Sequence

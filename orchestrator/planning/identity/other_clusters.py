@@ -1,8 +1,10 @@
 """Finds signs of another Ceph cluster on the hosts where a new cluster would be created.
 
-The other cluster's mons may be stopped only for a while, and new mons would take their
-ports. So nothing is created until the user writes the other cluster's fsid in an
-annotation of the manifest. The other cluster's disks and folders are never touched.
+If there is another cluster, we create nothing. Even if its mons are stopped, they may start again
+later, and our new mons would have taken their ports. To continue anyway, the user writes the other
+cluster's fsid in an annotation of the manifest.
+
+The other cluster's disks and folders are never touched.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -39,11 +41,12 @@ def blocking_reasons(
 ) -> tuple[Reason, ...]:
     """Report other clusters on the hosts. They prevent the creation of a new cluster.
 
-    - `tolerated_fsids`: the user wants to ignore these clusters
-    - `begun`: our cluster is partly created. Then another cluster is reported only if it has
-      running daemons.
-    - `claimed`: fsids that may belong to our own cluster. Such a cluster is reported only if
-      another tool runs its daemons.
+    For each cluster found, the first matching rule applies:
+
+    1. Its fsid is in `tolerated_fsids`: ignore it, as the user has asked.
+    2. Its fsid is in `claimed`, so it may be our own: report it only if another tool runs it.
+    3. `begun` is true, so our cluster is partly created: report only running daemons.
+    4. Otherwise report it.
     """
     found: dict[Fsid, list[Sign]] = {}
     for host in facts.hosts.values():

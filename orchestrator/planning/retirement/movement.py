@@ -12,15 +12,15 @@ BACKFILL_FULL = 0.9
 """Ceph's default backfillfull ratio. An OSD above this ratio accepts no data from other OSDs."""
 
 UNAVAILABLE = ("down", "incomplete", "peered", "stale", "unfound")
-"""A placement group with one of these words in its state waits for an OSD that is down."""
+"""Placement group (PG) states which mean that the PG is waiting for a `down` OSD."""
 
 MINUTE, HOUR = 60, 3600
 
 
 def obstacle(cluster: Cluster, leaving: Collection[OsdId]) -> str:
-    """Return why the other OSDs cannot take all data of `leaving`.
+    """Check whether the data of the OSDs in `leaving` fits on the remaining OSDs.
 
-    The result is empty if no reason is known.
+    Return a message that describes the problem, or "" if no problem is found.
     """
     staying = [
         osd
@@ -45,9 +45,10 @@ def _lacking_domains(cluster: Cluster, staying: list[Osd], gone: list[Osd]) -> I
 
 
 def _domains(cluster: Cluster, rule: CrushRule, osds: Sequence[Osd]) -> set[str]:
-    """Return the failure domains, such as hosts, that the given OSDs offer to a CRUSH rule.
+    """Return the failure domains, such as hosts, that contain the given OSDs.
 
-    An OSD counts only if it is under the rule's root and matches the rule's device class.
+    The CRUSH rule sets the type of failure domain. An OSD counts only if it is under the
+    rule's root and matches the rule's device class.
     """
     places = (
         {**cluster.crush_hosts.get(osd.host, {}), "host": osd.host, "osd": f"osd.{osd.id}"}

@@ -16,8 +16,8 @@ from orchestrator.model.plan import Action, Change, Plan, RetirementStep
 class Work:
     """One change that the Ansible role `retirement` makes, such as marking an OSD out.
 
-    The plan shows the change as one line. `in_ceph` and `on_host` are the input for the
-    role. An item with the key `NAME` is added to the role's list variable `retirement_NAME`.
+    The plan shows the change as one line. The dicts `in_ceph` and `on_host` are the input for the
+    role. For example, `{"NAME": value}` appends `value` to the list variable `retirement_NAME`.
     """
 
     action: Action

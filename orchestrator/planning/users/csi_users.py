@@ -1,11 +1,11 @@
-"""Users of Ceph's CSI drivers: the type of their keys, and which types the mons must accept.
+"""Chooses the key type for the Ceph users of the CSI drivers, and the types that mons accept.
 
 Since 19.2.6 and 20.2.4, Ceph creates keys of the type aes256k. Linux before 7.0 cannot
-mount volumes with such keys. So new users get keys of the type aes, unless the manifest
-says otherwise.
+mount volumes with aes256k keys. So new CSI users get aes keys by default. The manifest can
+choose another type.
 
-If the manifest asks for another key type or a higher key generation, a new user is
-created, as in Rook. Mounted volumes keep using the old user.
+If the manifest changes the key type or raises `keyGeneration`, a new user is created, as in Rook.
+Mounted volumes keep using the old user.
 """
 
 import re
@@ -34,19 +34,19 @@ WARNINGS = (
 
 
 def latest_generation(entities: Iterable[str], base: str) -> str:
-    """Return the name of the latest generation of a Ceph user.
+    """Return the newest name of the Ceph user `base`: the one with the highest number.
 
-    The generation is a numeric suffix. For example, `client.x.2` comes after `client.x.1`
-    and `client.x`.
+    A key rotation creates a new user whose name ends in a generation number. For example,
+    `client.x.2` is newer than `client.x.1` and `client.x`.
     """
     found = key_generations.csi_users(entities, base)
     return found[max(found)] if found else base
 
 
 def rotation(spec: CephClusterSpec) -> dict[str, object]:
-    """Return the key generation for CSI users, as a setting for the Ansible role.
+    """Return the generation number for the keys of CSI users, as input for the Ansible role.
 
-    The result is empty if the manifest asks for no key rotation.
+    The result is empty if the manifest does not ask for a key rotation.
     """
     wanted = key_generations.wanted_generation(spec.security.cephx.csi)
     return {"generation": wanted} if wanted > key_generations.FIRST else {}
@@ -63,10 +63,10 @@ def _is_behind(spec: CephClusterSpec, cluster: Cluster) -> bool:
 
 
 def _retired(spec: CephClusterSpec, cluster: Cluster | None) -> list[str]:
-    """Return the names of old CSI users to remove, because they exceed `keepPriorKeyCountMax`.
+    """Return the names of the old CSI users to remove.
 
-    The result is empty if the manifest does not set that field, because mounted volumes may
-    still need these users.
+    `keepPriorKeyCountMax` in the manifest says how many old users to keep. Without that
+    field, all old users are kept, because mounted volumes may still need them.
     """
     policy = spec.security.cephx.csi
     if not (cluster and rotation(spec) and "keep_prior_key_count_max" in policy.model_fields_set):
@@ -91,10 +91,11 @@ def _rotation_reasons(spec: CephClusterSpec, cluster: Cluster) -> Iterator[str]:
 
 
 def key_type(spec: CephClusterSpec) -> str:
-    """Return the type of keys for new CSI users.
+    """Return the key type for new CSI users. The first matching rule applies.
 
-    Use the type that the manifest sets. The default is aes, which every kernel can use, or
-    aes256k if the manifest forbids aes.
+    1. If the manifest sets a key type, use it.
+    2. If the manifest allows aes, use aes, because it works with every kernel.
+    3. Otherwise use aes256k.
     """
     cephx = spec.security.cephx
     allowed = cephx.allowed_ciphers or TYPES
@@ -115,8 +116,8 @@ def _ciphers(spec: CephClusterSpec, cluster: Cluster | None) -> list[str]:
     """Return the cephx key types that the mons must accept, or `[]` if no change is needed.
 
     The types come from `allowedCiphers` in the manifest. Without this field, we allow all
-    types, as Rook does. But that causes a health warning, so we wait until a new key is
-    needed.
+    types, as Rook does. Allowing all types causes a health warning, so we do it only when a
+    CSI user needs a new key.
 
     A type that the mons already accept is never removed, because existing keys may use it.
     """
@@ -177,9 +178,9 @@ def _describe_users(users: Collection[AuthEntity]) -> str:
 
 
 def notices(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
-    """Report that the mons still accept a key type that the manifest does not allow.
+    """Report a key type that the manifest forbids but the mons still accept.
 
-    We do not turn this type off, because Ceph users with such keys would lose access.
+    We leave the type enabled. Otherwise Ceph users with keys of this type would lose access.
     """
     listed = spec.security.cephx.allowed_ciphers
     cluster = facts.cluster

@@ -68,8 +68,8 @@ def own_schedules(place: str, listing: Entry) -> list[Entry]:
 def missing_schedules(wanted: Sequence[Entry], listed: Sequence[Entry]) -> list[Entry]:
     """Return the schedules in `wanted` that Ceph does not have yet.
 
-    Two schedules match if they have the same interval, and both or neither have a start time.
-    The times themselves are not compared, because their format differs between Ceph releases.
+    Schedules are compared by their interval, and by whether they have a start time. The value
+    of the start time is ignored, because its format differs between Ceph releases.
     """
     there = {(_minutes(one["interval"]), bool(one.get("start_time"))) for one in listed}
     return [one for one in wanted if (_minutes(one["interval"]), bool(one["start"])) not in there]
@@ -185,8 +185,8 @@ class _Peers(mirror_steps.Peers):
     def check_sites(self, sites: set[str]) -> None:
         """Raise HostError if adding a new mirror peer could delete images in this pool.
 
-        The pool may have non-primary images (copies). If the new peer does not have such an
-        image, rbd-mirror deletes the local copy.
+        The risk comes from non-primary images, which are copies from a peer. rbd-mirror deletes
+        a local copy if the new peer lacks the original image.
 
         The check is skipped if somebody else has already added a peer that sends images here.
         """

@@ -83,8 +83,8 @@ def build_adopted_deployment(live: Mapping[str, Any], wanted: Object, kind: str)
 def with_rooks_template(live: Mapping[str, Any] | None, wanted: Object) -> Object:
     """Return the desired Deployment, but keep Rook's pod template if possible.
 
-    This avoids a restart of the pod. Rook's template stays as long as our own template for the
-    pod has not changed since the adoption.
+    Keeping it avoids a restart of the pod. At adoption, we store a hash of the pod template
+    that we would have written. Rook's template is kept while `wanted` still matches this hash.
     """
     notes = (live["metadata"].get("annotations") or {}) if live else {}
     if live and notes.get(kubernetes_cluster.ADOPTED_AS) == kubernetes_renewal.pod_hash(wanted):

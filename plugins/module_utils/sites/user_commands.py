@@ -46,7 +46,7 @@ _REQUESTS: Mapping[tuple[str, ...], tuple[str, str, Mapping[str, str]]] = {
     ("account", "rm"): ("DELETE", "account", {}),
 }
 _PARAMETERS = {"caps": "user-caps", "quota-scope": "quota-type"}
-"""The admin API's names for the `radosgw-admin` options that are named differently there."""
+"""Maps `radosgw-admin` options to admin API parameters, where the two names differ."""
 
 
 def run(user: Mapping[str, Any], words: Sequence[str]) -> str:
@@ -68,7 +68,7 @@ def query(user: Mapping[str, Any], words: Sequence[str]) -> Any:  # noqa: ANN401
 
 
 def read_user(user: Mapping[str, Any]) -> Any:  # noqa: ANN401 - JSON
-    """Read a user from the local zone, or from the master zone if it is not synced yet."""
+    """Read a user from the local zone. If the user is not there yet, ask the master zone."""
     words = ("user", "info", f"--uid={user['name']}")
     try:
         return object_stores.query_for_user(user, words)
