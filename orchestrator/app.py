@@ -114,9 +114,9 @@ class Workstation:
     def request(self, step: Step, *, check: bool = False) -> Outcome:
         """Run a step that stores a user's request, for example to drain an OSD.
 
-        Call `plan()` first, because this method needs the facts that `plan()` caches. It then drops
-        these facts from the cache. They may be outdated, because the user can take a long time to
-        confirm the request.
+        Call `plan()` first, because this method uses the facts that `plan()` caches. The cached
+        facts are discarded afterwards, because they may have become outdated while the user was
+        asked to confirm.
 
         This method takes no cluster lock, so it can store or cancel a request during another run.
         """
@@ -142,9 +142,9 @@ class Workstation:
             return tuple((step, outcome) for _, step, outcome in found)
 
     def placements(self, plan: Plan) -> tuple[HostVerdict, ...]:
-        """Explain for each host why the plan does or does not place daemons on it.
+        """Explain for each host why it gets daemons, or why it gets none.
 
-        The reasons come from the facts of the last plan.
+        The explanation uses the facts that were gathered for the last plan.
         """
         facts, _ = reconcile.get_or_gather_facts(self.cluster.key, self.world, self.cluster)
         return planning.explain(self.cluster.spec, facts, plan)

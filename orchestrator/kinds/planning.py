@@ -1,4 +1,4 @@
-"""Plans one Ansible run for CephBlockPools and all other resources except the CephCluster."""
+"""Plans one Ansible run for all child resources of a CephCluster, such as CephBlockPools."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
@@ -51,8 +51,8 @@ def _placement_group_excess(kind_plans: Sequence[ObjectPlan], facts: Facts) -> t
 def _insert_step(object_step: ObjectStep, steps: tuple[Step, ...]) -> tuple[Step, ...]:
     """Insert the step for pools and other resources (`object_step`) into `steps`.
 
-    Normally this step comes last. But it goes before OSD restarts, because restarts may take
-    hours. It never goes before the creation of OSDs, because a pool may need the new OSDs.
+    It goes after the creation of OSDs, because a pool may need the new OSDs. If OSD restarts
+    follow, it goes before them, because they may take hours. Otherwise it goes last.
     """
     place = len(steps)
     for index, one in reversed(list(enumerate(steps))):
@@ -76,9 +76,9 @@ def plan_each_kind(wanted: Objects, facts: Facts) -> list[ObjectPlan]:
 
 
 def merge_into_step(kind_plans: Sequence[ObjectPlan], cluster_plan: Plan) -> ObjectStep | None:
-    """Merge the plans of several kinds into one step.
+    """Merge the plans of several resource kinds into one step.
 
-    None if there are no changes, or if no host for `ceph` commands is known.
+    Return None if there are no changes. Also return None if no host can run `ceph` commands.
     """
     changes = tuple(chain.from_iterable(one.changes for one in kind_plans))
     if not changes or cluster_plan.admin_host is None:

@@ -13,12 +13,11 @@ Foreseen = MonStep | MgrStep | AbsentStep
 
 
 def predict_context(context: Context, steps: Iterable[Foreseen]) -> Context:
-    """Predict the planning context after the given steps have run.
+    """Predict what the planning context will be after the given steps have run.
 
-    In the result, ceph.conf is updated on each host where a step writes it.
-
-    Daemons are left out if a step removes them. This matters, because the remaining daemons
-    of a host decide which later step writes ceph.conf.
+    - If a step writes ceph.conf on a host, the result shows the new ceph.conf there.
+    - If a step removes a daemon, the result omits that daemon. This matters because a host's
+      remaining daemons decide which later step writes its ceph.conf.
     """
     hosts = dict(context.facts.hosts)
     changed = False

@@ -92,8 +92,8 @@ def mon_store_folders(root: Path) -> list[Path]:
 def belongs_to_cluster(store: Path, mon_key: str) -> bool:
     """Return whether a mon's store belongs to this cluster.
 
-    This is true if the store's keyring contains `mon_key`, or if the store is empty. If
-    `mon_key` is "", return False for every store that has a keyring.
+    An empty store always counts as ours. Any other store must have `mon_key` in its keyring.
+    An empty `mon_key` matches no keyring.
     """
     text = managed_file.read(str(store / "data" / "keyring"))
     if not text:
@@ -135,7 +135,7 @@ def _remove_cluster_data(parameters: Mapping[str, Any], *, check: bool) -> dict[
 def _remove(path: Path) -> None:
     """Remove a folder. Raise OSError if that fails.
 
-    Logs, crash reports and empty mount points may be left behind without an error.
+    Errors are ignored for folders that hold only logs, crash reports or empty mount points.
     """
     if path.name in _SHARED:
         shutil.rmtree(path, ignore_errors=True)

@@ -34,8 +34,10 @@ _ITEMS: Mapping[str, tuple[Callable[[Any], str], str]] = {
 }
 """The texts that the plan shows for mirrored directories, schedules and retention rules.
 
-Each value is a pair. The function returns a label, such as "directory /home". The string says
-what happens after a removal, such as "its files and snapshots stay".
+Each value is a pair:
+
+1. a function that returns an item's label, such as "directory /home".
+2. a note for the removal of an item, such as "its files and snapshots stay".
 """
 
 
@@ -114,7 +116,7 @@ def _run(target: Target, entry: Entry, changes: tuple[Change, ...]) -> ObjectPla
 
 
 def _interrupts(record: Entry, entry: Entry) -> bool:
-    """Return whether Ceph must stop mirroring the images for this change."""
+    """Return whether changing the settings from `record` to `entry` interrupts image mirroring."""
     if record.get("mode") in {None, "init-only"} or "mode" not in entry:
         return False
     return bool(

@@ -9,9 +9,10 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.storage import FULL_RATIOS, Storage
 
 _CHOICES = ("devices", "device_filter", "device_path_filter")
-"""The fields that select disks. As in Rook, only the first one that is set has an effect.
+"""The fields that select disks, highest priority first.
 
-If a node does not set a field, the cluster-wide value applies.
+As in Rook, if several of them are set, only the first has an effect. A node inherits each
+field that it omits from the cluster-wide settings.
 """
 
 

@@ -1,8 +1,8 @@
 """Decides which hosts of the inventory belong to the cluster.
 
 An inventory often lists unrelated hosts too. For example, `localhost` is often the
-admin's workstation, and its disks must not be used. A network switch outside the
-cluster's inventory groups may be unreachable without harm.
+admin's workstation, and its disks must not be used. Another example is a network switch.
+If it is unreachable, that must not stop the work on the cluster.
 
 A host with daemons or disks of the cluster always belongs to the cluster.
 """
@@ -26,10 +26,10 @@ OUTSIDER = "it does not answer, and no group of the cluster's daemons names it"
 
 
 def drop_unrelated_hosts(facts: Facts, *, deleting: bool = False) -> Facts:
-    """Return `facts` without the hosts that do not belong to the cluster.
+    """Return `facts` with only the hosts that belong to the cluster.
 
-    If the inventory lists one machine under two names, the result has that machine only
-    once. If no host belongs to the cluster, no host is dropped.
+    If that would leave no hosts, keep all of them. A machine with two names in the inventory
+    appears only once in the result.
     """
     own = _keep_cluster_hosts(facts, deleting=deleting)
     return same_machine.merge_duplicates(own, same_machine.find_duplicates(own))
@@ -69,10 +69,10 @@ class _Inventory:
         )
 
     def may_hold_remains(self, host: Host) -> bool:
-        """Return whether a deletion must look for parts of the cluster on this host.
+        """Return whether to search this host for leftovers when the cluster is deleted.
 
-        The only host that is skipped is the admin's workstation, if it never belonged to the
-        cluster.
+        This is true for every host, with one exception: an admin's workstation (`localhost`)
+        that is outside the cluster.
         """
         return self.includes(host) or not is_localhost(host.name) or is_localhost(host.hostname)
 
@@ -156,9 +156,9 @@ class _Inventory:
 
     @cached_property
     def _has_unseen_daemons(self) -> bool:
-        """Whether Ceph knows a daemon that was not found on any host.
+        """Whether Ceph lists a daemon that we did not find on any reachable host.
 
-        Then a host that does not answer may have this daemon.
+        Such a daemon may be on an unreachable host.
         """
         seen = {
             daemon.name

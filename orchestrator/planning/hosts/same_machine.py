@@ -1,8 +1,8 @@
 """Finds machines that have two names in the inventory, for example one name per network.
 
-Such a machine looks like two hosts with the same address and the same disks. No mon
-could be placed on it, and each disk would be used twice. So no new cluster is created on
-such a machine. An existing cluster uses only the machine's first name.
+Such a machine looks like two hosts with the same address and the same disks. We could not
+place a mon on it, and we would use each disk twice. So we refuse to create a new cluster
+there. An existing cluster uses only the machine's first name.
 """
 
 from collections.abc import Iterator, Sequence

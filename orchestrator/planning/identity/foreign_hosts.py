@@ -1,10 +1,11 @@
 """Leaves out hosts that belong to another cluster, so that work on our cluster can continue.
 
-Hosts are left out only if our cluster is identified for certain, which is true in two cases:
-- Our mons have a quorum.
-- Our fsid is stored, and no daemon of the other cluster runs.
+We do this only when we are sure which cluster is ours. Either of these is enough:
 
-In all other cases, identity.py refuses all changes.
+- Our mons have a quorum.
+- Our fsid is stored, and all daemons of the other cluster are stopped.
+
+If we are not sure, identity.py refuses all changes.
 """
 
 from collections.abc import Mapping, Sequence

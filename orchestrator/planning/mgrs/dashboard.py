@@ -103,7 +103,7 @@ def still_starting_reasons(context: Context) -> Iterator[Reason]:
 
 
 def notices(context: Context) -> Iterator[Reason]:
-    """Say that the dashboard does not work because its mgr module has a fault."""
+    """Yield a notice if the dashboard is down because its mgr module has failed."""
     cluster = context.facts.cluster
     if cluster is None or not _is_not_yet_served(context, cluster):
         return

@@ -3,8 +3,8 @@
 - Only one mon is added or removed at a time.
 - To replace a mon, we first add the new mon, and then remove the old mon.
 - A mon is removed only if the remaining mons still have a quorum.
-- We never go from 2 mons to 1. Both mons must agree to that removal, and Ceph hangs if
-  the leaving mon cannot.
+- We never go from 2 mons to 1. That removal needs the votes of both mons, so Ceph would hang
+  if the leaving mon failed to vote.
 """
 
 from collections.abc import Callable, Iterator, Mapping

@@ -33,9 +33,10 @@ def plan_mutes(
 ) -> Mutes:
     """Return the health warnings to mute and to unmute.
 
-    `expected` has the codes of warnings that the manifest's own settings cause. They are
-    muted too, unless the manifest says otherwise. For a new cluster, the result has all
-    warnings that should be muted.
+    Some settings in a manifest always cause a warning. `expected` has the codes of these
+    warnings. They are muted by default, but the manifest can unmute them.
+
+    A new cluster has no mutes yet, so the result then lists every desired mute.
     """
     policies = spec.health_check.mute_health_warning
     wanted = {code for code, mute in policies.items() if mute.policy == "mute"}

@@ -1,9 +1,9 @@
-"""Merges a daemon type's own entry in `spec.placement` with the entry `all`, as Rook does.
+"""Merges two entries of `spec.placement`, as Rook does: `all`, and an entry such as `mon`.
 
-- Mons and mgrs: each field of the own entry replaces that field of `all`. Only the
+- Mons and mgrs: each field of `mon` or `mgr` replaces the same field of `all`. Only the
   tolerations are combined.
-- OSDs: a host must match `nodeSelectorTerms[0]` of both entries.
-- The jobs that prepare disks: like OSDs, but their own entry is `prepareosd`.
+- OSDs: a host must match `nodeSelectorTerms[0]` of both `osd` and `all`.
+- The jobs that prepare disks: like OSDs, but with the entry `prepareosd`.
 
 With `storage.onlyApplyOSDPlacement`, OSDs and these jobs ignore `all`.
 """

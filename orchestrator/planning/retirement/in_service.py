@@ -26,11 +26,11 @@ def hide_out_of_service(facts: Facts) -> Facts:
 
 
 def _without_starts(facts: Facts) -> Facts:
-    """Return the facts with all stopped daemons marked, so that they are not started.
+    """Return the facts with all stopped daemons marked, so that they stay stopped.
 
-    This is used when Ceph did not tell us which hosts are in maintenance. An admin may have
-    stopped the daemons on purpose. Ceph often fails to answer in time just after a mon was
-    stopped.
+    Use this when Ceph did not tell us which hosts are in maintenance. Any stopped daemon may
+    then be on such a host. This case is common: just after an admin stops a mon, Ceph often
+    answers too late.
     """
     hosts = {
         name: replace(host, daemons=tuple(map(_left_alone_if_stopped, host.daemons)))
@@ -44,10 +44,10 @@ def _left_alone_if_stopped(daemon: Daemon) -> Daemon:
 
 
 def _without_stopped_osds(facts: Facts) -> Facts:
-    """Return the facts, changed so that OSDs that are being retired are not repaired.
+    """Return facts that keep the planner from repairing OSDs that are being retired.
 
-    If such an OSD must stay stopped, its systemd unit or Deployment is hidden. No such OSD
-    is listed in `grown_osds`, so its CRUSH weight is not raised.
+    If one of these OSDs must stay stopped, its systemd unit or Deployment is hidden. The OSDs
+    are also removed from `grown_osds`, so that their CRUSH weights are not raised.
     """
     osds = [one for one in retiring_osd.find_all(facts) if one.request.goal is not OsdGoal.KEEP]
     if not osds or facts.cluster is None:
@@ -97,8 +97,8 @@ def _without_lost_hosts(facts: Facts) -> Facts:
 def _is_lost(host: Host, facts: Facts) -> bool:
     """Return whether the host is unreachable and may be left out of the facts.
 
-    The last host of an inventory group such as `osds` must stay. Without this host, the
-    group would not exist. And if there is no group `osds`, every host may get OSDs.
+    The last host of an inventory group such as `osds` always stays in the facts. Otherwise the
+    group would disappear, and the planner would allow OSDs on every host.
     """
     others = inventory_groups.group_names(one for one in facts.hosts.values() if one is not host)
     own = frozenset(host.groups) - others

@@ -7,9 +7,9 @@ from orchestrator.planning.upgrades.releases import Version, parse_version
 
 
 def desired_version(spec: CephClusterSpec, facts: Facts) -> Version | None:
-    """Return the version that the manifest asks for.
+    """Return the Ceph version that the manifest asks for.
 
-    Return None if it asks for none, or if that is unknown.
+    Return None if the manifest sets no version, or if we cannot find out the version.
     """
     return image_version(facts) if facts.in_kubernetes else host_target.upgrade_version(spec, facts)
 

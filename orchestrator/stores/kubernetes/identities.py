@@ -100,10 +100,10 @@ class IdentityObjects:
 
 
 def owns_ceph_cluster(connection: Connection, namespace: str, uid: str) -> bool:
-    """Return whether the CephCluster resource with this uid owns the mons' Secret.
+    """Return whether the CephCluster resource with this uid owns the Ceph cluster in `namespace`.
 
-    The Secret's owner counts as the owner of the whole Ceph cluster in `namespace`. Return True
-    also if the Secret has no owner. Return False if the Secret does not exist.
+    The owner references of the mons' Secret decide. If the Secret has no owner, the answer is
+    True for every uid. If the Secret is missing, the answer is False.
     """
     secret = connection.get(SECRET, namespace, mon_objects.SECRET)
     if secret is None:

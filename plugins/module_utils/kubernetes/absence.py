@@ -44,8 +44,8 @@ def remove_daemons(
 
     Return the actions taken.
 
-    If a mon's data is not deleted, the mon may be started again later. So we keep the mon's
-    Service and its entry in the mon endpoints ConfigMap.
+    A mon that keeps its data may be started again later. So it also keeps its Service and its
+    entry in the mon endpoints ConfigMap.
     """
     wanted = [one for daemon in daemons for one in _objects(daemon)]
     there = [(kind, name) for kind, name in wanted if api.get(kind, name) is not None]
