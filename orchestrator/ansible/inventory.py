@@ -19,7 +19,10 @@ from orchestrator.model.names import HostName
 T = TypeVar("T")
 
 TARGETS = "ceph_targets"
-"""The group with the hosts that a step works on. Playbooks get its name in a variable."""
+"""The name of the inventory group that has a step's target hosts.
+
+Playbooks get this name in a variable.
+"""
 
 
 _ADDRESSES = ("monitor_address", "ansible_host", "ansible_ssh_host")

@@ -140,9 +140,9 @@ def node_view(raw: Raw) -> Hashable:
 def owned_view(raw: Raw) -> Hashable:
     """Return the metadata that shows whether one of the operator's objects was edited.
 
-    For a Deployment or a PodDisruptionBudget, we use `generation`. It changes with the spec,
-    but not with the status. Secrets, ConfigMaps and Services have no `generation`, so we use
-    their `resourceVersion`.
+    For a Deployment or a PodDisruptionBudget, we use `metadata.generation`. Only an edit of the
+    spec changes this number. Secrets, ConfigMaps and Services do not have it, so we use their
+    `resourceVersion`.
     """
     meta = _mapping(raw, "metadata")
     generation = meta.get("generation")

@@ -192,8 +192,9 @@ def observe(client: CephClient, entities: Sequence[str]) -> dict[str, User]:
 def _newest_key(entity: str, found: Mapping[str, Any]) -> str:
     """Return the key of a Ceph user.
 
-    During a key rotation, a user has an old key and a pending key. For a daemon with a keyring,
-    return the pending key. Writing the old key to the keyring would undo the rotation.
+    During a key rotation, a user has an old key and a pending key. If the user is a daemon with a
+    keyring file, return the pending key. The result may be written to that file, and the old key
+    would undo the rotation.
     """
     pending = found.get("pending_key") if entity.startswith(_ROTATED_DAEMONS) else ""
     return str(pending or found["key"])
@@ -206,8 +207,8 @@ def difference(
 ) -> list[Change]:
     """List the changes needed to create users, correct their caps or remove users.
 
-    Some users have only temporary caps from us. Their earlier caps are in `original_caps`. With
-    `state: absent`, such a user is not removed, but gets the earlier caps back.
+    `original_caps` has the old caps of each user that we changed only temporarily. For such a
+    user, `state: absent` restores the old caps instead of removing the user.
 
     The order of caps does not matter.
     """
@@ -308,11 +309,12 @@ def _retry_new_key_type(client: CephClient, change: Change, error: CephError) ->
 def resolve_names_and_key_types(
     client: CephClient, users: Sequence[Mapping[str, Any]], wanted_key_types: Sequence[str]
 ) -> tuple[Sequence[Mapping[str, Any]], list[str]]:
-    """Return a pair: the Ceph users with their current names, and the key types to allow.
+    """Return the Ceph users with their current names, and the key types that the mons must allow.
 
-    - A key rotation can change a user's name, for example from `client.x` to `client.x.1`.
-    - The key types are the new value for the mons' `auth_allowed_ciphers`. The list is empty if
-      the setting is already correct, or if this Ceph release has only one key type.
+    A name can change in a key rotation, for example from `client.x` to `client.x.1`.
+
+    The list of key types is the new value for the mon setting `auth_allowed_ciphers`. It is empty
+    if the setting is already correct, or if this Ceph release has only one key type.
     """
     if not wanted_key_types and not any(user["key_type"] or user["generations"] for user in users):
         return users, []
@@ -388,7 +390,7 @@ def _set_generations(
 ) -> dict[str, User]:
     """Rotate the keys of the users in `rotated`. Return these users with their new keys.
 
-    Also record the key generations (rotation numbers) in the config-key store.
+    Also save each key's generation number in the config-key store.
     """
     for user in users:
         entity, generation = user["entity"], user["key_generation"]
@@ -402,10 +404,10 @@ def _set_generations(
 def _record_adopted_users(
     client: CephClient, users: Sequence[Mapping[str, Any]], current: Mapping[str, User]
 ) -> None:
-    """Store in the cluster which Ceph users were adopted (option `taken_over`).
+    """Save in the cluster which Ceph users we have adopted (option `taken_over`).
 
-    A digest of each user's key is stored too. This prevents confusion with a later user
-    that has the same name.
+    We also save a digest of each user's key. If somebody later creates a new user with the same
+    name, the digest shows that it is a different user.
     """
     for entity in (user["entity"] for user in users if user["taken_over"]):
         text = f"{made_objects.TAKEN}{owned.digest(current[entity].key)}"

@@ -190,10 +190,9 @@ def difference(state: State, fsid: str, *, data: bool) -> Changes:
     Keyrings and crash reports contain no fsid. They count as this cluster's files in two cases:
 
     - ceph.conf has this cluster's fsid.
-    - ceph.conf has no fsid, and no other cluster has data here.
+    - ceph.conf has no fsid, and this is the only cluster with data on the host.
 
-    A separate file lists the lines that we added to ceph.conf. This list is removed only if
-    ceph.conf is removed too.
+    We keep a file that lists our own lines in ceph.conf. That file stays as long as ceph.conf does.
     """
     mine = state.whose == fsid or (not state.whose and not state.shared)
     left = conf_record.revert_our_lines(state.conf) if mine else state.conf

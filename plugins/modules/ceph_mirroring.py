@@ -180,9 +180,10 @@ class Work:
         self._records = mirror_records.among(intents.read_all(self._client))
 
     def keep_peer_key(self) -> None:
-        """Create the Ceph user with which peer clusters connect for RBD mirroring.
+        """Create the Ceph user for RBD mirror peers, or rotate its key.
 
-        If the user already exists, rotate its key when the task asks for a newer key generation.
+        Peer clusters connect as this user. The key is rotated if the option `peer_key_generation`
+        is higher than the key's current generation number.
         """
         client, user = self._client, mirror_tokens.POOL_USER
         generation, key_type = (
@@ -239,10 +240,10 @@ class Work:
         return {**entry, "peers": peers, "remote_namespace": own if remote is None else remote}
 
     def _forget(self, name: str, record: mirror_records.Record) -> None:
-        """Delete the mirroring settings that we stored for this name.
+        """Delete our saved mirroring settings for one pool, namespace or filesystem.
 
-        For a deleted pool, also delete its peers from the config-key store, because Ceph
-        leaves these keys behind.
+        If `name` is a deleted pool, also delete its peers from the config-key store. Ceph does not
+        clean up these entries.
         """
         pool_id = self._records[name].get("id")
         pools = {number for other, number in self._ids.items() if _is_pool({"name": other})}

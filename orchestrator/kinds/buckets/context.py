@@ -1,8 +1,8 @@
 """Reads the StorageClass, ObjectBucket, Secret and ConfigMap of an ObjectBucketClaim.
 
-For a bound claim, we never take the bucket or the user from the claim, its Secret or
-its ConfigMap, because a tenant can edit these objects. Only an admin can edit the
-StorageClass and the ObjectBucket.
+Once a claim is bound, we read its bucket and its user only from the StorageClass and the
+ObjectBucket. We trust these two objects because only an admin can edit them. A tenant can edit the
+claim, the Secret and the ConfigMap.
 """
 
 import hashlib
@@ -17,7 +17,10 @@ from orchestrator.model.operator_settings import OperatorSettings
 
 KEYS = ("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY")
 DIGEST = "ceph-orchestrator/digest"
-"""The annotation of a Secret that lets us detect edited keys. Rook does not write it."""
+"""An annotation on a bucket claim's Secret. It holds a hash of the S3 keys.
+
+We use the hash to notice if somebody edits the keys. Rook does not write this annotation.
+"""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,6 +1,7 @@
-"""Plans the key of the RBD mirror peer user (`spec.security.cephx.rbdMirrorPeer`).
+"""Plans the key rotation of the Ceph user for RBD mirror peers.
 
-The peer tokens of all pools contain this key.
+The settings are in `spec.security.cephx.rbdMirrorPeer`. The peer tokens of all pools contain this
+user's key.
 """
 
 from orchestrator.kinds.mirroring.changes import ROLE
@@ -13,9 +14,10 @@ from orchestrator.planning.keys import releases
 
 
 def plan(wanted: Objects, facts: Facts, *, needed: bool) -> ObjectPlan:
-    """Plan the key rotation of the RBD mirror peer user.
+    """Plan the key rotation of the Ceph user for RBD mirror peers.
 
-    `needed` is true if this run sets up mirroring for a pool, which may create that user.
+    `needed` is true if this run sets up mirroring for a pool. The run then creates the user if it
+    is missing.
     """
     policy, cluster = wanted.cluster.spec.security.cephx.rbd_mirror_peer, facts.cluster
     generation = key_generations.wanted_generation(policy)

@@ -92,9 +92,9 @@ def _flag(value: object) -> str:
 
 
 def _public_address(spec: TopicSpec) -> str:
-    """Return the endpoint's URI without login and path.
+    """Return the endpoint's URI without the user name, the password and the path.
 
-    The path is removed because the path of a web hook is often a secret too.
+    The path is left out because a webhook's path often contains a secret.
     """
     (target,) = spec.endpoint.targets.values()
     parts = urlsplit(target.uri)

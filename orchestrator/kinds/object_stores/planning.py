@@ -71,8 +71,8 @@ def zone_endpoints(zone: str, wanted: Objects, facts: Facts) -> list[str]:
 def _compare_stores(wanted: Objects, facts: Facts) -> Iterator["_Store"]:
     """Compare each CephObjectStore with its current state in the cluster.
 
-    Two gateways on one host need different ports. So a new gateway avoids the hosts where another
-    store already uses its port.
+    This also prevents port conflicts. For example, if store A uses port 80 on a host, and store B
+    needs port 80 too, then B's new gateways go to other hosts.
     """
     children = [one for one in wanted.of(KIND) if not one.deleting]
     ports: dict[HostName, set[int]] = {}
@@ -220,7 +220,7 @@ def manifest_pool_names(store: str, spec: ObjectStoreSpec) -> list[str]:
 def _adopted_pools(
     own: Iterator[WantedPool], spec: ObjectStoreSpec, facts: Facts
 ) -> Iterator[WantedPool]:
-    """Yield the pools of an adopted store that already exist.
+    """Yield the existing pools of an adopted object store.
 
     These pools get only the settings in the manifest, without our default for `pg_num_min`.
     """

@@ -1,8 +1,8 @@
 """Converts plain values to pydantic models, and reports all mistakes together.
 
-Each invalid value is reported and then removed, until the remaining values form a valid model.
-The checks in the module `rules` need a valid model. Because of the removal, they can run even if
-the manifest has mistakes.
+We report each invalid value and then remove it, until the remaining values form a valid model. The
+further checks in the module `rules` need such a model. So they can run even on a manifest with
+mistakes.
 """
 
 from collections.abc import Iterable, Mapping

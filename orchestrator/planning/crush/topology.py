@@ -1,8 +1,9 @@
-"""Places new hosts in the CRUSH map as their labels say, for example in a zone or a rack.
+"""Uses the labels of a new host to place it in the CRUSH map, for example in a zone or a rack.
 
-The labels have the same keys as in Rook. A host that is in the CRUSH map already keeps its place,
-even if its labels change. Moving a host also moves its data, so the plan only shows the command,
-and an admin decides.
+We use the same label keys as Rook.
+
+A host that is already in the CRUSH map stays where it is, even if its labels change. Moving it
+would also move its data. So the plan only shows the command for the move, and an admin decides.
 """
 
 from collections.abc import Collection, Iterator, Mapping
@@ -19,9 +20,9 @@ ROOT = "default"
 
 
 def location_from_labels(host: Host) -> dict[str, str]:
-    """Return the CRUSH location that the host's labels specify, by level.
+    """Return the CRUSH location from the host's labels, such as `{"zone": "a", "rack": "r1"}`.
 
-    The widest level is first.
+    Larger failure domains come first.
     """
     return {
         level: crush_name(host.labels[label])
@@ -35,10 +36,10 @@ def root(spec: CephClusterSpec) -> str:
 
 
 def location(spec: CephClusterSpec, buckets: Buckets, host: Host, bucket: str = "") -> str:
-    """Return the text of `crush_location` for the host's OSDs.
+    """Return the `crush_location` for the host's OSDs, such as `root=default host=a rack=r1`.
 
-    Its parts have the same order as in Rook. `bucket` is the host's bucket, if its OSDs are
-    already in one.
+    The parts are in the same order as in Rook. If the OSDs are already in a host bucket, pass its
+    name as `bucket`.
     """
     wanted, present = location_from_labels(host), buckets.above(host)
     if present is not None:

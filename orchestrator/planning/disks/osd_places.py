@@ -1,9 +1,11 @@
 """Finds the host and the device of each OSD.
 
-An OSD is known by its uuid and fsid, because its disk may move to another host. Then the OSD starts
-on the new host. Sometimes the same OSD is found on two devices: one device is a copy of the other,
-or two hosts can reach the same disk. Such an OSD is not started, because that could destroy the
-data on both devices.
+We identify an OSD by its uuid and fsid, not by its host. If its disk moves to another host, the OSD
+starts there.
+
+Sometimes the same OSD is found on two devices. Either one device is a copy of the other, or two
+hosts can reach the same disk. We do not start such an OSD, because that could destroy the data on
+both devices.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -24,7 +26,10 @@ class Place:
 
 
 Places = Mapping[str, Sequence[Place]]
-"""The places of each OSD, by its uuid. More than one place means a duplicate."""
+"""Maps each OSD's uuid to the places (host and device) where the OSD was found.
+
+An OSD should have only one place. More places mean a duplicate.
+"""
 
 
 def locate_osds(facts: Facts, fsid: Fsid | None) -> Places:

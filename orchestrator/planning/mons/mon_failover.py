@@ -1,7 +1,7 @@
-"""Announces the failover of mons that are out of quorum, and schedules the next run.
+"""Warns that a mon out of quorum will be replaced (failover), and schedules the next run.
 
-To predict a failover, the mons are planned again with a copy of the facts. In that
-copy, the outages have already exceeded the failover timeout.
+To predict a failover, we pretend that the failover timeout has already passed. We then plan the
+mons a second time, and see what that plan would do.
 """
 
 import math
@@ -24,9 +24,9 @@ This minimum applies even if the failover timeout is very short.
 OUTAGE_PAUSE = 30.0
 """The longest normal pause, in seconds, between two runs while a mon is out of quorum.
 
-The pause must be shorter than `mon_outages.MOMENT`. After a longer gap, we cannot be sure
-that the mon was out of quorum all the time. Each mon election would then reset the
-failover timer.
+It must be shorter than `mon_outages.MOMENT`. If two checks are further apart than that, the mon may
+have rejoined the quorum between them. Any mon election in that time would then reset the failover
+timer.
 """
 
 LONGEST_LOOK = 15.0
@@ -37,9 +37,9 @@ It includes the 10 seconds that SSH waits for a dead host.
 
 
 def notices(spec: CephClusterSpec, facts: Facts, now: Mons) -> Iterator[Reason]:
-    """Report what will happen to mons that stay out of quorum until their timeout.
+    """Report what will happen if a mon stays out of quorum until its failover timeout ends.
 
-    `now` is the plan for mons that follows from the present facts.
+    `now` is the current plan for the mons.
     """
     staying = {mon.name for mon in now.placed}
     left = {name: rest for name, rest in _seconds_left(spec, facts).items() if name in staying}
@@ -62,9 +62,11 @@ def pause_before_next_run(
 ) -> float:
     """Return the seconds until the next run, so that a failed mon is replaced in time.
 
-    The normal pause (`usual`) is limited to half of the failover timeout, so that a failure
-    is noticed and announced early. This limit does not apply to a cluster with one or two
-    mons, because a failure there leaves no quorum that could replace a mon.
+    While all mons are in quorum, the pause depends on their number:
+
+    - One or two mons: use the normal pause, `usual`. A failure would end the quorum, so an
+      earlier run could not replace the mon anyway.
+    - Three or more mons: limit `usual` to half of the failover timeout, to report a failure early.
     """
     if left := _seconds_left(spec, facts) if facts else {}:
         return _pause_in_outage(usual, min(left.values()), min(run_seconds, LONGEST_LOOK))
@@ -77,8 +79,9 @@ def _pause_in_outage(usual: float, seconds_left: float, look_seconds: float) -> 
 
     The goal is to replace the mon as soon as its failover timeout ends. For example, the
     timeout ends in 40 seconds (`seconds_left`), and a run needs 15 seconds to collect facts
-    (`look_seconds`). Then a run must start in 25 seconds. An earlier run is scheduled only
-    if it can finish before that start.
+    (`look_seconds`). Then the run that replaces the mon must start in 25 seconds.
+
+    We use the regular, shorter pause only if there is time for one more run before that.
     """
     until_timeout = max(0.0, seconds_left - look_seconds)
     pause = min(usual, OUTAGE_PAUSE)

@@ -30,8 +30,8 @@ from orchestrator.planning.placement import device_sets
 class Wanted:
     """The desired state of an OSD on PersistentVolumeClaims.
 
-    `restart_on` holds the network options and the size of the volumes. If this text changes,
-    the OSD must restart, because it reads these values only when it starts.
+    `restart_on` is a text with the network options and the size of the volumes. The OSD reads
+    these values only at startup. So it must restart when the text changes.
     """
 
     group: Group

@@ -17,9 +17,10 @@ from orchestrator.planning.context import Context
 def find_outdated_keys(context: Context, host: Host) -> Mapping[OsdId, bool]:
     """Return `{OSD id: must restart now}` for the host's OSDs that have an outdated cephx key.
 
-    An OSD that is up need not restart, because it can use the old key for some time. An OSD
-    that is down must restart. This applies even if its systemd unit is stopped, because
-    systemd may start the unit with the old key before we replace the key.
+    The value is False for an OSD that is up. It can keep using the old key for some time.
+
+    The value is True for an OSD that is down, even if its systemd unit is stopped now. systemd
+    could start that unit again with the old key, just before we write the new key.
     """
     cluster, known = context.facts.cluster, context.known_osds or {}
     if cluster is None:

@@ -63,9 +63,9 @@ def _needed_units(context: Context) -> list[osd_places.Moved]:
 def running_elsewhere_reason(
     context: Context, host: Host, osd: OsdId, uuid: str, osd_map_entry: Osd | None
 ) -> Reason | None:
-    """Return the reason why an OSD is not started on this host: it may still run on another host.
+    """Return a reason not to start an OSD here, if it may still be running on another host.
 
-    Two daemons would write to the same disk. Return None if the OSD can start here.
+    If we started it, two daemons would write to the same disk. Return None if it is safe to start.
     """
     if any(one.daemon.osd_uuid == uuid and one.daemon.running for one in context.survey.moved):
         text = f"osd.{osd} still runs on the host that its disk came from"
@@ -84,7 +84,7 @@ def running_elsewhere_reason(
 
 
 def notices(context: Context, known: Mapping[OsdId, Osd] | None) -> Iterator[Reason]:
-    """Report unused devices, OSDs that Ceph does not know, and OSDs without a disk."""
+    """Report unused devices, OSDs that are unknown to Ceph, and OSDs without a disk."""
     survey = context.survey
     yield from survey.assignment.unknown
     yield from _excluded_host_notices(context)
@@ -102,9 +102,9 @@ def notices(context: Context, known: Mapping[OsdId, Osd] | None) -> Iterator[Rea
 
 
 def _excluded_host_notices(context: Context) -> Iterator[Reason]:
-    """Report hosts that are listed for OSDs in `spec.storage`, but fail the placement rules.
+    """Report hosts that are selected in `spec.storage`, but excluded by the placement rules.
 
-    With `useAllNodes`, these hosts are reported only if no host at all may get OSDs.
+    With `useAllNodes`, report nothing as long as at least one host can get OSDs.
     """
     survey, every = context.survey, context.spec.storage.use_all_nodes
     if every and any(survey.selector(host) for host in survey.hosts):

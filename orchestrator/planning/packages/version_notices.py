@@ -1,4 +1,4 @@
-"""Reports when the manifest's image, the packages and the daemons differ in Ceph version."""
+"""Reports differences in Ceph version between the manifest's image, packages and daemons."""
 
 from collections.abc import Iterator
 

@@ -139,8 +139,9 @@ def _watch_active_sidecar(
 def dashboard_port(cluster: Cluster) -> int:
     """Return the port on which the dashboard listens in its pod.
 
-    Normally this is the port from the manifest. If that is a privileged port (below 1024),
-    such as 443, only the Service uses it. The pod then listens on the default port.
+    If the manifest sets port 1024 or higher, return that port. Otherwise, return the default
+    port. For example, with the privileged port 443 in the manifest, the Service listens on 443
+    and forwards to the default port.
     """
     asked = cluster.section("dashboard")
     default = SECURE_DASHBOARD if asked.get("ssl") else PLAIN_DASHBOARD

@@ -1,16 +1,18 @@
-"""Makes the mon with the lowest rank start last, so that a new cluster elects a leader quickly.
+"""Starts the mon with rank 0 last, so that a new cluster elects a leader quickly.
 
-Mons begin an election as soon as a majority is connected, and the mon with the lowest rank wins. If
-this mon starts during the election, the other mons wait 5 seconds for its answer. A second election
-then takes another 5 seconds. If this mon starts last, it is elected immediately.
+The mons begin an election as soon as a majority is connected. Suppose that the rank 0 mon starts
+during this election. The other mons wait 5 seconds for its answer, and a second election takes
+5 more seconds.
+
+If the rank 0 mon starts last, it is elected immediately, because the lowest rank always wins.
 """
 
 from __future__ import annotations
 
 SECONDS = 10
-"""The longest time that the lowest-ranked mon waits for the other mons.
+"""How many seconds the mon with rank 0 waits at most for the other mons to start.
 
-It equals the duration of the two elections that the wait avoids.
+The wait can save two elections of 5 seconds each. So a longer wait would gain nothing.
 """
 
 LOWEST_LAST = r"""set -eu
@@ -30,7 +32,7 @@ script never fails, because a mon must also start when it is alone.
 def wait_command(mon: str, monmap_path: str) -> list[str]:
     """Return the command that a new mon runs before its first start.
 
-    If the mon has the lowest rank in the monmap, the command waits up to 10 seconds for the other
-    mons. A new cluster then elects its leader faster. For any other mon, it does not wait.
+    For the mon with rank 0, the command waits up to 10 seconds until the other mons listen. This
+    speeds up the first election of a new cluster. For all other mons, the command ends at once.
     """
     return ["bash", "-c", LOWEST_LAST, "lowest-last", mon, monmap_path, str(SECONDS)]

@@ -1,4 +1,4 @@
-"""Translates exports into the form of `ceph nfs export apply`, and compares them."""
+"""Converts NFS exports to the JSON format of `ceph nfs export apply`, and compares exports."""
 
 from __future__ import annotations
 

@@ -1,9 +1,8 @@
 """Copies a realm and its current period from the master zone into this cluster.
 
-`radosgw-admin realm pull` accepts the realm's keys only as arguments, and all users of
-a host can read arguments. So we download the realm and the period ourselves, and serve
-them on a local port. `radosgw-admin` then pulls them from that port without the real
-keys.
+`radosgw-admin realm pull` takes the realm's keys only on its command line. Every user of the host
+could read them there. So we download the realm and the period ourselves, and serve both on a local
+port. `radosgw-admin` then pulls from that port, with dummy keys.
 """
 
 from __future__ import annotations
