@@ -107,10 +107,10 @@ def sort_for_deletion(resources: Sequence[Child[Any]]) -> list[Child[Any]]:
 
 
 def _deletion_rank(name: str) -> int:
-    """Return a kind's position in the deletion order. Lower numbers are deleted first.
+    """Return a resource kind's position in the deletion order. Lower numbers are deleted first.
 
-    For example, if kind A depends on kind B, then B gets a higher number than A. A kind without
-    dependents gets 0.
+    The result is 0 if nothing depends on the kind. Otherwise it is higher than the numbers of all
+    dependent kinds. For example, a CephObjectStore is deleted before its CephObjectZone.
     """
     others = (other for kind in CHILDREN if kind.name == name for other in kind.needed_by)
     return max((1 + _deletion_rank(other) for other in others), default=0)

@@ -21,8 +21,8 @@ def plan_each(
 ) -> ObjectPlan:
     """Plan each resource with `plan_one`, and merge the plans.
 
-    Outside Kubernetes, nothing is planned, and each resource only gets a notice. `instead` is
-    the end of that notice. It tells the user about an alternative.
+    Outside Kubernetes, these resources are not supported, so each gets only a notice. The notice
+    suggests an alternative, which the caller passes in the argument `instead`.
     """
     staying = [one for one in children if not one.deleting]
     if not facts.in_kubernetes:
@@ -70,10 +70,10 @@ def existing(child: Child[Any], facts: Facts) -> dict[str, Workload]:
 def plan(
     child: Child[Any], wanted: Sequence[Entry], facts: Facts, *, may_restart: bool = True
 ) -> ObjectPlan:
-    """Plan to create or update the Deployments in `wanted`.
+    """Plan the Deployments of one resource, such as an NVMe-oF gateway.
 
-    The resource's other Deployments are removed. When no changes are left, the plan reports
-    that it is waiting until the pods are ready.
+    The Deployments in `wanted` are created or updated, and the others are removed. After all
+    changes are made, the plan still reports "waiting" until the pods are ready.
     """
     there = existing(child, facts)
     due = list(_due(child, wanted, there, may_restart=may_restart))
@@ -99,7 +99,8 @@ def _due(
 ) -> Iterator[tuple[Change, Entry]]:
     """Yield the workloads to create or update.
 
-    A ready pod restarts only while all other pods are ready, so that clients can still connect.
+    An update restarts a pod. So that clients can always connect, we restart working pods one at
+    a time, and only while the other pods are ready.
     """
     may_stop = not any(_is_starting(there[one["name"]]) for one in wanted if one["name"] in there)
     for entry in wanted:

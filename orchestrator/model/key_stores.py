@@ -56,9 +56,9 @@ def from_spec(spec: CephClusterSpec) -> dict[str, Any]:
 def for_osd(spec: CephClusterSpec, held: Mapping[str, Any]) -> dict[str, Any]:
     """Return the key store settings for an existing encrypted OSD.
 
-    We never move a key automatically. So if the manifest now selects a different provider,
-    return `held`, the settings of the store that already has the key. If the provider is
-    unchanged, return the manifest's settings.
+    `held` has the OSD's current settings. If the manifest still selects the same provider, return
+    the manifest's settings. Otherwise return `held`, because we never move a key to another
+    provider automatically.
     """
     return from_spec(spec) if held.get("provider") == provider(spec) else dict(held)
 

@@ -1,7 +1,7 @@
 """Reports what the orchestrator changes on hosts when it adopts an existing cluster.
 
-Adoption restarts no daemon. We did not start these daemons, so we cannot tell whether
-they need a restart.
+Adoption restarts no daemon. Another tool started the daemons, so we cannot tell whether a
+restart is needed.
 """
 
 from collections.abc import Iterator, Sequence
@@ -22,9 +22,9 @@ PROGRAM = "a program in /usr/local/libexec/ceph-orchestrator that finds the disk
 
 
 def notices(context: Context, facts: Facts) -> Iterator[Reason]:
-    """Yield one notice for each host with running daemons that the orchestrator did not set up.
+    """Yield a notice for each host on which we adopt running daemons.
 
-    `facts` describe the present state, not the state after earlier steps.
+    `facts` must describe the cluster as it is now, before any step of the plan has run.
     """
     adopted = as_found.is_adopted(facts)
     for host in facts.hosts.values() if facts.cluster else ():

@@ -19,10 +19,10 @@ _LONGEST_NAME = 253
 
 
 def check(claim: Child[ClaimSpec]) -> Iterator[Finding]:
-    """Yield the mistakes in a new claim, or in the changed settings of a bound claim.
+    """Yield the mistakes in an ObjectBucketClaim.
 
-    Settings that are already applied are not checked, because Rook may have bound the claim
-    under less strict rules.
+    If the claim is already bound, check only the settings that have changed. Rook may have accepted
+    the older settings, because its rules are less strict.
     """
     context: Context = claim.context
     if context.object_bucket is None:

@@ -83,10 +83,10 @@ def created_block_pools(facts: Facts) -> Iterator[Child[BlockPoolSpec]]:
 
 
 def _has_leftovers(name: str, cluster: Cluster) -> bool:
-    """Return whether the pool or its CRUSH rule still exists.
+    """Return whether the pool or its CRUSH rule must still be removed.
 
-    The rule can exist without the pool, because we remove the pool first. The rule is
-    ignored if another pool uses it, because we do not remove it then.
+    We remove the pool first, so an interrupted run can leave only the rule behind. If another
+    pool uses the rule, we keep it.
     """
     pools = cluster.pools or ()
     if any(pool.name == name for pool in pools):

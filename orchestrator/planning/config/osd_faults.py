@@ -1,8 +1,10 @@
-"""An option that protects new OSDs from a fault in Ceph 19.2.0 to 19.2.3.
+"""Protects new OSDs from a bug in Ceph 19.2.0 to 19.2.3.
 
-These releases create OSDs with a feature named elastic shared blobs. It corrupts the metadata of
-RADOS objects in erasure-coded pools. The OSD crashes when it reads such an object, and must be
-created anew. The feature must be off before an OSD is created; later the option has no effect.
+These releases create OSDs with the feature "elastic shared blobs". This feature corrupts the
+metadata of RADOS objects in erasure-coded pools. An OSD crashes when it reads a corrupt object,
+and must then be re-created.
+
+We turn the feature off before OSDs are created. Turning it off later does not help existing OSDs.
 """
 
 from collections.abc import Iterator

@@ -1,10 +1,10 @@
-"""Decides the line `crush_location` in ceph.conf: where a host's OSDs are in the CRUSH map.
+"""Chooses the value of `crush_location` in a host's ceph.conf.
 
-When an OSD starts, it moves to its `crush_location`. So if the OSDs are already in the
-CRUSH map, the line must contain their current location.
+When an OSD starts, it moves to this location in the CRUSH map. Existing OSDs should not move, so
+for them we write their current location.
 
-An admin may have set the location in the mons' config database, or with a location
-hook. Then the line is not added, because it would override the admin's choice.
+An admin may have set the location in the mons' config database, or with a location hook. Then we
+do not add `crush_location`, because it would override the admin's choice.
 """
 
 from collections.abc import Iterator, Mapping
@@ -19,10 +19,10 @@ from orchestrator.planning.options import option_values
 
 
 def desired_location(spec: CephClusterSpec, buckets: Buckets, host: Host) -> str:
-    """Return the text that the line `crush_location` in the host's ceph.conf must have.
+    """Return the desired value of `crush_location` in the host's ceph.conf.
 
-    The result is empty if the line must stay as it is. In Kubernetes the text is never
-    empty, because each pod needs an explicit CRUSH location.
+    An empty result means "leave ceph.conf as it is". In Kubernetes there is always a value,
+    because each pod needs an explicit CRUSH location.
     """
     if host.pods:
         return topology.location(spec, buckets, host)

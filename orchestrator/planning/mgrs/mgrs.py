@@ -33,7 +33,7 @@ from orchestrator.planning.users import unfinished_creation
 class Work:
     """The creation or repair of one mgr.
 
-    `alone` is true if the repair restarts a running mgr. Each restart gets its own step.
+    `alone` is true if a running mgr must restart. This work then gets a separate step in the plan.
     """
 
     change: Change
@@ -63,7 +63,7 @@ def steps(context: Context) -> Iterator[MgrStep]:
 
 
 def delayed_restarts(context: Context) -> Iterator[Reason]:
-    """Say that running mgrs must not restart now, because another mgr failed to restart."""
+    """Report the mgrs whose restart must wait, because another mgr is down after its restart."""
     lost = _failed_restarts(context)
     waiting = [item.change.subject for item in _repairs(context) if item.alone]
     if lost and waiting:
@@ -84,10 +84,10 @@ def _failed_restarts(context: Context) -> tuple[tuple[Host, Daemon], ...]:
 
 
 def module_and_dashboard_steps(context: Context, restarted: Collection[str]) -> Iterator[MgrStep]:
-    """Yield the step that turns modules on or off in running mgrs, and sets up the dashboard.
+    """Yield the step that enables or disables mgr modules, and sets up the dashboard.
 
-    This step comes last, so that it delays no other step. Modules that an earlier step
-    restarts (`restarted`) are not restarted again.
+    This step comes last, so that it delays nothing else. `restarted` lists the modules that
+    already get a restart earlier in the plan. They do not need a second one.
     """
     found = tuple(modules.modules_to_change(context, restarted)) if _has_active_mgr(context) else ()
     setup, changes = dashboard.plan_setup(context)
@@ -231,14 +231,14 @@ def _ids_in_mgr_map(facts: Facts) -> set[str]:
 
 
 def _live_unreachable_mgrs(facts: Facts) -> set[str]:
-    """Return the ids of mgrs that are still in the mgr map, although their host is unreachable.
+    """Return the ids of mgrs that still seem to run, although their host is unreachable.
 
-    Such a mgr is not replaced yet. After 30 seconds without a beacon, Ceph drops it from the
-    map, and then we replace it. If its host comes back later, there is one mgr too many.
-    That is better than no mgr.
+    We replace a mgr only after Ceph has dropped it from the mgr map. Ceph does so after 30
+    seconds without a beacon. If the host comes back later, we have an extra mgr, which is better
+    than having none.
 
-    In Kubernetes, a mgr is not replaced as long as its cephx key exists, because Kubernetes
-    reschedules the pod.
+    Kubernetes moves the pod to another node by itself. There, a mgr counts as running as long as
+    its cephx key exists.
     """
     moved = facts.in_kubernetes
     found = _ids_known_to_ceph(facts) if moved else _ids_in_mgr_map(facts)
@@ -259,14 +259,13 @@ def _ids_with_key(facts: Facts) -> set[str]:
 
 
 def _ids_in_use(facts: Facts) -> set[str]:
-    """Return the mgr ids that are in use. A new mgr must not get one of them.
+    """Return the mgr ids that are in use. A new mgr must get a different id.
 
-    The ids come from the hosts and from Ceph's cephx keys. The keys also show mgrs on hosts
-    that we cannot see. The mgr map is only a fallback, because it still lists a removed mgr
-    for some seconds.
+    We look at the hosts and at Ceph's cephx keys. The keys also reveal mgrs on unreachable hosts.
+    If no keys are known, we use the mgr map. It is less exact, because it still lists a removed
+    mgr for some seconds.
 
-    A leftover systemd unit alone does not reserve an id, provided that all hosts are
-    reachable.
+    Sometimes only the systemd unit of a mgr is left. Its id is free if all hosts are reachable.
     """
     if unfinished_creation.has_only_run_mons(facts):
         return _existing_ids(facts)  # no mgr has used any of the keys

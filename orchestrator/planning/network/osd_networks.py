@@ -13,9 +13,9 @@ from orchestrator.planning.network import addresses, network_options
 
 
 def missing_address(spec: CephClusterSpec, facts: Facts, host: Host) -> str:
-    """Return a message that says which IP address an OSD on this host would lack.
+    """Return an error message if the host lacks an IP address that an OSD needs.
 
-    The result is empty if no address is known to be missing.
+    Return "" if the addresses are fine, or if we cannot tell.
     """
     if host.pods or not host.addresses:
         return ""
@@ -61,10 +61,10 @@ def _families(spec: CephClusterSpec, ranges: tuple[str, ...]) -> tuple[str, ...]
 
 
 def _is_overridden(network: str, spec: CephClusterSpec, facts: Facts, host: Host) -> bool:
-    """Return whether the OSDs may ignore the manifest's address range for this network.
+    """Return whether a Ceph option may override the manifest's address range for the OSDs.
 
-    They may if the user has set an option such as `public_addr` or `public_network` in
-    another place, for example in `cephConfig` or in ceph.conf.
+    Examples are `public_addr` and `public_network`, set by the user in `cephConfig` or in
+    ceph.conf.
     """
     stored = facts.cluster.config if facts.cluster else ()
     sections = (*spec.ceph_config.values(), *host.conf.sections.values())

@@ -10,9 +10,9 @@ Version = tuple[int, int, int]
 
 NAMES = {15: "octopus", 16: "pacific", 17: "quincy", 18: "reef", 19: "squid", 20: "tentacle"}
 ALWAYS_UPGRADED = (DaemonType.MON, DaemonType.MGR, DaemonType.OSD, DaemonType.MDS, DaemonType.RGW)
-"""The daemon types for which an upgrade includes every daemon.
+"""The daemon types that we always upgrade, even if somebody else set up the daemons.
 
-For other types, an upgrade includes only the daemons that the orchestrator has set up.
+A daemon of any other type is upgraded only if we set it up.
 """
 
 _VERSION = re.compile(r"(?:ceph version )?(\d+)\.(\d+)\.(\d+)")

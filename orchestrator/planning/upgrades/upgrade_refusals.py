@@ -115,10 +115,10 @@ def _refuse_if_unmanaged_daemons(
 
 
 def _services_of_others(facts: Facts) -> Iterator[str]:
-    """Yield each daemon type for which some daemons are not managed by the orchestrator.
+    """Yield the daemon types that an upgrade would not cover completely.
 
-    An upgrade would miss these daemons. For example, `ceph versions` may count three
-    gateways, while we manage only two.
+    For example, `ceph versions` may count three rbd-mirror daemons, while we manage only two.
+    The upgrade would miss the third.
     """
     daemons = ((host, one) for host in facts.hosts.values() for one in host.daemons)
     ours = Counter(one.type.about.service for host, one in daemons if parts.is_managed(host, one))

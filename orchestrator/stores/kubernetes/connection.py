@@ -265,9 +265,9 @@ def _bad_kubeconfig_message(kubeconfig: Path | None, reason: str) -> str:
 
 @contextmanager
 def translate_errors(what: str) -> Iterator[None]:
-    """Convert exceptions of the kubernetes client to a StoreError inside a `with` block.
+    """Convert exceptions of the kubernetes client to StoreError. Use as a context manager.
 
-    The error message is one line. The argument is its prefix, such as "cannot read Node a".
+    The error message is one line. It starts with the argument `what`, such as "cannot read Node a".
     """
     try:
         yield

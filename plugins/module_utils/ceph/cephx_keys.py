@@ -43,9 +43,9 @@ def type_of(key: str) -> str:
 
 
 def newest_generation(entities: Iterable[str], base: str) -> str:
-    """Return the newest generation of a cephx user, such as `client.x.2` for `client.x`.
+    """Return the version of a cephx user name that has the highest number, or "" if none exists.
 
-    Return "" if no generation of this user exists.
+    For example, among `client.x`, `client.x.1` and `client.x.2`, the result is `client.x.2`.
     """
     return max(
         (one for one in entities if _generation(one, base) >= 0),
@@ -66,8 +66,10 @@ def _generation(entity: str, base: str) -> int:
 def choose_entity_name(there: Mapping[str, str], user: Mapping[str, Any]) -> str:
     """Return the cephx name to use for a user, such as `client.x.1` for `client.x`.
 
-    Normally this is the existing name with the highest number. If the user needs another key
-    type, the number is increased by one. The argument `there` maps existing names to their keys.
+    Normally we choose the existing name with the highest number. If a different key type is needed,
+    we choose the next number.
+
+    `there` is a dictionary of the existing cephx names and their keys.
     """
     base = str(user["entity"])
     if not user["generations"]:

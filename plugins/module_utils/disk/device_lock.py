@@ -1,9 +1,9 @@
 """Tests and acquires BlueStore's device locks. A locked device shows that an OSD is running.
 
-A test with O_EXCL is not enough, because some Ceph releases do not use O_EXCL. Their OSDs
-take an OFD (open file description) lock or, in older releases, an exclusive flock.
+Opening the device with O_EXCL does not detect every OSD. Depending on the Ceph release, an OSD may
+instead take an OFD (open file description) lock or an exclusive flock. So we test these locks too.
 
-Our own flock is shared, not exclusive, because udev may hold a shared flock at the same time.
+We take only a shared flock, because udev may hold a shared flock at the same time.
 """
 
 from __future__ import annotations

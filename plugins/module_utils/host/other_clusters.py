@@ -1,11 +1,10 @@
 """Finds Ceph clusters that other tools set up on this host.
 
-We do not manage these clusters. They matter because their daemons occupy ports that a new
-cluster needs.
+We do not manage these clusters, but their daemons may occupy the ports of our new cluster.
 
-In each result, `keeper` is the tool: cephadm, ceph-ansible (in containers) or Rook. A
-cluster from packages is also reported if it is not called `ceph`. Its `keeper` is the text
-"another name".
+The field `keeper` of each result says which tool was found: cephadm, ceph-ansible (in containers)
+or Rook. The special value "another name" means a cluster that was installed from packages and has
+a cluster name other than `ceph`.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 """Writes the ceph.conf and the keyring for Ceph clients in the operator's pod.
 
-Each cluster has its own file, and the environment variable CEPH_CONF names it. The file and its
-keyring are in a folder that nobody else can read. They are written again when their content
+Each cluster has its own ceph.conf. Its path is in the environment variable CEPH_CONF. The keyring
+is in the same folder, which other users cannot read. Both files are rewritten when their content
 changes.
 """
 
@@ -25,15 +25,17 @@ if TYPE_CHECKING:
 
 _VARIABLE = "CEPH_CONF"
 _TOOLS = "CEPH_ORCHESTRATOR_TOOLS_DIR"
-"""The name of an environment variable. Its value is the config folder for Rook's tools."""
+"""The environment variable that says in which folder Rook's tools look for Ceph's config."""
 
 
 def write(fsid: str, mon_host: str, user: str, key: str, namespace: str = "") -> str:
-    """Write ceph.conf to the path in CEPH_CONF, and the keyring to the same folder.
+    """Write ceph.conf and the keyring. Return the path of ceph.conf.
 
-    If CEPH_CONF, the fsid or the key is empty, write nothing and return "". If a namespace is
-    given, also write both files where Rook's tools expect them. Those tools run Ceph commands in
-    the operator's pod.
+    The path comes from the environment variable CEPH_CONF. If this variable, the fsid or the key is
+    empty, write nothing and return "".
+
+    Rook's tools also run Ceph commands in the operator's pod, but read a different folder. If
+    `namespace` is given, that folder gets a copy of both files.
     """
     path = os.environ.get(_VARIABLE, "")
     if not path or not (fsid and key):

@@ -31,13 +31,11 @@ def with_store(
 ) -> tuple[Object, Object | None]:
     """Decide whether a mon stores its data on a PVC. Return two values.
 
-    The first is a copy of `daemon`. If the mon uses a PVC, the copy has the field `claim`. The
-    second is the PVC to create, or None.
+    - a copy of `daemon`, with the extra field `claim` if the mon uses a PVC
+    - the PVC to create, or None
 
-    Existing mons are not changed:
-
-    - A mon that was ever in quorum keeps its store and gets no new PVC.
-    - If Rook created a mon on a PVC, we do not pin that mon to a node.
+    Existing mons stay as they are. A mon that has ever been in quorum keeps its present storage.
+    A mon that Rook created on a PVC stays free to move between nodes.
     """
     mon = str(daemon["id"])
     name = kubernetes_cluster.deployment_name("mon", mon)

@@ -33,10 +33,11 @@ if TYPE_CHECKING:
 
 
 def owner_of(live: Object) -> tuple[str, str] | None:
-    """Return the kind and name of the custom resource behind a COSI or NVMe-oF object.
+    """Return the kind and name of the custom resource that owns a Kubernetes object.
 
-    Return None for any other object. The answer is read from the labels, because the object may
-    come from Rook. Rook sets no ownerReference on the Deployment of a COSI driver.
+    This works only for the objects of COSI drivers and NVMe-oF gateways. Others give None.
+
+    We read the object's labels, because Rook sets no ownerReference on a COSI driver's Deployment.
     """
     labels = live["metadata"].get("labels") or {}
     component = labels.get("app.kubernetes.io/component")
