@@ -167,8 +167,9 @@ class Informer:
     def stop(self) -> None:
         """End the watch and its thread.
 
-        This method closes the watch stream itself, because the kubernetes client misses a stream
-        that is still connecting. If such a stream connects after this call, `_read` closes it.
+        We close the watch stream ourselves, because the kubernetes client may fail to close it.
+        That happens if the stream is still connecting. In that case, `_read` closes the stream
+        as soon as it has connected.
         """
         self._stopped.set()
         _shut_down_stream(self._stream)

@@ -33,10 +33,10 @@ class Offers:
 class Packages:
     """The state of a host's packages.
 
-    - `manager`: `apt` or `dnf`; empty if the host has neither, and in Kubernetes
-    - `ours`: we have installed packages on this host before
-    - `unfinished`: the version whose installation has begun and not ended
-    - `offers`: None if the repositories were not asked
+    - `manager`: `apt` or `dnf`. Empty in Kubernetes, or if the host has neither tool.
+    - `ours`: true if we have installed packages on this host before
+    - `unfinished`: the Ceph version of an installation that started but did not complete
+    - `offers`: the versions available in the repositories; None if we did not query them
     """
 
     manager: str = ""
@@ -49,10 +49,10 @@ class Packages:
 class Order:
     """The Ceph packages to install on a host.
 
-    - `release`: a Ceph version or release name; selects the package repository if there is
-      one repository for each Ceph release
+    - `release`: a Ceph version or release name. If each Ceph release has its own package
+      repository, this field selects the repository.
     - `version`: the version to install; empty until the repositories have been queried
-    - `others`: packages that are not a part of Ceph, and have their own versions
+    - `others`: non-Ceph packages, which have their own version numbers
     """
 
     names: tuple[str, ...]

@@ -148,9 +148,9 @@ def begin(given: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def tell(given: Mapping[str, Any]) -> dict[str, Any]:
-    """Send each running daemon in `given["live"]` its active key.
+    """Send each running daemon its active cephx key. `given["live"]` lists the daemons.
 
-    If some daemons fail, still try all the others, and then raise CephError.
+    If one daemon fails, continue with the others, and raise CephError at the end.
     """
     errors = []
     with cluster.connect(given) as client:
@@ -178,11 +178,13 @@ def finish(given: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _must_keep_mon_key(given: Mapping[str, Any]) -> bool:
-    """Return whether the old `mon.` key must stay active because hosts are unreachable.
+    """Return whether the rotation of the `mon.` key must wait for unreachable hosts.
 
-    A mon that is offline when the new key becomes active cannot rejoin the cluster. So the
-    new key stays pending until all hosts are reachable. Until then, the keyring files keep
-    the old key, because new mons are created from these files.
+    If a mon is offline when the new key becomes active, that mon cannot rejoin the cluster. So the
+    new key stays pending until all hosts are reachable.
+
+    The keyring files also keep the old key during this time, because new mons read their key from
+    these files.
     """
     return given["users"] == [_MONS] and bool(given["only_hosts"])
 

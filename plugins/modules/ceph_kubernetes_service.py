@@ -203,11 +203,13 @@ class Keeper:
             self._api.ensure(wanted, keep=_KEPT.get(kind, ()))
 
     def absent(self, name: str) -> None:
-        """Remove a helper service, such as the metrics exporter, from this node.
+        """Remove a helper, such as the metrics exporter, from this node.
 
-        First delete this node's Deployment. Then delete the Kubernetes Service if no other node
-        has such a Deployment. This order matters when the last two nodes are handled in parallel.
-        In the opposite order, each could see the other's Deployment, and the Service would stay.
+        1. Delete this node's Deployment.
+        2. If that was the helper's last Deployment, also delete the Kubernetes Service.
+
+        The order matters, because nodes are handled in parallel. If two nodes checked before they
+        deleted, each would still see the other's Deployment. Then the Service would stay forever.
         """
         if name == kubernetes_budgets.NAME:
             self._delete_osd_budgets(set())

@@ -17,7 +17,7 @@ from orchestrator.planning.keys import releases
 class Rotation:
     """The planned key rotation of one CephClient, or the reasons why it is blocked.
 
-    `options` is added to the user's input for the Ansible module `ceph_auth`.
+    `options` has extra settings for this Ceph user. They go to the Ansible module `ceph_auth`.
     """
 
     options: Mapping[str, Any] = field(default_factory=dict)
@@ -26,10 +26,10 @@ class Rotation:
 
 
 def plan(client: Child[ClientSpec], facts: Facts, *, managed: bool) -> Rotation:
-    """Plan a key rotation if the manifest's `keyGeneration` is above the current generation.
+    """Plan a new key if `keyGeneration` in the manifest is higher than the stored number.
 
-    `managed` is False if this run creates the Ceph user or takes it over. In that case we do
-    not rotate the key. We only store `keyGeneration` as the key's current generation.
+    `managed` is False if we are only now creating or adopting the Ceph user. Then we just store
+    the manifest's number, and do not rotate the key.
     """
     entity, wanted = (
         access.ceph_user_name(client),

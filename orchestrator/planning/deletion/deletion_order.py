@@ -38,7 +38,7 @@ CONF = "/etc/ceph/ceph.conf"
 LOST = "HostUnreachable"
 DELETED = "the cluster is deleted"
 EVERYWHERE = frozenset({"mon", "mgr", "osd", "crash", "ceph-exporter"})
-"""The services that Ceph reports in every cluster that the orchestrator sets up."""
+"""The Ceph services that are part of every cluster that we set up."""
 CONFIRMED = "confirmed by cleanupPolicy"
 
 
@@ -108,10 +108,10 @@ def _sanitize_settings(spec: CephClusterSpec) -> Sanitizing | None:
 
 
 def _unreachable_host_reasons(facts: Facts, destroy: Sanitizing | None) -> Iterator[Reason]:
-    """Report hosts that must answer before the deletion can end.
+    """Report the unreachable hosts that delay the deletion of the cluster.
 
-    The deletion does not wait for a lost node of Kubernetes, because Kubernetes itself removes the
-    daemons of the node. But if disks must be cleared, the node has to come back.
+    A lost Kubernetes node delays it only if disks must be wiped. Otherwise we can ignore the node,
+    because Kubernetes itself removes its pods.
     """
     for host in facts.hosts.values():
         lost = host.pods and host.refusal == LOST

@@ -1,4 +1,4 @@
-"""Says why a disk or host that the manifest asks for has no OSD."""
+"""Explains why a disk or host has no OSD, although the manifest selects it."""
 
 from collections.abc import Collection, Iterator, Sequence
 
@@ -28,10 +28,10 @@ def impossible_setting_reasons(decisions: Sequence[Decision]) -> Iterator[Reason
 def unused_device_notices(
     host: Host, selector: Selector, decisions: Sequence[Decision], optional: Collection[str]
 ) -> Iterator[Reason]:
-    """Report devices of the host that are not used, although the manifest asks for them.
+    """Report the host's devices that stay unused, although the manifest selects them.
 
-    A host without any usable device gets a special message. The devices in `optional` are
-    not reported if they are missing.
+    A host without any usable device gets a special message. `optional` lists devices that may be
+    missing without a warning.
     """
     missed = [one for one in decisions if one.missed and not one.mistaken]
     if decisions and all(one.state is State.SKIPPED for one in decisions):
@@ -84,10 +84,10 @@ def _format_names(names: Sequence[str]) -> str:
 def unlisted_osd_notices(
     host: Host, decisions: Sequence[Decision], excluded: str = ""
 ) -> Iterator[Reason]:
-    """Say that OSDs keep running, although the manifest does not ask for their devices.
+    """Report OSDs whose devices are not selected by the manifest. These OSDs keep running.
 
-    `excluded` is the reason why this host gets no new OSDs. It is empty if the host may get new
-    OSDs.
+    If the host is excluded from new OSDs, pass the reason in `excluded`. It is added to the
+    message.
     """
     asked = {osd for one in decisions if one.asked_by for osd in one.osds}
     present = {osd for one in decisions for osd in one.osds}

@@ -29,8 +29,8 @@ STARTING_SECONDS = 30.0
 def is_starting(mon: Daemon) -> bool:
     """Return whether the mon's process has just started and does not answer yet.
 
-    Such a mon may not be healthy: systemd restarts a mon with damaged data again and again.
-    We cannot check the data while the mon is starting.
+    The mon might be in a crash loop, because systemd keeps restarting a mon with damaged data.
+    We cannot tell yet, because the data cannot be checked while the mon starts.
     """
     return bool(mon.problem) and 0 <= mon.running_seconds < STARTING_SECONDS
 
@@ -65,10 +65,10 @@ def _needs_recreation(facts: Facts, mon: Daemon) -> bool:
 
 
 def _real_quorum(facts: Facts) -> tuple[str, ...]:
-    """Return the names of the mons in quorum, without the mons that do not work.
+    """Return the names of the mons that are really in quorum.
 
-    A mon does not work if it cannot open its data, or if it is still starting. This filter
-    is needed because Ceph lists a stopped mon in the quorum for some more seconds.
+    After a mon has stopped, Ceph still lists it in the quorum for some seconds. So we drop mons
+    that are still starting, and mons that fail to open their data.
     """
     mons = [mon for _, mon in facts.daemons(DaemonType.MON)]
     stopped = {mon.id for mon in mons if mon.store or is_starting(mon)}

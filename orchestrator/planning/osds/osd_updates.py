@@ -21,9 +21,10 @@ from orchestrator.planning.osds import claim_groups
 from orchestrator.planning.osds.osd_reasons import format_names
 
 CERTAIN = frozenset({"ExistingOsd", "PartlyPrepared"})
-"""The results of a disk check for which we can trust the OSD ids on the disk.
+"""The disk check results which mean that the OSD ids on the disk are reliable.
 
-After any other result, the disk may say `osd.3` although Ceph's osd.3 is a different OSD.
+With other results, an id may be stale. For example, the disk says `osd.3`, but Ceph has since
+given that id to another OSD.
 """
 
 
@@ -93,9 +94,9 @@ class Updates:
 
     @property
     def notices(self) -> Iterator[Reason]:
-        """Reports OSDs whose device class differs from the manifest and is not changed.
+        """Report OSDs that need a different device class, but that we are not allowed to update.
 
-        OSDs with the same present class and the same wanted class share a message.
+        OSDs that need the same change, such as `hdd` to `ssd`, share one message.
         """
         found: dict[tuple[str, str], list[str]] = {}
         for one in () if self.classes else self._differing_classes:

@@ -127,8 +127,8 @@ def _min_domain_count(constraint: TopologySpreadConstraint, counts: Counter[str]
 def _weight(constraint: TopologySpreadConstraint, hosts: Sequence[Host]) -> float:
     """Return how strongly this topology spread constraint affects the scores of hosts.
 
-    The weight grows with the number of domains. For example, 20 racks have fewer daemons
-    each than 2 zones. So one daemon in a rack must count more than one daemon in a zone.
+    More domains give a higher weight. For example, daemon counts are small when daemons are spread
+    over 20 racks, and large with only 2 zones. The higher weight makes up for the small counts.
     """
     key = constraint.topology_key
     size = len(hosts) if key == HOSTNAME else len({node_labels(host)[key] for host in hosts})

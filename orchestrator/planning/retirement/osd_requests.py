@@ -99,10 +99,10 @@ def _require_possible(osd: RetiringOsd, goal: OsdGoal) -> RetiringOsd:
 
 
 def _changed(request: OsdRequest, goal: OsdGoal, *, zap: bool, force: bool) -> OsdRequest:
-    """Return `request`, updated for a new command such as `orchestrator osd remove`.
+    """Update an OSD's stored request after a new command, such as `orchestrator osd remove`.
 
-    `goal` is the new operation: drain, remove or replace. `--zap` and `--force` of an
-    earlier command are not kept.
+    `goal` is the new operation: drain, remove or replace. The flags `--zap` and `--force` come
+    from the new command only. The result is a copy of `request`.
     """
     source = request.source if request.goal is goal else Source.COMMAND
     wiped = request.wiped and (request.zap or not zap)
@@ -151,10 +151,10 @@ def _database_bytes(osd: Osd, tree: Tree) -> int:
 
 
 def host_of(facts: Facts, osd: Osd) -> Host | None:
-    """Return the host that has the OSD's systemd unit or Deployment.
+    """Return the OSD's host, or None if it is unknown.
 
-    The fallback is the host whose CRUSH bucket contains the OSD. Return None if there is
-    none.
+    First look for the host that has the OSD's systemd unit or Deployment. If that fails, use the
+    OSD's position in the CRUSH map.
     """
     hosts = facts.hosts.values()
     for host in hosts:
@@ -229,10 +229,10 @@ def keep(requests: Sequence[OsdRequest]) -> Proposal:
 
 
 def forget(facts: Facts, ids: Sequence[OsdId]) -> Proposal:
-    """Return the `Proposal` to forget OSDs that were removed or replaced.
+    """Build the `Proposal` for `orchestrator osd forget`, which frees the disks of old OSDs.
 
-    We remember such an OSD in a stored request, which keeps its old disks unused. Once the
-    request is deleted, these disks can get new OSDs.
+    After an OSD is removed or replaced, we keep a record that prevents the reuse of its disks. The
+    command deletes this record.
     """
     require_cluster(facts)
     done = [one for one in retirement.osd_requests(facts) if one.done]

@@ -1,8 +1,12 @@
 """Finds the Ceph version for bare hosts from the image tag in the manifest, such as `v20`.
 
-The tag can cause an upgrade only if we manage the host's packages. We do so if we have
-installed them, or if the inventory sets `ceph_packages: managed`. Otherwise the tag is
-ignored, because the user may just have copied it from an example manifest.
+The tag causes a package upgrade only in two cases:
+
+- We installed the host's Ceph packages.
+- The inventory sets `ceph_packages: managed`.
+
+Otherwise we leave the packages alone, because the user may just have copied the tag from an
+example manifest.
 """
 
 import re
@@ -19,7 +23,7 @@ Tag = tuple[int, ...]
 
 _TAG = re.compile(r"[^@]+:v?(\d\d(?:\.\d+){0,2})(?:-[\w.-]+)?(?:@.+)?")
 _STABLE = 2
-"""The minor version number of all stable Ceph versions, as in 19.2.3."""
+"""The middle number of every stable Ceph version, such as the 2 in 19.2.3."""
 
 
 def image_tag(spec: CephClusterSpec) -> Tag:
@@ -43,10 +47,10 @@ def is_managed(host: Host) -> bool:
 
 
 def newest_offered(asked: Tag, hosts: Iterable[Host]) -> Version | None:
-    """Choose a Ceph version that matches `asked` from the hosts' package repositories.
+    """Choose a Ceph version from the hosts' package repositories, or None if none fits.
 
-    The version that most hosts can install is chosen. In a tie, the newest is chosen.
-    Return None if no version matches.
+    The version must match the tag `asked`, such as `v20`. We prefer the version that is available
+    on the largest number of hosts. In a tie, the newest wins.
     """
     answers = (host.packages.offers for host in hosts if host.packages.offers)
     found = [one for offers in answers for one in matching(asked, versions(offers.versions))]

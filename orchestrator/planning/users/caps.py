@@ -56,9 +56,10 @@ CAPS: Mapping[str, Mapping[str, str]] = {
 
 
 def plan_repairs(facts: Facts, *, crashes: bool = False) -> Iterator[tuple[Change, User]]:
-    """Yield the users of this cluster that have wrong caps, each with the change that repairs them.
+    """Yield a repair for each Ceph user that we manage and that has wrong caps.
 
-    `crashes` is true if hosts will get the crash collector. Then its user is checked too.
+    Pass `crashes=True` if the crash collector will be installed. Then we also check
+    `client.crash`.
     """
     if facts.cluster is None:
         return

@@ -15,8 +15,8 @@ Answer = dict[str, Any]
 def read_all(ask: Callable[..., Answer]) -> Answer:
     """Read all pages of a list from the API server, and return one list with all items.
 
-    `ask` sends one request. It takes the page size `limit` and the token `_continue`. Without these
-    arguments, it must return the whole list.
+    `ask` is a function that sends one list request. `ask(limit=..., _continue=...)` must return one
+    page, and `ask()` must return the whole list.
     """
     found = ask(limit=PIECE)
     items = list(found.get("items") or ())

@@ -33,7 +33,8 @@ _WORDS = re.compile(r"[\w. -]+", re.ASCII)
 def with_rule(text: str, name: str, steps: Sequence[str]) -> str:
     """Add a rule to the text of a CRUSH map.
 
-    The rule gets `min_size` and `max_size` if the existing rules have them (up to Ceph 16).
+    In Ceph 16 and older, rules also have `min_size` and `max_size`. We add these two fields if the
+    existing rules have them.
     """
     for words in (name, *steps):
         if not _WORDS.fullmatch(words):

@@ -87,10 +87,10 @@ def write(file: ManagedFile) -> None:
 
 
 def _link_target(path: Path) -> Path:
-    """Follow `path` through the symlinks that the current user, usually root, owns.
+    """Follow symlinks from `path`, and return the final path.
 
-    Symlinks of other users are not followed. Otherwise the user `ceph` could make root
-    overwrite any file. Broken symlinks are not followed either.
+    We follow a symlink only if it belongs to the current user, usually root. Otherwise the user
+    `ceph` could trick root into overwriting any file. We also stop at a broken symlink.
     """
     while path.is_symlink() and path.exists() and path.lstat().st_uid == os.geteuid():
         path = path.parent / path.readlink()

@@ -36,9 +36,9 @@ APP = "rook-ceph-osd-key-rotation"
 _KEY = "keyrotation"
 _ATTEMPTS = 3
 _LONGEST_SECONDS = 3600
-"""The time limit of a key rotation Job.
+"""The time limit of a Job that rotates an OSD's encryption key.
 
-Without a limit, a Job whose OSD is down would block the next Job.
+If the OSD is down, the Job could wait forever, and the next Job could never start.
 """
 
 

@@ -138,8 +138,8 @@ def _read_label_state(device: str) -> tuple[str, bool]:
 def wipe(device: str, uuids: Collection[str]) -> None:
     """Wipe the BlueStore labels of the given OSDs from a device.
 
-    The label at offset 0 is wiped last, because it proves that we may wipe the device. The
-    rest of the first 4 MiB is zeroed with it, so that the device counts as blank again.
+    The main label at offset 0 is our proof that we may wipe the device, so it goes last. In that
+    last step we zero the whole first 4 MiB, so that the device counts as blank again.
     """
     descriptor = device_lock.open_exclusively(device)
     try:
@@ -163,8 +163,8 @@ def _has_uuid(descriptor: int, position: int, uuids: Collection[str]) -> bool:
 def clear_folders(uuids: Collection[str], failed_uuids: Collection[str], device: str) -> None:
     """Clean up the folders that an OSD preparation left in /var/lib/ceph/osd.
 
-    For each OSD in `uuids`, unmount the tmpfs on its folder, unless a running OSD uses the tmpfs.
-    For each OSD in `failed_uuids`, also delete the folder.
+    - For the OSDs in `uuids`, unmount the folder's tmpfs. A running OSD keeps its tmpfs.
+    - For the OSDs in `failed_uuids`, also delete the folder.
     """
     for folder in _folders():
         for _turn in range(ceph_volume_run.count_tmpfs_mounts()[str(folder)]):
