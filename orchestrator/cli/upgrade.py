@@ -50,7 +50,7 @@ def status(target: options.Target, output: str) -> NoReturn:
 )
 @ending.report_user_errors
 def pause(target: options.Target, before: str | None) -> None:
-    """Upgrade no more daemons until `upgrade resume`. Restarts that have begun are finished.
+    """Pause the upgrade until `upgrade resume`. A restart that has begun will be completed.
 
     The pause is stored in the cluster. It also applies to an upgrade that has not begun yet.
     """

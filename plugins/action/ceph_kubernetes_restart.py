@@ -1,6 +1,6 @@
 """Runs the module `ceph_kubernetes_restart`.
 
-If CEPH_ORCHESTRATOR_IN_PROCESS is set, a local task runs inside Ansible's worker process.
+In the operator, the module runs inside the Ansible worker. See `plugin_utils/in_process.py`.
 """
 
 from __future__ import annotations
