@@ -33,10 +33,14 @@ READY := .venv/ready-$(firstword $(shell sha256sum pyproject.toml))
 CLUSTER := -f examples/demo.yaml -i .lab/inventory.yml
 SCENARIOS := default mon mgr osd kubernetes
 IMAGES := image-20 image-16 image-node image-plain image-older image-guest
+# pytest needs time to read a folder, so each command leaves out the folders that have no tests for it.
+WITHOUT_HOSTS := pytest -m 'not e2e and not kubernetes and not packaging and not long' --numprocesses auto \
+  --ignore tests/e2e --ignore tests/kubernetes
 LINTERS := ruff format mypy mypy-plugins imports yaml ansible docs
 
 .PHONY: help demo demo-kubernetes demo-down test test-fast test-hosts test-kubernetes test-long lint bench molecule \
-  reliability test-oldest format crds docs reference picture clean clean-cache packages venv kubernetes $(LINTERS:%=lint-%)
+  reliability test-oldest format crds docs reference picture clean clean-cache packages venv kubernetes \
+  test-packaging-after-kubernetes $(LINTERS:%=lint-%)
 
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' Makefile
@@ -62,18 +66,17 @@ demo-down: venv ## remove the demo: its hosts, disks, network and state
 test: ## run all checks except test-long: linters, unit tests and real clusters
 	@$(MAKE) packages PACKAGES='$(PACKAGES) $(TEST_PACKAGES) $(KUBERNETES_PACKAGES)'
 	@# Downloads wait for the network, so more jobs than processors are of use.
-	@$(MAKE) --jobs=4 --output-sync=target venv $(IMAGES) $(LINTERS:%=lint-%) kubernetes
-	@# Hosts and nodes mostly wait, so both can be tested at the same time.
-	@$(MAKE) --jobs=2 --output-sync=none test-hosts test-kubernetes
+	@$(MAKE) --jobs=4 --output-sync=target venv $(IMAGES) $(filter-out lint-ansible,$(LINTERS:%=lint-%)) kubernetes
+	@# Each of these jobs alone would leave a processor idle.
+	@$(MAKE) --jobs=3 --output-sync=none lint-ansible test-hosts test-packaging-after-kubernetes
 
 test-fast: ## run the linters and all tests that need no hosts
 	@$(MAKE) lint
 	@$(MAKE) packages PACKAGES='$(TEST_PACKAGES)'
-	pytest -m 'not e2e and not kubernetes and not packaging and not long' --numprocesses auto
+	$(WITHOUT_HOSTS)
 
-# To read all tests takes a while, so each command names the folders that can have its tests.
 test-hosts:
-	pytest -m 'not e2e and not kubernetes and not long' --numprocesses auto --ignore tests/e2e --ignore tests/kubernetes
+	$(WITHOUT_HOSTS)
 	pytest -m 'not long' --numprocesses $(LABS) --dist loadgroup tests/e2e
 
 # Many long tests go on with the cluster that a short one has left, so the short ones run too.
@@ -95,6 +98,10 @@ test-oldest: venv ## test the operator with the oldest Kubernetes that we suppor
 
 test-kubernetes: kubernetes
 	pytest -m 'kubernetes and not long' tests/kubernetes tests/integration/apiserver
+
+# The tests in Kubernetes end before those on hosts, so these get the free processor time.
+test-packaging-after-kubernetes: test-kubernetes
+	pytest -m 'packaging and not long' tests/packaging
 
 lint: venv ## check style, types, imports, YAML and the collection
 	@$(TOGETHER) --keep-going $(LINTERS:%=lint-%)

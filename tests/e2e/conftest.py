@@ -13,7 +13,6 @@ LONG_ON_16 = (
     "test_passwords.py",
     "test_an_empty_workstation_picks_the_cluster_up",
     "test_daemons_stopped_by_hand_are_started_again",
-    "test_the_collections_playbook_finds_nothing_to_do",
 )
 """These files and tests take minutes and are the same on both releases, so on 16 they are long."""
 

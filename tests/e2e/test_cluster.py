@@ -162,6 +162,7 @@ def test_what_is_removed_by_hand_comes_back(site: Site) -> None:
     assert site.orchestrator("plan").code == 0
 
 
+@pytest.mark.long
 def test_the_collections_playbook_finds_nothing_to_do(site: Site) -> None:
     for words in ((), ("--check", "--diff")):
         done = site.playbook("site.yml", *words)

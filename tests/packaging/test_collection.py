@@ -107,7 +107,9 @@ def too_old(tmp_path_factory: pytest.TempPathFactory) -> Environment:
     return with_core(TOO_OLD, tmp_path_factory.mktemp("too-old"))
 
 
-@pytest.mark.parametrize("book", BOOKS)
+@pytest.mark.parametrize(
+    "book", [pytest.param(one, marks=() if one == "site" else pytest.mark.long) for one in BOOKS]
+)
 def test_an_older_ansible_is_refused_before_the_first_task(
     collections: Path, here: Path, too_old: Environment, book: str
 ) -> None:

@@ -76,7 +76,6 @@ def test_a_client_writes_and_reads_a_file(served: SmallCluster) -> None:
     )
 
 
-@pytest.mark.long
 def test_exports_change_without_a_restart_and_those_of_ceph_nfs_stay(served: SmallCluster) -> None:
     client, before = Client(served), process(served)
     served.ssh("ceph nfs export create cephfs shares /by-hand files")
