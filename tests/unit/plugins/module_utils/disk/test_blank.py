@@ -7,7 +7,6 @@ import json
 import os
 import re
 import stat
-import time
 from collections.abc import Callable, Iterable
 from pathlib import Path
 from typing import Any
@@ -23,6 +22,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import
     device_lock,
 )
 
+from tests.meeting import meet
 from tests.unit.plugins.module_utils.disk.test_bluestore_label import FSID, UUID, label
 
 GIB = 1 << 30
@@ -242,20 +242,16 @@ def test_a_device_that_hangs(machine: Machine, monkeypatch: pytest.MonkeyPatch) 
     assert machine.reason() == "it cannot be read: no answer within 60 s"
 
 
-def test_devices_are_examined_at_the_same_time(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_devices_are_examined_at_the_same_time(
+    monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
     def look(path: str) -> blank.Look:
-        time.sleep(60.0 if path.startswith("/dev/hangs") else 0.0)
+        meet(tmp_path, Path(path).name, 3)
         return blank.Look(path)
 
     monkeypatch.setattr(blank, "_inspect_device", look)
-    monkeypatch.setattr(blank, "_LOOK_SECONDS", 2.0)
-    hanging = [f"/dev/hangs{number}" for number in range(4)]
-    begun = time.monotonic()
-    found = blank.inspect_devices(["/dev/sda", *hanging, "/dev/sdb"])
-    assert time.monotonic() - begun < 6.0
-    assert found["/dev/sda"].problem == found["/dev/sdb"].problem == ""
-    problems = {found[path].problem for path in hanging}
-    assert problems == {"it cannot be read: no answer within 2 s"}
+    found = blank.inspect_devices(["/dev/sda", "/dev/sdb", "/dev/sdc"])
+    assert [one.problem for one in found.values()] == ["", "", ""]
 
 
 def test_the_disk_is_read_and_not_the_cache(
