@@ -38,6 +38,11 @@ def test_slow_items_do_not_wait_for_each_other(tmp_path: Path) -> None:
     assert results == dict.fromkeys("abcd")
 
 
+def test_each_of_several_hanging_items_times_out() -> None:
+    results = child.call_for_each([f"hang{n}" for n in range(8)], lambda _item: time.sleep(60), 0.5)
+    assert [type(result) for result in results.values()] == [TimeoutError] * 8
+
+
 def test_no_child_is_started_without_items() -> None:
     assert child.call_for_each([], _act, 1.0) == {}
 

@@ -7,6 +7,7 @@ import json
 import os
 import re
 import stat
+import time
 from collections.abc import Callable, Iterable
 from pathlib import Path
 from typing import Any
@@ -252,6 +253,14 @@ def test_devices_are_examined_at_the_same_time(
     monkeypatch.setattr(blank, "_inspect_device", look)
     found = blank.inspect_devices(["/dev/sda", "/dev/sdb", "/dev/sdc"])
     assert [one.problem for one in found.values()] == ["", "", ""]
+
+
+def test_each_device_that_hangs_names_the_time_limit(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(blank, "_inspect_device", lambda _path: time.sleep(60.0))
+    monkeypatch.setattr(blank, "_LOOK_SECONDS", 2.0)
+    found = blank.inspect_devices([f"/dev/hangs{number}" for number in range(4)])
+    problems = [one.problem for one in found.values()]
+    assert problems == ["it cannot be read: no answer within 2 s"] * 4
 
 
 def test_the_disk_is_read_and_not_the_cache(
