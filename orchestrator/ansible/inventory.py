@@ -92,11 +92,8 @@ def _groups_of(
 ) -> tuple[str, ...]:
     """Return the inventory groups of a host.
 
-    ceph-ansible lets users rename groups, for example with `mon_group_name: monitors`. The
-    result then has two entries for this group:
-
-    - `monitors`
-    - `monitors (ceph-ansible's mon_group_name)`
+    ceph-ansible lets users rename its groups, for example with `mon_group_name: monitors`. For
+    such a group we add a second text to the result, which names the variable.
     """
     own = sorted(group for group, hosts in groups.items() if name in hosts)
     renamed = {f"{kind}_group_name": usual for kind, usual in GROUPS.items()}

@@ -378,7 +378,7 @@ class Manager:
             lane.wake()
 
     def _release_orphans(self, namespace: str) -> None:
-        """Remove the finalizers of deleted child resources if the namespace has no CephCluster."""
+        """Let Kubernetes finish deleting resources, such as pools, whose CephCluster is gone."""
         if not any(key.namespace == namespace for key in tuple(self.managed_clusters)):
             self.inputs.release_orphans(namespace)
 

@@ -49,9 +49,8 @@ class Packages:
 class Order:
     """The Ceph packages to install on a host.
 
-    - `release`: a Ceph version or release name. If each Ceph release has its own package
-      repository, this field selects the repository.
-    - `version`: the version to install; empty until the repositories have been queried
+    - `release`: selects the package repository, if each Ceph release has its own
+    - `version`: the exact package version; empty until the repositories have been queried
     - `others`: non-Ceph packages, which have their own version numbers
     """
 

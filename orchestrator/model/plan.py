@@ -98,10 +98,10 @@ class PlacedMon:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PlacedDaemon:
-    """A daemon that a step sets up on a host. `record` is a hash of its configuration.
+    """A daemon that a step sets up on a host.
 
-    `closed_ports` is only for a mgr. It lists the dashboard and metrics ports that are closed in
-    the firewall.
+    - `record`: a hash of the daemon's configuration, which the host stores after the setup
+    - `closed_ports`: the ports that this mgr needs, but that the host's firewall still blocks
     """
 
     id: str

@@ -93,9 +93,10 @@ Object = dict[str, Any]
 
 
 def job(cluster: Mapping[str, Any], node: str, purpose: Purpose = PREPARE) -> Object:
-    """Build the Job that gives access to the disks of one node.
+    """Build a Job whose pod lets Ansible work on the disks of one node.
 
-    `cluster` is the CephCluster object. The operator's settings are in `cluster["operator"]`.
+    `cluster` is the CephCluster object, to which we have added the key `operator`. That key holds
+    the operator's settings.
     """
     metadata, spec = cluster["metadata"], cluster.get("spec") or {}
     own = {**purpose.labels, "rook_cluster": metadata["namespace"]}

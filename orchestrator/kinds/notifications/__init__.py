@@ -22,9 +22,8 @@ def _cluster_of_topic(raw: Raw | None, _around: Surroundings) -> str:
 def _cluster_of_notification(raw: Raw, around: Surroundings) -> str:
     """Return the namespace of the CephCluster that is responsible for a notification.
 
-    We find the cluster through the notification's topic. For a new notification whose topic is
-    missing, we return the default namespace `rook-ceph`. The cluster there can then report the
-    missing topic.
+    This is the cluster of the notification's topic. If the topic does not exist, and no cluster has
+    handled the notification yet, we choose `rook-ceph`. That cluster then reports the problem.
     """
     namespace, name = text_at(raw, "metadata", "namespace"), text_at(raw, "spec", "topic")
     found = _cluster_of_topic(around.get(records.TOPIC, namespace, name), around)

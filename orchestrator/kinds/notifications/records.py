@@ -29,7 +29,8 @@ UNKNOWN = Reason(
 class Record:
     """A record of one topic or one bucket notification. We store these records in the mons.
 
-    - `topic`, `bucket`: set only for a notification
+    - `topic`: the topic to which a notification sends its events
+    - `bucket`: the bucket that a notification watches
     - `settings`: a hash of the settings, or `new` while the creation is unfinished
     - `zonegroup`: needed to build a topic's ARN
     - `taken`: True if somebody else created the topic or notification, and we took it over

@@ -1,7 +1,8 @@
-"""Checks the `config` maps of `spec.storage`. All their values are strings, even the numbers.
+"""Checks the `config` maps of `spec.storage`.
 
-Rook accepts invalid values. It reads an invalid number as 0, and `encryptedDevice: "yes"` as
-false. An OSD could then get a wrong size or no encryption, so we refuse such values.
+Rook ignores mistakes in these maps. For example, it reads `encryptedDevice: "yes"` as false,
+because only "true" turns encryption on. We refuse such values, because the OSD would be
+different from what the user expects.
 
 We also allow cephadm's device filters in these maps, such as `size`. Such a manifest is still
 valid for Rook, which ignores unknown keys.

@@ -27,7 +27,10 @@ def find_placeholder(text: str) -> Words | None:
 
 
 def find_option_placeholder(text: str) -> Words | None:
-    """Return (message, remedy) if a Ceph option has an unreplaced placeholder, or None."""
+    """Look for a placeholder such as `${NAME}` in the value of a Ceph option.
+
+    Return an error message and its remedy. Return None if there is no placeholder.
+    """
     return _placeholder_message(text, _NOT_CEPHS)
 
 

@@ -45,7 +45,7 @@ def exclude(facts: Facts) -> tuple[Facts, tuple[Reason, ...]]:
 def _hosts_of_other_tools(facts: Facts, our_fsid: Fsid) -> dict[HostName, Reason]:
     """Return the hosts on which another tool runs daemons of our cluster, each with a reason.
 
-    A new mon would be in conflict with these daemons, so such hosts are left out.
+    We place no new mon on these hosts, because it would be in conflict with these daemons.
     """
     return {
         host.name: other_clusters.other_manager_reason(host, other)

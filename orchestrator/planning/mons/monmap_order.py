@@ -52,7 +52,7 @@ class Seats:
 class Add:
     """A monmap change that adds a mon.
 
-    `seats` has the monmap's members and the quorum before the mon is added.
+    The field `seats` describes the state before this change.
     """
 
     mon: PlacedMon

@@ -38,18 +38,14 @@ node drain can continue.
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Wanted:
-    """The rules that say which OSDs may be evicted.
+    """The rules that say which OSD pods Kubernetes may evict.
 
-    Normally, the field `most` says how many OSDs of the cluster may be evicted at a time.
-
-    While a failure domain is being drained, these fields apply instead:
-
-    - `draining`: the name of that domain; all its OSDs may be evicted
-    - `noout`: whether that domain gets Ceph's `noout` flag
-    - `domains`: all other domains; their OSDs must stay
-
-    `level` is the type of failure domain, such as `host`. `released` lists the domains whose
-    `noout` flag must be unset.
+    - `level`: the type of failure domain, such as `host`
+    - `draining`: the failure domain that is being drained, or ""
+    - `noout`: whether the drained domain gets Ceph's `noout` flag
+    - `most`: how many OSDs may be evicted at a time, while nothing is drained
+    - `domains`: the domains whose OSDs must keep running during the drain
+    - `released`: the domains from which we remove the `noout` flag
     """
 
     level: str

@@ -42,7 +42,7 @@ class IdentityObjects:
     connection: Connection
 
     def remembered(self, key: ClusterKey) -> StoredIdentity | None:
-        """Return the cluster's fsid and whether its mons were ever in quorum, or None.
+        """Return the stored identity of a cluster, or None if no fsid is stored.
 
         Raises StoreError if the fsid in the Secret isn't a UUID.
         """

@@ -87,7 +87,7 @@ class Owned:
                 del kept[section]
 
     def take_back(self, section: str, name: str, old_record: Owned) -> None:
-        """Restore this record's entry for one setting from `old_record`, an earlier copy."""
+        """Undo our changes to one setting, by copying its entry from `old_record`."""
         self.forget(section, name)
         pairs = (
             (self.settings, old_record.settings),

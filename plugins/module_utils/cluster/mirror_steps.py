@@ -88,7 +88,7 @@ class Peers(ABC):
 
     @abstractmethod
     def parse(self, wanted: Entry) -> dict[str, str]:
-        """Parse a peer's token and return its fields. The field `site` is the peer's name."""
+        """Parse the token of the peer `wanted`. In the result, the key `site` names the peer."""
 
     @abstractmethod
     def uuids(self) -> list[str]:

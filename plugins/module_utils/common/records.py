@@ -21,11 +21,11 @@ _TIMEOUT_TOO_SHORT = "gives the start of an OSD 90 s, and opening volumes can ta
 
 @dataclass(frozen=True)
 class Record:
-    """The data that we saved on the host when we set up a daemon or a service.
+    """What a host remembers about our setup of a daemon or a service.
 
-    - `text`: a hash of the settings that we applied, or "" if there was no setup
+    - `text`: identifies the settings that we applied; empty if the host remembers nothing
     - `files`: maps the path of each file that we wrote to the file's digest
-    - `damage`: an error message, if the saved data cannot be read
+    - `damage`: says why the saved data cannot be read; normally empty
     - `was_on`: whether the systemd unit was enabled or active before our setup (None: unknown)
     """
 

@@ -131,11 +131,13 @@ def decide_volumes(
 ) -> tuple[tuple[str, ...], tuple[int, ...]]:
     """Decide how to clean up after an attempt to create OSDs on logical volumes.
 
-    Return the uuids of the OSDs to destroy, and the ids of the OSDs to purge from Ceph.
-    `mkfs_finished` says for each local OSD whether its mkfs completed (None: unknown).
+    Return two tuples:
 
-    An OSD that is missing from the OSD map may still hold data: somebody may have used it and
-    then removed it from Ceph. Such an OSD is destroyed only if its mkfs was interrupted.
+    1. the uuids of the OSDs whose volumes we wipe on this host
+    2. the ids of the OSDs that we remove from Ceph
+
+    Somebody may have used an OSD and then removed it from Ceph. Its volume still holds data.
+    So if Ceph does not know an OSD, we wipe its volume only if its mkfs was interrupted.
     """
     open_ = [uuid for uuid in uuids if not _is_complete(uuid, mkfs_finished, osds_in_map)]
     destroy = tuple(

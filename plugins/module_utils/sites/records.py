@@ -1,10 +1,10 @@
-"""Stores a record in the mons' config-key store for each RGW multisite resource.
+"""Remembers which realms, zone groups, zones and multisite object stores we have set up.
 
-The resources are realms, zone groups, zones, and the object stores that use a zone. The mons cannot
-list these resources, so planning reads the records instead.
+The mons cannot list these RGW resources. So we write one record for each resource into the
+mons' config-key store, and planning reads these records.
 
-A record is a text with parts separated by slashes. The first part is a hash of the resource's
-settings, or `new` while a change is unfinished.
+A record starts with a hash of the resource's settings. While a change is unfinished, it starts
+with `new`.
 """
 
 from __future__ import annotations
