@@ -23,7 +23,7 @@ from orchestrator.ansible.ansible_environment import SSH_ARGS
 
 CLUSTER = Path(__file__).with_name("cluster.yaml")
 FEW, MANY = 5, 60
-ROUNDS = 3
+ROUNDS = 5
 CHANGES_PENDING = 10
 """The exit code of `orchestrator plan` on empty hosts."""
 
@@ -47,16 +47,22 @@ def measure(folder: str, count: int = MANY, rounds: int = ROUNDS) -> dict[str, f
 def measure_in(lab: Lab, rounds: int) -> dict[str, float]:
     """Return the CPU time per host, by comparing plans for a few hosts and for all hosts."""
     count = len(lab.hosts())
-    with tempfile.TemporaryDirectory(prefix="bench-fleet-") as state:
-        _plans(lab, FEW, 1, state)  # the first run packs the module for all later ones
-        few, many = (_plans(lab, hosts, 1 + rounds, state) for hosts in (FEW, count))
+    few, many = [], []
+    with tempfile.TemporaryDirectory(prefix="bench-fleet-") as state, adopting_orphans():
+        try:
+            _cpu_seconds_of_plan(lab, FEW, state)  # packs the module for all later plans
+            for _ in range(1 + rounds):  # in turns, because the speed of a machine drifts
+                few.append(_cpu_seconds_of_plan(lab, FEW, state))
+                many.append(_cpu_seconds_of_plan(lab, count, state))
+        finally:
+            keys.close_connections(lab)
     return for_each_host(few, many, count - FEW)
 
 
 def for_each_host(few: Sequence[float], many: Sequence[float], added: int) -> dict[str, float]:
     """Return the CPU time per host: the extra time of the larger plans, divided by `added`.
 
-    The first plan of each list opened the SSH connections. The later plans reused them.
+    The first large plan opened the SSH connections to the added hosts. The later plans reused them.
     """
     return {
         "host_connect_cpu_seconds": (many[0] - few[0]) / added,
@@ -64,22 +70,15 @@ def for_each_host(few: Sequence[float], many: Sequence[float], added: int) -> di
     }
 
 
-def _plans(lab: Lab, count: int, plans: int, state: str) -> list[float]:
-    """Run several plans for the first `count` hosts, and return the CPU time of each plan."""
+def _cpu_seconds_of_plan(lab: Lab, count: int, state: str) -> float:
+    """Run a plan for the first `count` hosts, and return its CPU time."""
     path, net = lab.dir / "fleet.yml", labs.subnet(lab)
     hosts = {host: network.address(net, host) for host in lab.hosts()[:count]}
     path.write_text(inventory.text(hosts, ""))
-    taken = []
-    with adopting_orphans():
-        try:
-            for _ in range(plans):
-                before = children_seconds()
-                _plan(path, state)
-                taken.append(children_seconds() - before)
-                click.echo(f"a plan for {count} hosts: {taken[-1]:.2f} s", err=True)
-        finally:
-            path.unlink()
-            keys.close_connections(lab)
+    before = children_seconds()
+    _plan(path, state)
+    taken = children_seconds() - before
+    click.echo(f"a plan for {count} hosts: {taken:.2f} s", err=True)
     return taken
 
 
