@@ -3,8 +3,9 @@
 import ipaddress
 from collections.abc import Iterator
 
+from orchestrator.model import durations
 from orchestrator.model.manifest.problems import Finding
-from orchestrator.model.spec import CephClusterSpec, durations
+from orchestrator.model.spec import CephClusterSpec
 
 
 def check_zone_count(spec: CephClusterSpec) -> Iterator[Finding]:
@@ -76,8 +77,7 @@ def warn_even_count(spec: CephClusterSpec) -> Iterator[Finding]:
 def warn_invalid_timeouts(spec: CephClusterSpec) -> Iterator[Finding]:
     health = spec.health_check.daemon_health
     for name, check in (("mon", health.mon), ("osd", health.osd), ("status", health.status)):
-        found = durations.seconds(check.timeout) if check.timeout else 0.0
-        if found is None or found < 0:
+        if check.timeout and not durations.is_timeout(check.timeout):
             yield Finding(
                 ("healthCheck", "daemonHealth", name, "timeout"),
                 "is no duration, so the default counts",

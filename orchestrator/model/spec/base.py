@@ -25,12 +25,12 @@ from pydantic.alias_generators import to_camel
 from pydantic.json_schema import JsonSchemaValue
 from pydantic_core import CoreSchema, PydanticCustomError, core_schema
 
+from orchestrator.model import durations
 from orchestrator.model.spec import patterns
 
 _QUANTITY = re.compile(
     r"[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+))?"
 )
-_DURATION = re.compile(r"[+-]?(0|(([0-9]+(\.[0-9]*)?|\.[0-9]+)(ns|us|µs|μs|ms|s|m|h))+)")
 _RE2_LACKS = "write it without look-around, back-references and possessive repetition"
 
 
@@ -146,7 +146,7 @@ def _validate_int_or_string(value: object) -> int | str:
 
 
 def _validate_duration(value: str) -> str:
-    if value and not _DURATION.fullmatch(value):
+    if value and not durations.is_valid(value):
         raise refuse("must be a duration", "write numbers with units, such as 45s or 1h30m")
     return value
 

@@ -3,9 +3,10 @@
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
+from orchestrator.model import durations
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.plan import PlacedMon
-from orchestrator.model.spec import CephClusterSpec, durations
+from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.mons import mon_members
 from orchestrator.planning.network import addresses
 
@@ -129,5 +130,6 @@ def timeout(spec: CephClusterSpec) -> float:
     check = spec.health_check.daemon_health.mon
     if check.disabled:
         return 0.0
-    found = durations.seconds(check.timeout)
-    return DEFAULT_TIMEOUT if found is None or found < 0 else found
+    if not durations.is_timeout(check.timeout):
+        return DEFAULT_TIMEOUT
+    return float(durations.seconds(check.timeout))
