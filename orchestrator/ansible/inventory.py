@@ -92,8 +92,8 @@ def _groups_of(
 ) -> tuple[str, ...]:
     """Return the inventory groups of a host.
 
-    ceph-ansible lets users rename its groups, for example with `mon_group_name: monitors`. For
-    such a group we add a second text to the result, which names the variable.
+    ceph-ansible lets users rename its groups, for example with `mon_group_name: monitors`. We
+    then return this group twice: as "monitors", and as "monitors (ceph-ansible's mon_group_name)".
     """
     own = sorted(group for group, hosts in groups.items() if name in hosts)
     renamed = {f"{kind}_group_name": usual for kind, usual in GROUPS.items()}

@@ -1,4 +1,4 @@
-"""Builds the owner reference that makes Kubernetes delete an object with its CephCluster."""
+"""Builds owner references, so that Kubernetes deletes an object once its CephCluster is gone."""
 
 from collections.abc import Mapping
 from typing import Any

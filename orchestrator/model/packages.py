@@ -49,7 +49,7 @@ class Packages:
 class Order:
     """The Ceph packages to install on a host.
 
-    - `release`: selects the package repository, if each Ceph release has its own
+    - `release`: a Ceph version or release name; it only selects the package repository
     - `version`: the exact package version; empty until the repositories have been queried
     - `others`: non-Ceph packages, which have their own version numbers
     """

@@ -101,7 +101,7 @@ class PlacedDaemon:
     """A daemon that a step sets up on a host.
 
     - `record`: a hash of the daemon's configuration, which the host stores after the setup
-    - `closed_ports`: the ports that this mgr needs, but that the host's firewall still blocks
+    - `closed_ports`: only for a mgr; its dashboard and metrics ports that the firewall still blocks
     """
 
     id: str

@@ -95,8 +95,8 @@ Object = dict[str, Any]
 def job(cluster: Mapping[str, Any], node: str, purpose: Purpose = PREPARE) -> Object:
     """Build a Job whose pod lets Ansible work on the disks of one node.
 
-    `cluster` is the CephCluster object, to which we have added the key `operator`. That key holds
-    the operator's settings.
+    `cluster` is the CephCluster object. The caller must add the operator's settings to it, under
+    the key `operator`.
     """
     metadata, spec = cluster["metadata"], cluster.get("spec") or {}
     own = {**purpose.labels, "rook_cluster": metadata["namespace"]}

@@ -27,13 +27,13 @@ UNKNOWN = Reason(
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Record:
-    """A record of one topic or one bucket notification. We store these records in the mons.
+    """Our record of one topic or one bucket notification, from the mons' config-key store.
 
-    - `topic`: the topic to which a notification sends its events
-    - `bucket`: the bucket that a notification watches
     - `settings`: a hash of the settings, or `new` while the creation is unfinished
     - `zonegroup`: needed to build a topic's ARN
     - `taken`: True if somebody else created the topic or notification, and we took it over
+
+    Only a notification has the fields `bucket` (where events happen) and `topic` (where they go).
     """
 
     store: str

@@ -90,7 +90,7 @@ class PodGateways:
         )
 
     def entry(self, name: str) -> dict[str, Any]:
-        """Return the gateways as input for the Ansible role `rgw`."""
+        """Describe the gateway daemon `name` in the format that the Ansible role `rgw` expects."""
         owner = pod_daemons.describe_owner(self.child, self.spec.gateway, self.count - 1)
         probes = self.spec.health_check.model_dump(mode="json", by_alias=True, exclude_unset=True)
         pods = {

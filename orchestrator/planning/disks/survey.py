@@ -29,7 +29,7 @@ OUTSIDE = f"it is not in the inventory's group {GROUPS[DaemonType.OSD]}"
 
 @dataclass(frozen=True, kw_only=True)
 class Survey:
-    """The decision for each disk of each host: whether it becomes an OSD, and why.
+    """Decides for all disks of all hosts which of them become OSDs, and why.
 
     Properties are computed on first use, and cached.
     """

@@ -189,7 +189,7 @@ def unrelated_hosts(facts: Facts) -> Iterator[tuple[HostName, str]]:
 
 
 def notices(facts: Facts) -> Iterator[Reason]:
-    """Report that `localhost` is not used for the cluster, although Ceph is installed on it."""
+    """Yield a notice if `localhost` has Ceph installed, but is excluded from the cluster."""
     for name, why in unrelated_hosts(facts):
         host = facts.hosts[name]
         if is_localhost(name) and {"ceph-mon", "ceph-osd"} & set(host.binaries):

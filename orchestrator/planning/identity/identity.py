@@ -80,10 +80,10 @@ def identify(
 
 
 def fsid_conflict(facts: Facts) -> Reason | None:
-    """Return an error if the cluster has conflicting fsids, or None if they all match.
+    """Return an error if we find two different fsids for the cluster.
 
-    Normally, we compare only the fsid of the mon quorum and the fsid that the orchestrator has
-    stored. If both are missing, we compare the fsids that were found on the hosts.
+    We trust two sources most: the mon quorum, and the orchestrator's own store. We look at the
+    fsids on the hosts only if neither source has an fsid.
     """
     claims = tuple(_claims(facts))
     sure = [claim for claim in claims if claim.where in {STORED, QUORUM}]

@@ -52,7 +52,7 @@ class Seats:
 class Add:
     """A monmap change that adds a mon.
 
-    The field `seats` describes the state before this change.
+    The field `seats` describes the monmap and its quorum, as they are before this change.
     """
 
     mon: PlacedMon

@@ -58,9 +58,9 @@ class Trials:
         return known if known and known[0] == batch[0] else tuple(batch[:1])
 
     def obstacle(self, waiting: Sequence[OsdId]) -> Reason | None:
-        """Report that further OSD restarts must wait, because a restarted OSD is still down.
+        """Check whether all restarted OSDs are up again.
 
-        Return None if all restarted OSDs are up.
+        If one is still down, return the reason why further restarts must wait.
         """
         if not self.lost:
             return None

@@ -46,7 +46,10 @@ class Class:
 
 @dataclass(frozen=True, kw_only=True)
 class Updates:
-    """Finds OSDs whose device class or CRUSH weight should change, and whether that is allowed."""
+    """Finds the OSDs whose device class or CRUSH weight should change.
+
+    The manifest must allow such changes.
+    """
 
     context: Context
 

@@ -75,8 +75,8 @@ def _without_node(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) -
 
     An OSD is skipped if its drain, removal or replacement was already requested.
 
-    The result is empty while any remaining Node is NotReady. Somebody may have moved the
-    disks to the NotReady Node, and we cannot check its disks.
+    Somebody may have moved such an OSD's disk to another Node. So we must be able to check all
+    other Nodes. While one of them is NotReady, the result is empty.
     """
     hosts = facts.hosts.values()
     stranded = {one.osd_uuid for host in hosts for one in host.stranded if not one.left_alone}

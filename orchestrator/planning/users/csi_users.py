@@ -129,7 +129,7 @@ def _ciphers(spec: CephClusterSpec, cluster: Cluster | None) -> list[str]:
 
 
 def _needs_new_key(spec: CephClusterSpec, cluster: Cluster | None) -> bool:
-    """Return whether a new key is needed: a CSI user is missing, or needs a key of another type."""
+    """Return whether we must create a cephx key for at least one CSI user."""
     if cluster is None or not cluster.auth:
         return cluster is None
     missing = len(_users(cluster)) < len(ENTITIES) or _is_behind(spec, cluster)

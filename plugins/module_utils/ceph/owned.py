@@ -87,7 +87,10 @@ class Owned:
                 del kept[section]
 
     def take_back(self, section: str, name: str, old_record: Owned) -> None:
-        """Undo our changes to one setting, by copying its entry from `old_record`."""
+        """Make this record say the same about one setting as the earlier copy `old_record`.
+
+        This changes only the record, and nothing in Ceph.
+        """
         self.forget(section, name)
         pairs = (
             (self.settings, old_record.settings),

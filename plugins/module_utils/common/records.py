@@ -23,7 +23,7 @@ _TIMEOUT_TOO_SHORT = "gives the start of an OSD 90 s, and opening volumes can ta
 class Record:
     """What a host remembers about our setup of a daemon or a service.
 
-    - `text`: identifies the settings that we applied; empty if the host remembers nothing
+    - `text`: a hash of the settings that we applied; empty if the host remembers nothing
     - `files`: maps the path of each file that we wrote to the file's digest
     - `damage`: says why the saved data cannot be read; normally empty
     - `was_on`: whether the systemd unit was enabled or active before our setup (None: unknown)

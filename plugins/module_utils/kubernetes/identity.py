@@ -242,9 +242,9 @@ def has_same_mons(existing: Mapping[str, str], wanted: Mapping[str, str]) -> boo
 
 
 def override_config_map(cluster: Cluster) -> Object:
-    """Return an empty ConfigMap for the user's own ceph.conf.
+    """Return the empty ConfigMap in which users can write their own ceph.conf settings.
 
-    It is created once and never changed.
+    We only create this ConfigMap. We never update it.
     """
     metadata = cluster.metadata(OVERRIDE)
     return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": {"config": ""}}

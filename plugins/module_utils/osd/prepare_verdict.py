@@ -136,8 +136,10 @@ def decide_volumes(
     1. the uuids of the OSDs whose volumes we wipe on this host
     2. the ids of the OSDs that we remove from Ceph
 
-    Somebody may have used an OSD and then removed it from Ceph. Its volume still holds data.
-    So if Ceph does not know an OSD, we wipe its volume only if its mkfs was interrupted.
+    An OSD that Ceph does not know may still hold data: somebody may have used it and then removed
+    it. We wipe such an OSD only if its mkfs was interrupted, because then it never held data.
+
+    `mkfs_finished` says for each local OSD whether its mkfs completed (None: unknown).
     """
     open_ = [uuid for uuid in uuids if not _is_complete(uuid, mkfs_finished, osds_in_map)]
     destroy = tuple(

@@ -3,8 +3,8 @@
 The mons cannot list these RGW resources. So we write one record for each resource into the
 mons' config-key store, and planning reads these records.
 
-A record starts with a hash of the resource's settings. While a change is unfinished, it starts
-with `new`.
+The parts of a record are separated by slashes. The first part is a hash of the resource's
+settings. The word `new` replaces this hash while a change is unfinished.
 """
 
 from __future__ import annotations
