@@ -120,6 +120,8 @@ def with_msgr2(endpoint: str) -> str:
 
 def is_address(text: str) -> bool:
     """Return whether the text is an IP address and not a name."""
+    if ":" not in text and not text[:1].isdigit():  # most names; a failed parsing is slow
+        return False
     try:
         ipaddress.ip_address(text)
     except ValueError:

@@ -14,7 +14,7 @@ _SIGNS = re.compile(r"[\^$*?|\\()\[\]{}]")
 
 
 class _Compiled(Protocol):
-    def search(self, text: str) -> object | None: ...
+    def search(self, text: bytes) -> object | None: ...
 
 
 class PatternError(ValueError):
@@ -28,7 +28,8 @@ def check(pattern: str) -> None:
 
 def search(pattern: str, text: str) -> bool:
     """Return whether the pattern matches any part of the text. For example, `sd` matches `sda`."""
-    return _compile_pattern(pattern).search(text) is not None
+    # With bytes, the library does not have to convert the positions of a match, which is slow.
+    return _compile_pattern(pattern).search(text.encode()) is not None
 
 
 def looks_like_regex(text: str) -> bool:
@@ -41,7 +42,7 @@ def _compile_pattern(pattern: str) -> _Compiled:
     options = re2.Options()
     options.log_errors = False
     try:
-        compiled: _Compiled = re2.compile(pattern, options)
+        compiled: _Compiled = re2.compile(pattern.encode(), options)
     except re2.error as error:
         raise PatternError(_error_text(error)) from None
     return compiled

@@ -26,16 +26,17 @@ def workaround_settings(context: Context) -> Iterator[ConfigSetting]:
     It is needed when a new OSD is planned on a host with a faulty Ceph version (19.2.0 to
     19.2.3). If somebody has already set the option, nothing is yielded.
     """
-    hosts = context.facts.hosts
-    makers = (
-        parse_version(hosts[name].ceph_version)
-        for name, found in context.survey.decisions.items()
-        if any(one.wanted for one in found)
-    )
-    concerned = any(_FIRST <= one < _MENDED for one in makers if one)
+    # The versions are checked first, because it takes long to decide about all disks of a fleet.
+    faulty = (name for name, host in context.facts.hosts.items() if _is_faulty(host.ceph_version))
+    concerned = any(one.wanted for name in faulty for one in context.survey.decisions.get(name, ()))
     mons = mon_release.oldest_version(context)
     if concerned and mons and mons >= _FIRST and not _is_set_by_others(context):
         yield ConfigSetting(section="osd", name=OPTION, value="false", owned=False)
+
+
+def _is_faulty(ceph_version: str) -> bool:
+    version = parse_version(ceph_version)
+    return version is not None and _FIRST <= version < _MENDED
 
 
 def _is_set_by_others(context: Context) -> bool:

@@ -19,7 +19,7 @@ from orchestrator.model.facts import (
     OsdLabel,
     Restarts,
 )
-from orchestrator.model.names import OsdId
+from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import Action, Change, ClaimStep, OsdClass, OsdHost, OsdStep, Reason
 from orchestrator.model.resources import UNLIMITED, DaemonResources
 from orchestrator.model.spec import CephClusterSpec
@@ -96,15 +96,36 @@ class HostWork:
     blocked: tuple[Reason, ...] = ()
 
 
+class _Hashes:
+    """Computes the configuration hash that an OSD should have.
+
+    If the OSD's stored hash differs, the OSD is set up again. All OSDs with the same host and
+    device class have the same hash, so we compute it only once for them.
+    """
+
+    def __init__(self, context: Context) -> None:
+        self._context = context
+        self._keep_stored = osd_classes.are_classes_unknown(context)
+        self._computed: dict[tuple[HostName, str], str] = {}
+
+    def of(self, host: Host, daemon: Daemon) -> str:
+        if self._keep_stored and daemon.record:
+            return daemon.record
+        kind = self._context.told_classes.get(OsdId(int(daemon.id)), osd_classes.REST)
+        if (host.name, kind) not in self._computed:
+            limits = osd_classes.limits(self._context, host, kind)
+            self._computed[host.name, kind] = osd_record(self._context.spec, host, limits)
+        return self._computed[host.name, kind]
+
+
 def plan_osds(context: Context) -> Part:
     """Return the steps for OSDs, and the reasons why other work must wait.
 
     New OSDs are created without waiting for restarts.
     """
     known = context.known_osds
-    works = [
-        _work(context, host) for host in osd_reasons.hosts_ready_for_osds(context.survey.hosts)
-    ]
+    hosts, expected = osd_reasons.hosts_ready_for_osds(context.survey.hosts), _Hashes(context)
+    works = [_work(context, host, expected) for host in hosts]
     groups = claim_groups.find(context)
     claimed = claim_osds.wanted_osds(context, groups, startup_network_options(context.spec))
     needs = list(claim_osds.needs(context, claimed))
@@ -115,7 +136,7 @@ def plan_osds(context: Context) -> Part:
         lambda host, daemon: (
             claimed[daemon.osd_uuid].record
             if daemon.osd_uuid in claimed
-            else _expected_config_hash(context, host, daemon)
+            else expected.of(host, daemon)
         ),
     )
     found = osd_restarts.plan_round(context, waiting, None if known is None else len(known), trials)
@@ -255,12 +276,12 @@ def startup_network_options(spec: CephClusterSpec) -> str:
     )
 
 
-def _work(context: Context, host: Host) -> HostWork:
+def _work(context: Context, host: Host, expected: _Hashes) -> HostWork:
     upgrade = context.facts.upgrade
     ahead = upgrade and upgrade.current is DaemonType.MON and host.ceph_version == upgrade.target
     decisions = () if ahead else context.survey.decisions[host.name]  # no OSD newer than the mons
     present = osd_removal.needed_osds(context, host, _osd_uuids_on_host(context, host))
-    needs = list(_needs(context, host, present))
+    needs = list(_needs(context, host, present, expected))
     blocked = {present[one.osd] for one in needs if one.blocked}
     restarts = {one.osd: one.change for one in needs if one.change and one.restarts}
     blocked |= {one.osd_uuid for one in host.daemons_of(DaemonType.OSD) if one.held}
@@ -322,7 +343,9 @@ class Need:
     blocked: Reason | None = None
 
 
-def _needs(context: Context, host: Host, present: Mapping[OsdId, str]) -> Iterator[Need]:
+def _needs(
+    context: Context, host: Host, present: Mapping[OsdId, str], hashes: _Hashes
+) -> Iterator[Need]:
     known = context.known_osds or {}
     daemons = {daemon.id: daemon for daemon in host.daemons_of(DaemonType.OSD)}
     location = crush_line.desired_location(context.spec, context.survey.buckets, host)
@@ -338,7 +361,7 @@ def _needs(context: Context, host: Host, present: Mapping[OsdId, str]) -> Iterat
             continue
         if daemon.held:
             continue
-        expected = _expected_config_hash(context, host, daemon)
+        expected = hashes.of(host, daemon)
         need = needed_repair(
             host,
             daemon,
@@ -358,16 +381,6 @@ def _needs(context: Context, host: Host, present: Mapping[OsdId, str]) -> Iterat
         elif need and not (need.conf_only and conf_named):
             conf_named = conf_named or need.conf_only
             yield Need(osd=osd, change=need.change, restarts=restarts)
-
-
-def _expected_config_hash(context: Context, host: Host, daemon: Daemon) -> str:
-    """Return the configuration hash that this OSD should have.
-
-    If the OSD's stored hash differs, the OSD is set up again.
-    """
-    kind = context.told_classes.get(OsdId(int(daemon.id)), osd_classes.REST)
-    found = osd_record(context.spec, host, osd_classes.limits(context, host, kind))
-    return daemon.record or found if osd_classes.are_classes_unknown(context) else found
 
 
 def _activation(context: Context, host: Host, osd: OsdId) -> Need:

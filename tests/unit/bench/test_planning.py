@@ -1,0 +1,33 @@
+"""Counts the work of a plan for many hosts. A count does not depend on the machine's load."""
+
+import cProfile
+from collections import Counter
+
+import pytest
+
+from bench import planning as fleet
+from orchestrator import planning
+
+
+def calls(monkeypatch: pytest.MonkeyPatch, hosts: int) -> Counter[str]:
+    """Return how often a plan for so many hosts calls each Python function."""
+    monkeypatch.setattr(fleet, "HOSTS", hosts)
+    spec, facts = fleet.manifest().spec, fleet.facts()
+    with cProfile.Profile() as profile:
+        planning.plan(spec, facts)
+    found: Counter[str] = Counter()
+    for entry in profile.getstats():
+        found[getattr(entry.code, "co_name", "built-in")] += entry.callcount
+    return found
+
+
+def test_each_disk_is_judged_once(monkeypatch):
+    assert calls(monkeypatch, 20)["verdict"] == 20 * 11
+
+
+def test_the_osds_of_a_host_share_the_work_for_their_hash(monkeypatch):
+    assert calls(monkeypatch, 20)["osd_record"] == 20 * 2  # for the running OSDs, and the new one
+
+
+def test_ten_times_the_hosts_are_at_most_ten_times_the_work(monkeypatch):
+    assert calls(monkeypatch, 200).total() < 10 * calls(monkeypatch, 20).total()
