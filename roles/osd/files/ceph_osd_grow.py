@@ -99,8 +99,9 @@ def read_label(link: Path) -> bytes:
 
 def number_in(label: bytes, key: bytes) -> int:
     """Return the number stored under `key` in a BlueStore label, or 0 if the key is missing."""
-    found = re.search(key + rb".\0\0\0(\d+)", label, re.DOTALL)
-    return int(found[1]) if found else 0
+    found = re.search(key + rb"([^\0])\0\0\0(\d+)", label)
+    # The first byte is the value's length. The bytes after the value can look like more digits.
+    return int(found[2][: ord(found[1])]) if found else 0
 
 
 def size_in_label(link: Path) -> int:

@@ -27,7 +27,11 @@ LABELS = (0, *(gib << 30 for gib in (1, 10, 100, 1000)))
 """The byte offsets of BlueStore's label. Newer Ceph releases keep copies beyond offset 0."""
 
 FSID = re.compile(rb"ceph_fsid\x24\x00\x00\x00([0-9a-f-]{36})")
-WHOAMI = re.compile(rb"whoami.\x00\x00\x00([0-9]+)", re.DOTALL)
+WHOAMI = re.compile(rb"whoami([\x01-\x0a])\x00\x00\x00([0-9]+)")
+"""Finds the length of the OSD's id, and the digits from there on.
+
+The label's checksum follows the id, and its bytes can look like more digits.
+"""
 READY = b"ready\x05\x00\x00\x00ready"
 FILES = {"data": "block", "metadata": "block.db", "wal": "block.wal"}
 CAPS = ("mon", "allow profile osd", "mgr", "allow profile osd", "osd", "allow *")
@@ -70,7 +74,7 @@ def finished_osd(volumes: dict[str, str], fsid: str) -> dict[str, Any] | None:
     for role, path in volumes.items():
         if labels(path).get(0) != uuid:
             raise RefusedError(f"it holds the OSD {uuid}, but the {role} volume is no part of that")
-    return {"id": int(number[1]), "uuid": uuid}
+    return {"id": int(number[2][: ord(number[1])]), "uuid": uuid}
 
 
 def content(path: str, uuid: str) -> str:

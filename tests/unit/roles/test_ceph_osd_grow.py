@@ -194,3 +194,7 @@ def test_a_pod_has_the_same_guard_and_starts_all_the_same(  # noqa: PLR0917
 
     assert len(ceph.expanded) == expansions
     assert program.LAST_WORD.read_text().partition(",")[0] == told
+
+
+def test_a_number_in_the_label_ends_at_its_length(program):
+    assert program.number_in(b"bfm_size\4\0\0\0" + b"4096" + b"17", b"bfm_size") == 4096

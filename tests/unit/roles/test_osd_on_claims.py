@@ -70,6 +70,13 @@ def test_a_finished_osd_is_reported_if_it_is_ours_and_refused_otherwise(tmp_path
         program.prepare(volumes, OURS, uuid(1), "")
 
 
+@pytest.mark.parametrize("checksum", [b"1\x9a\x07\xff", b"0000", b"\xff\xff\xff\xff"])
+def test_the_checksum_after_the_id_is_no_part_of_the_id(tmp_path, checksum):
+    volumes = {"data": volume(tmp_path / "data", {0: label(2, OURS) + checksum})}
+
+    assert program.finished_osd(volumes, OURS) == {"id": 2, "uuid": uuid(2)}
+
+
 def test_an_attempt_is_cleared_with_the_copies_of_its_label(tmp_path):
     path = volume(tmp_path / "data", {0: label(1), 8192: b"half done", GIB: label(1)})
 
