@@ -76,7 +76,10 @@ def _cpu_seconds_of_plan(lab: Lab, count: int, state: str) -> float:
     hosts = {host: network.address(net, host) for host in lab.hosts()[:count]}
     path.write_text(inventory.text(hosts, ""))
     before = children_seconds()
-    _plan(path, state)
+    try:
+        _plan(path, state)
+    finally:
+        path.unlink()
     taken = children_seconds() - before
     click.echo(f"a plan for {count} hosts: {taken:.2f} s", err=True)
     return taken
