@@ -856,5 +856,6 @@ class Facts:
         return next((host.claims for host in self.hosts.values() if host.claims is not None), None)
 
     def daemons(self, kind: DaemonType) -> tuple[tuple[Host, Daemon], ...]:
-        hosts = self.hosts.values()
-        return tuple((host, one) for host in hosts for one in host.daemons if one.type is kind)
+        return tuple(
+            (host, daemon) for host in self.hosts.values() for daemon in host.daemons_of(kind)
+        )
