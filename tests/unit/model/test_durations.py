@@ -18,6 +18,13 @@ from orchestrator.model import durations
         ("2us", "0.000002"),
         ("-10s", "-10"),
         ("+5m", "300"),
+        ("-5m", "-300"),
+        ("0s", "0"),
+        ("600s", "600"),
+        ("10m", "600"),
+        ("1.5s", "1.5"),
+        (".5m", "30"),
+        ("250ms", "0.25"),
     ],
 )
 def test_durations_in_the_format_of_go(text, expected):
