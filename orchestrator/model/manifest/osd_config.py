@@ -1,8 +1,8 @@
-"""Checks the `config` maps of `spec.storage`.
+"""Checks the `config` maps of `spec.storage`. All their values are strings, even the numbers.
 
 Rook ignores mistakes in these maps. For example, it reads `encryptedDevice: "yes"` as false,
-because only "true" turns encryption on. We refuse such values, because the OSD would be
-different from what the user expects.
+because only "true" turns encryption on. It reads an invalid number as 0. We refuse such values,
+because the OSD would be different from what the user expects.
 
 We also allow cephadm's device filters in these maps, such as `size`. Such a manifest is still
 valid for Rook, which ignores unknown keys.
