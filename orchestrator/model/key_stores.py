@@ -9,9 +9,8 @@ from typing import Any
 from orchestrator.model.spec import CephClusterSpec
 
 PROVIDER = "KMS_PROVIDER"
-SECRETS, VAULT, KMIP = "secrets", "vault", "kmip"
-IN_CLOUDS = ("azure-kv", "ibmkeyprotect")
-"""The cloud key management services that Rook supports, but this orchestrator does not."""
+SECRETS, VAULT, KMIP, AZURE, IBM = "secrets", "vault", "kmip", "azure-kv", "ibmkeyprotect"
+IN_CLOUDS = (AZURE, IBM)
 
 OPTIONS: Mapping[str, tuple[str, ...]] = {
     SECRETS: (),
@@ -22,13 +21,24 @@ OPTIONS: Mapping[str, tuple[str, ...]] = {
         *("VAULT_SKIP_VERIFY", "VAULT_TLS_SERVER_NAME"),
     ),
     KMIP: ("KMIP_ENDPOINT", "TLS_SERVER_NAME"),
+    AZURE: (
+        *("AZURE_VAULT_URL", "AZURE_TENANT_ID", "AZURE_CLIENT_ID"),
+        *("AZURE_CERT_SECRET_NAME", "AZURE_ENVIRONMENT"),
+    ),
+    IBM: ("IBM_KP_SERVICE_INSTANCE_ID", "IBM_KP_BASE_URL", "IBM_KP_TOKEN_URL"),
 }
 """For each provider, the `connectionDetails` options that are passed to pods.
 
 None of these options has a secret value.
 """
 
-_NAMES = {SECRETS: "a Secret", VAULT: "Vault", KMIP: "a KMIP server"}
+_NAMES = {
+    SECRETS: "a Secret",
+    VAULT: "Vault",
+    KMIP: "a KMIP server",
+    AZURE: "Azure Key Vault",
+    IBM: "IBM Key Protect",
+}
 
 
 def is_needed(spec: CephClusterSpec) -> bool:

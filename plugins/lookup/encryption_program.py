@@ -29,7 +29,16 @@ from pathlib import Path  # noqa: E402 - Ansible wants the documentation first
 from ansible.plugins.lookup import LookupBase  # noqa: E402
 
 _FOLDER = Path(__file__).parents[2] / "roles" / "volume_claims" / "files"
-_MODULES = ("on_claims", "luks", "https", "kmip", "key_stores", "encryption")
+_MODULES = (
+    "on_claims",
+    "luks",
+    "https",
+    "kmip",
+    "azure",
+    "key_protect",
+    "key_stores",
+    "encryption",
+)
 """The program's Python modules, in import order. The last module has the function `main`."""
 
 _LOADER = """import sys, types

@@ -115,10 +115,9 @@ class Keeper:
         names = {role: one["metadata"]["name"] for role, one in claims.items()}
         if not self._jobs(kubernetes_claim_job.name(names["data"])):
             job, data = {**order["job"], "volumes": names}, claims["data"]
-            store = job.get("key_store")
-            if store and store["provider"] != "vault" and not self._key_secret(names["data"]):
+            if kubernetes_osd_encryption.needs_secret(job) and not self._key_secret(names["data"]):
                 self._create(kubernetes_osd_encryption.empty_secret(self._cluster, names["data"]))
-            program = self._encryption if store else self._program
+            program = self._encryption if job.get("key_store") else self._program
             self._create(kubernetes_claim_job.job(self._cluster, job, data, self._fsid, program))
 
     def note(self, order: Mapping[str, Any]) -> None:

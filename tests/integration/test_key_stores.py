@@ -1,27 +1,13 @@
 """Tests the key store clients of encrypted OSD pods with a real Vault and a real KMIP server."""
 
-import base64
-
 import pytest
 
 from lab import key_stores
-from tests.unit.roles.encryption import https, program, stores
+from tests.unit.roles.encryption import NAME, Secrets, https, program, stores
 
 pytestmark = pytest.mark.long
 
-HOST, NAME = "127.0.0.1", "rook-ceph-osd-encryption-key-set1-data-0abcde"
-
-
-class Secrets(stores.Secrets):
-    def __init__(self, **given):
-        self.held = {NAME: {}, **given}
-
-    def get(self, name):
-        data = {key: base64.b64encode(text.encode()) for key, text in self.held[name].items()}
-        return {"metadata": {"name": name}, "data": data}
-
-    def put(self, secret):
-        self.held[secret["metadata"]["name"]] = secret["stringData"]
+HOST = "127.0.0.1"
 
 
 @pytest.fixture(scope="module")

@@ -12,6 +12,8 @@ _KMS: Path = ("security", "kms")
 _DETAILS: Path = (*_KMS, "connectionDetails")
 _HOST = r"(\[[0-9a-fA-F:.]+\]|[A-Za-z0-9_-]{1,63}(\.[A-Za-z0-9_-]{1,63})*\.?)"
 _PORT = r":([1-9]\d{0,3}|[1-5]\d{4}|6[0-4]\d{3}|65[0-4]\d\d|655[0-2]\d|6553[0-5])"
+_HTTPS = rf"https://{_HOST}({_PORT})?"
+_ID = (r"[\w.-]+", "the id that the provider shows, such as 3f2b8c1e-5a47-4d09-9e6b-7c1d2a4f8b30")
 _FORMS = {
     "VAULT_ADDR": (rf"https?://{_HOST}({_PORT})?(/[\w./-]*)?", "https://vault.example.com:8200"),
     "VAULT_AUTH_METHOD": ("token|kubernetes", "token or kubernetes"),
@@ -19,9 +21,40 @@ _FORMS = {
     "VAULT_SECRET_ENGINE": ("kv", "kv"),
     "VAULT_SKIP_VERIFY": ("(?i)true|false|0|1", '"true" or "false"'),
     "KMIP_ENDPOINT": (_HOST + _PORT, "kmip.example.com:5696"),
+    "AZURE_VAULT_URL": (f"{_HTTPS}/?", "https://example.vault.azure.net"),
+    "AZURE_TENANT_ID": _ID,
+    "AZURE_CLIENT_ID": _ID,
+    "AZURE_CERT_SECRET_NAME": ("[a-z0-9.-]+", "the name of a Secret with the key CLIENT_CERT"),
+    "AZURE_ENVIRONMENT": (
+        "(?i)AzurePublicCloud|AzureUSGovernment|AzureChinaCloud",
+        "AzurePublicCloud, AzureUSGovernment or AzureChinaCloud",
+    ),
+    "IBM_KP_SERVICE_INSTANCE_ID": _ID,
+    "IBM_KP_BASE_URL": (f"{_HTTPS}/?", "https://eu-de.kms.cloud.ibm.com"),
+    "IBM_KP_TOKEN_URL": (rf"{_HTTPS}(/[\w.-]+)+", "https://iam.cloud.ibm.com/oidc/token"),
 }
 """Maps each KMS option with a fixed format to a regular expression and an example value."""
 
+_REQUIRED = {
+    key_stores.VAULT: ("VAULT_ADDR",),
+    key_stores.KMIP: ("KMIP_ENDPOINT",),
+    key_stores.AZURE: (
+        *("AZURE_VAULT_URL", "AZURE_TENANT_ID"),
+        *("AZURE_CLIENT_ID", "AZURE_CERT_SECRET_NAME"),
+    ),
+    key_stores.IBM: ("IBM_KP_SERVICE_INSTANCE_ID",),
+}
+_IN_TOKEN_SECRET = {
+    key_stores.VAULT: "token",
+    key_stores.KMIP: "CA_CERT, CLIENT_CERT and CLIENT_KEY",
+    key_stores.IBM: "IBM_KP_SERVICE_API_KEY",
+}
+_TO_TOKEN_SECRET = "put it into a Secret, and name that in tokenSecretName"  # noqa: S105 - a remedy
+_CREDENTIALS = {
+    "VAULT_TOKEN": _TO_TOKEN_SECRET,
+    "IBM_KP_SERVICE_API_KEY": _TO_TOKEN_SECRET,
+    "AZURE_CLIENT_SECRET": "use a certificate, and name its Secret in AZURE_CERT_SECRET_NAME",
+}
 _HARMLESS = (key_stores.PROVIDER, "VAULT_BACKEND", "VAULT_SECRET_ENGINE")
 _MACROS = "@(yearly|annually|monthly|weekly|daily|midnight|hourly|every +[0-9hms.]+)"
 _SCHEDULE = re.compile(rf"{_MACROS}|[\w*?/,-]+(\s+[\w*?/,-]+){{4}}")
@@ -31,16 +64,14 @@ def check_key_store(spec: CephClusterSpec) -> Iterator[Finding]:
     if not key_stores.is_needed(spec):
         return
     name, details = key_stores.provider(spec), key_stores.details(spec)
-    if name in key_stores.IN_CLOUDS:
-        remedy = "use vault or kmip, or remove `kms` to keep the keys in Secrets"
-        yield Finding((*_DETAILS, key_stores.PROVIDER), f"{name} is not supported", remedy)
-    elif name not in key_stores.OPTIONS or (details and name == key_stores.SECRETS):
-        yield Finding((*_DETAILS, key_stores.PROVIDER), "names no key store", "write vault or kmip")
+    if name not in key_stores.OPTIONS or (details and name == key_stores.SECRETS):
+        remedy = f"write one of {', '.join(_REQUIRED)}"
+        yield Finding((*_DETAILS, key_stores.PROVIDER), "names no key store", remedy)
     elif details:
         yield from _check_details(name, details)
-        by_account = details.get("VAULT_AUTH_METHOD") == "kubernetes"
-        if not by_account and not spec.security.kms.token_secret_name:
-            held = "token" if name == key_stores.VAULT else "CA_CERT, CLIENT_CERT and CLIENT_KEY"
+        by_account = name == key_stores.VAULT and details.get("VAULT_AUTH_METHOD") == "kubernetes"
+        held = _IN_TOKEN_SECRET.get(name)
+        if held and not by_account and not spec.security.kms.token_secret_name:
             yield Finding((*_KMS, "tokenSecretName"), "is required", f"name a Secret with {held}")
 
 
@@ -51,14 +82,13 @@ def _check_details(provider: str, details: Mapping[str, str]) -> Iterator[Findin
     for name, (pattern, example) in _FORMS.items():
         if name in details and not re.fullmatch(pattern, details[name], re.ASCII):
             yield Finding((*_DETAILS, name), "is not valid", f"write {example}")
-    if "VAULT_TOKEN" in details:
-        remedy = "put it into a Secret, and name that in tokenSecretName"
-        yield Finding((*_DETAILS, "VAULT_TOKEN"), "must not be in the manifest", remedy)
+    for name, remedy in _CREDENTIALS.items():
+        if name in details:
+            yield Finding((*_DETAILS, name), "must not be in the manifest", remedy)
 
 
 def _required(provider: str, details: Mapping[str, str]) -> Iterator[tuple[str, str]]:
-    address = "VAULT_ADDR" if provider == key_stores.VAULT else "KMIP_ENDPOINT"
-    yield address, f"add it, such as {_FORMS[address][1]}"
+    yield from ((name, f"write {_FORMS[name][1]}") for name in _REQUIRED[provider])
     if details.get("VAULT_AUTH_METHOD") == "kubernetes":
         yield "VAULT_AUTH_KUBERNETES_ROLE", "name Vault's role for the account rook-ceph-osd"
     pair = ("VAULT_CLIENT_CERT", "VAULT_CLIENT_KEY")
@@ -90,6 +120,16 @@ def warn_unused_settings(spec: CephClusterSpec) -> Iterator[Finding]:
             ("security", name),
             "is only for device sets with encrypted: true, and the manifest has none",
             "remove it; the keys of encryptedDevice are always in the mons' store",
+        )
+
+
+def warn_untested_store(spec: CephClusterSpec) -> Iterator[Finding]:
+    if key_stores.is_needed(spec) and key_stores.provider(spec) in key_stores.IN_CLOUDS:
+        store = key_stores.describe(key_stores.from_spec(spec))
+        yield Finding(
+            (*_DETAILS, key_stores.PROVIDER),
+            f"selects {store}, which has not been tested with the real service",
+            "try it on a cluster without data first",
         )
 
 

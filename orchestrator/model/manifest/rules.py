@@ -222,5 +222,6 @@ WARNINGS = (
     Rule(osd_config.warn_wal_size_without_device),
     Rule(config_rules.warn_mclock_options),
     Rule(key_store_rules.warn_unused_settings),
+    Rule(key_store_rules.warn_untested_store),
     Rule(daemon_kinds.warn_unknown_types),
 )

@@ -65,6 +65,12 @@ def secret_name(claim: str) -> str:
     return f"rook-ceph-osd-encryption-key-{claim}"
 
 
+def needs_secret(osd: Mapping[str, Any]) -> bool:
+    """Return whether a Secret holds the OSD's key, or the id that the key has in its store."""
+    store = osd.get("key_store")
+    return store["provider"] not in {"vault", "azure-kv"} if store else False
+
+
 def empty_secret(cluster: Cluster, claim: str) -> Object:
     """Return an empty Secret, in which the prepare Job will store the encryption key.
 

@@ -21,7 +21,7 @@ from typing import TYPE_CHECKING, Any
 import ceph_osd_luks as luks
 import ceph_osd_on_claims as plain
 from ceph_osd_https import StoreError
-from ceph_osd_key_stores import Store, store_for
+from ceph_osd_key_stores import Secrets, Store, store_for
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -126,7 +126,7 @@ def rotate(volumes: Sequence[Volume], store: Store) -> None:
 def act(wanted: argparse.Namespace) -> None:
     claims = {role: claim for role in plain.FILES if (claim := getattr(wanted, role))}
     volumes = [Volume(role, claim, wanted.folder) for role, claim in claims.items()]
-    store = store_for(wanted.data, wanted.key_store)
+    store = store_for(Secrets(), wanted.data, wanted.key_store)
     if wanted.action == "prepare":
         plain.report(lambda: prepare(volumes, store, vars(wanted)))
     elif wanted.action == "open":

@@ -11,7 +11,7 @@ import socket
 import ssl
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
-from urllib.parse import quote, urlsplit
+from urllib.parse import quote, urlencode, urlsplit
 
 from ceph_osd_luks import in_memory
 
@@ -19,6 +19,8 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
 
 SECONDS = 20
+JSON = "application/json"
+FORM = "application/x-www-form-urlencoded"
 
 
 class StoreError(Exception):
@@ -60,8 +62,9 @@ class Server:
     context: ssl.SSLContext
     server_name: str = ""
     headers: Mapping[str, str] = field(default_factory=dict, repr=False)
+    query: Mapping[str, str] = field(default_factory=dict)
 
-    def ask(self, method: str, path: str, body: object = None) -> dict[str, Any]:
+    def ask(self, method: str, path: str, body: Mapping[str, Any] | None = None) -> dict[str, Any]:
         """Send a request and return the JSON response. Return {} if a GET gets status 404."""
         try:
             status, text = self._exchange(method, path, body)
@@ -79,12 +82,25 @@ class Server:
                 f"the token for {self.url} has a character that is not allowed"
             ) from None
 
-    def _exchange(self, method: str, path: str, body: object) -> tuple[int, bytes]:
+    def _exchange(
+        self, method: str, path: str, body: Mapping[str, Any] | None
+    ) -> tuple[int, bytes]:
         address = urlsplit(self.url)
+        target = address.path.rstrip("/") + quote(path)
+        target += f"?{urlencode(self.query)}" if self.query else ""
+        headers = {"Accept": JSON, "Content-Type": JSON, **self.headers}
+        encode = urlencode if headers["Content-Type"] == FORM else json.dumps
         connection = http.client.HTTPConnection(address.netloc)
         with connect(self.url, self.context, self.server_name) as connection.sock:
-            sent = None if body is None else json.dumps(body)
-            headers = {"Content-Type": "application/json", **self.headers}
-            connection.request(method, address.path.rstrip("/") + quote(path), sent, headers)
+            connection.request(method, target, None if body is None else encode(body), headers)
             with connection.getresponse() as answer:
                 return answer.status, answer.read()
+
+
+def bearer(url: str, form: Mapping[str, str]) -> dict[str, str]:
+    """Log in at the token URL of an OAuth 2 server. Return the header with the token."""
+    server, _, path = url.rpartition("/")
+    answer = Server(server, tls(), headers={"Content-Type": FORM}).ask("POST", f"/{path}", form)
+    if not answer.get("access_token"):
+        raise StoreError(f"{url} gives no token")
+    return {"Authorization": f"Bearer {answer['access_token']}"}

@@ -1,4 +1,4 @@
-"""The places for the key of an encrypted OSD: a Secret, Vault or a KMIP server.
+"""The places for the key of an encrypted OSD: a Secret, or a key management service.
 
 Names and formats are Rook's. `read` gives "" only if the store says that it has no such key.
 """
@@ -6,14 +6,18 @@ Names and formats are Rook's. `read` gives "" only if the store says that it has
 from __future__ import annotations
 
 import base64
+import json
 import os
 import ssl
 import sys
+from abc import ABC, abstractmethod
 from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Protocol
 
+import ceph_osd_azure as azure
 from ceph_osd_https import Server, StoreError, tls
+from ceph_osd_key_protect import KeyProtect
 from ceph_osd_kmip import Kmip
 
 if TYPE_CHECKING:
@@ -52,13 +56,16 @@ class Secrets:
         self._server.ask("PUT", self._path + secret["metadata"]["name"], secret)
 
     def required(self, name: str, field: str) -> str:
-        if value := value_of(self.get(name), field).strip():
+        return self.required_bytes(name, field).decode("utf-8", "replace").strip()
+
+    def required_bytes(self, name: str, field: str) -> bytes:
+        if (value := value_of(self.get(name), field)).strip():
             return value
         raise StoreError(f"the Secret {name} is missing, or has no key {field}")
 
 
-def value_of(secret: Mapping[str, Any], field: str) -> str:
-    return base64.b64decode((secret.get("data") or {}).get(field, "")).decode("utf-8", "replace")
+def value_of(secret: Mapping[str, Any], field: str) -> bytes:
+    return base64.b64decode((secret.get("data") or {}).get(field, ""))
 
 
 class InSecret:
@@ -71,7 +78,7 @@ class InSecret:
         self._secrets, self._name = secrets, name
 
     def read(self) -> str:
-        return value_of(self._secrets.get(self._name), FIELD)
+        return value_of(self._secrets.get(self._name), FIELD).decode("utf-8", "replace")
 
     def write(self, key: str) -> None:
         secret = self._secrets.get(self._name)
@@ -80,32 +87,39 @@ class InSecret:
         self._secrets.put({**secret, "stringData": {FIELD: key}})
 
 
-class InKmip:
-    """Stores the encryption key on a KMIP server, and the key's id in a Kubernetes Secret."""
+class ById(ABC):
+    """Stores the encryption key on a server that assigns ids, and the id in a Kubernetes Secret.
 
-    def __init__(self, secrets: Secrets, name: str, settings: Mapping[str, Any]) -> None:
-        fields, details = ("CA_CERT", "CLIENT_CERT", "CLIENT_KEY"), settings["details"]
-        context = tls(*(secrets.required(settings["secret"], one) for one in fields))
-        self._server = Kmip(details["KMIP_ENDPOINT"], context, details.get("TLS_SERVER_NAME", ""))
-        self._id = InSecret(secrets, name)
+    Such a server cannot change a key. So a new key gets a new id, and the old key is deleted.
+    """
+
+    _server: Kmip | KeyProtect
+    _id: InSecret
 
     def read(self) -> str:
-        key_id = self._id.read()
+        key_id = self._current_id()
         return self._key(key_id) if key_id else ""
 
     def write(self, key: str) -> None:
-        old, new = self._id.read(), self._server.register(base64.b64decode(key))
+        old = self._current_id()
+        new = self._register(base64.b64decode(key), first=not old)
         if self._key(new) != key:
-            raise StoreError("the KMIP server gives back another key than it got")
+            raise StoreError("the key store gives back another key than it got")
         self._id.write(new)
         if old:
             self._destroy(old)
+
+    def _current_id(self) -> str:
+        return self._id.read()
+
+    @abstractmethod
+    def _register(self, key: bytes, *, first: bool) -> str: ...
 
     def _key(self, key_id: str) -> str:
         return base64.b64encode(self._server.get(key_id)).decode()
 
     def _destroy(self, key_id: str) -> None:
-        """Delete an old key from the KMIP server. If that fails, only print a warning.
+        """Delete an old key from the server. If that fails, only print a warning.
 
         A server may forbid the deletion. The rotation must still finish, so that the old key
         no longer opens any volume.
@@ -114,6 +128,64 @@ class InKmip:
             self._server.destroy(key_id)
         except StoreError as error:
             sys.stderr.write(f"the old key {key_id} stays on the server: {error}\n")
+
+
+class InKmip(ById):
+    """Stores the encryption key on a KMIP server."""
+
+    _server: Kmip
+
+    def __init__(self, secrets: Secrets, name: str, settings: Mapping[str, Any]) -> None:
+        fields, details = ("CA_CERT", "CLIENT_CERT", "CLIENT_KEY"), settings["details"]
+        context = tls(*(secrets.required(settings["secret"], one) for one in fields))
+        self._server = Kmip(details["KMIP_ENDPOINT"], context, details.get("TLS_SERVER_NAME", ""))
+        self._id = InSecret(secrets, name)
+
+    def _register(self, key: bytes, *, first: bool) -> str:  # noqa: ARG002 - all keys are alike
+        return self._server.register(key)
+
+
+class InKeyProtect(ById):
+    """Stores the encryption key in IBM Key Protect.
+
+    As in Rook, the first key has the name of the PVC as its alias. Later keys have no alias,
+    because an alias cannot move to another key in one step.
+    """
+
+    _server: KeyProtect
+
+    def __init__(self, secrets: Secrets, claim: str, settings: Mapping[str, Any]) -> None:
+        api_key = secrets.required(settings["secret"], "IBM_KP_SERVICE_API_KEY")
+        self._server, self._claim = KeyProtect(settings["details"], api_key), claim
+        self._id = InSecret(secrets, NAME.format(claim=claim))
+
+    def _current_id(self) -> str:
+        return self._id.read() or self._server.id_of(self._claim)
+
+    def _register(self, key: bytes, *, first: bool) -> str:
+        return self._server.register(key, self._claim, [self._claim] if first else [])
+
+
+class InAzure:
+    """Stores the encryption key as a secret in Azure Key Vault. Each write adds a version."""
+
+    def __init__(self, secrets: Secrets, name: str, settings: Mapping[str, Any]) -> None:
+        details = settings["details"]
+        credential = secrets.required_bytes(details["AZURE_CERT_SECRET_NAME"], "CLIENT_CERT")
+        self._server, self._name = azure.log_in(details, credential), name
+
+    def read(self) -> str:
+        found = self._server.ask("GET", f"/secrets/{self._name}")
+        try:
+            return str(json.loads(found["value"])[self._name]) if found else ""
+        except (ValueError, LookupError, TypeError):
+            form = json.dumps({self._name: "KEY"})
+            raise StoreError(
+                f"the secret in {self._server.url} must have the form {form}"
+            ) from None
+
+    def write(self, key: str) -> None:
+        self._server.ask("PUT", f"/secrets/{self._name}", {"value": json.dumps({self._name: key})})
 
 
 class InVault:
@@ -163,11 +235,15 @@ def tls_for_vault(secrets: Secrets, details: Mapping[str, str]) -> ssl.SSLContex
     return context
 
 
-def store_for(claim: str, settings: Mapping[str, Any]) -> Store:
+def store_for(secrets: Secrets, claim: str, settings: Mapping[str, Any]) -> Store:
     """Return the key store for the OSD on the given data PVC."""
-    secrets, name = Secrets(), NAME.format(claim=claim)
+    name = NAME.format(claim=claim)
     if settings["provider"] == "vault":
         return InVault(secrets, name, settings)
     if settings["provider"] == "kmip":
         return InKmip(secrets, name, settings)
+    if settings["provider"] == "azure-kv":
+        return InAzure(secrets, name, settings)
+    if settings["provider"] == "ibmkeyprotect":
+        return InKeyProtect(secrets, claim, settings)
     return InSecret(secrets, name)

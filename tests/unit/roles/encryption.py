@@ -1,12 +1,33 @@
 """Load the modules of the program for encrypted OSDs from the source that pods get."""
 
+import base64
 import sys
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.lookup import encryption_program
 
 exec(encryption_program.program().removesuffix("module.main()\n"), {})  # noqa: S102 - our own sources
 
-program, https, stores, luks, plain = (
+program, https, stores, luks, plain, azure = (
     sys.modules[f"ceph_osd_{name}"]
-    for name in ("encryption", "https", "key_stores", "luks", "on_claims")
+    for name in ("encryption", "https", "key_stores", "luks", "on_claims", "azure")
 )
+
+CLAIM = "set1-data-0abcde"
+NAME = f"rook-ceph-osd-encryption-key-{CLAIM}"
+
+
+class Secrets(stores.Secrets):
+    """Secrets in memory. The Secret for the key of `CLAIM` exists and is empty."""
+
+    def __init__(self, **given):
+        self.held = {NAME: {}, **given}
+
+    def get(self, name):
+        data = {
+            key: base64.b64encode(value.encode() if isinstance(value, str) else value)
+            for key, value in self.held[name].items()
+        }
+        return {"metadata": {"name": name}, "data": data}
+
+    def put(self, secret):
+        self.held[secret["metadata"]["name"]] = secret["stringData"]

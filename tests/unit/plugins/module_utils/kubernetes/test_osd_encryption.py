@@ -15,6 +15,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
     osd_on_claims,
 )
 
+from orchestrator.model import key_stores
 from tests.fakes import deployments
 from tests.fakes.facts import OURS, uuid
 from tests.unit.roles.encryption import program, stores
@@ -96,3 +97,11 @@ def test_the_last_job_that_has_ended_says_whether_the_rotation_fails(ends, faile
         for day, end in enumerate(ends)
     ]
     assert key_rotation.report(live, jobs)["failed_job"] == failed
+
+
+def test_only_stores_that_use_a_secret_get_one():
+    def needs(provider):
+        return osd_encryption.needs_secret({"key_store": {"provider": provider}})
+
+    assert list(filter(needs, key_stores.OPTIONS)) == ["secrets", "kmip", "ibmkeyprotect"]
+    assert not osd_encryption.needs_secret({"key_store": {}})

@@ -1,0 +1,189 @@
+"""Test the clients for Azure Key Vault and IBM Key Protect with fake servers."""
+
+import datetime as dt
+import json
+import sys
+
+import pytest
+from cryptography import x509
+from cryptography.hazmat.primitives import hashes, serialization
+from cryptography.hazmat.primitives.asymmetric import rsa
+from cryptography.hazmat.primitives.serialization import pkcs12
+
+from lab.kubernetes import certificates
+from tests.fakes import key_clouds
+from tests.unit.roles.encryption import CLAIM, NAME, Secrets, azure, https, program, stores
+
+PEM, OPEN = serialization.Encoding.PEM, serialization.NoEncryption()
+
+
+class Credential:
+    def __init__(self):
+        self.key = rsa.generate_private_key(65537, 2048)
+        name, now = x509.Name.from_rfc4514_string("CN=ceph"), dt.datetime.now(dt.UTC)
+        builder = x509.CertificateBuilder(name, name, self.key.public_key(), 1, now, now)
+        self.certificate = builder.sign(self.key, hashes.SHA256())
+        self.public = self.certificate.public_bytes(PEM)
+
+    def private(self, form=serialization.PrivateFormat.PKCS8, encryption=OPEN):
+        return self.key.private_bytes(PEM, form, encryption)
+
+
+OURS, OTHER = Credential(), Credential()
+
+
+@pytest.fixture
+def pair(tmp_path, monkeypatch):
+    authority = certificates.ensure_authority(tmp_path)
+    monkeypatch.setenv("SSL_CERT_FILE", str(authority.certificate))
+    return certificates.ensure(authority, "server", "cloud", (), ("127.0.0.1",))
+
+
+@pytest.fixture
+def vault(pair, monkeypatch):
+    with key_clouds.serving(key_clouds.Azure(OURS.certificate), pair) as cloud:
+        monkeypatch.setattr(azure, "LOGIN_SERVERS", {"azurepubliccloud": cloud.url})
+        yield cloud
+
+
+@pytest.fixture
+def ibm(pair):
+    with key_clouds.serving(key_clouds.Ibm(), pair) as cloud:
+        yield cloud
+
+
+def in_azure(vault, credential=None, **details):
+    secrets = Secrets(login={"CLIENT_CERT": credential or OURS.private() + OURS.public})
+    details = {
+        "AZURE_VAULT_URL": f"{vault.url}/",
+        "AZURE_TENANT_ID": key_clouds.TENANT,
+        "AZURE_CLIENT_ID": key_clouds.CLIENT,
+        "AZURE_CERT_SECRET_NAME": "login",
+        **details,
+    }
+    return stores.store_for(secrets, CLAIM, {"provider": "azure-kv", "details": details})
+
+
+def ibm_secrets(api_key=f"{key_clouds.API_KEY}\n"):
+    return Secrets(login={"IBM_KP_SERVICE_API_KEY": api_key})
+
+
+def in_ibm(ibm, secrets, instance=key_clouds.INSTANCE):
+    urls = {"IBM_KP_BASE_URL": ibm.url, "IBM_KP_TOKEN_URL": f"{ibm.url}/oidc/token"}
+    details = {**urls, "IBM_KP_SERVICE_INSTANCE_ID": instance}
+    settings = {"provider": "ibmkeyprotect", "details": details, "secret": "login"}
+    return stores.store_for(secrets, CLAIM, settings)
+
+
+def refusal(work):
+    with pytest.raises(https.StoreError) as refused:
+        work()
+    assert "precious" not in str(refused.value)
+    return str(refused.value)
+
+
+def test_azure_has_each_key_in_rooks_form(vault):
+    store = in_azure(vault)
+    assert store.read() == ""
+
+    program.save(store, "first")
+    program.save(store, "second")
+
+    assert [json.loads(one) for one in vault.secrets[NAME]] == [{NAME: "first"}, {NAME: "second"}]
+
+
+@pytest.mark.parametrize("value", ["precious", '"precious"', '{"other": "precious"}'])
+def test_a_secret_of_another_form_is_no_missing_key(vault, value):
+    vault.secrets[NAME] = [value]
+    assert "must have the form" in refusal(in_azure(vault).read)
+
+
+@pytest.mark.parametrize(
+    "credential",
+    [
+        OURS.public + OURS.private(serialization.PrivateFormat.TraditionalOpenSSL),
+        (OURS.private() + OURS.public).replace(b"\n", b"\r\n"),
+        b"Bag Attributes\n" + OTHER.public + OURS.public + OURS.private(),
+        pkcs12.serialize_key_and_certificates(b"", OURS.key, OURS.certificate, None, OPEN),
+    ],
+    ids=["key last", "from Windows", "a chain", "PKCS#12"],
+)
+def test_azure_takes_a_certificate_in_the_usual_forms(vault, credential):
+    assert in_azure(vault, credential).read() == ""
+
+
+@pytest.mark.parametrize(
+    "credential",
+    [
+        OURS.public,
+        OURS.private(),
+        OTHER.public + OURS.private(),
+        OURS.public + OURS.private(encryption=serialization.BestAvailableEncryption(b"word")),
+        b"precious",
+    ],
+    ids=["no key", "no certificate", "another certificate", "a password", "a text"],
+)
+def test_an_unusable_certificate_is_named_before_the_login(vault, credential):
+    assert "CLIENT_CERT must have" in refusal(lambda: in_azure(vault, credential))
+    assert vault.scopes == []
+
+
+def test_a_refusal_of_azure_is_no_missing_key(vault):
+    assert "401" in refusal(lambda: in_azure(vault, OTHER.public + OTHER.private()))
+
+
+def test_the_token_is_for_the_cloud_of_the_vault(vault, monkeypatch):
+    monkeypatch.setattr(azure, "LOGIN_SERVERS", {"azurechinacloud": vault.url})
+    in_azure(vault, AZURE_VAULT_URL="https://a.vault.test", AZURE_ENVIRONMENT="AzureChinaCloud")
+    assert vault.scopes == ["https://vault.test/.default"]
+
+
+def test_an_image_without_the_library_is_named(vault, monkeypatch):
+    credential = OURS.private() + OURS.public
+    monkeypatch.setitem(sys.modules, "cryptography", None)
+    assert "needs python3-cryptography" in refusal(lambda: in_azure(vault, credential))
+
+
+def test_ibm_has_the_first_key_where_rook_looks_for_it(ibm):
+    store = in_ibm(ibm, ibm_secrets())
+    assert store.read() == ""
+
+    key = program.save(store, program.new_key())
+
+    assert [(one["aliases"], one["payload"]) for one in ibm.keys.values()] == [([CLAIM], key)]
+
+
+@pytest.mark.parametrize("id_was_saved", [True, False])
+def test_ibm_gets_the_new_key_and_loses_the_old(ibm, id_was_saved):
+    secrets = ibm_secrets()
+    first = program.save(in_ibm(ibm, secrets), program.new_key())
+    secrets = secrets if id_was_saved else ibm_secrets()
+    assert in_ibm(ibm, secrets).read() == first
+
+    second = program.save(in_ibm(ibm, secrets), program.new_key())
+
+    assert [(one["name"], one["payload"]) for one in ibm.keys.values()] == [(CLAIM, second)]
+
+
+def test_a_rotation_ends_although_ibm_keeps_the_old_key(ibm, capsys):
+    store, ibm.may_delete = in_ibm(ibm, ibm_secrets()), False
+
+    keys = [program.save(store, program.new_key()) for _ in range(2)]
+
+    assert store.read() == keys[1]
+    assert "stays on the server" in capsys.readouterr().err
+
+
+def test_a_deleted_key_or_a_refusal_of_ibm_is_no_missing_key(ibm):
+    store = in_ibm(ibm, ibm_secrets())
+    program.save(store, program.new_key())
+    ibm.keys.clear()
+
+    assert "gives no payload" in refusal(store.read)
+    assert "401" in refusal(in_ibm(ibm, ibm_secrets(), "another-instance").read)
+    assert "401" in refusal(lambda: in_ibm(ibm, ibm_secrets("precious but wrong")))
+
+
+def test_no_login_goes_to_a_server_with_an_unknown_certificate(ibm, monkeypatch):
+    monkeypatch.delenv("SSL_CERT_FILE")
+    assert "CERTIFICATE_VERIFY_FAILED" in refusal(lambda: in_ibm(ibm, ibm_secrets()))
