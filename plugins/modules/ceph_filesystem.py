@@ -107,6 +107,7 @@ from typing import TYPE_CHECKING, Any
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephError,
+    read_until,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
     cluster,
@@ -230,6 +231,10 @@ def _remove_filesystem(
         yield f"filesystem {name}: {error}"
 
 
+def _observe_until(deadline: float, client: CephClient) -> Mapping[str, Any]:
+    return read_until(deadline, client, lambda: observe(client))
+
+
 def _contents(client: CephClient, existing: Mapping[str, Any], deadline: float | None) -> str:
     """Describe the contents of an existing filesystem. Return "" if it is empty.
 
@@ -243,7 +248,7 @@ def _contents(client: CephClient, existing: Mapping[str, Any], deadline: float |
     if not existing["active"] and deadline is not None:
         name = existing["name"]
         client.command("fs set", fs_name=name, var="joinable", val="true")
-        while not observe(client)[name]["active"]:
+        while not _observe_until(deadline, client)[name]["active"]:
             if time.monotonic() > deadline:
                 raise CephError(errno.ETIMEDOUT, "no MDS is active, which could tell what is in it")
             time.sleep(_PAUSE_SECONDS)
@@ -261,11 +266,12 @@ def _has_stopped_ranks(client: CephClient, name: str) -> bool:
 
 def _wait_and_add_csi_group(client: CephClient, wanted: Mapping[str, Any], deadline: float) -> None:
     """Wait until an MDS serves the filesystem, then create the subvolume group `csi`."""
-    while why := filesystems.not_ready_reason(wanted, observe(client).get(wanted["name"])):
+    name = wanted["name"]
+    while why := filesystems.not_ready_reason(wanted, _observe_until(deadline, client).get(name)):
         if time.monotonic() > deadline:
             raise CephError(errno.ETIMEDOUT, why)
         time.sleep(_PAUSE_SECONDS)
-    client.command(_GROUP, target="mgr", vol_name=wanted["name"], group_name="csi")
+    client.command(_GROUP, target="mgr", vol_name=name, group_name="csi")
 
 
 def main() -> None:

@@ -88,6 +88,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephClient,
     CephError,
+    read_until,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
 
@@ -184,30 +185,32 @@ def _without_forced_restart(wanted: Sequence[Mapping[str, Any]]) -> list[Mapping
 
 def restart(client: CephClient, names: Sequence[str], before: Modules, *, patience: float) -> None:
     """Restart the named mgr modules by disabling and enabling them. Wait after each step."""
+
+    def now() -> Modules:
+        return read_until(time.monotonic() + patience, client, lambda: observe(client))
+
     for name in names:
         client.command("mgr module disable", module=name)
     until = time.monotonic() + _MOVING_SECONDS
-    while time.monotonic() < until and _is_disable_pending(client, names, before):
+    while time.monotonic() < until and _is_disable_pending(now(), names, before):
         time.sleep(_PAUSE / 4)
     for name in names:
         _force_enable(client, name)
     until = time.monotonic() + patience
-    while names and time.monotonic() < until and not _are_modules_serving(client, names, before):
+    while names and time.monotonic() < until and not _are_modules_serving(now(), names, before):
         time.sleep(_PAUSE)
 
 
-def _are_modules_serving(client: CephClient, names: Sequence[str], before: Modules) -> bool:
+def _are_modules_serving(now: Modules, names: Sequence[str], before: Modules) -> bool:
     """Return whether a mgr is active and the restarted modules publish their URLs again."""
-    now = observe(client)
     return now.available and all(name in now.services for name in names if name in before.services)
 
 
-def _is_disable_pending(client: CephClient, names: Sequence[str], before: Modules) -> bool:
+def _is_disable_pending(now: Modules, names: Sequence[str], before: Modules) -> bool:
     """Return whether the active mgr still serves any of the modules that we just disabled.
 
     A mgr needs a moment to notice that a module was disabled. It then restarts with a new id.
     """
-    now = observe(client)
     same = now.available and now.active == before.active
     return same and any(name in now.services for name in names)
 

@@ -90,12 +90,14 @@ outside:
 
 import errno
 import re
+import time
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephClient,
     CephError,
+    read_until,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import readiness
@@ -260,10 +262,11 @@ def _wait_for_quorum(
     `old_epoch` is the epoch of the previous election. Return [] on success. After a timeout,
     return what is still missing, such as `mon.a`.
     """
+    deadline = time.monotonic() + timeout
 
     def look() -> readiness.Look:
         try:
-            status = client.command("quorum_status")
+            status = read_until(deadline, client, lambda: client.command("quorum_status"))
         except CephError as error:
             return readiness.Look([f"an answer ({error.message})"], {})
         if int(status["election_epoch"]) == old_epoch:

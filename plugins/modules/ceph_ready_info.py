@@ -120,12 +120,14 @@ waited:
 import contextlib
 import errno
 import time
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephClient,
     CephError,
+    read_until,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import readiness
@@ -166,9 +168,10 @@ def _local_quorum_check(parameters: Mapping[str, Any]) -> Callable[[], Look]:
 
 @contextlib.contextmanager
 def _connect_with_retries(parameters: Mapping[str, Any], seconds: float) -> Iterator[CephClient]:
-    """Yield a connected Ceph client. If the task waits for mons, retry until the timeout.
+    """Yield a connected Ceph client. If the task waits for daemons, retry until the timeout.
 
-    Mons on other hosts don't answer before there is a quorum.
+    Mons on other hosts don't answer before there is a quorum. And a mon may answer late while
+    other daemons start on its host.
     """
     until = time.monotonic() + seconds
     while True:
@@ -177,7 +180,7 @@ def _connect_with_retries(parameters: Mapping[str, Any], seconds: float) -> Iter
                 client = stack.enter_context(cluster.connect(parameters))
             except CephError as error:
                 early = parameters["mons"] and error.errno in _NOT_YET
-                if not early or time.monotonic() >= until:
+                if not (early or error.errno == errno.ETIMEDOUT) or time.monotonic() >= until:
                     raise
                 time.sleep(_PAUSE)
                 continue
@@ -195,9 +198,12 @@ def _wait(parameters: Mapping[str, Any], seconds: float) -> tuple[Look, float]:
     with _connect_with_retries(parameters, seconds) as client:
         waited += time.monotonic() - start
         left = max(0.0, seconds - waited)
-        look, longer = readiness.wait_until_ready(lambda: observe(client, parameters), left)
-        look.found["fsid"] = cluster.fsid_of(client)
-        classes = readiness.device_classes(client) if look.found["osds"] else {}
+        read = partial(read_until, time.monotonic() + left, client)
+        look, longer = readiness.wait_until_ready(
+            lambda: read(lambda: observe(client, parameters)), left
+        )
+        look.found["fsid"] = read(lambda: cluster.fsid_of(client))
+        classes = read(lambda: readiness.device_classes(client)) if look.found["osds"] else {}
     for osd in look.found["osds"]:
         osd["device_class"] = classes.get(osd["id"], "")
     return look, waited + longer
@@ -236,7 +242,8 @@ def main() -> None:
     )
     if module.check_mode and cluster.lacks_connection_files():
         module.exit_json(changed=False, missing=[], waited=0.0, **_NOTHING)
-    seconds = 0.0 if module.check_mode else module.params["wait"]
+    names_daemons = any(module.params[kind] for kind in ("mons", "mgrs", "osds"))
+    seconds = module.params["wait"] if names_daemons and not module.check_mode else 0.0
     try:
         look, waited = _wait(module.params, seconds)
     except CephError as error:

@@ -10,7 +10,8 @@ import errno
 import json
 import os
 import re
-from typing import TYPE_CHECKING, Any
+import time
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child, redact
 
@@ -20,10 +21,13 @@ if TYPE_CHECKING:
 
     _Order = tuple[str, str, bytes]
 
+_Answer = TypeVar("_Answer")
+
 # The maximum number of concurrent commands. They share the timeout of one command.
 _AT_ONCE = 32
 # Extra time before the child is killed. A timeout inside librados gives a better error message.
 _GRACE_SECONDS = 3.0
+_PAUSE_SECONDS = 0.5
 # After one of these errors it is unknown whether the cluster ran the command.
 _OUTCOME_UNKNOWN = (errno.ETIMEDOUT, errno.EPIPE, errno.ENOTCONN, errno.EINTR, errno.EIO)
 # Matches the lines of ceph.conf that locate the mons.
@@ -182,6 +186,25 @@ class CephClient:
         if isinstance(answer, CephError):
             raise answer
         return answer
+
+
+def read_until(deadline: float, client: CephClient, read: Callable[[], _Answer]) -> _Answer:
+    """Return `read()`. If an answer is lost before the deadline, connect again and repeat it.
+
+    Use this in a wait, because a busy mon or an election must not end the wait early. `read` must
+    change nothing. `deadline` is a value of `time.monotonic()`.
+    """
+    is_connected = True
+    while True:
+        try:
+            if not is_connected:
+                client.reconnect()
+            return read()
+        except CephError as error:
+            if error.refused or time.monotonic() >= deadline:
+                raise
+        is_connected = False
+        time.sleep(_PAUSE_SECONDS)
 
 
 def _prefix_error(prefix: str, error: CephError) -> CephError:

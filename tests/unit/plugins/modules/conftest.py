@@ -1,5 +1,6 @@
 """Fixtures that run a module's main() as Ansible does, against a fake cluster."""
 
+import errno
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from types import ModuleType
@@ -31,6 +32,10 @@ class FakeCluster:
     def __init__(self) -> None:
         self.answers: dict[str, Any] = {"fsid": {"fsid": FSID}}
         self.sent: list[tuple[str, dict[str, Any]]] = []
+        self.connections = 1
+
+    def reconnect(self) -> None:
+        self.connections += 1
 
     def command(self, prefix: str, **arguments: Any) -> Any:
         self.sent.append((prefix, arguments))
@@ -104,6 +109,10 @@ def run(monkeypatch: pytest.MonkeyPatch) -> Callable[..., dict[str, Any]]:
         return caught.value.result
 
     return call
+
+
+def lost() -> Answer:
+    return Answer(CephError(errno.ETIMEDOUT, "timed out"))
 
 
 def refusal(number: int, text: str) -> CephError:

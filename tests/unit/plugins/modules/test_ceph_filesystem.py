@@ -12,6 +12,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_filesystem
 
 from tests.unit.plugins.module_utils.cluster.test_cluster_view import REPLICATED
+from tests.unit.plugins.modules.conftest import Answer, lost
 
 FILES = {"name": "files", "metadata_pool": "files-metadata", "data_pools": ["files-data0"]}
 POOLS = ("files-metadata", "files-data0", "files-wide")
@@ -39,6 +40,13 @@ def sent(ceph):
 def test_a_filesystem_as_described_is_left_alone(run, ceph):
     assert run(ceph_filesystem, filesystems=[FILES])["changed"] is False
     assert sent(ceph) == []
+
+
+def test_a_lost_answer_does_not_end_the_wait_for_an_mds(run, ceph):
+    starting = Answer({"filesystems": [fs_map(standby_count_wanted=1, info={})]})
+    ceph.answers["fs dump"] = [starting, starting, lost(), Answer(ceph.answers["fs dump"])]
+    assert "failed" not in run(ceph_filesystem, filesystems=[FILES])
+    assert ceph.connections == 2
 
 
 def test_a_new_filesystem_is_made_on_its_pools(run, ceph):

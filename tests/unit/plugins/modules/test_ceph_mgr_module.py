@@ -6,7 +6,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_mgr_module
 
-from tests.unit.plugins.modules.conftest import Answer
+from tests.unit.plugins.modules.conftest import Answer, lost
 
 LISTED = {
     "enabled_modules": ["iostat", "restful"],
@@ -139,6 +139,14 @@ def test_a_module_is_turned_on_after_the_mgr_noticed_that_it_was_off(run, ceph) 
     until_noticed, until_back = ["mgr dump"] * 2, ["mgr dump"] * 3
     turned = ["mgr module disable", *until_noticed, "mgr module enable"]
     assert sent == ["mgr dump", *turned, *until_back]
+
+
+def test_a_lost_answer_does_not_leave_a_restarted_module_off(run, ceph) -> None:
+    restarted = Answer({**SERVING, "active_gid": 2})
+    ceph.answers["mgr dump"] = [Answer(SERVING), lost(), restarted, lost(), restarted]
+    assert run(ceph_mgr_module, modules=[{"name": "iostat", "restart": True}])["restarted"]
+    assert [prefix for prefix, _ in ceph.changes()] == ["mgr module disable", "mgr module enable"]
+    assert ceph.connections == 3
 
 
 def test_the_wait_for_a_restarted_module_is_limited(run, ceph) -> None:

@@ -9,6 +9,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_mon
 
+from tests.unit.plugins.modules.conftest import Answer, lost
+
 
 @pytest.fixture(autouse=True)
 def elections(ceph) -> None:
@@ -179,6 +181,14 @@ def test_a_lost_quorum_is_reported_in_time(run, ceph) -> None:
     }
     message = run(ceph_mon, mons=absent("d"), wait=0.2)["msg"]
     assert message == "after mon rm d not in quorum: ['mon.c']"
+
+
+def test_the_quorum_is_awaited_on_a_new_connection_after_a_lost_answer(run, ceph) -> None:
+    ceph.answers["mon dump"] = dump("abcd", "abcd")
+    before, after = ({"election_epoch": one, "quorum_names": list("abc")} for one in (2, 4))
+    ceph.answers["quorum_status"] = [Answer(before), lost(), Answer(after)]
+    assert "failed" not in run(ceph_mon, mons=absent("d"))
+    assert ceph.connections == 2
 
 
 def test_an_endless_election_is_reported(run, ceph) -> None:

@@ -1,4 +1,6 @@
 import errno
+from contextlib import nullcontext
+from unittest.mock import Mock
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
@@ -8,7 +10,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import mon_store
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_ready_info
 
-from tests.unit.plugins.modules.conftest import FSID, Answer
+from tests.unit.plugins.modules.conftest import FSID, Answer, lost
 
 MON = {"public_addrs": {"addrvec": [{"type": "v2", "addr": "192.0.2.1:3300", "nonce": 0}]}}
 MONS = {
@@ -44,6 +46,26 @@ def test_osds_are_returned_with_their_class(run, ceph) -> None:
     assert result["osds"] == [
         {"id": 0, "uuid": "u0", "up": True, "in": True, "device_class": "hdd"}
     ]
+
+
+@pytest.mark.parametrize("command", ["mon dump", "osd dump", "fsid", "osd tree"])
+def test_a_lost_answer_does_not_end_the_wait(run, ceph, command) -> None:
+    ceph.answers |= {"osd dump": {"osds": [UP], "flags": ""}, "osd tree": {"nodes": []}}
+    ceph.answers[command] = [lost(), Answer(ceph.answers[command])]
+    assert run(ceph_ready_info, osds=[{"id": 0}])["missing"] == []
+    assert ceph.connections == 2
+
+
+def test_a_late_connection_does_not_end_the_wait(run, ceph, monkeypatch) -> None:
+    ceph.answers |= {"osd dump": {"osds": [UP], "flags": ""}, "osd tree": {"nodes": []}}
+    monkeypatch.setattr(cluster, "connect", Mock(side_effect=[lost().value, nullcontext(ceph)]))
+    assert run(ceph_ready_info, osds=[{"id": 0}])["missing"] == []
+
+
+@pytest.mark.parametrize(("number", "wait"), [(errno.EACCES, 600), (errno.ETIMEDOUT, 0.01)])
+def test_a_refusal_or_the_time_limit_ends_the_wait(run, ceph, number, wait) -> None:
+    ceph.answers["mon dump"] = CephError(number, "why")
+    assert run(ceph_ready_info, osds=[{"id": 0}], wait=wait)["msg"] == "why"
 
 
 def test_a_purged_osd_is_not_waited_for(run, ceph) -> None:
