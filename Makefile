@@ -194,7 +194,8 @@ lint-yaml: venv
 	yamllint --strict .
 
 lint-ansible: venv
-	ansible-lint --offline --profile production -q
+	@# These folders have nothing for Ansible, and reading them would take most of the time.
+	ansible-lint --offline --profile production -q --exclude deploy handbook lab orchestrator tests
 
 lint-docs: venv
 	mkdocs build --strict --quiet --site-dir .cache/site
