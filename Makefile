@@ -9,8 +9,9 @@ LABS ?= 2
 # Debian packages for the lab and the tools.
 PACKAGES := conmon iproute2 iptables mmdebstrap mount netavark nftables openssh-client podman \
   python3 python3-venv runc
-# More packages for the tests: a browser for the report's page, and tools for volumes.
-TEST_PACKAGES := chromium cryptsetup-bin e2fsprogs
+# More packages for the tests: tools for volumes, and a browser for the report's page.
+VOLUME_PACKAGES := cryptsetup-bin e2fsprogs
+TEST_PACKAGES := $(VOLUME_PACKAGES) chromium
 # A KMIP server for the long tests.
 LONG_TEST_PACKAGES := python3-pykmip
 # More packages for the lab's Kubernetes: its database, and a compiler for the first process of pods.
@@ -37,6 +38,7 @@ IMAGES := image-20 image-16 image-node image-plain image-older image-guest
 WITHOUT_HOSTS := pytest -m 'not e2e and not kubernetes and not packaging and not long' --numprocesses auto \
   --ignore tests/e2e --ignore tests/kubernetes
 LINTERS := ruff format mypy mypy-plugins imports yaml ansible docs
+QUICK_LINTERS := $(filter-out lint-ansible,$(LINTERS:%=lint-%))
 
 .PHONY: help demo demo-kubernetes demo-down test test-fast test-hosts test-kubernetes test-long lint bench molecule \
   reliability test-oldest format crds docs reference picture clean clean-cache packages venv kubernetes \
@@ -66,14 +68,14 @@ demo-down: venv ## remove the demo: its hosts, disks, network and state
 test: ## run all checks except test-long: linters, unit tests and real clusters
 	@$(MAKE) packages PACKAGES='$(PACKAGES) $(TEST_PACKAGES) $(KUBERNETES_PACKAGES)'
 	@# Downloads wait for the network, so more jobs than processors are of use.
-	@$(MAKE) --jobs=4 --output-sync=target venv $(IMAGES) $(filter-out lint-ansible,$(LINTERS:%=lint-%)) kubernetes
+	@$(MAKE) --jobs=4 --output-sync=target venv $(IMAGES) $(QUICK_LINTERS) kubernetes
 	@# Each of these jobs alone would leave a processor idle.
 	@$(MAKE) --jobs=3 --output-sync=none lint-ansible test-hosts test-packaging-after-kubernetes
 
-test-fast: ## run the linters and all tests that need no hosts
-	@$(MAKE) lint
-	@$(MAKE) packages PACKAGES='$(TEST_PACKAGES)'
-	$(WITHOUT_HOSTS)
+test-fast: venv ## run the quick linters, and the tests that need no hosts, except tests/integration
+	@$(TOGETHER) --keep-going $(QUICK_LINTERS)
+	@$(MAKE) packages PACKAGES='$(VOLUME_PACKAGES)'
+	$(WITHOUT_HOSTS) --ignore tests/integration
 
 test-hosts:
 	$(WITHOUT_HOSTS)
