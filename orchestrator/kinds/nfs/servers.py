@@ -39,7 +39,7 @@ def existing(name: str, facts: Facts) -> dict[str, tuple[Host, Daemon]]:
 
 
 def with_keys(name: str, facts: Facts) -> list[str]:
-    """Return the ids of the servers that have a user in Ceph."""
+    """Return the ids of the servers for which Ceph has a user and its key."""
     prefix = NFS.about.entity("")
     users = (one.entity for one in (facts.cluster.auth if facts.cluster else ()))
     ids = (one.removeprefix(prefix) for one in users if one.startswith(prefix))

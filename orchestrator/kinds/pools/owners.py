@@ -88,9 +88,9 @@ def was_taken_over(pool: Pool) -> bool:
 
 
 def is_disposable(pool: Pool, cluster: Cluster) -> bool:
-    """Return whether we created the pool, or the pool is empty.
+    """Return whether the resource that owns the pool may delete it without further checks.
 
-    In both cases, the resource that owns the pool may delete it without further checks.
+    It may delete a pool that we created, and a pool that is empty.
     """
     filled = cluster.df.get("pools")
     return not was_taken_over(pool) or (filled is not None and pool.name not in filled)
