@@ -97,6 +97,9 @@ test-oldest: venv ## test the operator with the oldest Kubernetes that we suppor
 	export LAB_KUBERNETES=$$(python -c 'from lab.kubernetes import binaries; print(binaries.OLDEST)'); \
 	  $(MAKE) kubernetes; \
 	  pytest -m kubernetes tests/integration/apiserver tests/kubernetes/test_control_plane.py
+	export LAB_KUBERNETES=$$(python -c 'from lab.kubernetes import binaries; print(binaries.SECOND_OLDEST)'); \
+	  $(MAKE) kubernetes; \
+	  pytest -m empty_strings tests/integration/apiserver
 
 test-kubernetes: kubernetes
 	pytest -m 'kubernetes and not long' tests/kubernetes tests/integration/apiserver

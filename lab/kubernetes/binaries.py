@@ -19,6 +19,8 @@ FILES = Path(__file__).parent / "files"
 VERSION = "1.34.3"
 OLDEST = "1.20.3"
 """The oldest release that we support. `make test-long` tests the operator with it."""
+SECOND_OLDEST = "1.21.0"
+"""For the tests that conda-forge's build of the oldest release cannot run."""
 FETCHED = (
     "kube-apiserver",
     "kube-controller-manager",
@@ -117,7 +119,7 @@ def _remove_others(wanted: Path, scratch: Path) -> None:
 
 
 def _is_of_another_release(old: Path) -> bool:
-    kept = {VERSION, OLDEST} - {version()}
+    kept = {VERSION, OLDEST, SECOND_OLDEST} - {version()}
     return old.name.partition("-")[0] in kept
 
 

@@ -1,5 +1,6 @@
 """A namespace for each test, on one API server."""
 
+import json
 import logging
 from collections.abc import Iterator
 from itertools import count
@@ -8,6 +9,7 @@ from pathlib import Path
 import pytest
 import structlog
 
+from lab.kubernetes import kubectl
 from lab.kubernetes.plane import ControlPlane
 from orchestrator.controller import logs
 from orchestrator.stores.kubernetes.connection import Connection, connect
@@ -26,6 +28,21 @@ def connection(control_plane: ControlPlane) -> Connection:
 @pytest.fixture
 def site(connection: Connection, tmp_path: Path) -> Site:
     return Site(connection, f"rook-ceph-{next(NUMBERS)}", tmp_path).begin()
+
+
+@pytest.fixture(autouse=True)
+def _empty_strings(request: pytest.FixtureRequest) -> None:
+    """Skip a test with the mark `empty_strings` if the server refuses them.
+
+    Kubernetes 1.20 takes "" in a custom resource for null if it was compiled with Go 1.16 or newer
+    (kubernetes/kubernetes#99804). Its official releases have Go 1.15, but conda-forge's do not.
+    """
+    if not request.node.get_closest_marker("empty_strings"):
+        return
+    kubeconfig = request.getfixturevalue("control_plane").kubeconfig
+    server = json.loads(kubectl.run(kubeconfig, "get", "--raw", "/version"))
+    if server["gitVersion"].startswith("v1.20.") and not server["goVersion"].startswith("go1.15"):
+        pytest.skip("this build of Kubernetes 1.20 refuses empty strings; 1.21 runs this test")
 
 
 @pytest.fixture(scope="session", autouse=True)

@@ -112,6 +112,7 @@ def test_a_part_of_a_pool_gets_the_same_profile_as_from_rook(
     assert not is_up_to_date(held, site.namespace, group(site))
 
 
+@pytest.mark.empty_strings
 def test_a_group_is_mounted_like_the_whole_cluster_and_edits_by_others_stay(
     site: Site, profiles: ClientProfiles, keep: Any
 ) -> None:
@@ -232,6 +233,7 @@ def test_without_the_drivers_operator_nothing_fails(site: Site, profiles: Client
         drivers.serve(site.connection)
 
 
+@pytest.mark.empty_strings
 def test_the_operator_keeps_the_profile_of_a_part_as_long_as_the_part(site: Site) -> None:
     with site.managed():
         site.apply()

@@ -31,6 +31,7 @@ def phase(site: Site, name: str) -> str:
 
 
 @pytest.mark.usefixtures("built")
+@pytest.mark.empty_strings
 def test_a_user_goes_with_the_last_object_that_describes_it(site: Site) -> None:
     apply(site, "app")
     eventually(lambda: phase(site, "app") == "Ready")

@@ -78,6 +78,7 @@ def test_a_pool_does_not_wait_for_a_long_pass_over_the_cluster(built: Site) -> N
     assert built.status()["phase"] == "Progressing"
 
 
+@pytest.mark.empty_strings
 def test_a_pool_stays_while_it_has_a_rados_namespace(built: Site) -> None:
     apply(built, "images", replicated={"size": 3})
     eventually(lambda: is_in(built, "images", "Ready"))

@@ -65,12 +65,13 @@ def test_an_incomplete_download_is_not_kept(monkeypatch):
 
 
 @pytest.mark.usefixtures("without_micromamba")
-def test_only_the_oldest_release_stays_beside_a_new_one(monkeypatch):
+def test_only_the_two_oldest_releases_stay_beside_a_new_one(monkeypatch):
     parent = binaries.folder().parent
-    for left in ("0123456789ab", "1.34.3-0123456789ab", "1.20.3-0123456789ab", "fetch-killed"):
+    old = ("1.20.3-0123456789ab", "1.21.0-0123456789ab")
+    for left in ("0123456789ab", "1.34.3-0123456789ab", *old, "fetch-killed"):
         (parent / left / "out").mkdir(parents=True)
     monkeypatch.setattr(binaries.release, "unpack", programs(*binaries.FETCHED))
     assert binaries.ensure() == binaries.folder()
     assert {path.name for path in binaries.folder().iterdir()} == set(binaries.NAMES)
-    kept = {".lock", "1.20.3-0123456789ab", binaries.folder().name}
+    kept = {".lock", *old, binaries.folder().name}
     assert {path.name for path in parent.iterdir()} == kept
