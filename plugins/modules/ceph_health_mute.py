@@ -82,10 +82,13 @@ def difference(
 
 
 def apply(client: CephClient, to_mute: Collection[str], to_unmute: Collection[str]) -> None:
-    for code in to_mute:
-        client.command("health mute", code=code, sticky=True)
-    for code in to_unmute:
-        client.command("health unmute", code=code)
+    """Send all commands together, because the mons store mutes only once a second."""
+    mutes = [("health mute", {"code": code, "sticky": True}) for code in to_mute]
+    unmutes = [("health unmute", {"code": code}) for code in to_unmute]
+    errors = [one for one in client.together([*mutes, *unmutes]) if isinstance(one, CephError)]
+    if errors:
+        # A lost answer comes first: its code may be muted later, so it must stay in our record.
+        raise min(errors, key=lambda one: one.refused)
 
 
 def updated_record(

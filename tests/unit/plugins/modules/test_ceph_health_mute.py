@@ -85,3 +85,21 @@ def test_a_mute_that_may_have_been_made_stays_recorded(run, ceph) -> None:
     ceph.answers["health mute"] = CephError(errno.ETIMEDOUT, "no answer")
     run(ceph_health_mute, muted=["OSD_DOWN"])
     assert [one for one in told(ceph) if isinstance(one, list)] == [["OSD_DOWN"]]
+
+
+def test_a_refusal_does_not_hide_a_lost_answer(run, ceph) -> None:
+    def mute(code, **_):
+        raise CephError(errno.EINVAL if code == "OSD_DOWN" else errno.ETIMEDOUT, code)
+
+    muted(ceph)
+    ceph.answers["health mute"] = mute
+    assert run(ceph_health_mute, muted=["OSD_DOWN", "SLOW_OPS"])["msg"] == "SLOW_OPS"
+    assert [one for one in told(ceph) if isinstance(one, list)] == [["OSD_DOWN", "SLOW_OPS"]]
+
+
+def test_all_mutes_and_unmutes_are_sent_together(run, ceph, monkeypatch) -> None:
+    batches = []
+    monkeypatch.setattr(ceph, "together", lambda commands: batches.append(len(commands)) or [])
+    muted(ceph, "OSDMAP_FLAGS")
+    run(ceph_health_mute, muted=["OSD_DOWN", "SLOW_OPS"], unmuted=["OSDMAP_FLAGS"])
+    assert batches == [3]
