@@ -8,12 +8,13 @@ read. The compiled code stays in memory.
 """
 
 import importlib
-from collections.abc import Iterator, Mapping
+import re
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from types import CodeType
 from typing import Any
 
-KNOWN_RELEASES = ("2.19.",)
+KNOWN_RELEASES = ("2.19.", "2.20.", "2.21.", "2.22.")
 """The Ansible releases for which we compile templates in advance.
 
 This uses private APIs of Ansible. With other releases, each worker compiles its own
@@ -32,6 +33,7 @@ _MODULES = (
     "ansible.module_utils._internal._json._profiles._module_legacy_m2c",
 )
 _OWN_SYNTAX = "#jinja2:"
+_NAME = re.compile(r"[A-Za-z_]\w*")
 
 
 def load_plugins() -> None:
@@ -88,13 +90,19 @@ class Templates:
         _engine.TemplateEngine._compile_template = compile_template  # noqa: SLF001
 
     def prepare(self, task: Any, variables: Mapping[str, Any]) -> None:  # noqa: ANN401
-        """Compile the templates in a task's arguments and in the `ansible_*` variables."""
+        """Compile the templates that a task may need.
+
+        These are in its arguments, in the `ansible_*` variables, and in each variable that the task
+        uses. Ansible would compile a variable's template again each time the variable is read.
+        """
         if task is self._task:
             return
         self._task = task
         connection = [value for name, value in variables.items() if name.startswith("ansible_")]
         plain = [value for value in connection if isinstance(value, str)]
-        for text in templates_in([task.args, plain]):
+        own = list(templates_in([task.args, task.delegate_to, plain]))
+        conditions = [task.when, task.args.get("that")]
+        for text in [*own, *templates_behind([*own, *_strings_in(conditions)], variables)]:
             if text not in self._code:
                 self._code[text] = self._compile(text)
 
@@ -111,14 +119,31 @@ class Templates:
         return None
 
 
+def templates_behind(texts: Iterable[str], variables: Mapping[str, Any]) -> Iterator[str]:
+    """Yield the templates in the variables that `texts` use, directly or through other variables.
+
+    Each word counts as a possible variable name. So the result may include unused templates.
+    """
+    waiting, seen = list(texts), set[str]()
+    while waiting:
+        names = set(_NAME.findall(waiting.pop())) - seen
+        seen |= names
+        found = list(templates_in([variables.get(name) for name in names]))
+        waiting += found
+        yield from found
+
+
 def templates_in(value: object) -> Iterator[str]:
     """Search nested dicts and lists, and yield each string that contains `{{`.
 
     Strings that start with `#jinja2:` are skipped, because they set their own syntax.
     """
+    return (one for one in _strings_in(value) if "{{" in one and not one.startswith(_OWN_SYNTAX))
+
+
+def _strings_in(value: object) -> Iterator[str]:
     if isinstance(value, str):
-        if "{{" in value and not value.startswith(_OWN_SYNTAX):
-            yield value
+        yield value
     elif isinstance(value, dict | list):
         for one in value.values() if isinstance(value, dict) else value:
-            yield from templates_in(one)
+            yield from _strings_in(one)

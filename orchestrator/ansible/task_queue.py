@@ -26,7 +26,7 @@ def install() -> None:
     slow_after = float(os.environ.get(workers.SLOW_AFTER, "inf"))
     places = workers.Places(forks=constants.DEFAULT_FORKS, slow_after=slow_after)
     _wait_for_places(places)
-    if release.__version__.startswith(preloading.KNOWN_RELEASES):
+    if release.__version__.startswith(workers.POOL_RELEASES):
         _share_workers(places)
     _preload()
 

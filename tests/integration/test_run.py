@@ -468,14 +468,20 @@ class FilterModule:
 ASKING = """\
 - hosts: 127.0.0.1
   gather_facts: false
-  tasks: [{ansible.builtin.fail: {msg: "{{ 1 | inherited }}"}}]
+  vars:
+    near: {list: ["{{ far }}"]}
+    far: "{{ 2 | inherited }}"
+    asked: "{{ 3 | inherited }}"
+  tasks:
+    - ansible.builtin.fail: {msg: "{{ 1 | inherited }}; {{ near.list[0] }}"}
+      when: asked == 'template True, filters True'
 """
 
 
 @pytest.mark.skipif(
     not version("ansible-core").startswith(preloading.KNOWN_RELEASES), reason="another Ansible"
 )
-def test_a_worker_inherits_the_code_of_its_template_and_our_filters(
+def test_a_worker_inherits_the_code_of_its_templates_and_our_filters(
     inventory: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     (tmp_path / "filter_plugins").mkdir()
@@ -484,4 +490,4 @@ def test_a_worker_inherits_the_code_of_its_template_and_our_filters(
     monkeypatch.setattr(content, "playbook", lambda name: tmp_path / name)
     order = Order(playbook="ask.yml", extra={}, forks=1)
     (failure,) = runner(inventory, tmp_path, [], threading.Event()).run(order).failures
-    assert failure.message == "template True, filters True"
+    assert failure.message.split("; ") == ["template True, filters True"] * 2

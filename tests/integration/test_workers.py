@@ -7,12 +7,12 @@ from pathlib import Path
 import pytest
 import yaml
 
-from orchestrator.ansible import content, preloading
+from orchestrator.ansible import content, workers
 from orchestrator.ansible.run import Order, Runner
 
 pytestmark = pytest.mark.timeout(300)
 with_pool = pytest.mark.skipif(
-    not version("ansible-core").startswith(preloading.KNOWN_RELEASES), reason="another Ansible"
+    not version("ansible-core").startswith(workers.POOL_RELEASES), reason="another Ansible"
 )
 
 FACTS, DEBUG = "ceph_orchestrator.ceph.ceph_host_info", "ansible.builtin.debug"
