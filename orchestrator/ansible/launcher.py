@@ -52,16 +52,21 @@ def restore_modules(cache_dir: Path, ansible_dir: Path) -> None:
 def save_modules(ansible_dir: Path, cache_dir: Path) -> None:
     """Copy newly packed modules into our cache. Delete the caches of older source code."""
     new = [path for path in _modules(ansible_dir) if not path.is_symlink()]
-    if not new:
+    if not new or not _create_cache(cache_dir):
         return
-    cache_dir.parent.mkdir(mode=0o700, exist_ok=True)
-    if not _is_private(cache_dir.parent):
-        return
-    cache_dir.mkdir(mode=0o700, exist_ok=True)
     for outdated in set(cache_dir.parent.iterdir()) - {cache_dir}:
         shutil.rmtree(outdated, ignore_errors=True)
     for path in new:
         _save(cache_dir / path.name, path.read_bytes())
+
+
+def _create_cache(cache_dir: Path) -> bool:
+    """Create the cache's folder. Return False if other users could write to it."""
+    cache_dir.parent.mkdir(mode=0o700, exist_ok=True)
+    if not _is_private(cache_dir.parent):
+        return False
+    cache_dir.mkdir(mode=0o700, exist_ok=True)
+    return True
 
 
 def _save(path: Path, content: bytes) -> None:
@@ -85,8 +90,8 @@ def remembering(parse: Callable[[bytes, Any], Any], cache_dir: Path) -> Callable
             if _is_private(cache_dir.parent):
                 return json.loads(path.read_bytes())
         found = parse(text, name)
-        with suppress(OSError, TypeError):  # the folder is there once a module was saved
-            if _is_private(cache_dir.parent):
+        with suppress(OSError, TypeError):
+            if _create_cache(cache_dir):
                 _save(path, json.dumps(found).encode())
         return found
 

@@ -41,7 +41,6 @@ def test_an_edit_changes_the_fingerprint(tmp_path):
 
 
 def test_a_table_of_routes_is_parsed_once_for_each_content(tmp_path):
-    launcher.save_modules(packed(tmp_path / "first", MODULE), tmp_path / "cache/a")
     parsed = []
 
     def parse(text, _name):
