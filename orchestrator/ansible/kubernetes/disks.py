@@ -24,6 +24,9 @@ IMAGE_SECONDS = 900.0
 """How long the first pod on a node may take to start. The node may have to download Ceph's image.
 """
 
+REUSE_SECONDS = 10.0
+"""How long a pod may take to start its main container, after it has searched for mon data."""
+
 PAUSE_SECONDS = 0.3
 
 Raw = Mapping[str, Any]
@@ -140,8 +143,16 @@ class Disks:
         left = {name: self._stayed[name] for name in names if name in self._stayed}
         if purpose is not jobs.PREPARE or len(left) < len(names):
             return {}
-        alive = {str(pod["metadata"]["name"]) for pod in self._pods() if _is_running(pod)}
-        return left if alive.issuperset(left.values()) else {}
+        return left if self._wait_until_running(set(left.values())) else {}
+
+    def _wait_until_running(self, pod_names: set[str]) -> bool:
+        """Return whether all given pods are running. Wait a moment for pods that still start."""
+        until = time.monotonic() + REUSE_SECONDS
+        while True:
+            pods = [pod for pod in self._pods() if pod["metadata"]["name"] in pod_names]
+            if not any(map(_is_starting, pods)) or time.monotonic() >= until or self._canceled():
+                return sum(map(_is_running, pods)) == len(pod_names)
+            time.sleep(PAUSE_SECONDS)
 
     def sweep(self) -> None:
         """Delete all Jobs and pods that give access to the cluster's disks.
@@ -183,12 +194,14 @@ class Disks:
     def _wait_for_pods(self, uids: Mapping[HostName, str], purpose: Purpose) -> dict[HostName, str]:
         """Wait until the pods of the given Jobs are running. Return each node's pod name.
 
-        Stop waiting early if the only missing pods are on NotReady nodes.
+        A pod that searches for mon data only needs to finish this search. Kubernetes starts its
+        main container about one second later. Stop waiting early if the only missing pods are on
+        NotReady nodes.
         """
         began = time.monotonic()
         while True:
             pods = self._pods()
-            found = _running_pods(pods, uids)
+            found = _ready_pods(pods, uids)
             missing = set(uids) - set(found)
             coming = purpose.looks_for_mons and missing <= _nodes_with_starting_pod(pods, uids)
             patience = IMAGE_SECONDS if coming else START_SECONDS
@@ -279,9 +292,12 @@ def _node_name(raw: Raw) -> str:
     return str(named or str(metadata["name"]).removeprefix("local-device-"))
 
 
-def _running_pods(pods: Iterable[Raw], uids: Mapping[HostName, str]) -> dict[HostName, str]:
-    found = _pods_by_node(pods, uids)
-    return {node: str(pod["metadata"]["name"]) for node, pod in found if _is_running(pod)}
+def _ready_pods(pods: Iterable[Raw], uids: Mapping[HostName, str]) -> dict[HostName, str]:
+    return {
+        node: str(pod["metadata"]["name"])
+        for node, pod in _pods_by_node(pods, uids)
+        if _is_running(pod) or mon_folders.parse_pod_report(pod) is not None
+    }
 
 
 def _nodes_with_starting_pod(pods: Iterable[Raw], uids: Mapping[HostName, str]) -> set[HostName]:

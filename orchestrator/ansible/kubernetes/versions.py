@@ -18,7 +18,7 @@ NEWEST = 20
 """The newest supported release of Ceph. Newer ones need `cephVersion.allowUnsupported`."""
 
 SECONDS = 900.0
-PAUSE_SECONDS = 0.5
+PAUSE_SECONDS = 0.2
 PROGRAMS = ("ceph-crash", "ceph-exporter")
 """The optional Ceph programs that some container images lack."""
 

@@ -234,3 +234,26 @@ def test_what_the_first_step_told_is_read_for_all_nodes_at_once(server, found):
         assert found.mons(pods) == {ONE: (), TWO: ()}
         server.steps = []
         assert found.mons(pods) == {}
+
+
+@pytest.mark.parametrize(("starts_after", "jobs_made"), [(2, 1), (60, 2)])
+def test_the_search_for_mons_ends_before_its_pod_runs_and_the_scan_waits_for_that_pod(
+    monkeypatch, server, found, starts_after, jobs_made
+):
+    clock, running = [0], server.state
+
+    def sleep(_seconds):
+        clock[0] += 1
+        if clock[0] == starts_after:
+            server.state = running
+
+    monkeypatch.setattr(disks.time, "monotonic", lambda: clock[0])
+    monkeypatch.setattr(disks.time, "sleep", sleep)
+    server.state = {"waiting": {"reason": "PodInitializing"}}
+    server.steps = [{"name": disks.mon_folders.STEP, "state": {"terminated": {"message": "done"}}}]
+    with found.staying():
+        with found.looked_into([ONE], disks.jobs.BEGIN) as pods:
+            assert (found.mons(pods), clock[0]) == ({ONE: ()}, 0)
+        server.steps = []
+        assert looked_into(found, ONE) == {ONE: "pod-node-1"}
+        assert (clock[0], server.made) == (starts_after, jobs_made)
