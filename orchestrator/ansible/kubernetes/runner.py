@@ -3,6 +3,7 @@
 For clusters on hosts, `orchestrator.ansible.run` does the same over SSH.
 """
 
+import threading
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -50,6 +51,7 @@ from orchestrator.model.outcome import Failure, Outcome
 from orchestrator.planning.services import read_affinity
 
 Raw = Mapping[str, Any]
+MonData = Mapping[HostName, tuple[mon_folders.Folder, ...]]
 
 LASTING_SECONDS = 20.0
 """The time after which a disk scan counts as slow.
@@ -67,8 +69,10 @@ NEED_DISKS: Mapping[str, Purpose] = {
 FORM = "mon.yml"
 """The playbook that creates the first mons.
 
-To save time, the disks are scanned while this playbook runs.
+To save time, the disks are scanned while the pods of these mons start.
 """
+
+PAUSE_SECONDS = 0.3
 
 IN_PROCESS = "CEPH_ORCHESTRATOR_IN_PROCESS"
 """This environment variable makes local modules run inside Ansible's process, which is faster."""
@@ -139,15 +143,25 @@ class ClusterRunner:
         """
         started = time.monotonic()
         try:
-            if self._alone():
-                self._disks.sweep()
-                trouble = self._image_error()
-                if trouble:
-                    return self._failed_outcome(LOOK, trouble)
-            outcome = self._read_full_state(restarts)
+            read = self._check_image_and_read if self._alone() else self._read_full_state
+            outcome = read(restarts)
         except OSError as error:
             outcome = self._failed_outcome(LOOK, str(error))
         return replace(outcome, seconds=time.monotonic() - started)
+
+    def _check_image_and_read(self, restarts: Restarts) -> Outcome:
+        """Read the state of the whole cluster, unless its image must not be used.
+
+        For a new cluster, the search for mon data runs at the same time as the check of the
+        image. So the nodes also download the image at the same time.
+        """
+        self._disks.sweep()
+        early = not self._recorded_fsid() and self._images.is_unchecked_but_plausible()
+        with ThreadPoolExecutor(max_workers=1) as pool:
+            search = pool.submit(self._search_mons_early).result if early else dict
+            if trouble := self._image_error():
+                return self._failed_outcome(LOOK, trouble)
+            return self._read_full_state(restarts, search)
 
     def apply(self, variables: Variables, *, check: bool = False) -> Outcome:
         """Run the playbook of one step. If it needs disks, its tasks run in the pods of Jobs."""
@@ -264,11 +278,22 @@ class ClusterRunner:
         if not names:
             yield
             return
+        ended = threading.Event()
         with ThreadPoolExecutor(max_workers=1) as pool:
-            looked = pool.submit(self._scan_disks, names, silent_callbacks(self._canceled))
-            yield
+            looked = pool.submit(self._scan_when_mons_start, names, ended)
+            try:
+                yield
+            finally:
+                ended.set()
         with suppress(OSError):
             looked.result()
+
+    def _scan_when_mons_start(self, names: list[HostName], playbook_ended: threading.Event) -> None:
+        """Scan disks as soon as a mon has a pod. Until then, the playbook needs the processor."""
+        while not self._api.pods("app=rook-ceph-mon"):
+            if playbook_ended.wait(PAUSE_SECONDS):
+                return
+        self._scan_disks(names, silent_callbacks(self._canceled))
 
     def _run_playbook(
         self,
@@ -312,14 +337,20 @@ class ClusterRunner:
             return replace(outcome, ok=False, failures=failures, reports={})
         return replace(outcome, reports=seen.reports)
 
-    def _read_full_state(self, restarts: Restarts) -> Outcome:
-        """Read the state of the whole cluster, and repeat each disk scan that is outdated."""
+    def _read_full_state(
+        self, restarts: Restarts, early_search: Callable[[], MonData] = dict
+    ) -> Outcome:
+        """Read the state of the whole cluster, and repeat each disk scan that is outdated.
+
+        `early_search` waits for a search for mon data that runs already, and returns its result.
+        """
         found = self._nodes()
         answer, began = self._query_cluster(found, restarts), time.monotonic()
+        searched = early_search()
         outcome = reports.build_outcome(found, answer, self._disks.notes())
         asked = answers.reported_cluster_state(outcome) is not None
         if not asked and self._alone():
-            outcome = self._find_foreign_mons(found, outcome)
+            outcome = self._find_foreign_mons(found, outcome, searched)
         stale = self._nodes_to_rescan(found, outcome, asked=asked) if self._alone() else []
         new = not asked and not stale and self._alone()
         self._soon = self._nodes_to_rescan(found, outcome, asked=True) if new else []
@@ -332,11 +363,25 @@ class ClusterRunner:
         outcome = reports.build_outcome(found, answer, self._disks.notes())
         return reports.mark_failed_scans(outcome, failures)
 
-    def _find_foreign_mons(self, all_nodes: Sequence[nodes.Node], outcome: Outcome) -> Outcome:
+    def _search_mons_early(self) -> MonData:
+        found = self._nodes()
+        outcome = reports.build_outcome(found, self._query_cluster(found, NO_RESTARTS), {})
+        return self._search_mons(disk_notes.first_mons(self._cluster_object(), found, outcome))
+
+    def _search_mons(self, names: Sequence[HostName]) -> MonData:
+        if not names:
+            return {}
+        with self._disks.looked_into(names, jobs.BEGIN) as pods:
+            return self._disks.mons(pods)
+
+    def _find_foreign_mons(
+        self, all_nodes: Sequence[nodes.Node], outcome: Outcome, searched: MonData
+    ) -> Outcome:
         """Search for mon data that other clusters have left on the nodes.
 
         Only the nodes that get the first mons of a new cluster are searched. Returns `outcome`
-        with the results added to the reports of these nodes.
+        with the results added to the reports of these nodes. No new search is needed if `searched`
+        has a result for each of them.
         """
         names = (
             ()
@@ -345,8 +390,7 @@ class ClusterRunner:
         )
         if not names:
             return outcome
-        with self._disks.looked_into(names, jobs.BEGIN) as pods:
-            seen = self._disks.mons(pods)
+        seen = searched if searched.keys() == set(names) else self._search_mons(names)
         secret, folder = (
             self._api.secret(mon_objects.SECRET),
             jobs.data_dir(self._cluster_object()["spec"]),
@@ -362,10 +406,12 @@ class ClusterRunner:
         An fsid in the CephCluster's status shows that the cluster was created. Returns False
         if the user has set the annotation that allows a new cluster.
         """
-        raw = self._cluster()
-        fsid = ((raw.get("status") or {}).get("ceph") or {}).get("fsid")
-        despite = consent.tolerated_fsids(raw["metadata"].get("annotations") or {})
+        fsid = self._recorded_fsid()
+        despite = consent.tolerated_fsids(self._cluster()["metadata"].get("annotations") or {})
         return bool(fsid) and fsid not in despite and self._api.secret(mon_objects.SECRET) is None
+
+    def _recorded_fsid(self) -> str:
+        return str(((self._cluster().get("status") or {}).get("ceph") or {}).get("fsid") or "")
 
     def _cache_disk_scans(
         self, outcome: Outcome, states_before_scan: Mapping[HostName, Basis]

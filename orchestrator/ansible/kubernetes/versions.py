@@ -202,6 +202,11 @@ class Detector:
         found, tag = self.found(), _TAG.search(str(self._ceph_version_spec().get("image") or ""))
         return Image(version=tag[1]) if tag and not found.version else found
 
+    def is_unchecked_but_plausible(self) -> bool:
+        """Return whether the image still needs its Job, and its tag names a supported version."""
+        claimed = f"ceph version {self.presumed().version}"
+        return not self.found().version and not image_error(claimed, "", allow_unsupported=False)
+
     def _ceph_version_spec(self) -> Raw:
         return (self._cluster().get("spec") or {}).get("cephVersion") or {}
 

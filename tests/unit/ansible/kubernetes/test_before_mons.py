@@ -1,6 +1,7 @@
 """Before the first mons are created, only their nodes are checked for old mon data."""
 
 import base64
+import threading
 from contextlib import contextmanager
 from types import SimpleNamespace
 
@@ -33,6 +34,7 @@ class Cluster:
         self.runner = cluster_runner(tmp_path, lambda: raw)
         self.mons = {"a": THEIRS, "b": (), "c": ()}
         self.looks = []
+        self.searching = threading.Event()
         self.secret = None
         self.runner._disks = SimpleNamespace(
             looked_into=self.looked_into, mons=lambda _pods: self.mons
@@ -43,13 +45,15 @@ class Cluster:
     @contextmanager
     def looked_into(self, names, purpose):
         self.looks.append((names, purpose))
+        self.searching.set()
         yield {}
 
-    def seen(self):
+    def seen(self, searched=None):
         found = nodes.read(map(node, NAMES))
         host = {"mon_services": True, "binaries": facts.PROGRAMS}
         answer = {"hosts": dict.fromkeys(NAMES, host), "cluster": None, "digests": {}}
-        return self.runner._find_foreign_mons(found, reports.build_outcome(found, answer, {}))
+        outcome = reports.build_outcome(found, answer, {})
+        return self.runner._find_foreign_mons(found, outcome, searched or {})
 
 
 @pytest.fixture
@@ -90,3 +94,43 @@ def test_no_pod_starts_for_a_cluster_that_lost_its_identity_until_it_is_given_up
     cluster = Cluster(tmp_path, monkeypatch, fsid=facts.OURS, despite=despite)
     cluster.seen()
     assert len(cluster.looks) == looks
+
+
+@pytest.mark.parametrize(("answered", "looks"), [("abc", 0), ("ab", 1), ("abd", 1)])
+def test_an_early_search_counts_only_if_it_has_the_nodes_of_all_mons(cluster, answered, looks):
+    found = others(cluster.seen({**dict.fromkeys(answered, ()), "a": THEIRS}))
+    assert (len(found["a"]), found["c"], len(cluster.looks)) == (1, [], looks)
+
+
+def observe_with_image(cluster, monkeypatch, *, plausible, error="", check=lambda: None):
+    """Run `observe`. The image check calls `check`, and then reports `error`."""
+    runner, host = cluster.runner, {"mon_services": True, "binaries": facts.PROGRAMS}
+    answer = {"hosts": dict.fromkeys(NAMES, host), "cluster": None, "digests": {}}
+    vars(runner._disks).update(sweep=lambda: None, notes=dict)
+    runner._images = SimpleNamespace(
+        is_unchecked_but_plausible=lambda: plausible, trouble=lambda: check() or error
+    )
+    monkeypatch.setattr(runner, "_nodes", lambda: nodes.read(map(node, NAMES)))
+    monkeypatch.setattr(runner, "_query_cluster", lambda *_given: answer)
+    monkeypatch.setattr(runner, "_nodes_to_rescan", lambda *_given, asked: [])
+    return runner.observe()
+
+
+def test_the_search_runs_while_the_image_is_checked_and_is_not_repeated(cluster, monkeypatch):
+    def check():
+        assert cluster.searching.wait(60)
+
+    outcome = observe_with_image(cluster, monkeypatch, plausible=True, check=check)
+    assert [one["fsid"] for one in others(outcome)["a"]] == [facts.OTHER]
+    assert len(cluster.looks) == 1
+
+
+@pytest.mark.parametrize(
+    ("plausible", "fsid", "looks"), [(False, "", 0), (True, facts.OURS, 0), (True, "", 1)]
+)
+def test_a_refused_image_reaches_nodes_only_if_its_tag_was_wrong_and_the_cluster_is_new(
+    tmp_path, monkeypatch, plausible, fsid, looks
+):
+    cluster = Cluster(tmp_path, monkeypatch, fsid=fsid)
+    outcome = observe_with_image(cluster, monkeypatch, plausible=plausible, error="too old")
+    assert ([one.message for one in outcome.failures], len(cluster.looks)) == (["too old"], looks)

@@ -32,6 +32,9 @@ class Machine:
         self.refused = ""
         self.runner = cluster_runner(tmp_path, lambda: {"metadata": {}})
         self.runner._soon = [NODE]
+        self.mon_pods = ["a pod"]
+        api = SimpleNamespace(pods=lambda _selector: self.mon_pods)
+        monkeypatch.setattr(runner.ClusterRunner, "_api", api)
         self.runner._disks = SimpleNamespace(reached=self.reached, looked_into=self.looked_into)
         for name, value in {
             "_run_playbook": self.ran,
@@ -73,6 +76,12 @@ def test_the_look_is_stored_and_only_the_step_reports_progress(machine):
 
 def test_a_failed_look_does_not_fail_the_mons(machine):
     machine.refused = "no Job may be made"
+    assert machine.runner.apply(MONS).ok
+    assert machine.heard == []
+
+
+def test_disks_are_not_scanned_if_no_mon_gets_a_pod(machine):
+    machine.mon_pods, machine.began = [], {runner.FORM: threading.Event()}
     assert machine.runner.apply(MONS).ok
     assert machine.heard == []
 

@@ -125,3 +125,21 @@ def test_begun_is_called_only_before_an_image_is_asked():
     assert "create rook-ceph-detect-version" in asked()
     told = "ceph version 20.2.4 (0123) tentacle (stable)"
     assert asked(image=IMAGE, stdout=told, programs="") == []
+
+
+@pytest.mark.parametrize(
+    ("tag", "checked", "expected"),
+    [
+        ("v20.2.4", False, True),
+        ("v20.2.4", True, False),
+        ("v17.2.7", False, False),
+        ("v21.0.0", False, False),
+        ("latest", False, False),
+    ],
+)
+def test_an_unchecked_image_is_plausible_if_its_tag_is_a_supported_version(tag, checked, expected):
+    name = f"quay.io/ceph/ceph:{tag}"
+    api = Told(image=name, stdout="ceph version 20.2.4") if checked else Told()
+    cluster = {"spec": {"cephVersion": {"image": name}}}
+    detector = versions.Detector(lambda: api, lambda: cluster, lambda: False)
+    assert detector.is_unchecked_but_plausible() is expected
