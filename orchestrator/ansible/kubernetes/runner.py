@@ -22,7 +22,6 @@ from orchestrator.ansible.kubernetes import (
     inventory,
     jobs,
     manifest_secrets,
-    mon_folders,
     nodes,
     reports,
 )
@@ -31,6 +30,7 @@ from orchestrator.ansible.kubernetes.disk_notes import Basis
 from orchestrator.ansible.kubernetes.disks import Disks
 from orchestrator.ansible.kubernetes.jobs import Purpose
 from orchestrator.ansible.kubernetes.looking import Looker, LookError
+from orchestrator.ansible.kubernetes.mon_search import MonData, MonSearch, recorded_fsid
 from orchestrator.ansible.kubernetes.reports import LOOK
 from orchestrator.ansible.kubernetes.versions import Detector
 from orchestrator.ansible.processes import Processes
@@ -43,7 +43,7 @@ from orchestrator.ansible.run import (
     silent_callbacks,
 )
 from orchestrator.ansible.variables import Variables
-from orchestrator.model import consent, mon_objects
+from orchestrator.model import mon_objects
 from orchestrator.model.facts import NO_RESTARTS, Restarts
 from orchestrator.model.names import HostName
 from orchestrator.model.operator_settings import OperatorSettings
@@ -51,7 +51,6 @@ from orchestrator.model.outcome import Failure, Outcome
 from orchestrator.planning.services import read_affinity
 
 Raw = Mapping[str, Any]
-MonData = Mapping[HostName, tuple[mon_folders.Folder, ...]]
 
 LASTING_SECONDS = 20.0
 """The time after which a disk scan counts as slow.
@@ -156,7 +155,7 @@ class ClusterRunner:
         image. So the nodes also download the image at the same time.
         """
         self._disks.sweep()
-        early = not self._recorded_fsid() and self._images.is_unchecked_but_plausible()
+        early = not recorded_fsid(self._cluster()) and self._images.is_unchecked_but_plausible()
         with ThreadPoolExecutor(max_workers=1) as pool:
             search = pool.submit(self._search_mons_early).result if early else dict
             if trouble := self._image_error():
@@ -350,7 +349,7 @@ class ClusterRunner:
         outcome = reports.build_outcome(found, answer, self._disks.notes())
         asked = answers.reported_cluster_state(outcome) is not None
         if not asked and self._alone():
-            outcome = self._find_foreign_mons(found, outcome, searched)
+            outcome = self._mon_search.add_foreign_mons(found, outcome, searched)
         stale = self._nodes_to_rescan(found, outcome, asked=asked) if self._alone() else []
         new = not asked and not stale and self._alone()
         self._soon = self._nodes_to_rescan(found, outcome, asked=True) if new else []
@@ -366,52 +365,13 @@ class ClusterRunner:
     def _search_mons_early(self) -> MonData:
         found = self._nodes()
         outcome = reports.build_outcome(found, self._query_cluster(found, NO_RESTARTS), {})
-        return self._search_mons(disk_notes.first_mons(self._cluster_object(), found, outcome))
+        return self._mon_search.run(found, outcome)
 
-    def _search_mons(self, names: Sequence[HostName]) -> MonData:
-        if not names:
-            return {}
-        with self._disks.looked_into(names, jobs.BEGIN) as pods:
-            return self._disks.mons(pods)
-
-    def _find_foreign_mons(
-        self, all_nodes: Sequence[nodes.Node], outcome: Outcome, searched: MonData
-    ) -> Outcome:
-        """Search for mon data that other clusters have left on the nodes.
-
-        Only the nodes that get the first mons of a new cluster are searched. Returns `outcome`
-        with the results added to the reports of these nodes. No new search is needed if `searched`
-        has a result for each of them.
-        """
-        names = (
-            ()
-            if self._is_secret_lost()
-            else disk_notes.first_mons(self._cluster_object(), all_nodes, outcome)
+    @property
+    def _mon_search(self) -> MonSearch:
+        return MonSearch(
+            api=self._api, disks=self._disks, stored=self._cluster(), cluster=self._cluster_object()
         )
-        if not names:
-            return outcome
-        seen = searched if searched.keys() == set(names) else self._search_mons(names)
-        secret, folder = (
-            self._api.secret(mon_objects.SECRET),
-            jobs.data_dir(self._cluster_object()["spec"]),
-        )
-        others = {
-            name: mon_folders.from_other_clusters(one, secret, folder) for name, one in seen.items()
-        }
-        return reports.add_foreign_mons(outcome, names, others)
-
-    def _is_secret_lost(self) -> bool:
-        """Return whether the cluster was created earlier, but its mon Secret is now missing.
-
-        An fsid in the CephCluster's status shows that the cluster was created. Returns False
-        if the user has set the annotation that allows a new cluster.
-        """
-        fsid = self._recorded_fsid()
-        despite = consent.tolerated_fsids(self._cluster()["metadata"].get("annotations") or {})
-        return bool(fsid) and fsid not in despite and self._api.secret(mon_objects.SECRET) is None
-
-    def _recorded_fsid(self) -> str:
-        return str(((self._cluster().get("status") or {}).get("ceph") or {}).get("fsid") or "")
 
     def _cache_disk_scans(
         self, outcome: Outcome, states_before_scan: Mapping[HostName, Basis]

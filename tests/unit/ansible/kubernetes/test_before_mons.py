@@ -53,7 +53,7 @@ class Cluster:
         host = {"mon_services": True, "binaries": facts.PROGRAMS}
         answer = {"hosts": dict.fromkeys(NAMES, host), "cluster": None, "digests": {}}
         outcome = reports.build_outcome(found, answer, {})
-        return self.runner._find_foreign_mons(found, outcome, searched or {})
+        return self.runner._mon_search.add_foreign_mons(found, outcome, searched or {})
 
 
 @pytest.fixture
@@ -112,7 +112,7 @@ def observe_with_image(cluster, monkeypatch, *, plausible, error="", check=lambd
     )
     monkeypatch.setattr(runner, "_nodes", lambda: nodes.read(map(node, NAMES)))
     monkeypatch.setattr(runner, "_query_cluster", lambda *_given: answer)
-    monkeypatch.setattr(runner, "_nodes_to_rescan", lambda *_given, asked: [])
+    monkeypatch.setattr(runner, "_nodes_to_rescan", lambda *_given, **_named: [])
     return runner.observe()
 
 
