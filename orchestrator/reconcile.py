@@ -76,6 +76,7 @@ class World:
 
     - `at_work`: returns a context manager. While it is open, reconcile passes reuse what
       Ansible has prepared, such as pods.
+    - `review`: may hold back steps of each plan, for example until the user has confirmed them
     - `looked`: when facts were last gathered
     - `failed_hosts`: hosts that are skipped in this run because a task failed there
     - `given_up`: changes that are not tried again in this run, and why
@@ -96,6 +97,7 @@ class World:
     on_wait: Callable[[Reason], None] = lambda _reason: None
     pause: Callable[[float], None] = lambda _seconds: None
     at_work: Callable[[], AbstractContextManager[None]] = nullcontext
+    review: Callable[[Plan], Plan] = lambda plan: plan
     looked: datetime | None = None
     failed_hosts: dict[HostName, Failure] = field(default_factory=dict)
     given_up: dict[Work, str] = field(default_factory=dict)
@@ -200,7 +202,7 @@ def _plan(cluster: CephCluster, world: World, facts: Facts) -> Plan:
         world.restarts[cluster.key] = plan.restarts
         if not plan.asks:
             _record_restart_refusal(cluster.key, world, plan.restarts)
-    return plan
+    return world.review(plan)
 
 
 def _packages(cluster: CephCluster, world: World, facts: Facts) -> package_plan.PackagePlan:

@@ -56,6 +56,7 @@ def _change_document(change: Change) -> dict[str, Any]:
         "subject": change.subject,
         "host": change.host,
         "reason": change.reason,
+        **({"risk": change.risk} if change.risk else {}),
     }
 
 

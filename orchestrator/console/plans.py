@@ -1,6 +1,6 @@
 """Prints a plan as readable text. Each change is shown with its daemon, host and reason."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from orchestrator.console import links, upgrades
 from orchestrator.console.documents import playbook
@@ -71,7 +71,14 @@ def _change_line(change: Change, widths: tuple[int, int]) -> str:
     ).rstrip()
 
 
+def warning_lines(changes: Iterable[Change]) -> list[str]:
+    """Return a line for each change that lowers the safety of data."""
+    return [f"warning: {change.warning}" for change in changes if change.risk]
+
+
 def _reason_lines(plan: Plan) -> Iterator[str]:
+    if warnings := warning_lines(plan.changes):
+        yield from ("", *warnings)
     for title, reasons in (("blocked", plan.blocked), ("note", plan.notices)):
         if reasons:
             yield ""

@@ -15,7 +15,7 @@ from rich.text import Text
 
 from orchestrator.ansible.events import Progress
 from orchestrator.console.documents import event_line, playbook
-from orchestrator.console.plans import reason_text
+from orchestrator.console.plans import reason_text, warning_lines
 from orchestrator.model import wording
 from orchestrator.model.plan import Plan, Reason, Step
 
@@ -46,7 +46,8 @@ class Plain:
         self._waiting = ""
 
     def on_step(self, plan: Plan, step: Step) -> None:
-        self._echo(step_line(plan, step))
+        for line in (step_line(plan, step), *warning_lines(step.changes)):
+            self._echo(line)
 
     def on_wait(self, reason: Reason) -> None:
         if reason.code != self._waiting:
@@ -101,6 +102,8 @@ class Terminal:
 
     def on_step(self, plan: Plan, step: Step) -> None:
         self._console.print(step_line(plan, step), highlight=False, markup=False)
+        for line in warning_lines(step.changes):
+            self._console.print(Text(line, style="bold yellow"))
 
     def on_wait(self, reason: Reason) -> None:
         self._task = f"waiting: {reason_text(reason)}"

@@ -45,12 +45,22 @@ class Action(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Change:
-    """One line of the plan: what happens to which daemon or setting, on which host, and why."""
+    """One line of the plan: what happens to which daemon or setting, on which host, and why.
+
+    - `risk`: what can be lost afterwards, if the change lowers the safety of data
+    - `needs_consent`: whether a user at a terminal is asked first
+    """
 
     action: Action
     subject: str
     reason: str
     host: HostName | None = None
+    risk: str = ""
+    needs_consent: bool = False
+
+    @property
+    def warning(self) -> str:
+        return self.risk and f"with the new {self.subject}, {self.risk}"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -543,6 +553,8 @@ class ObjectPlan:
     notices: tuple[Reason, ...] = ()
     placement_groups: int = 0
     """The number of placement group copies that the planned changes add to the cluster."""
+    checks: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
+    """Roles that must succeed in check mode before a deleted resource loses its finalizer."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
