@@ -7,8 +7,8 @@ up to a second for each module, in every run. The launcher therefore saves the p
 in the folder CACHE. The cache is valid until Ansible or a file in the folder SOURCES changes.
 It contains only code, because Ansible adds the arguments of a task later.
 
-This file runs as a script. From the orchestrator package, it imports only `task_queue` and
-that module's dependencies.
+This file runs as a script. From the orchestrator package, it imports only `patches`,
+`task_queue` and their dependencies.
 """
 
 import gc
@@ -115,12 +115,20 @@ def _is_private(folder: Path) -> bool:
     return state.st_uid == os.geteuid() and not state.st_mode & 0o077
 
 
-def prepare_workers() -> None:
+def patch_ansible(program: str) -> bool:
+    """Apply the patches that were tested with this Ansible. Return whether there are any."""
+    from ansible import release  # noqa: PLC0415
+
     sys.path.append(str(Path(__file__).parents[2]))  # the orchestrator may run from a clone
-    from orchestrator.ansible import task_queue  # noqa: PLC0415
+    from orchestrator.ansible import patches  # noqa: PLC0415
 
     sys.path.pop()
-    task_queue.install()
+    allowed = patches.for_release(release.__version__, os.environ)
+    if allowed and program.endswith("ansible-playbook"):
+        from orchestrator.ansible import task_queue  # noqa: PLC0415
+
+        task_queue.install(allowed)
+    return bool(allowed)
 
 
 def main() -> None:
@@ -129,8 +137,9 @@ def main() -> None:
     # `cli` must be imported first: it prepares the locale and reports mistakes in ansible.cfg.
     from ansible import cli, constants  # noqa: PLC0415
 
-    if sys.argv[0].endswith("ansible-playbook"):
-        prepare_workers()
+    if not patch_ansible(sys.argv[0]):
+        runpy.run_path(sys.argv[0], run_name="__main__")
+        return
     gc.freeze()  # so that the forked workers share these objects and do not copy them
     packed = Path(constants.DEFAULT_LOCAL_TMP) / "ansiballz_cache"
     saved = None

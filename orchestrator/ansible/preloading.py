@@ -14,13 +14,6 @@ from contextlib import suppress
 from types import CodeType
 from typing import Any
 
-KNOWN_RELEASES = ("2.19.", "2.20.", "2.21.", "2.22.")
-"""The Ansible releases for which we compile templates in advance.
-
-This uses private APIs of Ansible. With other releases, each worker compiles its own
-templates.
-"""
-
 _PLUGINS = (
     ("action", "ansible.legacy.normal"),
     ("become", "sudo"),
@@ -48,7 +41,7 @@ def load_plugins() -> None:
             getattr(loader, f"{kind}_loader").get(name, class_only=True)
     with suppress(Exception):
         loader.filter_loader.get("ceph_orchestrator.ceph.digests")
-    with suppress(ImportError):  # before Ansible 2.19
+    with suppress(ImportError):
         for name in _MODULES:
             importlib.import_module(name)
 
@@ -56,13 +49,11 @@ def load_plugins() -> None:
 def precompile() -> "Templates | None":
     """Turn on the compiling of templates in advance, and return the `Templates` object.
 
-    Returns None if we don't support this for the installed Ansible release. Each worker
+    Returns None if Ansible lacks the names that this needs. Each worker
     then compiles its own templates.
     """
-    from ansible import release  # noqa: PLC0415
-
     with suppress(ImportError, AttributeError):
-        return Templates() if release.__version__.startswith(KNOWN_RELEASES) else None
+        return Templates()
     return None
 
 

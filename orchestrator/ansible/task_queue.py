@@ -1,7 +1,7 @@
 """Speeds up the way Ansible gives tasks to its worker processes.
 
 launcher.py applies these patches inside Ansible's process. They rely on private APIs of Ansible.
-If the installed release lacks such an API, Ansible's original, slower code is used.
+patches.py says which releases get them.
 """
 
 # ruff: noqa: SLF001 - docs/decisions/0029 lists the private names
@@ -12,21 +12,20 @@ from contextlib import contextmanager
 from functools import cache
 from typing import Any
 
-from ansible import constants, release
+from ansible import constants
 from ansible.errors import AnsibleError
 from ansible.plugins.strategy import StrategyBase
 
 from orchestrator.ansible import preloading, workers
+from orchestrator.ansible.patches import Patches
 
 
-def install() -> None:
+def install(allowed: Patches) -> None:
     constants.DEFAULT_INTERNAL_POLL_INTERVAL = workers.POLL_SECONDS  # no variable can set it
-    if not hasattr(StrategyBase, "_queue_task"):
-        return
-    slow_after = float(os.environ.get(workers.SLOW_AFTER, "inf"))
-    places = workers.Places(forks=constants.DEFAULT_FORKS, slow_after=slow_after)
-    _wait_for_places(places)
-    if release.__version__.startswith(workers.POOL_RELEASES):
+    if Patches.WORKERS in allowed:
+        slow_after = float(os.environ.get(workers.SLOW_AFTER, "inf"))
+        places = workers.Places(forks=constants.DEFAULT_FORKS, slow_after=slow_after)
+        _wait_for_places(places)
         _share_workers(places)
     _preload()
 

@@ -16,9 +16,6 @@ from dataclasses import dataclass, field
 from multiprocessing.connection import wait
 from typing import Protocol
 
-POOL_RELEASES = ("2.19.",)
-"""The Ansible releases whose workers `worker_pool.py` can reuse."""
-
 SLOW_AFTER = "CEPH_ORCHESTRATOR_SLOW_AFTER"
 """The environment variable that says after how many seconds a worker counts as slow.
 

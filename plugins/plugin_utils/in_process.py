@@ -17,10 +17,14 @@ import json
 import os
 from typing import Any
 
+from ansible import release
 from ansible.module_utils import basic
 from ansible.plugins.action.normal import ActionModule as Normal
 
 VARIABLE = "CEPH_ORCHESTRATOR_IN_PROCESS"
+SWITCH = "CEPH_ORCHESTRATOR_PLAIN_ANSIBLE"
+TESTED = ("2.19.", "2.22.")
+"""The releases of Ansible that the tests run. This plugin uses private names of them."""
 
 _MODULES = "ansible_collections.ceph_orchestrator.ceph.plugins.modules"
 _PROFILE = "legacy"
@@ -40,12 +44,9 @@ def action(name: str) -> type[Normal]:
 
 
 def _is_in_process_enabled() -> bool:
-    """Return whether modules should run inside Ansible's worker process.
-
-    This needs CEPH_ORCHESTRATOR_IN_PROCESS and Ansible 2.19 or later. Earlier versions pass module
-    parameters differently.
-    """
-    return bool(os.environ.get(VARIABLE)) and hasattr(basic, "_ANSIBLE_PROFILE")
+    """Return whether modules should run inside Ansible's worker process."""
+    wanted = bool(os.environ.get(VARIABLE)) and not os.environ.get(SWITCH)
+    return wanted and str(release.__version__).startswith(TESTED)
 
 
 def _import_module(name: str) -> Any:  # noqa: ANN401 - a module

@@ -14,7 +14,7 @@ from pathlib import Path
 
 import pytest
 
-from orchestrator.ansible import artifacts, content, preloading, private
+from orchestrator.ansible import artifacts, content, patches, private
 from orchestrator.ansible.events import Progress
 from orchestrator.ansible.facts import build_facts
 from orchestrator.ansible.inventory import InventoryError
@@ -478,9 +478,7 @@ ASKING = """\
 """
 
 
-@pytest.mark.skipif(
-    not version("ansible-core").startswith(preloading.KNOWN_RELEASES), reason="another Ansible"
-)
+@pytest.mark.skipif(not patches.for_release(version("ansible-core"), {}), reason="another Ansible")
 def test_a_worker_inherits_the_code_of_its_templates_and_our_filters(
     inventory: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

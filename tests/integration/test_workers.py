@@ -7,13 +7,16 @@ from pathlib import Path
 import pytest
 import yaml
 
-from orchestrator.ansible import content, workers
+from orchestrator.ansible import content, patches
 from orchestrator.ansible.run import Order, Runner
 
-pytestmark = pytest.mark.timeout(300)
-with_pool = pytest.mark.skipif(
-    not version("ansible-core").startswith(workers.POOL_RELEASES), reason="another Ansible"
-)
+pytestmark = [
+    pytest.mark.timeout(300),
+    pytest.mark.skipif(
+        patches.Patches.WORKERS not in patches.for_release(version("ansible-core"), {}),
+        reason="another Ansible",
+    ),
+]
 
 FACTS, DEBUG = "ceph_orchestrator.ceph.ceph_host_info", "ansible.builtin.debug"
 FILTER = """
@@ -67,12 +70,18 @@ def log(folder: Path) -> list[list[str]]:
     return [line.split() for line in (folder / "filter_plugins" / "log").read_text().splitlines()]
 
 
-@with_pool
 def test_one_worker_collects_the_facts_of_each_host_with_its_own_variables(play, tmp_path):
     outcome = play(FACTS)
     assert outcome.ok, outcome.failures
     worker = log(tmp_path)[0][2]
     assert log(tmp_path) == [[host, "red", worker] for host in "abc"]
+
+
+def test_the_switch_leaves_ansible_as_it_is(play, tmp_path, monkeypatch):
+    monkeypatch.setenv("CEPH_ORCHESTRATOR_PLAIN_ANSIBLE", "1")
+    assert play(FACTS).ok
+    assert len({worker for _host, _colour, worker in log(tmp_path)}) == 3
+    assert not (tmp_path / "modules").exists()
 
 
 def test_other_tasks_get_a_new_worker_for_each_host(play, tmp_path):

@@ -5,18 +5,27 @@ That version needs a newer Python than the oldest ansible-core supports.
 
 import json
 import re
+from importlib.metadata import version
 from pathlib import Path
 from typing import Any
 
 import pytest
 
 from lab import images, podman
+from orchestrator.ansible import content, launcher, patches
 from tests.packaging.conftest import BIN, BOOKS, call
 
 pytestmark = [pytest.mark.packaging, pytest.mark.timeout(600)]
 
 SUITE = "forky"
 LIMITS = ("--ulimit", "nofile=1024:1024", "--ulimit", "nproc=1024:1024")
+GROUPING = """
+- hosts: all
+  gather_facts: false
+  tasks:
+    - ansible.builtin.group_by: {key: "of_{{ inventory_hostname }}"}
+"""
+"""Since Ansible 2.22, the worker of such a task waits for an answer of the main process."""
 
 
 class Newest:
@@ -24,6 +33,7 @@ class Newest:
 
     def __init__(self, image: str, core: Path, mounts: tuple[Path, ...]) -> None:
         seen = (word for path in (core, *mounts) for word in ("-v", f"{path}:{path}:ro"))
+        self.core = core
         self._start = ("run", "--rm", "--network", "none", *LIMITS, *seen, "--entrypoint", "env")
         self._start += (image, f"PYTHONPATH={core}", "LC_ALL=C.UTF-8", "HOME=/root")
 
@@ -36,6 +46,12 @@ class Newest:
 
 @pytest.fixture(scope="module")
 def newest(collections: Path, here: Path, tmp_path_factory: pytest.TempPathFactory) -> Newest:
+    return installed("ansible-core", (collections, here.parent), tmp_path_factory)
+
+
+def installed(
+    requirement: str, mounts: tuple[Path, ...], tmp_path_factory: pytest.TempPathFactory
+) -> Newest:
     image = images.ensure(SUITE)
     empty = tmp_path_factory.mktemp("empty")
     bare = Newest(image, empty, ())
@@ -43,9 +59,9 @@ def newest(collections: Path, here: Path, tmp_path_factory: pytest.TempPathFacto
     python = bare("python3", "-c", code).strip()
     core = tmp_path_factory.mktemp("newest")
     pip = ("-m", "pip", "install", "--quiet", "--disable-pip-version-check", "--target", core)
-    asked = ("--python-version", python, "--only-binary=:all:", "--upgrade", "ansible-core")
+    asked = ("--python-version", python, "--only-binary=:all:", "--upgrade", requirement)
     call(BIN / "python", *pip, *asked, cwd=core)
-    return Newest(image, core, (collections, here.parent))
+    return Newest(image, core, (*mounts, content.root()))
 
 
 def settings(collections: Path) -> dict[str, str]:
@@ -79,3 +95,28 @@ def test_the_newest_ansible_reads_every_document(newest: Newest, collections: Pa
         found: dict[str, Any] = json.loads(newest(*doc, "-t", kind, *names, **env))
         assert set(found) == set(names)
         assert all(one["doc"] and one["examples"] and one["return"] for one in found.values())
+
+
+@pytest.mark.parametrize(
+    "release",
+    ["newest", *(name for name in patches.TESTED if not version("ansible-core").startswith(name))],
+)
+def test_the_launcher_runs_the_newest_and_each_patched_release(
+    release: str,
+    newest: Newest,
+    collections: Path,
+    here: Path,
+    tmp_path_factory: pytest.TempPathFactory,
+) -> None:
+    ansible = newest
+    if release != "newest" and not any(newest.core.glob(f"ansible_core-{release}.*")):
+        mounts = (collections, here.parent)
+        ansible = installed(f"ansible-core=={release}.*", mounts, tmp_path_factory)
+    (play := here.with_name("grouping.yml")).write_text(GROUPING)
+    launch = ("timeout", "200", "python3", "-P", launcher.__file__, "/root/cache", collections)
+    playbook = (*launch, ansible.core / "bin" / "ansible-playbook")
+    env = settings(collections)
+    out = ansible(*playbook, "-i", "a,b,c,d,e,f,", "-c", "local", "--forks", "2", play, **env)
+    assert len(re.findall(r"ok=1 .*failed=0", out)) == 6, out
+    out = ansible(*playbook, "-i", here, "ceph_orchestrator.ceph.facts", **env)
+    assert re.search(r"127\.0\.0\.1 .*ok=[1-9]\d* .*failed=0", out), out
