@@ -1,48 +1,64 @@
-"""Compares values of Ceph's options. For Ceph, `1G`, `1Gi` and 1073741824 can be the same value."""
+"""Compares values of Ceph's options. For Ceph, `1G`, `1Gi` and 1073741824 can be the same value.
+
+The planner has a link to this file, so that it plans a change exactly if a module makes it.
+Import only Python's own library here.
+"""
 
 from __future__ import annotations
 
 import re
-from typing import Any
+from decimal import Decimal
+from typing import TYPE_CHECKING
 
-_TRUE, _FALSE = ("true", "yes", "on"), ("false", "no", "off")
-_NUMBER = re.compile(r"^([+-]?\d*\.?\d+(?:e[+-]?\d+)?)\s*([kmgtpe]?)(i?)b?$", re.IGNORECASE)
-_POWERS = " kmgtpe"
-_DURATION = re.compile(r"^(\d+)\s*(s|sec|m|min|h|hr|d|day|w|wk)s?$", re.IGNORECASE)
-_SECONDS = {"s": 1, "m": 60, "h": 3600, "d": 86400, "w": 604800}
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+TRUE, FALSE = frozenset({"true", "yes", "on", "1"}), frozenset({"false", "no", "off", "0"})
+
+_LONGEST_AMOUNT = 64
+_POWERS = " KMGTPE"
+# Case counts, as in Ceph: 10M is a size, 10m is a time, and 10g is refused.
+_NUMBER = re.compile(r"([+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d{1,3})?) ?([KMGTPE]?)(i?)B?")
+_LEVELS = re.compile(r"(\d+)(?:/(\d+))?")
+_SPAN = re.compile(r"(\d{1,20}) ?([a-z]{1,7}) ?")
+_DAY = 86400
+_SECONDS = {
+    unit: seconds
+    for units, seconds in (
+        ("s sec secs second seconds", 1),
+        ("m min mins minute minutes", 60),
+        ("h hr hrs hour hours", 3600),
+        ("d day days", _DAY),
+        ("w wk week weeks", 7 * _DAY),
+        ("mo month months", 30 * _DAY),
+        ("y yr year years", 365 * _DAY),
+    )
+    for unit in units.split()
+}
 
 
-def format_value(value: Any) -> str:  # noqa: ANN401 - whatever YAML gave
+def format_value(value: object) -> str:
     """Format `value` as Ceph does: booleans become `true` and `false`."""
     return str(value).lower() if isinstance(value, bool) else str(value)
 
 
 def are_equivalent(current: str, wanted: str) -> bool:
     """Return whether two option values mean the same to Ceph, such as `yes` and `true`."""
-    if current == wanted:
-        return True
-    return any(
-        _possible_meanings(current, form) & _possible_meanings(wanted, form)
-        for form in (1000, 1024)
-    )
+    return current == wanted or not set(_meanings(current)).isdisjoint(_meanings(wanted))
 
 
-def _possible_meanings(value: str, base: int) -> set[object]:
-    """Return all possible meanings of an option value: `1` can be a number or "true".
-
-    `base` is the number that K stands for: 1000 or 1024.
-    """
-    word = value.strip().lower()
-    meanings: set[object] = set()
-    if word in (*_TRUE, "1"):
-        meanings.add("true")
-    if word in (*_FALSE, "0"):
-        meanings.add("false")
-    number = _NUMBER.match(word)
-    if number:
-        power = _POWERS.index(number.group(2) or " ")
-        meanings.add(float(number.group(1)) * (1024 if number.group(3) else base) ** power)
-    duration = _DURATION.match(word)
-    if duration:
-        meanings.add(float(duration.group(1)) * _SECONDS[duration.group(2)[0]])
-    return meanings
+def _meanings(value: str) -> Iterator[str | Decimal]:
+    """Yield what a value means for each type of option: `1` is a number, "true" or a log level."""
+    text = " ".join(value.split())
+    if len(text) > _LONGEST_AMOUNT:
+        return
+    if text.lower() in TRUE | FALSE:
+        yield format_value(text.lower() in TRUE)
+    if number := _NUMBER.fullmatch(text):
+        for base in (1024,) if number[3] else (1024, 1000):
+            yield Decimal(number[1]) * base ** _POWERS.index(number[2] or " ")
+    if levels := _LEVELS.fullmatch(text):  # for the log file and the log in memory
+        yield f"{int(levels[1])}/{int(levels[2] or levels[1])}"
+    spans = _SPAN.findall(text)
+    if spans and not _SPAN.sub("", text) and all(unit in _SECONDS for _, unit in spans):
+        yield Decimal(sum(int(count) * _SECONDS[unit] for count, unit in spans))

@@ -4,6 +4,7 @@ In each pair, the left value has the form that Ceph stores.
 """
 
 import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_value
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import redact
 
 from orchestrator.planning.options import option_values
@@ -81,3 +82,22 @@ def test_a_plan_shows_no_secret(name, value, expected):
 def test_the_name_of_an_option_says_that_it_is_a_secret(name):
     assert option_values.is_secret(name)
     assert redact.is_secret(name)
+
+
+@pytest.mark.parametrize(
+    ("current", "wanted", "equal"),
+    [
+        ("4294967296", "4g", False),  # Ceph refuses it
+        ("5/5", "5", True),
+        ("10485760", "10m", False),
+        ("600", "10M", False),
+        ("5", "5ms", False),
+        ("604800", "1 week", True),
+        ("5400", "1h 30minutes", True),
+        ("9007199254740993", "9007199254740992", False),
+        ("1", "1e999999999", False),
+    ],
+)
+def test_planner_and_module_agree(current, wanted, equal):
+    assert option_values.are_equivalent(current, wanted) is equal
+    assert config_value.are_equivalent(current, wanted) is equal

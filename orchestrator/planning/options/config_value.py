@@ -1,0 +1,1 @@
+../../../plugins/module_utils/ceph/config_value.py
