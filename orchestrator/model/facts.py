@@ -575,15 +575,17 @@ class GrownOsd:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StopAnswer:
-    """The answer of `ceph osd ok-to-stop` for one OSD.
+    """Whether an OSD may stop, by the copies of its placement groups and by `ok-to-stop`.
 
-    The field `osds` lists the OSDs that may be stopped together with this OSD.
+    - `osds`: the OSDs that may be stopped together with this OSD
+    - `answered`: false if Ceph gave no usable answer, which is no refusal
     """
 
     osd: OsdId
     ok: bool
     osds: tuple[OsdId, ...] = ()
     reason: str = ""
+    answered: bool = True
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
