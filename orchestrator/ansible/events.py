@@ -21,6 +21,7 @@ from orchestrator.model.outcome import Difference, Failure, Outcome
 FACTS_MODULE = "ceph_host_info"
 LOCK_MODULE = "ceph_lock"
 LONGEST_MESSAGE = 2000
+NO_RESULT = "Ansible has ended without a result from this host, so its state is not known"
 ARGUMENT_CHECK = "Validating arguments against arg spec"
 """The task that Ansible runs at the start of each role to check the role's arguments.
 
@@ -65,11 +66,17 @@ class Fold:
     holder: Lock | None = None
     differences: list[Difference] = field(default_factory=list)
     told: Counter[str] = field(default_factory=Counter)
+    awaited: dict[HostName, str] = field(default_factory=dict)
+    """The hosts that owe a result, each with the task that it has begun."""
 
     def feed(self, event: Mapping[str, Any]) -> Progress | None:
         """Add one event of the run. Returns the progress to show, or None if there is none."""
         data = event.get("event_data") or {}
         kind = KINDS.get(str(event.get("event")))
+        if kind == "start":
+            self.awaited[HostName(str(data.get("host")))] = str(data.get("task", ""))
+        elif kind or event.get("event") == "runner_on_skipped":
+            self.awaited.pop(HostName(str(data.get("host"))), None)
         if event.get("event") == "playbook_on_stats":
             self._read_totals(data)
         if kind is None or data.get("ignore_errors"):
@@ -155,6 +162,11 @@ class Fold:
             for host, failure in self.failures.items()
             if host in self.lost or host not in self.reports
         ]
+        if rc == 0 and not canceled:  # Ansible's exit code only says that no result was a failure
+            failures += [
+                Failure(host=host, task=task, message=NO_RESULT)
+                for host, task in self.awaited.items()
+            ]
         if rc != 0 and not canceled and not failures:
             failures.append(Failure(host=HostName("localhost"), task="", message=_tail(output)))
         return Outcome(

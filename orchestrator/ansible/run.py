@@ -99,6 +99,9 @@ class Order:
     """An extra inventory for this run. Ansible reads it last, so it overrides the user's values."""
 
     limit: Sequence[str] | None = None
+    targets: Sequence[HostName] = ()
+    """The hosts that have work. The run fails if one of them gives no result."""
+
     forks: int
     slow_after: float = math.inf
     """The number of seconds after which a host counts as slow.
@@ -265,7 +268,7 @@ class Runner:
     def release(self, variables: Variables) -> Outcome:
         """Release the cluster lock. This takes only a moment and cannot be cancelled."""
         callbacks = Callbacks(on_progress=self._callbacks.on_progress, canceled=lambda: False)
-        return self._run_on_step_hosts(variables, callbacks)
+        return self._run_on_step_hosts(replace(variables, targets=()), callbacks)
 
     def credentials(
         self, host: HostName, variables: Mapping[str, Any]
@@ -276,7 +279,9 @@ class Runner:
         """
         with secret_pipe.open_pipe() as pipe:
             extra = {**variables, "credentials_host": str(host), "credentials_pipe": str(pipe.path)}
-            order = Order(playbook="credentials.yml", extra=extra, limit=[str(host)], forks=1)
+            order = Order(
+                playbook="credentials.yml", extra=extra, limit=[host], targets=[host], forks=1
+            )
             return self.run(order), pipe.read()
 
     def _run_on_step_hosts(
@@ -287,6 +292,7 @@ class Runner:
             extra=variables.extra,
             overlay=inventory.step_inventory(variables),
             limit=[str(name) for name in variables.hosts],
+            targets=variables.targets,
             forks=fork_count(variables),
             check=check,
         )
@@ -314,7 +320,8 @@ class Runner:
     def run(self, order: Order, callbacks: Callbacks | None = None) -> Outcome:
         callbacks = callbacks or self._callbacks
         ident = _new_run_id(order.playbook)
-        fold = Fold(run=ident, playbook=order.playbook, check=order.check)
+        awaited = dict.fromkeys(order.targets, "")
+        fold = Fold(run=ident, playbook=order.playbook, check=order.check, awaited=awaited)
         kept = Artifacts(self._artifacts / ident)
         started = time.monotonic()
         try:

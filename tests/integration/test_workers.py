@@ -99,3 +99,9 @@ def test_a_killed_worker_fails_the_run(play, action):
     (failure,) = play(action, "dies").failures
     assert "worker of Ansible" in failure.message
     assert "has died" in failure.message
+
+
+def test_a_target_that_no_play_reaches_fails_the_run(play):
+    (failure,) = play(DEBUG, limit=["a", "b"], targets=["a", "b", "c"]).failures
+    assert failure.host == "c"
+    assert "without a result" in failure.message

@@ -308,3 +308,13 @@ def test_somebody_elses_lock_is_noted_but_not_shown_as_a_failure():
     assert shown is None
     outcome = fold.outcome(rc=2, canceled=False, seconds=1.0, output="")
     assert (outcome.ok, outcome.holder.owner) == (False, "root@there")
+
+
+def test_a_host_that_began_a_task_and_gave_no_result_fails_the_run():
+    begun = [event("runner_on_start", host) for host in ("store-a", "store-b", "store-c")]
+    outcome = folded(*begun, facts(), event("runner_on_skipped", "store-c"), stats())
+
+    assert not outcome.ok
+    assert [(failure.host, failure.task) for failure in outcome.failures] == [
+        ("store-b", "Make the mon")
+    ]
