@@ -117,14 +117,17 @@ class Site:
         return path
 
     def playbook(self, name: str, *words: str) -> Done:
-        command = [str(BIN / "ansible-playbook"), "-i", str(self.inventory), *words]
+        return self.ansible("ansible-playbook", *words, f"playbooks/{name}")
+
+    def ansible(self, program: str, *words: str) -> Done:
+        command = [str(BIN / program), "-i", str(self.inventory), *words]
         environment = {
             **os.environ,
             "ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"),
             "ANSIBLE_NOCOLOR": "1",
             "PATH": f"{BIN}:{os.environ['PATH']}",
         }
-        return call([*command, f"playbooks/{name}"], env=environment, cwd=ROOT)
+        return call(command, env=environment, cwd=ROOT)
 
 
 def lab_of(name: str, *, ceph: str) -> Site:
