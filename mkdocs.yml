@@ -82,6 +82,7 @@ nav:
       - Packages on hosts: packages.md
       - Daily operations: operations.md
       - Replace disks, take hosts out: disks-and-hosts.md
+      - Files and folders: files.md
       - Watching, as a service: watch.md
       - On Kubernetes: kubernetes.md
       - The operator: operator.md

@@ -23,6 +23,7 @@ from orchestrator.cli import (
     osd,
     plan,
     release,
+    repeats,
     report,
     run,
     status,
@@ -37,7 +38,7 @@ def main() -> NoReturn:
     sys.exit(ending.CONVERGED)
 
 
-@click.group(context_settings={"help_option_names": ["-h", "--help"]})
+@click.group(cls=repeats.Group, context_settings={"help_option_names": ["-h", "--help"]})
 @click.version_option(__version__, prog_name="orchestrator")
 def cli() -> None:
     """Build and keep a Ceph cluster from one CephCluster manifest."""

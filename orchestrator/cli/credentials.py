@@ -10,6 +10,7 @@ import click
 
 from orchestrator import app
 from orchestrator.cli import ending, options, passwords, reading
+from orchestrator.cli.sources import Sources
 from orchestrator.console import credentials as printed
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.access import Granting
@@ -53,7 +54,7 @@ MIRRORED = tuple((kind, kind.peer_access) for kind in CHILDREN if kind.peer_acce
 @ending.report_user_errors
 def credentials(  # noqa: PLR0913, PLR0917 - one for each option
     wanted: str,
-    manifest: Path,
+    manifest: Sources,
     name: str,
     inventories: tuple[Path, ...],
     output: str,
@@ -71,7 +72,7 @@ def credentials(  # noqa: PLR0913, PLR0917 - one for each option
     """
     kind, grant, called = _parse_kind_and_name(wanted, MIRRORED if peer_token else GRANTING)
     if target:
-        _check_output_path(target, (manifest, *inventories))
+        _check_output_path(target, (*manifest.files(), *inventories))
     found = reading.manifest(manifest, name, warn=False)
     child = _find_resource(found.children, kind, called)
     given = passwords.prompt_for_passwords(asked)

@@ -9,6 +9,7 @@ import click
 
 from orchestrator import app
 from orchestrator.cli import ending, object_deletion, options, passwords, reading
+from orchestrator.cli.sources import Sources
 from orchestrator.console import documents, plans
 
 
@@ -26,7 +27,7 @@ from orchestrator.console import documents, plans
 @ending.report_user_errors
 def delete(  # noqa: PLR0913, PLR0917 - one for each option
     objects: tuple[str, ...],
-    manifest: Path,
+    manifest: Sources,
     name: str,
     inventories: tuple[Path, ...],
     yes: bool,  # noqa: FBT001 - click gives it

@@ -8,22 +8,44 @@ from typing import Any, TypeVar
 
 import click
 
-from orchestrator.cli import passwords
+from orchestrator.cli import passwords, sources
 from orchestrator.cli.passwords import NOTHING, Asked
+from orchestrator.cli.sources import Sources
 from orchestrator.model.owner import LOCK_SECONDS
 
 R = TypeVar("R")
 
 FILE = click.Path(exists=True, dir_okay=False, path_type=Path)
-MANIFEST = click.Path(exists=True, dir_okay=False, allow_dash=True, path_type=Path)
 
 Decorator = Callable[[Callable[..., Any]], Callable[..., Any]]
 
 
-def _manifest(help_text: str, *, required: bool = False) -> Decorator:
-    return click.option(
-        "-f", "--filename", "manifest", required=required, type=MANIFEST, help=help_text
+def _manifest(help_text: str = "", *, required: bool = False) -> Decorator:
+    """Create the options -f and -R. The command gets them as the argument `manifest`."""
+    files = click.option(
+        "-f",
+        "--filename",
+        "manifest",
+        multiple=True,
+        required=required,
+        type=click.Path(allow_dash=True),
+        callback=lambda _context, _option, values: tuple(sources.parse_paths(values)),
+        help="A file or folder with the CephCluster or its objects, - for standard input; may be "
+        f"given more than once. {help_text}".strip(),
     )
+    deeper = click.option(
+        "-R", "--recursive", is_flag=True, help="Also read the subfolders of the folders of -f."
+    )
+    return lambda command: files(deeper(_with_sources(command)))
+
+
+def _with_sources(command: Callable[..., R]) -> Callable[..., R]:
+    @wraps(command)
+    def called(*, manifest: tuple[Path, ...], recursive: bool, **given: Any) -> R:  # noqa: ANN401
+        named = Sources(manifest, recursive, given.get("inventories", ()))
+        return command(manifest=named if manifest else None, **given)
+
+    return called
 
 
 def _inventory(*, required: bool = False) -> Decorator:
@@ -38,12 +60,9 @@ def _inventory(*, required: bool = False) -> Decorator:
     )
 
 
-manifest_option = _manifest("The file with the CephCluster; - reads standard input.", required=True)
-known_manifest_option = _manifest(
-    "The file with the CephCluster, - for standard input. Not needed if only one cluster is known "
-    "here."
-)
-name_option = click.option("--name", default="", help="Which CephCluster, if the file has several.")
+manifest_option = _manifest(required=True)
+known_manifest_option = _manifest("Not needed if only one cluster is known here.")
+name_option = click.option("--name", default="", help="Which CephCluster, if there are several.")
 inventory_option = _inventory(required=True)
 output_option = click.option(
     "-o",
@@ -109,7 +128,7 @@ class Target:
     This is either a manifest with its hosts, or a CephCluster in Kubernetes.
     """
 
-    manifest: Path | None
+    manifest: Sources | None
     name: str
     inventories: tuple[Path, ...]
     kubeconfig: Path | None
@@ -135,7 +154,7 @@ def target_options(command: Callable[..., R]) -> Callable[..., R]:
 
 
 TARGET = (
-    _manifest("The file with the CephCluster, - for standard input. Not needed with --kubeconfig."),
+    _manifest("Not needed with --kubeconfig."),
     name_option,
     _inventory(),
     click.option(

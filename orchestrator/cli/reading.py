@@ -5,16 +5,16 @@ They read the manifest, find the state directory, and choose how progress is sho
 
 import os
 from collections.abc import Collection
-from pathlib import Path
 
 import click
 from rich.console import Console
 
-from orchestrator.cli import ending, texts
+from orchestrator.cli import ending
+from orchestrator.cli.sources import Sources
 from orchestrator.console import progress
 from orchestrator.console.waiting import Waiting
 from orchestrator.kinds.table import CHILDREN
-from orchestrator.model.manifest import Manifest, Platform, parse_manifest
+from orchestrator.model.manifest import Manifest, Platform, parse_files
 from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.names import ClusterKey
 from orchestrator.stores import files
@@ -26,13 +26,15 @@ TO_BE_DELETED = "metadata.deletionTimestamp is set; `orchestrator delete` remove
 """
 
 
-def cluster_key(home: files.Home, path: Path | None, name: str, *, warn: bool = True) -> ClusterKey:
+def cluster_key(
+    home: files.Home, sources: Sources | None, name: str, *, warn: bool = True
+) -> ClusterKey:
     """Return the namespace and name of the cluster in the manifest file.
 
     Without a file, use the cluster that has a stored status on this workstation. There must be
     exactly one such cluster.
     """
-    return manifest(path, name, warn=warn).cluster.key if path else _only_cluster(home)
+    return manifest(sources, name, warn=warn).cluster.key if sources else _only_cluster(home)
 
 
 def _only_cluster(home: files.Home) -> ClusterKey:
@@ -49,20 +51,19 @@ def state_directory() -> files.Home:
 
 
 def manifest(
-    path: Path,
+    sources: Sources,
     name: str,
     *,
     warn: bool = True,
     platform: Platform = Platform.HOSTS,
     kinds: Collection[Kind] = CHILDREN,
 ) -> Manifest:
-    """Read the manifest from a file. If `warn` is true, also print the manifest's warnings.
+    """Read the manifest from its files. If `warn` is true, also print the manifest's warnings.
 
-    Raises click.UsageError if the file can't be read, and SpecError if its content is wrong.
+    Raises click.UsageError if a file can't be read, and SpecError if its content is wrong.
     """
-    text = texts.read_manifest_text(path)
-    found = parse_manifest(
-        text, source=texts.source_name(path), name=name, platform=platform, kinds=kinds
+    found = parse_files(
+        sources.read(), source=str(sources), name=name, platform=platform, kinds=kinds
     )
     if warn:
         for warning in found.warnings:

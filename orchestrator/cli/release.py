@@ -9,6 +9,7 @@ import click
 
 from orchestrator import app
 from orchestrator.cli import ending, options, passwords, reading
+from orchestrator.cli.sources import Sources
 from orchestrator.console import documents, plans
 from orchestrator.reconcile import Release
 
@@ -25,7 +26,7 @@ from orchestrator.reconcile import Release
 @ending.report_user_errors
 def release(  # noqa: PLR0913 - one for each option
     *,
-    manifest: Path,
+    manifest: Sources,
     name: str,
     inventories: tuple[Path, ...],
     check: bool,

@@ -10,6 +10,7 @@ import click
 
 from orchestrator import app
 from orchestrator.cli import ending, options, reading
+from orchestrator.cli.sources import Sources
 from orchestrator.report import making
 
 
@@ -25,7 +26,7 @@ from orchestrator.report import making
     help="Where to write the page; - prints it.",
 )
 @ending.report_user_errors
-def report(manifest: Path | None, name: str, output: Path) -> None:
+def report(manifest: Sources | None, name: str, output: Path) -> None:
     """Write an HTML page about the last run: its changes with reasons, times, and hosts."""
     home = reading.state_directory()
     key = reading.cluster_key(home, manifest, name, warn=False)

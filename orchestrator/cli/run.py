@@ -6,7 +6,7 @@ from typing import NoReturn
 import click
 
 from orchestrator import app
-from orchestrator.cli import ending, options, reading, stations, texts, watch
+from orchestrator.cli import ending, options, reading, stations, watch
 from orchestrator.console import differences, documents, plans, progress
 from orchestrator.reconcile import Result
 
@@ -58,7 +58,7 @@ def run(  # noqa: PLR0913 - one for each option
         watch.watch(target, view, bring, output=output, interval=interval)
     station = stations.build_workstation(target, view)
     if station.cluster.deleting and target.manifest and not target.kubeconfig:
-        raise click.UsageError(f"{texts.source_name(target.manifest)}: {reading.TO_BE_DELETED}")
+        raise click.UsageError(f"{target.manifest}: {reading.TO_BE_DELETED}")
     if check:
         _run_check_mode(station, view, output)
     ending.finish(station, bring(station))

@@ -7,6 +7,8 @@ import os
 import sys
 from collections.abc import Callable
 from dataclasses import dataclass, field
+from functools import partial
+from pathlib import Path
 from typing import NoReturn
 
 import click
@@ -15,6 +17,7 @@ from orchestrator import app
 from orchestrator.ansible.passwords import Passwords
 from orchestrator.cli import ending, passwords, reading, texts
 from orchestrator.cli.options import Target
+from orchestrator.cli.sources import Sources
 from orchestrator.console import documents
 from orchestrator.console.progress import ProgressView
 from orchestrator.model import manifest
@@ -91,18 +94,19 @@ def watch(
     """
     if target.manifest is None or not target.inventories or target.kubeconfig:
         raise click.UsageError("--watch needs -f and -i; in Kubernetes the operator watches")
-    if texts.is_stream(target.manifest):
-        where = texts.source_name(target.manifest)
+    for stream in filter(texts.is_stream, target.manifest.files()):
+        where = texts.source_name(stream)
         words = f"--watch reads the manifest again and again, but {where} can be read only once"
         raise click.UsageError(f"{words}; save it to a file, and name that with -f")
     given = passwords.prompt_for_passwords(target.asked)  # ask now: later nobody may be there
     reader = Manifest(target=target)
     loop = Watch(
-        manifest=target.manifest,
+        manifest=str(target.manifest),
         inventories=target.inventories,
         pace=Pace(interval=interval),
         notifier=Notifier.of(os.environ),
         ways=Ways(
+            files=partial(_files_to_watch, target.manifest),
             read=reader.read,
             station=lambda cluster: reader.station(cluster, view, given),
             run=run,
@@ -116,6 +120,13 @@ def watch(
         ending.print_to_stderr(str(error))
         sys.exit(ending.USAGE)
     sys.exit(ending.INTERRUPTED + number)
+
+
+def _files_to_watch(sources: Sources) -> tuple[Path, ...]:
+    try:
+        return sources.files()
+    except click.UsageError:
+        return ()  # this counts as a change, and the reading that follows reports the error
 
 
 def _summarize_run(station: app.Workstation, result: Result) -> Conclusion:

@@ -1,6 +1,7 @@
 """Finds out whether the watched files have changed."""
 
 import hashlib
+import os
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
@@ -8,14 +9,18 @@ VARIABLES = ("group_vars", "host_vars")
 
 
 def fingerprint(paths: Iterable[Path]) -> str:
-    """Return a hash of the names and contents of all files in `paths`.
+    """Return a hash of the inventories in `paths`, with their variables."""
+    return of_files(file for path in paths for file in _files(path))
+
+
+def of_files(files: Iterable[Path]) -> str:
+    """Return a hash of the names and contents of files.
 
     An unreadable file counts as empty. The error is reported later, when the file is parsed.
     """
     found = hashlib.sha256()
-    for path in paths:
-        for file in _files(path):
-            found.update(f"{file}\0{_digest(file)}\0".encode())
+    for file in files:
+        found.update(os.fsencode(f"{file}\0{_digest(file)}\0"))
     return found.hexdigest()
 
 

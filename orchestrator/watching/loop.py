@@ -20,7 +20,7 @@ from orchestrator.model.spec import CephCluster
 from orchestrator.planning.mons import mon_failover
 from orchestrator.reconcile import Result
 from orchestrator.stores import StoreError
-from orchestrator.watching.fingerprints import fingerprint
+from orchestrator.watching.fingerprints import fingerprint, of_files
 from orchestrator.watching.pace import Pace
 from orchestrator.watching.signals import Signals
 from orchestrator.watching.systemd import Notifier
@@ -47,8 +47,12 @@ class Conclusion:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Ways:
-    """The callbacks that the watch loop gets from the command-line code."""
+    """The callbacks that the watch loop gets from the command-line code.
 
+    `files` lists the files of the manifest. They come and go in a folder.
+    """
+
+    files: Callable[[], tuple[Path, ...]]
     read: Callable[[], CephCluster]
     station: Callable[[CephCluster], Workstation]
     run: Callable[[Workstation], Result]
@@ -74,7 +78,7 @@ class Watch:
     The loop runs until a signal ends it.
     """
 
-    manifest: Path
+    manifest: str
     inventories: tuple[Path, ...]
     pace: Pace
     ways: Ways
@@ -222,7 +226,7 @@ class Watch:
             work.station.interruption.event.set()
 
     def _file_fingerprints(self) -> tuple[str, str]:
-        return fingerprint((self.manifest,)), fingerprint(self.inventories)
+        return of_files(self.ways.files()), fingerprint(self.inventories)
 
     def _report_status(self, text: str) -> None:
         self.notifier.status(text)

@@ -14,7 +14,6 @@ from orchestrator.model.manifest import (
     frame,
     metadata,
     nodes,
-    place,
     rule,
     support,
     texts,
@@ -25,10 +24,13 @@ from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.manifest.place import Place
 from orchestrator.model.manifest.problems import Finding, Problem
 from orchestrator.model.manifest.support import Platform
-from orchestrator.model.manifest.surroundings import Raw, Surroundings
+from orchestrator.model.manifest.surroundings import Raw, Surroundings, text_at
 from orchestrator.model.objects import Child, Children
 from orchestrator.model.spec import CephCluster
 from orchestrator.model.spec.base import Section
+
+_CLUSTER_NAMESPACE = ("spec", "clusterNamespace")
+"""With this field, Rook lets an S3 user be in the namespace of its application."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -57,19 +59,18 @@ def kind_of(document: Document, kinds: Iterable[Kind]) -> Kind | None:
 
     Return None if the kind is unknown or not supported.
     """
-    group = document.api_version.partition("/")[0]
+    name, group = document.kind, document.group
     for kind in kinds:
-        if kind.spec and document.kind == kind.name and group in {"", kind.group}:
+        if kind.spec and name == kind.name and group in {"", kind.group}:
             return kind
     return None
 
 
-def from_document(document: Document, kind: Kind, source: str, around: Surroundings) -> Object:
+def from_document(document: Document, kind: Kind, around: Surroundings) -> Object:
     """Wrap a document from a YAML file as a resource that is ready for validation."""
-    where = place.for_yaml_document(document.node, source)
     context = _context(kind, document.with_namespace, around)
     return Object(
-        kind=kind, raw=document.raw, place=where, platform=around.platform, context=context
+        kind=kind, raw=document.raw, place=document.place, platform=around.platform, context=context
     )
 
 
@@ -109,14 +110,16 @@ def from_api_object(
 def read(objects: Iterable[Object], cluster: CephCluster) -> Reading:
     """Parse and validate the CephBlockPools and other child resources of a cluster."""
     children: dict[names.ObjectKey, Child[Section]] = {}
+    places: dict[names.ObjectKey, Place] = {}
     refused: list[Problem] = []
     told: list[Problem] = []
     for one in objects:
         child, errors, warnings = _parse_resource(one, cluster)
         if child.key in children:
-            errors = (*errors, _duplicate_name_error(child.key))
+            first = places[child.key].seen_from(one.place.source)
+            errors = (*errors, _duplicate_name_error(child.key, first))
         if not errors:
-            children[child.key] = child
+            children[child.key], places[child.key] = child, one.place
         (refused if one.kind.plan else told).extend(
             one.place.problems(_mark_if_only_warning(errors, one.kind))
         )
@@ -150,6 +153,8 @@ def _all_warnings(
         else ()
     )
     told = [warning.path[1:] for warning in warnings if warning.path[1:]]
+    if text_at(resource.raw, *_CLUSTER_NAMESPACE) == child.key.namespace:
+        told.append(_CLUSTER_NAMESPACE[1:])  # it says what is true anyway
     paths = tuple(path for path in found if not any(path[: len(at)] == at for at in told))
     if paths:
         line, column = min(resource.place.locate(("spec", *path)) for path in paths)
@@ -161,7 +166,6 @@ def wrong_namespace_warnings(
     documents: Iterable[tuple[Document, str]],
     clusters: Collection[Document],
     selected_cluster: Document,
-    source: str,
 ) -> Iterator[Problem]:
     """Warn about each resource that refers to a namespace without a CephCluster.
 
@@ -172,11 +176,17 @@ def wrong_namespace_warnings(
     for one, expected in documents:
         if expected not in namespaces:
             found = _wrong_namespace(one, expected, selected_cluster.key.namespace)
-            yield from place.for_yaml_document(one.node, source).problems([found])
+            yield from one.place.problems([found])
 
 
 def _wrong_namespace(document: Document, expected: str, right: str) -> Finding:
     ignored = f"this {document.kind} is ignored"
+    if text_at(document.raw, *_CLUSTER_NAMESPACE) == right:
+        remedy = (
+            f"write namespace: {right}. In Kubernetes its Secret is then in {right} too, "
+            f"so copy that to {expected}"
+        )
+        return Finding(_CLUSTER_NAMESPACE, f"is not supported yet: {ignored}", remedy, right)
     if expected == document.key.namespace:
         message = f"is not the namespace of a CephCluster: {ignored}"
         return Finding(("metadata", "namespace"), message, f"write namespace: {right}", expected)
@@ -253,8 +263,9 @@ def _prefix_with_spec(findings: Iterable[Finding]) -> Iterator[Finding]:
         yield replace(finding, path=("spec", *finding.path))
 
 
-def _duplicate_name_error(key: names.ObjectKey) -> Finding:
-    return Finding(("metadata", "name"), f"names a second {key.kind}", "keep one", key.name)
+def _duplicate_name_error(key: names.ObjectKey, first: str) -> Finding:
+    remedy = f"keep one, or rename one; the first is at {first}"
+    return Finding(("metadata", "name"), f"names a second {key.kind}", remedy, key.name)
 
 
 def _mark_if_only_warning(errors: Iterable[Finding], kind: Kind) -> Iterator[Finding]:

@@ -1,16 +1,20 @@
-"""Finds the CephCluster among the documents of a YAML file, which often has other kinds too."""
+"""The Kubernetes objects in the files of a manifest, each with its file and line."""
 
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 
 from orchestrator.model import names
-from orchestrator.model.manifest import metadata, missing, nodes, traces
-from orchestrator.model.manifest.problems import Problem, SpecError
-from orchestrator.model.spec import KIND
+from orchestrator.model.manifest import metadata, nodes, traces, tree
+from orchestrator.model.manifest.place import Place, for_yaml_document
+from orchestrator.model.manifest.problems import ABSENT, Finding, Path, Problem
+from orchestrator.model.spec import API_VERSION, KIND
+
+EXPECTED = f"apiVersion: {API_VERSION} and kind: {KIND}"
+GROUP = API_VERSION.partition("/")[0]
 
 _NO_OBJECT = (
     "is not a Kubernetes object: it must be a mapping of fields",
-    f"begin the document with {missing.EXPECTED}",
+    "begin each object with apiVersion and kind, and put a line --- between objects",
 )
 
 
@@ -20,10 +24,19 @@ class Document:
 
     node: nodes.Node
     raw: Mapping[str, object]
+    source: str
+
+    @property
+    def place(self) -> Place:
+        return for_yaml_document(self.node, self.source)
 
     @property
     def api_version(self) -> str:
         return _string_or_empty(self.raw.get("apiVersion"))
+
+    @property
+    def group(self) -> str:
+        return self.api_version.partition("/")[0]
 
     @property
     def kind(self) -> str:
@@ -50,44 +63,74 @@ class Document:
     def answers_to(self, name: str) -> bool:
         return name in {self.key.name, str(self.key)}
 
+    def problem(self, message: str, remedy: str = "", at: Path = ()) -> Problem:
+        """Return a problem of the whole document, on the line of the field `at`."""
+        line, column = nodes.line_and_column(self.node, at)
+        return Problem(source=self.source, line=line, column=column, message=message, remedy=remedy)
 
-@dataclass(slots=True)
+    def field_problem(self, name: str, message: str, remedy: str) -> Problem:
+        """Return a problem of a text at the top level, such as `kind`."""
+        value = _string_or_empty(self.raw.get(name)) or ABSENT
+        return self.place.problems([Finding((name,), message, remedy, value)])[0]
+
+
 class Index:
-    """Looks up the documents of a YAML file by kind and name, and remembers each match."""
+    """Looks up documents by kind and name, and remembers each match."""
 
-    documents: tuple[Document, ...]
-    used: list[Document] = field(default_factory=list)
+    def __init__(self, documents: Iterable[Document]) -> None:
+        self.used: list[Document] = []
+        self._documents = {
+            (document.kind, namespace, document.key.name): document
+            for document in documents
+            for namespace in ("", document.key.namespace)
+        }
 
     def get(self, kind: str, namespace: str, name: str) -> Mapping[str, object] | None:
         """Return the document with this kind, namespace and name, or None.
 
         If several documents match, the last document wins, as with `kubectl apply`.
         """
-        for one in reversed(self.documents):
-            if (one.kind, one.key.name) == (kind, name) and namespace in {"", one.key.namespace}:
-                self.used.append(one)
-                return one.with_namespace
-        return None
+        document = self._documents.get((kind, namespace, name))
+        if document is None:
+            return None
+        self.used.append(document)
+        return document.with_namespace
 
 
-def split(
-    values: tuple[nodes.Node, ...], source: str
-) -> tuple[tuple[Document, ...], list[Problem]]:
-    """Split parsed YAML into Kubernetes objects and errors. A List is replaced by its items.
+def read(files: Mapping[str, str]) -> tuple[list[Document], list[Problem]]:
+    """Return the objects and the errors in the texts of files, which are given by name."""
+    results: list[Document | Problem] = []
+    for source, text in files.items():
+        reading = tree.read(text, source)
+        results.extend(reading.problems)
+        for node in reading.documents:
+            results.extend(_objects(node, nodes.to_python(node), source))
+    return (
+        [result for result in results if isinstance(result, Document)],
+        [result for result in results if isinstance(result, Problem)],
+    )
 
-    Empty documents are ignored.
-    """
-    documents: list[Document] = []
-    problems: list[Problem] = []
-    for node in values:
-        raw = nodes.to_python(node)
-        if raw is None:
-            continue
-        if isinstance(raw, Mapping):
-            documents.extend(_expand_list(Document(node, raw)))
+
+def _objects(node: nodes.Node, raw: object, source: str) -> Iterator[Document | Problem]:
+    """Yield the object of a document, or the items of a List. An empty document has none."""
+    if isinstance(raw, Mapping):
+        document = Document(node, raw, source)
+        items = node.values.get("items") if isinstance(node, nodes.Fields) else None
+        if document.kind.endswith("List") and isinstance(items, nodes.Items):
+            for item, value in zip(items.items, raw["items"], strict=True):
+                yield from _objects(item, _with_kind_of_list(value, document), source)
         else:
-            problems.append(_not_an_object_error(node, raw, source))
-    return tuple(documents), problems
+            yield document
+    elif raw is not None:
+        yield _not_an_object_error(node, raw, source)
+
+
+def _with_kind_of_list(item: object, holder: Document) -> object:
+    """Give an item of a list such as SecretList its kind, which the API server leaves out."""
+    kind = holder.kind.removesuffix("List")
+    if kind and isinstance(item, Mapping):
+        return {"apiVersion": holder.api_version, "kind": kind, **item}
+    return item
 
 
 def _not_an_object_error(node: nodes.Node, raw: object, source: str) -> Problem:
@@ -95,92 +138,6 @@ def _not_an_object_error(node: nodes.Node, raw: object, source: str) -> Problem:
     message, remedy = trace or _NO_OBJECT
     line, column = node.line, node.column
     return Problem(source=source, line=line, column=column, message=message, remedy=remedy)
-
-
-def select_cluster(documents: tuple[Document, ...], *, source: str, name: str) -> Document:
-    """Select the CephCluster with the given name from the YAML documents.
-
-    If no name is given, there must be exactly one CephCluster.
-    """
-    clusters = [document for document in documents if document.is_cluster]
-    if name:
-        clusters = [document for document in clusters if document.answers_to(name)]
-    match clusters:
-        case [cluster]:
-            return cluster
-        case []:
-            raise SpecError([_no_cluster_error(documents, source=source, name=name)])
-        case _:
-            raise SpecError([_several_clusters_error(clusters, source)])
-
-
-def ignored_kind_warnings(documents: Iterable[Document], source: str) -> Iterator[Problem]:
-    """Yield one warning that lists the given YAML documents as ignored.
-
-    CephClusters are left out of the list.
-    """
-    ignored = [document for document in documents if not document.is_cluster]
-    if ignored:
-        kinds = ", ".join(
-            f"{document.kind or 'an object without kind'} (line {document.node.line})"
-            for document in ignored
-        )
-        yield Problem(
-            source=source,
-            line=ignored[0].node.line,
-            column=ignored[0].node.column,
-            message=f"objects of other kinds are ignored: {kinds}",
-        )
-
-
-def _expand_list(document: Document) -> Iterator[Document]:
-    """Yield the items of a Kubernetes List. Yield any other document unchanged."""
-    items = document.raw.get("items")
-    node = document.node
-    if not document.kind.endswith("List") or not isinstance(items, tuple):
-        yield document
-        return
-    held = node.values["items"] if isinstance(node, nodes.Fields) else node
-    if isinstance(held, nodes.Items):
-        for item, raw in zip(held.items, items, strict=True):
-            if isinstance(raw, Mapping):
-                yield Document(item, raw)
-
-
-def _no_cluster_error(documents: tuple[Document, ...], *, source: str, name: str) -> Problem:
-    if not documents:
-        return Problem(
-            source=source,
-            message="holds no object: the file is empty",
-            remedy=f"write a CephCluster into it, with {missing.EXPECTED}",
-        )
-    if name and any(document.is_cluster for document in documents):
-        return Problem(
-            source=source,
-            message=f"holds no CephCluster named {name}",
-            remedy=f"choose one of: {_format_cluster_list(documents)}",
-        )
-    return missing.no_cluster_error([(one.node, one.raw) for one in documents], source)
-
-
-def _several_clusters_error(clusters: list[Document], source: str) -> Problem:
-    second = clusters[1]
-    differ = len({cluster.key for cluster in clusters}) == len(clusters)
-    return Problem(
-        source=source,
-        line=second.node.line,
-        column=second.node.column,
-        message=f"holds {len(clusters)} CephClusters: {_format_cluster_list(tuple(clusters))}",
-        remedy="choose one with --name" if differ else "keep one of them",
-    )
-
-
-def _format_cluster_list(documents: tuple[Document, ...]) -> str:
-    return ", ".join(
-        f"{document.key} (line {document.node.line})"
-        for document in documents
-        if document.is_cluster
-    )
 
 
 def _string_or_empty(value: object) -> str:

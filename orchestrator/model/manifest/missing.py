@@ -1,18 +1,18 @@
-"""Builds the error message for a YAML file that contains no CephCluster."""
+"""Builds the error message for a manifest that contains no CephCluster."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 
-from orchestrator.model.manifest import fields, nodes
-from orchestrator.model.manifest.problems import Path, Problem, value_text
-from orchestrator.model.spec import API_VERSION, KIND
+from orchestrator.model.manifest import fields, other_tools
+from orchestrator.model.manifest.documents import EXPECTED, GROUP, Document
+from orchestrator.model.manifest.problems import Problem
+from orchestrator.model.spec import KIND
 
-EXPECTED = f"apiVersion: {API_VERSION} and kind: {KIND}"
-
-_GROUP = "rook.io/"
+_ROOK = "rook.io"
 _OLD_KIND = "Cluster"
-_VALUES = "cephClusterSpec"
-_CHART = "rook-ceph-cluster"
-_RENDERED = f"give the output of `helm template`, or {_VALUES} as spec of a {KIND}"
+_GROUPS_OF_CHILDREN = (GROUP, "objectbucket.io")
+_ADD_IT = (
+    f"add the file of the {KIND} with another -f, or name a folder with both (-R for subfolders)"
+)
 _TOOLS: Mapping[str, str] = {
     "Application": "`argocd app manifests`",
     "HelmChart": "`helm template`",
@@ -24,100 +24,53 @@ _TOOLS: Mapping[str, str] = {
 Each kind maps to the command that prints the generated YAML.
 """
 
-Object = tuple[nodes.Node, Mapping[str, object]]
 
-
-def no_cluster_error(objects: Sequence[Object], source: str) -> Problem:
-    """Return the error for a YAML file that contains no CephCluster.
-
-    It points to the most likely cause in the file, such as a misspelt `kind` or Helm values.
-    """
+def no_cluster_error(documents: Sequence[Document]) -> Problem:
+    """Return an error that names the most likely cause, such as a misspelt `kind`."""
     for judge in (
         _obsolete_kind_error,
         _misspelt_kind_error,
-        _helm_values_error,
+        other_tools.chart_values,
+        _lone_child_error,
         _unrendered_object_error,
+        other_tools.kustomization,
+        other_tools.cephadm_spec,
     ):
-        for node, raw in objects:
-            if found := judge(node, raw, source):
-                return found
-    return _wrong_kind_error(*objects[0], source)
+        for document in documents:
+            if problem := judge(document):
+                return problem
+    return _wrong_kind_error(documents[0])
 
 
-def _obsolete_kind_error(
-    node: nodes.Node, raw: Mapping[str, object], source: str
-) -> Problem | None:
-    if raw.get("kind") != _OLD_KIND or _GROUP not in str(raw.get("apiVersion")):
+def _obsolete_kind_error(document: Document) -> Problem | None:
+    if document.kind != _OLD_KIND or not document.group.endswith(_ROOK):
         return None
     message = f"is what {KIND} was called before Rook 0.9"
-    return _error_at_kind_field(node, raw, source, message, f"write {EXPECTED}")
+    return document.field_problem("kind", message, f"write {EXPECTED}")
 
 
-def _misspelt_kind_error(
-    node: nodes.Node, raw: Mapping[str, object], source: str
-) -> Problem | None:
-    near = fields.closest_match(str(raw.get("kind", "")), (KIND,))
-    if not near or _GROUP not in str(raw.get("apiVersion", _GROUP)):
+def _misspelt_kind_error(document: Document) -> Problem | None:
+    near = fields.closest_match(document.kind, (KIND,))
+    if not near or not (document.group or _ROOK).endswith(_ROOK):
         return None
-    return _error_at_kind_field(node, raw, source, f"is not a {KIND}", f"did you mean {near}?")
+    return document.field_problem("kind", f"is not a {KIND}", f"did you mean {near}?")
 
 
-def _helm_values_error(node: nodes.Node, raw: Mapping[str, object], source: str) -> Problem | None:
-    """Return an error if the document has Helm values instead of a CephCluster.
-
-    We look for values of Rook's cluster chart. They may be in a plain values file, or inside an
-    object such as a HelmRelease.
-    """
-    path = next(_helm_values_paths(raw, ()), None)
-    if path is None:
+def _lone_child_error(document: Document) -> Problem | None:
+    if not document.kind or document.group not in _GROUPS_OF_CHILDREN:
         return None
-    line, column = nodes.line_and_column(node, path)
-    message = f"these are values of the chart {_CHART}, not a {KIND}"
-    return Problem(source=source, line=line, column=column, message=message, remedy=_RENDERED)
+    return document.field_problem("kind", f"must be given together with its {KIND}", _ADD_IT)
 
 
-def _helm_values_paths(value: object, path: Path) -> Iterator[Path]:
-    """Yield the path of each Helm key `cephClusterSpec`, even if it is inside a string."""
-    match value:
-        case Mapping():
-            if _VALUES in value:
-                yield (*path, _VALUES)
-            for key, inner in value.items():
-                yield from _helm_values_paths(inner, (*path, str(key)))
-        case tuple():
-            for index, inner in enumerate(value):
-                yield from _helm_values_paths(inner, (*path, index))
-        case str() if f"{_VALUES}:" in value:
-            yield path
-
-
-def _unrendered_object_error(
-    node: nodes.Node, raw: Mapping[str, object], source: str
-) -> Problem | None:
-    tool = _TOOLS.get(str(raw.get("kind")))
+def _unrendered_object_error(document: Document) -> Problem | None:
+    tool = _TOOLS.get(document.kind)
     if tool is None:
         return None
     message = f"is not a {KIND}, but a tool can make one of it"
-    return _error_at_kind_field(node, raw, source, message, f"give the output of {tool}")
+    return document.field_problem("kind", message, f"give the output of {tool}")
 
 
-def _wrong_kind_error(node: nodes.Node, raw: Mapping[str, object], source: str) -> Problem:
-    named = isinstance(raw.get("kind"), str)
-    message = f"is not a {KIND}" if named else "is required"
-    return _error_at_kind_field(node, raw, source, message, f"begin the manifest with {EXPECTED}")
-
-
-def _error_at_kind_field(
-    node: nodes.Node, raw: Mapping[str, object], source: str, message: str, remedy: str
-) -> Problem:
-    line, column = nodes.line_and_column(node, ("kind",))
-    kind = raw.get("kind")
-    return Problem(
-        source=source,
-        line=line,
-        column=column,
-        path="kind",
-        value=value_text(kind) if isinstance(kind, str) else "",
-        message=message,
-        remedy=remedy,
-    )
+def _wrong_kind_error(document: Document) -> Problem:
+    if document.kind:
+        return document.field_problem("kind", f"is not a {KIND}", _ADD_IT)
+    return document.field_problem("kind", "is required", f"begin the manifest with {EXPECTED}")

@@ -7,7 +7,6 @@ ceph.conf. The warning lists the ignored options and says where to put them in `
 import configparser
 from collections.abc import Iterator, Mapping
 
-from orchestrator.model.manifest import nodes
 from orchestrator.model.manifest.documents import Document
 from orchestrator.model.manifest.problems import Path, Problem, path_text
 from orchestrator.model.spec import CephClusterSpec
@@ -28,14 +27,11 @@ def is_override_config_map(document: Document, cluster: Document) -> bool:
     )
 
 
-def ignored_option_warnings(
-    document: Document, spec: CephClusterSpec, source: str
-) -> Iterator[Problem]:
+def ignored_option_warnings(document: Document, spec: CephClusterSpec) -> Iterator[Problem]:
     """Warn about options that are in `rook-config-override` but not in `spec.cephConfig`.
 
     There is one warning for each section.
     """
-    line, column = nodes.line_and_column(document.node, _TEXT)
     name = document.key.name
     for section, options in _options_by_section(document).items():
         target = _ceph_config_section(name, section)
@@ -45,10 +41,8 @@ def ignored_option_warnings(
         }
         missing = [key for key, value in options.items() if held.get(key) != value]
         if missing:
-            yield Problem(
-                source=source,
-                line=line,
-                column=column,
+            yield document.problem(
+                at=_TEXT,
                 message=f"{name} has {', '.join(missing)}: not used on hosts",
                 remedy=f"write {'it' if len(missing) == 1 else 'them'} under "
                 f"{path_text(('spec', 'cephConfig', target))}",

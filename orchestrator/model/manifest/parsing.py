@@ -9,6 +9,7 @@ from dataclasses import dataclass, replace
 from orchestrator.model import names
 from orchestrator.model.manifest import (
     children,
+    choice,
     documents,
     effects,
     frame,
@@ -16,12 +17,11 @@ from orchestrator.model.manifest import (
     misplaced,
     nodes,
     override,
-    place,
     rule,
     rules,
     support,
     texts,
-    tree,
+    unread,
     validation,
 )
 from orchestrator.model.manifest.kind import Kind
@@ -58,25 +58,35 @@ def parse_manifest(
     platform: Platform = Platform.HOSTS,
     kinds: Collection[Kind] = (),
 ) -> Manifest:
-    """Parse YAML text into a CephCluster and its child resources, such as pools.
+    """Parse a manifest that is one text. `source` is its name; see `parse_files` for the rest."""
+    return parse_files({source: text}, source=source, name=name, platform=platform, kinds=kinds)
+
+
+def parse_files(
+    files: Mapping[str, str],
+    *,
+    source: str,
+    name: str = "",
+    platform: Platform = Platform.HOSTS,
+    kinds: Collection[Kind] = (),
+) -> Manifest:
+    """Parse YAML or JSON into a CephCluster and its child resources, such as pools.
 
     Raises SpecError, which lists every problem.
 
-    - `source`: the file name to show in messages
+    - `files`: the text of each file, by the name to show in messages
+    - `source`: what messages call all files together
     - `name`: selects one of several clusters, by name or by namespace/name
     - `platform`: where the cluster will run
     - `kinds`: the kinds of child resources to read
     """
-    reading = tree.read(text, source)
-    if reading.problems and not reading.documents:
-        raise SpecError(reading.problems)
-    found, broken = documents.split(reading.documents, source)
-    earlier = (*reading.problems, *broken)
+    found, broken = documents.read(files)
+    earlier = (*broken, *unread.errors(found, kinds))
     try:
-        chosen = documents.select_cluster(found, source=source, name=name)
+        chosen = choice.select_cluster(found, source=source, name=name)
     except SpecError as error:
-        raise SpecError((*earlier, *(() if earlier else error.problems))) from None
-    reader = _Reader(place=place.for_yaml_document(chosen.node, source), platform=platform)
+        raise SpecError(earlier or error.problems) from None
+    reader = _Reader(place=chosen.place, platform=platform)
     manifest = reader.read(chosen.raw, earlier)
     index, own = documents.Index(found), chosen.key.namespace
     around = Surroundings(get=index.get, platform=platform, settings=_UNRESTRICTED)
@@ -86,7 +96,7 @@ def parse_manifest(
         if (kind := children.kind_of(one, kinds))
     ]
     beside = children.read(
-        (children.from_document(one, kind, source, around) for one, kind, at in known if at == own),
+        (children.from_document(one, kind, around) for one, kind, at in known if at == own),
         manifest.cluster,
     )
     if beside.refused:
@@ -95,24 +105,22 @@ def parse_manifest(
     objects = [(one, at) for one, _, at in known]
     understood = {id(one) for one in (*options, *index.used, *(one for one, _ in objects))}
     clusters = [one for one in found if one.is_cluster]
-    astray = children.wrong_namespace_warnings(objects, clusters, chosen, source)
-    others = documents.ignored_kind_warnings(
-        (one for one in found if id(one) not in understood), source
-    )
+    astray = children.wrong_namespace_warnings(objects, clusters, chosen)
+    others = unread.warnings(one for one in found if id(one) not in understood)
     lost = (
         ()
         if platform is Platform.KUBERNETES
-        else _override_warnings(options, manifest.cluster.spec, source)
+        else _override_warnings(options, manifest.cluster.spec)
     )
     warnings = sort_by_position((*others, *astray, *lost, *beside.told, *manifest.warnings))
     return replace(manifest, children=beside.children, warnings=warnings)
 
 
 def _override_warnings(
-    options: Iterable[documents.Document], spec: CephClusterSpec, source: str
+    options: Iterable[documents.Document], spec: CephClusterSpec
 ) -> Iterable[Problem]:
     for one in options:
-        yield from override.ignored_option_warnings(one, spec, source)
+        yield from override.ignored_option_warnings(one, spec)
 
 
 def parse_object(raw: Mapping[str, object], *, source: str) -> Manifest:

@@ -18,6 +18,13 @@ class Place:
     def problems(self, findings: Iterable[Finding]) -> tuple[Problem, ...]:
         return tuple(self._problem(finding) for finding in findings)
 
+    def seen_from(self, source: str) -> str:
+        """Return where the resource begins, for a message that is about the file `source`."""
+        line, _ = self.locate(())
+        if not line:
+            return self.source
+        return f"line {line}" if source == self.source else f"{self.source}:{line}"
+
     def _problem(self, finding: Finding) -> Problem:
         line, column = self.locate(finding.path)
         written = self.spell(finding.path)

@@ -72,8 +72,10 @@ class SpecError(Exception):
 
 
 def sort_by_position(problems: Iterable[Problem]) -> tuple[Problem, ...]:
-    """Return the problems sorted by their line and column in the manifest."""
-    return tuple(sorted(problems, key=lambda problem: (problem.line, problem.column)))
+    """Return the problems sorted by file, line and column."""
+    return tuple(
+        sorted(problems, key=lambda problem: (problem.source, problem.line, problem.column))
+    )
 
 
 def from_finding(

@@ -1,6 +1,7 @@
 """Explains YAML syntax errors. If a common mistake is the cause, the message says which one."""
 
 import re
+from collections.abc import Iterable
 
 import yaml
 
@@ -27,17 +28,18 @@ def illegal_character_error(text: str, source: str) -> Problem | None:
     )
 
 
-def unrendered_template_error(text: str, source: str) -> Problem | None:
-    """Return an error if `text` is an unrendered template, such as a Helm template.
+def unrendered_template_error(text: str, source: str, unreadable: Iterable[int]) -> Problem | None:
+    """Return an error if a template, such as one of Helm, is why some lines are `unreadable`.
 
-    The caller then reports only this error, because it causes all other errors.
+    The caller then reports only this error, because it causes all other errors. On other lines,
+    `{{` is valid text, as in an alert rule of Prometheus.
     """
-    place = unfilled.find_template_position(text)
-    if place is None:
-        return None
-    line, column = place
+    lines = dict(enumerate(text.splitlines(), start=1))
     message, remedy = unfilled.IS_TEMPLATE
-    return Problem(source=source, line=line, column=column, message=message, remedy=remedy)
+    for line in sorted(set(unreadable)):
+        if at := unfilled.find_template_position(lines.get(line, "")):
+            return Problem(source=source, line=line, column=at[1], message=message, remedy=remedy)
+    return None
 
 
 def explain_yaml_error(error: yaml.YAMLError, text: str, source: str) -> Problem:

@@ -13,7 +13,7 @@ from dataclasses import dataclass
 
 import yaml
 
-from orchestrator.model.manifest import scalars, syntax
+from orchestrator.model.manifest import json_text, scalars, syntax
 from orchestrator.model.manifest.nodes import Fields, Items, Node, Scalar
 from orchestrator.model.manifest.problems import Problem
 
@@ -43,14 +43,18 @@ def read(text: str, source: str) -> Reading:
     if unprintable := syntax.illegal_character_error(text, source):
         return Reading((), (unprintable,))
     builder = _Builder(source)
+    unreadable: list[int] = []
     try:
-        for event in yaml.parse(text.removeprefix("\ufeff"), Loader=_LOADER):
+        for event in yaml.parse(json_text.as_yaml(text.removeprefix("\ufeff")), Loader=_LOADER):
             builder.take(event)
     except _StopReading as stop:
         builder.problems.append(stop.problem)
     except yaml.YAMLError as error:
         builder.problems.append(syntax.explain_yaml_error(error, text, source))
-    if builder.problems and (template := syntax.unrendered_template_error(text, source)):
+        # The parser looks ahead, so the cause may be anywhere after the last value that it gave.
+        unreadable.extend(range(builder.line + 1, builder.problems[-1].line))
+    unreadable.extend(problem.line for problem in builder.problems)
+    if unreadable and (template := syntax.unrendered_template_error(text, source, unreadable)):
         return Reading((), (template,))
     return Reading(tuple(builder.documents), tuple(builder.problems))
 
@@ -75,6 +79,7 @@ class _Builder:
         self.source = source
         self.documents: list[Node] = []
         self.problems: list[Problem] = []
+        self.line = 0
         self._anchors: dict[str, Node] = {}
         self._stack: list[_Frame] = []
 
@@ -99,6 +104,7 @@ class _Builder:
 
     def _scalar(self, event: yaml.ScalarEvent) -> Scalar:
         line, column = _line_and_column(event)
+        self.line = line
         is_plain = event.implicit[0] and event.tag is None
         if is_plain or event.tag in _CORE_TAGS:
             value = scalars.resolve(event.value)
@@ -170,6 +176,8 @@ class _Builder:
     def _take_key(self, frame: _Frame, node: Node) -> None:
         if isinstance(node, Scalar):
             frame.key = node
+            if len(self._stack) == 1 and _begins_next_object(node, frame.node):
+                self._begin_next_object(frame, node)
         else:
             frame.skip = True
             self.problems.append(
@@ -179,6 +187,14 @@ class _Builder:
                     "write one word before the colon",
                 )
             )
+
+    def _begin_next_object(self, frame: _Frame, key: Scalar) -> None:
+        """Report files that were joined with `cat`, and read on as if they were apart."""
+        message = "another object begins here, and the line --- before it is missing"
+        remedy = "add that line, or give each file with its own -f"
+        self.problems.append(self._problem((key.line, key.column), message, remedy))
+        self.documents.append(frame.node)
+        frame.node = Fields(line=key.line, column=key.column)
 
     def _take_value(self, frame: _Frame, fields: Fields, node: Node) -> None:
         key, frame.key, frame.skip = frame.key, None, False
@@ -208,6 +224,11 @@ class _Builder:
                 if isinstance(node, Fields) and key not in node.values:
                     node.values[key] = value
                     node.keys[key] = source.keys[key]
+
+
+def _begins_next_object(key: Scalar, document: Node) -> bool:
+    written = document.values if isinstance(document, Fields) else {}
+    return key.text in {"apiVersion", "kind"} and {key.text, "kind", "metadata"} <= written.keys()
 
 
 def _merge_sources(node: Node) -> Iterator[Node]:

@@ -135,7 +135,7 @@ def test_an_early_ctrl_c_exits_with_130_too(orchestrator, monkeypatch):
     def interrupted(*_, **__):
         raise KeyboardInterrupt
 
-    monkeypatch.setattr(reading, "parse_manifest", interrupted)
+    monkeypatch.setattr(reading, "parse_files", interrupted)
 
     assert orchestrator("plan", "-f", "F", "-i", "I").exit_code == 130
 

@@ -2,6 +2,7 @@ from types import SimpleNamespace
 from unittest.mock import Mock
 
 from orchestrator.ansible.passwords import NONE
+from orchestrator.cli.sources import Sources
 from orchestrator.cli.watch import Manifest
 from tests.contract.paths import ROOT
 
@@ -10,7 +11,7 @@ def test_a_run_in_progress_sees_a_pool_that_was_added_to_the_file(tmp_path, monk
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
     path = tmp_path / "cluster.yaml"
     path.write_text((ROOT / "examples/cluster.yaml").read_text())
-    reader = Manifest(target=SimpleNamespace(manifest=path, name=None, inventories=()))
+    reader = Manifest(target=SimpleNamespace(manifest=Sources((path,)), name=None, inventories=()))
     cluster = reader.read()
     world = reader.station(cluster, Mock(), NONE).world
     assert world.children(cluster) == ()

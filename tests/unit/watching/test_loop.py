@@ -72,11 +72,12 @@ class Scene:
 
     def until_ended(self):
         self.watch = Watch(
-            manifest=self.manifest,
+            manifest=str(self.manifest),
             inventories=(self.inventory,),
             pace=Pace(interval=INTERVAL),
             notifier=Notifier(address=""),
             ways=Ways(
+                files=lambda: (self.manifest,),
                 read=self.read,
                 station=Station,
                 run=self.run,

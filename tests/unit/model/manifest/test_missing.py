@@ -7,7 +7,7 @@ from tests.fakes.manifests import HEAD, refusals
 NAMESPACE = "apiVersion: v1\nkind: Namespace\n---\n"
 VALUES = (
     "these are values of the chart rook-ceph-cluster, not a CephCluster; remedy: give the output "
-    "of `helm template`, or cephClusterSpec as spec of a CephCluster"
+    "of `helm template`"
 )
 RELEASE = "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nspec:\n  values:\n"
 FOUND = [
@@ -41,8 +41,8 @@ FOUND = [
     (
         "apiVersion: cluster.x-k8s.io/v1beta1\nkind: Cluster\n",
         (
-            'f.yaml:2: kind: "Cluster": is not a CephCluster; remedy: begin the manifest with '
-            "apiVersion: ceph.rook.io/v1 and kind: CephCluster"
+            'f.yaml:2: kind: "Cluster": is not a CephCluster; remedy: add the file of the '
+            "CephCluster with another -f, or name a folder with both (-R for subfolders)"
         ),
     ),
 ]

@@ -1,0 +1,51 @@
+"""Chooses the CephCluster among the objects of a manifest."""
+
+from collections.abc import Sequence
+
+from orchestrator.model.manifest import missing
+from orchestrator.model.manifest.documents import EXPECTED, Document
+from orchestrator.model.manifest.problems import Problem, SpecError
+
+
+def select_cluster(documents: Sequence[Document], *, source: str, name: str) -> Document:
+    """Return the CephCluster with the given name. Without a name, there must be exactly one.
+
+    `source` is what messages call the manifest as a whole.
+    """
+    match [one for one in documents if one.is_cluster and (not name or one.answers_to(name))]:
+        case [cluster]:
+            return cluster
+        case []:
+            raise SpecError([_no_cluster_error(documents, source=source, name=name)])
+        case clusters:
+            raise SpecError([_several_clusters_error(clusters)])
+
+
+def _no_cluster_error(documents: Sequence[Document], *, source: str, name: str) -> Problem:
+    if not documents:
+        return Problem(
+            source=source,
+            message="holds no object: the file is empty",
+            remedy=f"write a CephCluster into it, with {EXPECTED}",
+        )
+    if clusters := [document for document in documents if document.is_cluster]:
+        return Problem(
+            source=source,
+            message=f"holds no CephCluster named {name}",
+            remedy=f"choose one of: {_listed(clusters, source)}",
+        )
+    return missing.no_cluster_error(documents)
+
+
+def _several_clusters_error(clusters: Sequence[Document]) -> Problem:
+    second = clusters[1]
+    differ = len({cluster.key for cluster in clusters}) == len(clusters)
+    holds = "holds" if all(one.source == second.source for one in clusters) else "is one of"
+    return second.problem(
+        f"{holds} {len(clusters)} CephClusters: {_listed(clusters, second.source)}",
+        "choose one with --name" if differ else "keep one of them",
+    )
+
+
+def _listed(clusters: Sequence[Document], source: str) -> str:
+    return ", ".join(f"{cluster.key} ({cluster.place.seen_from(source)})" for cluster in clusters)

@@ -1,0 +1,151 @@
+"""`-f` reads what `kubectl apply -f` reads."""
+
+import json
+import signal
+from pathlib import Path
+
+import click
+import pytest
+import yaml
+from click.testing import CliRunner
+
+from orchestrator import app, cli
+from orchestrator.cli.sources import Sources
+from orchestrator.watching import loop
+from tests.fakes.commands import MANIFEST
+
+
+def pool(name, size=3):
+    return (
+        "apiVersion: ceph.rook.io/v1\nkind: CephBlockPool\n"
+        f"metadata: {{name: {name}, namespace: rook-ceph}}\n"
+        f"spec: {{replicated: {{size: {size}}}}}\n"
+    )
+
+
+def write(name, text):
+    Path(name).parent.mkdir(parents=True, exist_ok=True)
+    Path(name).write_text(text)
+
+
+def planned(result):
+    assert result.exit_code == 10, result.output
+    return [name for name in ("images", "vms", "deep") if f"pool {name}" in result.stdout]
+
+
+@pytest.fixture(autouse=True)
+def folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    write("ceph/cluster.yaml", MANIFEST)
+    write("ceph/images.yml", pool("images"))
+    write("ceph/vms.JSON", json.dumps(yaml.safe_load(pool("vms")), indent="\t"))
+    write("ceph/more/deep.yaml", pool("deep"))
+    write("ceph/empty.yaml", "# later\n")
+    write("ceph/README.md", "a: b: c")
+
+
+@pytest.mark.parametrize(
+    ("words", "pools"),
+    [
+        ("-f ceph/images.yml -f ceph/cluster.yaml", ["images"]),
+        ("-f ceph/cluster.yaml -f ceph/images.yml", ["images"]),
+        ("-f ceph/cluster.yaml,ceph/vms.JSON", ["vms"]),
+        ("-f ceph/*.y*ml", ["images"]),
+        ("-f ceph", ["images", "vms"]),
+        ("-f ceph -f ceph/more/../images.yml", ["images", "vms"]),
+        ("-Rf ceph", ["images", "vms", "deep"]),
+    ],
+)
+def test_every_file_is_planned(built, words, pools):
+    assert planned(built("plan", *words.split(), "-i", "I")) == pools
+
+
+def test_standard_input_is_one_of_several(built):
+    words = ["plan", "-f", "-", "-f", "cluster.yaml", "-i", "hosts.yml"]
+    assert planned(CliRunner().invoke(cli.cli, words, input=pool("vms"))) == ["vms"]
+
+
+def commands(group, words=()):
+    for name, command in group.commands.items():
+        if isinstance(command, click.Group):
+            yield from commands(command, (*words, name))
+        elif any("-f" in option.opts for option in command.params):
+            yield pytest.param((*words, name), command, id=" ".join((*words, name)))
+
+
+@pytest.mark.parametrize(("words", "command"), list(commands(cli.cli)))
+def test_every_command_names_the_file_and_line_of_a_mistake(orchestrator, words, command):
+    write("other/inner/bad.yaml", pool("bad", "many"))
+    needs_argument = any(isinstance(one, click.Argument) and one.required for one in command.params)
+    argument = ["CephClient/app" if words == ("credentials",) else "1"] if needs_argument else []
+    hosts = [] if words == ("report",) else ["-i", "I"]
+
+    result = orchestrator(*words, *argument, "-R", "-f", "other", "-f", "ceph", *hosts)
+
+    assert result.exit_code == 2
+    assert 'Error: other/inner/bad.yaml:4: spec.replicated.size: "many"' in result.stderr
+
+
+@pytest.mark.parametrize(
+    ("value", "message"),
+    [
+        ("", "File '' does not exist"),
+        ("ceph,gone.yaml", "File 'gone.yaml' does not exist"),
+        ("https://example.invalid/a.yaml", "a URL is not fetched"),
+        ("outer", "or add -R to read the folders inside"),
+    ],
+)
+def test_a_value_that_gives_no_file_is_refused(orchestrator, value, message):
+    write("outer/inner/cluster.yaml", MANIFEST)
+    result = orchestrator("plan", "-f", value, "-i", "I")
+
+    assert result.exit_code == 2
+    assert message in result.stderr
+
+
+def test_a_folder_may_hold_the_inventory_and_what_editors_leave():
+    for name in (".mgr.yaml", "hosts.yml", "group_vars/all.yml", "._a.yaml", "a.yaml~"):
+        write(f"site/{name}", "")
+    Path("site/.#a.yaml").symlink_to("user@host.1")
+    Path("site/circle").symlink_to(".")
+    sources = Sources((Path("site"),), recursive=True, inventories=(Path("site/hosts.yml"),))
+
+    assert sources.files() == (Path("site/.mgr.yaml"),)
+
+
+def test_a_broken_link_is_not_passed_over(orchestrator):
+    Path("ceph/lost.yaml").symlink_to("nowhere")
+    assert "ceph/lost.yaml: cannot be read" in orchestrator("plan", "-f", "ceph", "-i", "I").stderr
+
+
+def test_credentials_overwrite_no_file_of_a_folder(orchestrator):
+    words = ("CephClient/app", "-f", "ceph", "-i", "I", "--file", "ceph/images.yml")
+    assert "is the manifest or an inventory" in orchestrator("credentials", *words).stderr
+
+
+def test_a_watch_follows_files_that_come_change_and_go(built, monkeypatch):
+    edits = [
+        lambda: write("ceph/new/a.yaml", pool("a")),
+        lambda: write("extra.yaml", pool("c")),
+        Path("ceph/images.yml").unlink,
+        lambda: signal.raise_signal(signal.SIGTERM),
+    ]
+    runs = []
+
+    def run(station, **_limits):
+        runs.append(" ".join(one.key.name for one in station.world.children(station.cluster)))
+        edits.pop(0)()
+        return loop.Result(plan=app.Plan())
+
+    write("extra.yaml", pool("b"))
+    monkeypatch.setattr(app.Workstation, "run", run)
+    monkeypatch.setattr(loop, "LOOK_SECONDS", 0.01)
+    monkeypatch.setattr(loop.Pace, "delay", lambda *_: 3600)  # only a change starts a run
+    built("run", "--watch", "-f", "extra.yaml", "-Rf", "ceph", "-i", "I")
+
+    assert runs == [
+        "b images deep vms",
+        "b images deep a vms",
+        "c images deep a vms",
+        "c deep a vms",
+    ]
