@@ -24,6 +24,7 @@ def plan_document(plan: Plan) -> dict[str, Any]:
         ],
         "blocked": [_reason_document(one) for one in plan.blocked],
         "notices": [_reason_document(one) for one in plan.notices],
+        **({"later": [_change_document(change) for change in plan.later]} if plan.later else {}),
         **({"upgrade": upgrade_document(plan.upgrade)} if plan.upgrade else {}),
     }
 

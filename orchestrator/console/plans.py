@@ -28,7 +28,8 @@ def _headline(key: ClusterKey, plan: Plan) -> str:
     if plan.steps:
         changes = wording.pluralize(len(plan.changes), "change")
         runs = wording.pluralize(len(plan.steps), "run")
-        return f"{key}: {changes} in {runs}"
+        later = f", then {len(plan.later)} more" if plan.later else ""
+        return f"{key}: {changes} in {runs}{later}"
     if plan.blocked:
         return f"{key}: nothing can be done now"
     return f"{key}: nothing to do"
@@ -36,12 +37,15 @@ def _headline(key: ClusterKey, plan: Plan) -> str:
 
 def _step_lines(plan: Plan) -> Iterator[str]:
     shown = [(step, _summarize_takeovers(step.changes, plan)) for step in plan.steps]
-    widths = _column_widths(tuple(change for _, changes in shown for change in changes))
+    widths = _column_widths((*(change for _, changes in shown for change in changes), *plan.later))
     for number, (step, changes) in enumerate(shown, start=1):
         yield ""
         yield f"run {number}: {playbook(step)}"
         for change in changes:
             yield _change_line(change, widths)
+    if plan.later:
+        yield from ("", "then, each when the daemon before it serves:")
+        yield from (_change_line(change, widths) for change in plan.later)
 
 
 def _summarize_takeovers(changes: tuple[Change, ...], plan: Plan) -> tuple[Change, ...]:

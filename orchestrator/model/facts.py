@@ -157,6 +157,11 @@ class Daemon:
       by planning.upgrades.turns
     - `claim`: the PersistentVolumeClaim with the data of a mon or an OSD
 
+    For MDS, gateways, NFS servers and mirror daemons:
+
+    - `not_serving`: why clients cannot use the daemon although it runs; empty if they can
+    - `stuck`: its start has failed and the process stays, so that only a restart helps
+
     For mons:
 
     - `monmap_epoch`: 0 if the mon never had a quorum, -1 if the epoch cannot be read
@@ -202,6 +207,8 @@ class Daemon:
     claim: str = ""
     problem: str = ""
     store: Store = Store.USUAL
+    not_serving: str = ""
+    stuck: bool = False
 
     @property
     def name(self) -> DaemonName:
@@ -249,6 +256,22 @@ class OtherMon:
     id: str
     path: str
     fsid: Fsid = NO_FSID
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class HeldPort:
+    """A TCP port of a host on which a program listens, or which a daemon takes when it starts.
+
+    - `address`: empty for all addresses of the host
+    - `program`: empty if it is unknown
+    - `daemon`: the name of the Ceph daemon; empty for other programs
+    """
+
+    port: int
+    address: str = ""
+    program: str = ""
+    daemon: str = ""
+    listens: bool = True
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -421,6 +444,7 @@ class Host:
     other_clusters: tuple[OtherCluster, ...] = ()
     other_mons: tuple[OtherMon, ...] = ()
     mon_ports: tuple[Listener, ...] = ()
+    held_ports: tuple[HeldPort, ...] = ()
     closed_ports: tuple[str, ...] = ()
     firewall_managed: bool = False
     data_dirs: tuple[str, ...] = ()
@@ -549,6 +573,7 @@ class Filesystem:
     - `id`: changes if the filesystem is recreated
     - `max_mds`: the desired number of active MDS daemons
     - `active`: the names of the active MDS daemons
+    - `mds_states`: the state of each MDS of the cluster, by name; None if unknown
     - `ranks`: the current number of MDS ranks
     - `standbys_wanted`: Ceph warns if there are fewer standby daemons than this
     """
@@ -561,6 +586,7 @@ class Filesystem:
     standby_replay: bool = False
     standbys_wanted: int = 1
     ranks: int = 0
+    mds_states: Mapping[str, str] | None = None
     active: tuple[str, ...] = ()
 
 

@@ -18,6 +18,9 @@ from orchestrator.model.packages import Order
 from orchestrator.model.resources import UNLIMITED, DaemonResources
 from orchestrator.model.upgrade import Upgrade
 
+NOT_SERVING = "NotServing"
+"""The code of the `Reason` for a daemon that runs, and that clients cannot use."""
+
 
 class Action(StrEnum):
     """The type of a planned change. The plan shows it as a verb."""
@@ -551,6 +554,7 @@ class ObjectPlan:
     hosts: Mapping[HostName, Mapping[str, Any]] = field(default_factory=dict)
     blocked: tuple[Reason, ...] = ()
     notices: tuple[Reason, ...] = ()
+    later: tuple[Change, ...] = ()
     placement_groups: int = 0
     """The number of placement group copies that the planned changes add to the cluster."""
     checks: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
@@ -563,6 +567,7 @@ class Plan:
 
     - `devices`: the decision about each device of the reachable hosts; empty if not decided yet
     - `restarts`: OSDs that must restart; None if the plan does not cover the OSDs yet
+    - `later`: changes to daemons that get their step when the daemon before them serves
     - `upgrade`: all stages of an unfinished upgrade; `steps` covers only the current stage
     - `asks`: whether we must run `ceph osd ok-to-stop` to learn which OSDs may be stopped
     - `package_queries`: hosts whose package repositories we must query before we can plan an
@@ -578,6 +583,7 @@ class Plan:
     fsid: Fsid | None = None
     devices: tuple[Decision, ...] = ()
     restarts: Restarts | None = None
+    later: tuple[Change, ...] = ()
     upgrade: Upgrade | None = None
     asks: bool = False
     package_queries: Mapping[HostName, Order] = field(default_factory=dict)
