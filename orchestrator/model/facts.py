@@ -727,7 +727,7 @@ class AuthEntity:
     key_digest: str = ""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, weakref_slot=True)
 class Cluster:
     """The state of the cluster, gathered from Ceph on the host of the leader mon.
 
