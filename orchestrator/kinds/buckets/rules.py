@@ -7,7 +7,7 @@ from orchestrator.kinds.buckets import additional_config, names
 from orchestrator.kinds.buckets.context import BucketClass, Context
 from orchestrator.kinds.buckets.spec import ClaimSpec
 from orchestrator.model import operator_settings
-from orchestrator.model.manifest.fields import closest_match
+from orchestrator.model.manifest.fields import suggest_name
 from orchestrator.model.manifest.problems import Finding
 from orchestrator.model.manifest.support import Platform
 from orchestrator.model.objects import Child
@@ -30,7 +30,7 @@ def check(claim: Child[ClaimSpec]) -> Iterator[Finding]:
     applied = context.object_bucket.config if context.object_bucket else {}
     for key, text in claim.spec.additional_config.items():
         if applied.get(key) != text:
-            yield from _check_config(key, text, context)
+            yield from _check_config(key, text, claim)
 
 
 def _check_new(claim: Child[ClaimSpec], context: Context) -> Iterator[Finding]:
@@ -86,11 +86,12 @@ def _check_bucket_name(claim: Child[ClaimSpec], asked: BucketClass) -> Iterator[
         yield Finding(path, "cannot begin the name of a bucket", remedy, spec.generate_bucket_name)
 
 
-def _check_config(key: str, text: str, context: Context) -> Iterator[Finding]:
+def _check_config(key: str, text: str, claim: Child[ClaimSpec]) -> Iterator[Finding]:
+    context: Context = claim.context
     path, allowed = ("spec", "additionalConfig", key), context.settings.claim_config
     if key not in additional_config.KEYS:
-        near = closest_match(key, additional_config.KEYS)
-        yield Finding(path, "is not known", f"did you mean {near}?" if near else "remove it")
+        near = suggest_name(key, additional_config.KEYS, claim.spec.additional_config)
+        yield Finding(path, "is not known", near or "remove it")
     elif allowed is not None and key not in allowed:
         remedy = f"remove it, or ask an admin to add it to {operator_settings.CLAIM_CONFIG}"
         yield Finding(path, "is not allowed", remedy)

@@ -1,6 +1,14 @@
 """The entries for CephBucketTopic and CephBucketNotification in the table of kinds."""
 
-from orchestrator.kinds.notifications import logins, planning, records, removal, rules, topics
+from orchestrator.kinds.notifications import (
+    context,
+    planning,
+    records,
+    removal,
+    rules,
+    topic_names,
+    topics,
+)
 from orchestrator.kinds.notifications.spec import NotificationSpec, NotificationStatus
 from orchestrator.kinds.notifications.topic_spec import TopicSpec, TopicStatus
 from orchestrator.model.manifest.kind import AGE, PHASE, RECONCILE_PHASES, Kind
@@ -53,8 +61,8 @@ TOPIC = Kind(
     immutable=("objectStoreName", "objectStoreNamespace"),
     phases=RECONCILE_PHASES,
     cluster_namespace=_cluster_of_topic,
-    context=logins.read_context,
-    check_context=rules.check_topic_name,
+    context=context.read,
+    check_context=topic_names.check,
     plan=topics.plan,
     remove=removal.plan_topic,
     made=removal.created_topics,

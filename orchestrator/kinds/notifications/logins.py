@@ -26,7 +26,7 @@ class Seen:
     version: str
 
 
-def read_context(raw: Raw, around: Surroundings) -> Mapping[str, Seen]:
+def read_secrets(raw: Raw, around: Surroundings) -> Mapping[str, Seen]:
     """Read the topic's login Secrets from the topic's namespace. Empty outside Kubernetes."""
     return dict(_seen(raw, around)) if around.platform is Platform.KUBERNETES else {}
 
@@ -45,6 +45,10 @@ def _seen(raw: Raw, around: Surroundings) -> Iterator[tuple[str, Seen]]:
             yield part, Seen(digest=digest, uid=uid, version=version)
 
 
+def _secrets_of(topic: Child[TopicSpec]) -> Mapping[str, Seen]:
+    return topic.context.secrets if topic.context else {}
+
+
 def is_secret_name(name: str) -> bool:
     """Return whether the name is safe as a part of a URL of the API server."""
     return name[:1].isalnum() and all(one.isalnum() or one in "._-" for one in name)
@@ -59,7 +63,7 @@ def references(spec: TopicSpec) -> dict[str, SecretValue]:
 def digests(topic: Child[TopicSpec], facts: Facts) -> dict[str, str]:
     """Return the digests of the topic's user name and password. Missing values are left out."""
     if facts.in_kubernetes:
-        return {part: seen.digest for part, seen in (topic.context or {}).items()}
+        return {part: seen.digest for part, seen in _secrets_of(topic).items()}
     return {
         part: digest
         for part, source in references(topic.spec).items()
@@ -70,9 +74,7 @@ def digests(topic: Child[TopicSpec], facts: Facts) -> dict[str, str]:
 
 def for_status(topic: Child[TopicSpec]) -> list[dict[str, str]]:
     sources = references(topic.spec)
-    found = {
-        sources[part].name: one for part, one in (topic.context or {}).items() if part in sources
-    }
+    found = {sources[part].name: one for part, one in _secrets_of(topic).items() if part in sources}
     namespace = topic.key.namespace
     return [
         {"name": name, "namespace": namespace, "resourceVersion": seen.version, "uid": seen.uid}

@@ -10,6 +10,15 @@ from orchestrator.kinds.object_stores import options
 from orchestrator.kinds.object_stores.spec import LONGEST_NAME, ObjectStoreSpec
 from orchestrator.model.plan import Reason
 
+_INSTEAD = {
+    "sharedPools": "Move sharedPools to a CephObjectZone, which needs a CephObjectZoneGroup and a "
+    "CephObjectRealm, and name that zone in spec.zone.name (docs/sites.md)",
+    "gateway.externalRgwEndpoints": "Remove this store, and give applications the address of "
+    "these gateways",
+    "security": "Without this field, the store cannot encrypt objects with keys from that service",
+    "gateway.port: 0": "Set a port. It serves plain HTTP, so put a proxy with TLS in front of it",
+}
+
 
 def blocking_reasons(store: str, spec: ObjectStoreSpec, *, pods: bool = False) -> Iterator[Reason]:
     """Yield the reasons not to create the store, such as unimplemented fields or a long name."""
@@ -24,7 +33,7 @@ def blocking_reasons(store: str, spec: ObjectStoreSpec, *, pods: bool = False) -
     for field, value in fields.items():
         if value:
             text = f"object store {store}: spec.{field} is not built yet, so nothing is made of it"
-            yield Reason(code="ObjectStoreNotBuilt", message=text)
+            yield Reason(code="ObjectStoreNotBuilt", message=f"{text}. {_INSTEAD[field]}")
     if len(store) > LONGEST_NAME:
         text = f"object store {store}: its name has more than {LONGEST_NAME} characters; shorten it"
         yield Reason(code="ObjectStoreNotBuilt", message=text)

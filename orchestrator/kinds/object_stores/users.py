@@ -52,8 +52,9 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     due = [
         one for one in free if known.get(record_key(one)) != _entry(one, wanted, facts)["record"]
     ]
+    renewed = {one.key for one in due}
     work = [
-        (one, secrets.plan_secret(one, stores[one.spec.store], facts, renewed=one in due))
+        (one, secrets.plan_secret(one, stores[one.spec.store], facts, renewed=one.key in renewed))
         for one in free
     ]
     variables = _variables(due, work, wanted, facts)
@@ -144,13 +145,13 @@ def _blocking_reasons(
         text = f"{user}: object store {spec.store} takes no users from the namespace "
         text += f"{child.key.namespace}; add it to allowUsersInNamespaces of the store"
         yield Reason(code="ObjectUserImpossible", message=text)
-    fields = {
-        "keys": spec.keys,
-        "opMask: []": spec.op_mask == (),
-    }
-    for field, value in fields.items():
-        if value:
-            text = f"{user}: spec.{field} is not built yet, so the user is not made; remove it"
+    for field, given, without in (
+        ("keys", spec.keys, "gets new keys, and applications with the old ones cannot log in"),
+        ("opMask: []", spec.op_mask == (), "may read, write and delete"),
+    ):
+        if given:
+            text = f"{user}: spec.{field} is not built yet, so the user is not made. "
+            text += f"Without this field, a new user {without}"
             yield Reason(code="ObjectUserNotBuilt", message=text)
 
 

@@ -215,7 +215,7 @@ def _parse_resource(
             *_metadata_errors(meta, one.platform),
             *spec.refused,
             *_cross_field_errors(kind, spec, cluster),
-            *(() if spec.refused or meta.refused else kind.check_context(child)),
+            *(() if spec.refused or meta.refused else kind.check_context(child, cluster.spec)),
         ),
         texts.check_strings(raw),
     )

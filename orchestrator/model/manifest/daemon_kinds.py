@@ -68,6 +68,6 @@ def _unknown_key_warnings(
 ) -> Iterator[Finding]:
     for key in keys:
         if key not in valid_keys:
-            near = fields.closest_match(key, valid_keys)
-            remedy = f"did you mean {near}?" if near else f"use one of {', '.join(valid_keys)}"
+            near = fields.suggest_name(key, valid_keys, keys)
+            remedy = near or f"use one of {', '.join(valid_keys)}"
             yield Finding((field, key), "is no kind of daemon: ignored", remedy)

@@ -1,15 +1,17 @@
 """Looks up the valid field names at a path of the spec, for "did you mean" suggestions."""
 
 import difflib
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Container, Iterable, Mapping
 from typing import Any, get_args, get_origin
 
-from pydantic import BaseModel
+from pydantic import BaseModel, ValidationError
 
 from orchestrator.model.manifest.problems import Path
 
 # How similar two names must be. With a lower value, unrelated fields are suggested.
 _ALIKE = 0.7
+_QUALIFIERS = ("min", "max", "no", "dis", "un", "skip")
+"""Beginnings that give a name another meaning: `maxCount` is no misspelt `count`."""
 
 
 def names_at(model: type[BaseModel], path: Path) -> tuple[str, ...]:
@@ -17,11 +19,29 @@ def names_at(model: type[BaseModel], path: Path) -> tuple[str, ...]:
 
     The result is empty if any key is allowed there, or if the value there is not an object.
     """
+    section = _type_at(model, path)
+    return tuple(alias for alias, _ in _fields(section)) if _is_model(section) else ()
+
+
+def accepts(model: type[BaseModel], path: Path, name: str, value: object) -> bool:
+    """Return whether the section at `path` has the field `name`, and `value` is valid for it.
+
+    A mistake further inside the value does not count.
+    """
+    if name not in names_at(model, path):
+        return False
+    try:
+        _type_at(model, path).model_validate({name: value}, by_alias=True, by_name=False)
+    except ValidationError as error:
+        return all(details["loc"] != (name,) for details in error.errors())
+    return True
+
+
+def _type_at(model: type[BaseModel], path: Path) -> Any:  # noqa: ANN401 - any type of field
     annotation: object = model
     for part in path:
         annotation = _child_type(_unwrap_type(annotation), part)
-    bare = _unwrap_type(annotation)
-    return tuple(alias for alias, _ in _fields(bare)) if _is_model(bare) else ()
+    return _unwrap_type(annotation)
 
 
 def closest_match(name: str, candidates: Collection[str]) -> str:
@@ -32,6 +52,18 @@ def closest_match(name: str, candidates: Collection[str]) -> str:
     by_lower = {candidate.lower(): candidate for candidate in candidates}
     found = difflib.get_close_matches(name.lower().replace("_", ""), by_lower, 1, _ALIKE)
     return by_lower[found[0]] if found else ""
+
+
+def suggest_name(name: str, known: Collection[str], beside: Container[str]) -> str:
+    """Return the advice to write a similar name, unless that field is written already."""
+    near = closest_match(name, known)
+    if not near or near in beside or _qualifier(name) not in {"", _qualifier(near)}:
+        return ""
+    return f"did you mean {near}?"
+
+
+def _qualifier(name: str) -> str:
+    return next((start for start in _QUALIFIERS if name.lower().startswith(start)), "")
 
 
 def _child_type(annotation: object, part: str | int) -> object:

@@ -29,9 +29,9 @@ def find_unknown_fields(
     """Report each unknown top-level field of a resource."""
     for key, value in raw.items():
         if key not in _TOP:
-            near = fields.closest_match(key, _TOP)
+            near = fields.suggest_name(key, _TOP, raw)
             found = misplaced.unknown_top_level_field(key, value, kind, spec)
-            yield replace(found, remedy=f"did you mean {near}?") if near else found
+            yield replace(found, remedy=near) if near else found
 
 
 def check_metadata(meta: validation.Checked[metadata.Metadata]) -> Iterable[Finding]:

@@ -136,6 +136,6 @@ def warn_untested_store(spec: CephClusterSpec) -> Iterator[Finding]:
 def _unknown_options(spec: CephClusterSpec) -> Iterator[Finding]:
     known = (*_HARMLESS, *key_stores.OPTIONS.get(key_stores.provider(spec), ()))
     for name in (name for name in key_stores.details(spec) if name not in known):
-        near = fields.closest_match(name, known)
-        remedy = f"did you mean {near}?" if near else "remove it"
+        near = fields.suggest_name(name, known, key_stores.details(spec))
+        remedy = near or "remove it"
         yield Finding((*_DETAILS, name), "has no effect", remedy)

@@ -73,7 +73,7 @@ class Kind:
     - `cluster_namespace`: returns the namespace of an object's CephCluster, or "" if the object
       does not say. If this function is set, objects may be in any namespace.
     - `context`: reads data for the planner from other resources; the result is `Child.context`
-    - `check_context`: finds mistakes with the help of `Child.context`
+    - `check_context`: finds mistakes with the help of `Child.context` and the cluster's spec
 
     Planning and use:
 
@@ -151,7 +151,7 @@ class Kind:
     profile: Callable[[Child[Any]], ClientProfile] | None = None
     cluster_namespace: Callable[[Raw, Surroundings], str] | None = None
     context: Callable[[Raw, Surroundings], Any] | None = None
-    check_context: Callable[[Child[Any]], Iterator[Finding]] = lambda _child: iter(())
+    check_context: Callable[[Child[Any], CephClusterSpec], Iterator[Finding]] = lambda *_: iter(())
     refers_to: Callable[[Child[Any], str], object] = _field_of_spec
     has_finalizer: bool = True
     finalizer_name: str = ""

@@ -5,13 +5,13 @@ was probably meant to limit the disks or hosts, like a misspelt `deviceFilter`. 
 give Ceph more disks than the user intended, so it causes an error.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Container, Iterator, Mapping
 from dataclasses import replace
 
 from pydantic import BaseModel
 
 from orchestrator.model.manifest import fields, wording
-from orchestrator.model.manifest.problems import Finding, Path
+from orchestrator.model.manifest.problems import Finding, Path, path_text, value_text
 from orchestrator.model.spec import CephClusterSpec
 
 _STORAGE = "storage"
@@ -29,27 +29,50 @@ _PLACED = ("all", "osd", "prepareosd")
 """The keys of `spec.placement` that decide which hosts get OSDs."""
 _HOSTS = "nodeAffinity"
 _PLACEMENT = "placement"
+_DROPPED = "remove it: Rook has dropped this field"
+_KNOWN_MISTAKES: Mapping[Path, str] = {
+    ("gateway", "allNodes"): _DROPPED,
+    ("gateway", "type"): _DROPPED,
+    ("healthCheck", "bucket"): _DROPPED,
+    ("mon", "preferredCount"): _DROPPED,
+    ("monitoring", "rulesNamespace"): _DROPPED,
+    ("rbdMirroring",): "write a CephRBDMirror in its place",
+}
+"""Fields of old releases of Rook, by the end of their path."""
+_POOL_PARAMETERS = {"minsize": "min_size", "pgnum": "pg_num", "pgnummin": "pg_num_min"}
+"""Settings of a pool that people expect to be fields, in lower case and without underscores."""
 
 
-def suggest_fix(model: type[BaseModel], loc: Path, value: object) -> str:
-    """Suggest a fix for an unknown field: different indentation, or a similar name."""
+def suggest_fix(model: type[BaseModel], loc: Path, value: object, beside: Container[str]) -> str:
+    """Suggest a fix for an unknown field. `beside` are the other fields of its mapping."""
     name, above = str(loc[-1]), loc[:-1]
-    if found := _suggest_outer_section(model, loc) or _suggest_inner_section(
-        model, above, name, value
-    ):
-        return found
-    near = fields.closest_match(name, fields.names_at(model, above))
-    return f"did you mean {near}?" if near else "remove it, or correct its name"
+    return (
+        _KNOWN_MISTAKES.get(loc[-2:])
+        or _suggest_pool_parameter(model, loc, value)
+        or _suggest_outer_section(model, loc, value)
+        or _suggest_inner_section(model, above, name, value)
+        or fields.suggest_name(name, fields.names_at(model, above), beside)
+        or "remove it, or correct its name"
+    )
 
 
-def _suggest_outer_section(model: type[BaseModel], loc: Path) -> str:
+def _suggest_pool_parameter(model: type[BaseModel], loc: Path, value: object) -> str:
+    parameter = _POOL_PARAMETERS.get(str(loc[-1]).lower().replace("_", ""))
+    for pool in (loc[:-1], loc[:-2]) if parameter else ():
+        if "parameters" in fields.names_at(model, pool):
+            setting = f"parameters: {{{parameter}: {value_text(str(value))}}}"
+            return f"write {setting} under {path_text(('spec', *pool))}"
+    return ""
+
+
+def _suggest_outer_section(model: type[BaseModel], loc: Path, value: object) -> str:
     """Return the advice to indent an unknown field less, or "".
 
     The advice is given if the field is valid in an outer section. For example,
     `spec.mon.dataDirHostPath` belongs directly in `spec`.
     """
     for depth in range(len(loc) - 2, -1, -1):
-        if loc[-1] in fields.names_at(model, loc[:depth]):
+        if fields.accepts(model, loc[:depth], str(loc[-1]), value):
             return wording.indentation_advice(str(loc[-1]), loc[:depth])
     return ""
 
@@ -72,7 +95,8 @@ def _sections_with_field(
     for section in fields.names_at(model, parent_path):
         inside = fields.names_at(model, (*parent_path, section))
         keyed = fields.names_at(model, (*parent_path, section, name)) if not inside else ()
-        if name in inside or (isinstance(value, Mapping) and set(value) & set(keyed)):
+        fits = fields.accepts(model, (*parent_path, section), name, value)
+        if fits or (isinstance(value, Mapping) and set(value) & set(keyed)):
             yield (*parent_path, section)
 
 

@@ -10,7 +10,7 @@ valid for Rook, which ignores unknown keys.
 
 import math
 import re
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Container, Iterator, Mapping
 
 from orchestrator.model.manifest import fields
 from orchestrator.model.manifest.problems import Finding, Path
@@ -47,7 +47,7 @@ def warn_unknown_keys(spec: CephClusterSpec) -> Iterator[Finding]:
     for path, config in configs(spec):
         for key, value in config.items():
             if key not in _checks_by_key(path):
-                yield Finding((*path, key), *_unknown_key_message(path, key), value)
+                yield Finding((*path, key), *_unknown_key_message(path, key, config), value)
 
 
 def warn_wal_size_without_device(spec: CephClusterSpec) -> Iterator[Finding]:
@@ -59,12 +59,12 @@ def warn_wal_size_without_device(spec: CephClusterSpec) -> Iterator[Finding]:
             yield Finding((*path, "walSizeMB"), message, "remove it, or set walDevice", value)
 
 
-def _unknown_key_message(path: Path, key: str) -> tuple[str, str]:
+def _unknown_key_message(path: Path, key: str, beside: Container[str]) -> tuple[str, str]:
     if key in _SELECTORS:
         where = "storage.config and in the config of nodes"
         return f"selects devices in {where} only: ignored", "move it there"
-    near = fields.closest_match(key, _checks_by_key(path))
-    return "is not a setting of OSDs: ignored", f"did you mean {near}?" if near else "remove it"
+    near = fields.suggest_name(key, _checks_by_key(path), beside)
+    return "is not a setting of OSDs: ignored", near or "remove it"
 
 
 def _checks_by_key(path: Path) -> Mapping[str, Callable[[str], str]]:

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable
+from itertools import accumulate
 
 import yaml
 
@@ -10,6 +11,8 @@ from orchestrator.model.manifest.problems import Problem
 
 _UNPRINTABLE = yaml.reader.Reader.NON_PRINTABLE
 _TAB_INDENT = re.compile(r"[ ]*\t")
+MAX_DEPTH = 64
+TOO_DEEP = (f"is nested more than {MAX_DEPTH} levels deep", "nest it less")
 _TAB = ("is indented with a tab, which YAML does not allow", "indent with spaces")
 
 
@@ -58,9 +61,15 @@ def _find_common_mistake(lines: list[str], line: int) -> tuple[int, str, str] | 
         return None
     if _TAB_INDENT.match(lines[line - 1]):
         return line, *_TAB
+    if _depth_of_brackets(lines[line - 1]) > MAX_DEPTH:  # the parser has a limit of its own
+        return line, *TOO_DEEP
     if found := unfilled.find_placeholder(lines[line - 1]):
         return line, *found
     return traces.find_syntax_error_cause(lines, line)
+
+
+def _depth_of_brackets(line: str) -> int:
+    return max(accumulate((sign in "[{") - (sign in "]}") for sign in line), default=0)
 
 
 def _parser_error_message(error: yaml.YAMLError) -> tuple[str, str]:

@@ -41,6 +41,8 @@ _OPTIONS = (
 Fewer checks apply to them, because Ceph options may contain variables, free text and
 passwords.
 """
+_PROSE = (("spec", "displayName"), ("spec", "opaqueData"))
+"""The fields with free text, where a typographic quote or a joined emoji is no mistake."""
 
 
 def check_strings(raw: Mapping[str, object]) -> tuple[Finding, ...]:
@@ -79,7 +81,7 @@ def _check_string(text: str, path: Path) -> Iterator[Finding]:
     if any(path[: len(options)] == options for options in _OPTIONS):
         if wrong := unfilled.find_option_placeholder(text):
             yield Finding(path, *wrong)
-    elif wrong := _problem_and_remedy(text):
+    elif wrong := (unfilled.find_placeholder if path in _PROSE else _problem_and_remedy)(text):
         yield Finding(path, *wrong, text)
 
 

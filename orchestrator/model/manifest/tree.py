@@ -17,7 +17,6 @@ from orchestrator.model.manifest import json_text, scalars, syntax
 from orchestrator.model.manifest.nodes import Fields, Items, Node, Scalar
 from orchestrator.model.manifest.problems import Problem
 
-MAX_DEPTH = 64
 MAX_NODES = 500_000
 
 _LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
@@ -135,12 +134,8 @@ class _Builder:
 
     def _start_collection(self, event: yaml.MappingStartEvent | yaml.SequenceStartEvent) -> None:
         line, column = _line_and_column(event)
-        if len(self._stack) >= MAX_DEPTH:
-            raise _StopReading(
-                self._problem(
-                    (line, column), f"is nested more than {MAX_DEPTH} levels deep", "nest it less"
-                )
-            )
+        if len(self._stack) >= syntax.MAX_DEPTH:
+            raise _StopReading(self._problem((line, column), *syntax.TOO_DEEP))
         if event.tag is not None and event.tag not in _COLLECTION_TAGS:
             self._refuse_tag(event.tag, (line, column))
         kind = Fields if isinstance(event, yaml.MappingStartEvent) else Items
@@ -162,7 +157,7 @@ class _Builder:
                 self._problem(
                     (node.line, node.column),
                     f"stands for more than {MAX_NODES} values",
-                    "use fewer aliases",
+                    "use fewer aliases, or split it into several documents",
                 )
             )
         match frame.node:

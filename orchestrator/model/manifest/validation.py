@@ -5,7 +5,8 @@ further checks in the module `rules` need such a model. So they can run even on 
 mistakes.
 """
 
-from collections.abc import Iterable, Mapping
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Generic, TypeVar, get_origin
 
@@ -39,7 +40,7 @@ def check(model: type[Model], raw: object, root: Path, kind: str = KIND) -> Chec
     The argument `root` is the path of these values in their document, such as `("spec",)`.
     """
     refused: list[Finding] = []
-    unknown: list[Finding] = []
+    unknown: dict[Path, Finding] = {}
     while True:
         try:
             # A manifest must use Rook's names. The names of attributes are only for code.
@@ -48,8 +49,8 @@ def check(model: type[Model], raw: object, root: Path, kind: str = KIND) -> Chec
             round_ = error.errors(include_url=False)
             strange = [one for one in round_ if one["type"] == "extra_forbidden"]
             known = [one for one in round_ if one["type"] != "extra_forbidden"]
-            found = [_unknown_field_finding(model, details, root, kind) for details in strange]
-            unknown.extend(one for one in found if one not in unknown)
+            found = [_unknown_field_finding(model, details, raw, root, kind) for details in strange]
+            unknown |= {finding.path: finding for finding in found}
             refused.extend(
                 _drop_repeated_errors(
                     (wording.from_pydantic_error(details, root) for details in known), refused
@@ -62,7 +63,7 @@ def check(model: type[Model], raw: object, root: Path, kind: str = KIND) -> Chec
             else:
                 raw = _remove_invalid_values(raw, round_)
         else:
-            return Checked(valid, tuple(refused), tuple(unknown))
+            return Checked(valid, tuple(refused), tuple(unknown.values()))
 
 
 def _with_optional_fields(model: type[Model]) -> type[Model]:
@@ -97,24 +98,32 @@ def _drop_repeated_errors(findings: Iterable[Finding], earlier: Iterable[Finding
     before = {finding.path for finding in earlier}
     below = {finding.path[:depth] for finding in found for depth in range(len(finding.path))}
     above = {path[:depth] for path in before for depth in range(len(path) + 1)}
-    return [finding for finding in found if finding.path not in above | below]
+    repeated = above | below
+    return [finding for finding in found if finding.path not in repeated]
 
 
 def _remove_invalid_values(raw: object, errors: Iterable[ErrorDetails]) -> object:
-    left = raw
-    for details in errors:
-        left = _without_path(left, _path_to_remove(details))
+    left = _without_paths(raw, [_path_to_remove(details) for details in errors])
     if left == raw:
         raise AssertionError(f"nothing to take out for {errors}")
     return left
 
 
 def _unknown_field_finding(
-    model: type[BaseModel], details: ErrorDetails, root: Path, kind: str
+    model: type[BaseModel], details: ErrorDetails, raw: object, root: Path, kind: str
 ) -> Finding:
     loc, value = details["loc"], details["input"]
-    remedy = misplaced.suggest_fix(model, loc, value)
+    remedy = misplaced.suggest_fix(model, loc, value, _mapping_at(raw, loc[:-1]))
     return Finding((*root, *loc), f"is not a field of {kind}", remedy, value)
+
+
+def _mapping_at(raw: object, path: Path) -> Mapping[str, object]:
+    for part in path:
+        if isinstance(raw, Mapping):
+            raw = raw.get(part)
+        elif isinstance(raw, tuple) and isinstance(part, int):
+            raw = raw[part]
+    return raw if isinstance(raw, Mapping) else {}
 
 
 def _path_to_remove(details: ErrorDetails) -> Path:
@@ -131,13 +140,15 @@ def _path_to_remove(details: ErrorDetails) -> Path:
     return loc
 
 
-def _without_path(raw: object, path: Path) -> object:
-    if not path:
+def _without_paths(raw: object, paths: Sequence[Path]) -> object:
+    if () in paths:
         return {}
-    head, rest = path[0], path[1:]
-    if isinstance(raw, Mapping) and head in raw:
-        kept = {key: value for key, value in raw.items() if key != head}
-        return kept if not rest else {**kept, head: _without_path(raw[head], rest)}
-    if isinstance(raw, tuple) and isinstance(head, int) and head < len(raw):
-        return (*raw[:head], _without_path(raw[head], rest), *raw[head + 1 :])
+    inside: dict[str | int, list[Path]] = defaultdict(list)
+    for path in paths:
+        inside[path[0]].append(path[1:])
+    if paths and isinstance(raw, Mapping):
+        kept = (key for key in raw if () not in inside[key])
+        return {key: _without_paths(raw[key], inside[key]) for key in kept}
+    if paths and isinstance(raw, tuple):
+        return tuple(_without_paths(item, inside[index]) for index, item in enumerate(raw))
     return raw

@@ -21,7 +21,7 @@ def test_other_unknown_fields_are_ignored_with_a_warning():
         "  notAField: 1\n"
         "  mon: {cuont: 5}\n"
         "  mgr: {modules: [{name: a, enabld: true}]}\n"
-        "  dashboard: {storage: x}\n"
+        "  dashboard: {storage: {}}\n"
         "  storage: {useAllNodes: true}\n"
         "spce: {}\n"
     )
@@ -40,10 +40,10 @@ def test_other_unknown_fields_are_ignored_with_a_warning():
             "remedy: did you mean enabled?"
         ),
         (
-            'f.yaml:8: spec.dashboard.storage: "x": is not a field of CephCluster: ignored; '
+            "f.yaml:8: spec.dashboard.storage: {}: is not a field of CephCluster: ignored; "
             "remedy: storage belongs under spec: correct the indentation"
         ),
-        "f.yaml:10: spce: {}: is not a field of CephCluster: ignored; remedy: did you mean spec?",
+        "f.yaml:10: spce: {}: is not a field of CephCluster: ignored; remedy: remove it",
     ]
     assert parse(text).cluster.spec.mgr.modules[0].enabled is False
 

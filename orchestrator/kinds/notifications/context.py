@@ -1,0 +1,24 @@
+"""What a CephBucketTopic needs to know of other objects: its Secrets and its store."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+
+from orchestrator.kinds.notifications import logins, topic_names
+from orchestrator.model.manifest.surroundings import Raw, Surroundings, text_at, texts_at
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Context:
+    """`relaxed_names` is the store's value of `rgw_relaxed_topic_names`, if it sets one."""
+
+    secrets: Mapping[str, logins.Seen]
+    relaxed_names: str
+
+
+def read(raw: Raw, around: Surroundings) -> Context:
+    namespace, name = (text_at(raw, "spec", f"objectStore{part}") for part in ("Namespace", "Name"))
+    store = around.get("CephObjectStore", namespace, name) if namespace else None
+    options = (texts_at(store, "spec", "gateway", one) for one in ("rgwConfig", "rgwCommandFlags"))
+    return Context(
+        secrets=logins.read_secrets(raw, around), relaxed_names=topic_names.relaxation(*options)
+    )

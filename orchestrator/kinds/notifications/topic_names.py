@@ -1,0 +1,38 @@
+"""Refuses a topic with a dot in its name, unless the gateways are told to allow that.
+
+A topic of Kafka has the same name as the bucket topic, so a user cannot always choose another.
+"""
+
+import re
+from collections.abc import Iterator, Mapping
+
+from orchestrator.kinds.notifications.topic_spec import TopicSpec
+from orchestrator.model.manifest.problems import Finding
+from orchestrator.model.objects import Child
+from orchestrator.model.option_spelling import with_underscores
+from orchestrator.model.spec import CephClusterSpec
+
+RELAXED = "rgw_relaxed_topic_names"
+_REMEDY = (
+    f'use letters, digits and -, or set {RELAXED}: "true" in gateway.rgwConfig of the store, '
+    "if your Ceph has this option (20.2.4 does not)"
+)
+
+
+def check(topic: Child[TopicSpec], cluster: CephClusterSpec) -> Iterator[Finding]:
+    name = topic.key.name
+    if not re.fullmatch("[A-Za-z0-9_-]+", name) and not _is_relaxed(topic, cluster):
+        yield Finding(("metadata", "name"), "is refused by Ceph for a topic", _REMEDY, name)
+
+
+def relaxation(*sections: Mapping[str, str]) -> str:
+    """Return the value of the option in the last of these sections that sets it, or ""."""
+    options = {with_underscores(name): text for one in sections for name, text in one.items()}
+    return options.get(RELAXED, "")
+
+
+def _is_relaxed(topic: Child[TopicSpec], cluster: CephClusterSpec) -> bool:
+    config = cluster.ceph_config
+    sections = ("global", "client", *sorted(one for one in config if one.startswith("client.rgw")))
+    value = topic.context.relaxed_names or relaxation(*(config.get(one, {}) for one in sections))
+    return value.lower() in {"true", "1"}

@@ -1,0 +1,160 @@
+"""Files as people keep them are read, or get a remedy that leads to what they meant."""
+
+import json
+
+import pytest
+import yaml
+
+from orchestrator.kinds.table import CHILDREN
+from orchestrator.model.manifest import SpecError, parse_files
+
+
+def document(kind, spec, name="a", namespace="ceph"):
+    return (
+        f"apiVersion: ceph.rook.io/v1\nkind: {kind}\n"
+        f"metadata: {{name: {name}, namespace: {namespace}}}\nspec: {{{spec}}}\n"
+    )
+
+
+def cluster(more=""):
+    return document("CephCluster", f"storage: {{useAllNodes: true, useAllDevices: true}}, {more}")
+
+
+def store(gateway=""):
+    return document("CephObjectStore", f"gateway: {{port: 80, {gateway}}}")
+
+
+def read(**files):
+    named = {f"{name}.yaml": text for name, text in files.items()}
+    return parse_files(named, source="all", kinds=CHILDREN)
+
+
+def refusal(**files):
+    with pytest.raises(SpecError) as caught:
+        read(**files)
+    (problem,) = caught.value.problems
+    return str(problem)
+
+
+def warning(**files):
+    (problem,) = read(**files).warnings
+    return str(problem)
+
+
+POOL = document("CephBlockPool", "replicated: {size: 3}")
+ALERT = "kind: PrometheusRule\nsummary: The disk of {{ $labels.ceph_daemon }} is gone\n"
+TOPIC = document(
+    "CephBucketTopic",
+    "objectStoreName: a, objectStoreNamespace: ceph, endpoint: {http: {uri: 'http://a'}}",
+    name="uploads.raw",
+)
+
+
+@pytest.mark.parametrize(
+    ("text", "words"),
+    [
+        (POOL, "must be given together with its CephCluster; remedy: add the file"),
+        ("resources: [a.yaml]", "remedy: give the output of `kustomize build`"),
+        ("cephBlockPools: []", "remedy: give the output of `helm template`"),
+        ("service_type: rgw", "cephadm, which is not read; remedy: write it as a CephObjectStore"),
+        ("service_type: ingress", "has no counterpart here"),
+        (cluster() + POOL, "a.yaml:5: another object begins here, and the line --- before it"),
+        (f"{ALERT}---\n{cluster('mon: {}, mon: {}')}", "a.yaml:7: has the key 'mon' a second"),
+        (f"{ALERT}other: 1\n\tmore: 2\n", "a.yaml:4: is indented with a tab"),
+        ("a: " + "[" * 1000 + "]" * 1000, "is nested more than 64 levels deep"),
+    ],
+    ids=lambda text: text[:20],
+)
+def test_a_file_alone(text, words):
+    assert words in refusal(a=text)
+
+
+@pytest.mark.parametrize(
+    ("text", "words"),
+    [
+        ("service_type: osd", "remedy: write it as spec.storage"),
+        (document("CephFileSystem", ""), "remedy: did you mean CephFilesystem?"),
+        (POOL.replace("kind:", "Kind:"), "kind: is required"),
+        (POOL.replace("ceph.rook.io/", ""), "write apiVersion: ceph.rook.io/v1"),
+        (POOL.replace("ceph.rook", "rook"), "write apiVersion: ceph.rook.io/v1"),
+        ("resources: []\npatches: [{path: disks.yaml}]", "changes objects (patches)"),
+        ("resources: []\nnamespace: other", "changes objects (namespace)"),
+        ("kind: List\nitems: [pool.yaml]", "b.yaml:2: is not a Kubernetes object"),
+        (cluster(), "is one of 2 CephClusters: ceph/a (a.yaml:1), ceph/a (line 1)"),
+        (TOPIC, 'or set rgw_relaxed_topic_names: "true"'),
+    ],
+)
+def test_what_is_refused_beside_a_cluster(text, words):
+    message = refusal(a=cluster(), b=text)
+
+    assert message.startswith("b.yaml:")
+    assert words in message
+
+
+@pytest.mark.parametrize(
+    ("text", "end"),
+    [
+        ("service_type: mds", "write it as a CephFilesystem"),
+        ("resources: [a.yaml]\nnamespace: ceph", "`kustomize build`"),
+        (POOL.replace("3", "3, minSize: 1"), 'write parameters: {min_size: "1"} under spec'),
+        (POOL.replace("3", "3, sizes: 1"), "remove it, or correct its name"),
+        (store("maxInstances: 9"), "remove it, or correct its name"),
+        (store("type: s3"), "remove it: Rook has dropped this field"),
+        (store("zone: east"), "remove it, or correct its name"),
+        (store("zone: {name: east}"), "zone belongs under spec: correct the indentation"),
+        ("kind: ConfigMap\n---\n" * 100, "are ignored: ConfigMap (line 1, and 99 more)"),
+    ],
+    ids=lambda text: text[-20:],
+)
+def test_what_gets_a_warning(text, end):
+    assert warning(a=cluster(), b=text).endswith(end)
+
+
+def test_an_object_in_two_files_names_both():
+    assert refusal(a=cluster(), b=POOL, c=POOL) == (
+        'c.yaml:3: metadata.name: "a": names a second CephBlockPool; '
+        "remedy: keep one, or rename one; the first is at b.yaml:1"
+    )
+
+
+def test_only_a_user_in_another_namespace_is_warned_of_cluster_namespace():
+    spec = "store: a, clusterNamespace: ceph"
+    own, other = (document("CephObjectStoreUser", spec, namespace=one) for one in ("ceph", "app"))
+
+    assert warning(a=cluster(), b=own, c=other).startswith(
+        'c.yaml:4: spec.clusterNamespace: "ceph": is not supported yet'
+    )
+
+
+def test_a_topic_may_have_dots_if_its_gateways_allow_them():
+    on, off = (f"{{rgw relaxed topic names: '{value}'}}" for value in ("true", "false"))
+    relaxed = cluster(f"cephConfig: {{global: {on}}}")
+
+    assert len(read(a=cluster(), b=store(f"rgwConfig: {on}"), c=TOPIC).children) == 2
+    assert len(read(a=relaxed, b=store(), c=TOPIC).children) == 2
+    assert "is refused by Ceph" in refusal(a=relaxed, b=store(f"rgwConfig: {off}"), c=TOPIC)
+
+
+@pytest.mark.parametrize("between", ["", "\n"])
+def test_json_objects_in_a_row_with_free_text(between):
+    name = "Zoë\u00a0O\u2019Neil \U0001f469\u200d\U0001f4bb \\ud83d\\udc69"
+    user = yaml.safe_load(document("CephObjectStoreUser", "store: a"))
+    user["spec"]["displayName"] = name
+    text = between.join(json.dumps(one, indent="\t") for one in (yaml.safe_load(cluster()), user))
+
+    assert read(a=text).children[0].spec.display_name == name
+
+
+def test_json_objects_keep_their_lines():
+    objects = (cluster(), POOL.replace("3", "x"))
+    text = "\n\n".join(json.dumps(yaml.safe_load(one)) for one in objects)
+
+    assert refusal(a=text).startswith("a.yaml:3: spec.replicated.size")
+
+
+def test_lists_may_be_nested_and_give_their_kind_to_their_items():
+    item = {key: yaml.safe_load(POOL)[key] for key in ("metadata", "spec")}
+    pools = {"apiVersion": "ceph.rook.io/v1", "kind": "CephBlockPoolList", "items": [item]}
+    (pool,) = read(a=cluster(), b=json.dumps({"kind": "List", "items": [pools]})).children
+
+    assert (pool.key.kind, pool.source) == ("CephBlockPool", "b.yaml")
