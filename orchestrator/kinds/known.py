@@ -4,21 +4,54 @@ The functions also work before the cluster exists. An empty result can also mean
 not answer, so the caller must check for that first.
 """
 
-from orchestrator.model.facts import Cluster, Pool
+from bisect import bisect_left, bisect_right
+from collections.abc import Mapping, Sequence
+
+from orchestrator.model.derived import derived
+from orchestrator.model.facts import Cluster, Filesystem, Pool
 
 
-def pools(cluster: Cluster | None) -> dict[str, Pool]:
+@derived
+def pools(cluster: Cluster | None) -> Mapping[str, Pool]:
     """Return the pools by name."""
     return {pool.name: pool for pool in cluster.pools or ()} if cluster else {}
 
 
-def records(kind: str, cluster: Cluster | None) -> dict[str, str]:
+@derived
+def filesystems(cluster: Cluster | None) -> Mapping[str, Filesystem]:
+    """Return the filesystems by name."""
+    return {one.name: one for one in cluster.filesystems or ()} if cluster else {}
+
+
+def users(prefix: str, cluster: Cluster | None) -> Sequence[str]:
+    """Return the users of Ceph whose names begin with a prefix, such as `mds.files-`."""
+    return _with_prefix(prefix, _sorted_users(cluster))
+
+
+@derived
+def records(kind: str, cluster: Cluster | None) -> Mapping[str, str]:
     """Return the records that we stored in the mons for one kind of resource.
 
     For example, the record `CephNFS/home` is returned under the key `home`.
     """
     prefix, made = f"{kind}/", (cluster.made if cluster else None) or {}
-    return {key.removeprefix(prefix): text for key, text in made.items() if key.startswith(prefix)}
+    keys = _with_prefix(prefix, _sorted_records(cluster))
+    return {key.removeprefix(prefix): made[key] for key in keys}
+
+
+@derived
+def _sorted_users(cluster: Cluster | None) -> Sequence[str]:
+    return sorted(user.entity for user in cluster.auth) if cluster else ()
+
+
+@derived
+def _sorted_records(cluster: Cluster | None) -> Sequence[str]:
+    return sorted(cluster.made or ()) if cluster else ()
+
+
+def _with_prefix(prefix: str, in_order: Sequence[str]) -> Sequence[str]:
+    end = bisect_right(in_order, prefix, key=lambda name: name[: len(prefix)])
+    return in_order[bisect_left(in_order, prefix) : end]
 
 
 def valid_text(record: str, pool: Pool | None) -> str | None:

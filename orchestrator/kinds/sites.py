@@ -4,12 +4,13 @@ Ceph's mons do not track realms, zone groups or zones. So when our Ansible roles
 these, they also store a record of it in the mons. This module reads those records.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from functools import cache, partial
 from typing import Any
 
 from orchestrator.kinds import known, takeover
+from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster
 from orchestrator.model.objects import Child, Objects
 
@@ -57,7 +58,8 @@ class Record:
         return self.words[0] != takeover.NEW
 
 
-def records(kind: str, cluster: Cluster | None) -> dict[str, Record]:
+@derived
+def records(kind: str, cluster: Cluster | None) -> Mapping[str, Record]:
     """Return our records in the mons for one resource kind. The keys are the resource names.
 
     If the pool `.rgw.root` was deleted, all realms and zones were deleted with it. So records
@@ -90,8 +92,7 @@ def records_in_stores(kind: str, cluster: Cluster | None) -> Iterator[tuple[str,
 
 
 def find(kind: str, name: str, wanted: Objects) -> Child[Any] | None:
-    every = (*wanted.children, *wanted.peers)
-    return next((one for one in every if (one.key.kind, one.key.name) == (kind, name)), None)
+    return next(iter(wanted.named(kind, name)), None)
 
 
 def of_zone(zone: str, cluster: Cluster | None, wanted: Objects | None = None) -> Site | None:

@@ -4,10 +4,11 @@ A plan never contains a key, because the gathered facts have only a digest of ea
 Ansible role adds the real keys when it writes the Secrets.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
+from orchestrator.model.derived import derived, grouped
 from orchestrator.model.facts import Facts, UserSecret
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change
@@ -48,8 +49,13 @@ class Work:
 
 def owned_secrets(child: Child[Any], facts: Facts) -> tuple[UserSecret, ...]:
     """Return the Secrets that the resource owns."""
-    every = (one for host in facts.hosts.values() for one in host.user_secrets)
-    return tuple(one for one in every if child.uid and one.owner == child.uid)
+    return tuple(_secrets_by_owner(facts).get(child.uid, ())) if child.uid else ()
+
+
+@derived
+def _secrets_by_owner(facts: Facts) -> Mapping[str, Sequence[UserSecret]]:
+    every = (secret for host in facts.hosts.values() for secret in host.user_secrets)
+    return grouped(every, lambda secret: secret.owner)
 
 
 def plan_secret(child: Child[Any], wanted: Wanted, facts: Facts, *, renewed: bool = False) -> Work:

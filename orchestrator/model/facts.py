@@ -844,7 +844,7 @@ class Outage:
     seconds: float
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, weakref_slot=True)
 class Facts:
     """All facts for one reconcile pass. `hosts` has every host, in inventory order.
 

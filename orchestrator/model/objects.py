@@ -1,9 +1,10 @@
 """The desired state of a cluster: its CephCluster, and its CephBlockPools and other resources."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Generic, TypeVar
 
+from orchestrator.model.derived import derived, grouped
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.spec import CephCluster
 
@@ -35,7 +36,7 @@ class Child(Generic[Spec]):
 Children = tuple[Child[Any], ...]
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, weakref_slot=True)
 class Objects:
     """The input for planning: the CephCluster and its resources, which may refer to each other.
 
@@ -49,4 +50,19 @@ class Objects:
 
     def of(self, kind: str) -> Children:
         """Return all child resources of the given kind, in the order of the manifest."""
-        return tuple(child for child in self.children if child.key.kind == kind)
+        return _of_kind(kind, self)
+
+    def named(self, kind: str, name: str) -> Sequence[Child[Any]]:
+        """Return the children and peers with this kind and name. Each namespace can have one."""
+        return _by_name(kind, self).get(name, ())
+
+
+@derived
+def _of_kind(kind: str, objects: Objects) -> Children:
+    return tuple(child for child in objects.children if child.key.kind == kind)
+
+
+@derived
+def _by_name(kind: str, objects: Objects) -> Mapping[str, Sequence[Child[Any]]]:
+    peers = (peer for peer in objects.peers if peer.key.kind == kind)
+    return grouped((*objects.of(kind), *peers), lambda child: child.key.name)

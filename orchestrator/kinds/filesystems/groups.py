@@ -40,7 +40,8 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     due = [
         child
         for child in children
-        if child not in waiting and known.get(record_key(child)) != module_input(child)["record"]
+        if child.spec.filesystem_name in usable
+        and known.get(record_key(child)) != module_input(child)["record"]
     ]
     return ObjectPlan(
         changes=tuple(_change(child, known) for child in due),
@@ -124,7 +125,7 @@ def _change(child: Child[GroupSpec], records: Mapping[str, str]) -> Change:
 def _wait_reason(child: Child[GroupSpec], wanted: Objects) -> Reason:
     filesystem = child.spec.filesystem_name
     text = f"group {group_name(child)} waits for filesystem {filesystem}"
-    if any(one.key.name == filesystem for one in wanted.of(planning.KIND)):
+    if wanted.named(planning.KIND, filesystem):
         return Reason(code="SubVolumeGroupWaits", message=text, transient=True)
     text += (
         ", which is not there. Add a CephFilesystem of that name, or correct spec.filesystemName"

@@ -3,15 +3,16 @@
 The plan removes the filesystem, its pools, and its MDS daemons with their users and options.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from typing import Any
 
-from orchestrator.kinds import takeover
+from orchestrator.kinds import known, takeover
 from orchestrator.kinds.filesystems import mds, mirroring, planning
 from orchestrator.kinds.filesystems.spec import FilesystemSpec, MetadataServer, NamedPool
 from orchestrator.kinds.pools import owners
 from orchestrator.kinds.pools.removal import data_loss_message
 from orchestrator.kinds.pools.spec import Replicated
+from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, DaemonType, Facts, Filesystem
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
@@ -40,7 +41,7 @@ def plan(child: Child[FilesystemSpec], facts: Facts) -> ObjectPlan:
     asked = spec.preserve_filesystem_on_delete or spec.preserve_pools_on_delete
     stays = asked or not spec.data_pools
     data = () if stays else tuple(_storage_to_delete(child, facts, cluster))
-    there = next((one for one in cluster.filesystems if one.name == name), None)
+    there = known.filesystems(cluster).get(name)
     if facts.in_kubernetes and there and not planning.is_managed(there, cluster):
         return takeover.skip_deletion_plan(cluster, planning.UNKNOWN)
     entry: dict[str, Any] = {
@@ -110,20 +111,30 @@ def _storage_to_delete(
     only the filesystem's subvolumes.
     """
     name, spec = child.key.name, child.spec
-    own = next((one for one in cluster.filesystems or () if one.name == name), None)
+    own = known.filesystems(cluster).get(name)
     if own:
         yield f"{_FILESYSTEM}{name}"
-    others = {pool for one in cluster.filesystems or () if one != own for pool in _pools(one)}
     named = {*(one.name for one in planning.wanted_pools(name, spec)), *_pools(own)}
     owned = owners.managed_pools if facts.in_kubernetes else owners.created_pools
     for pool in owned(planning.KIND, name, cluster):
         safe = pool.name in _pools(own) or owners.is_disposable(pool, cluster)
+        of_others = _filesystems_by_pool(cluster).get(pool.name, set()) - {name}
         if (
             safe
-            and pool.name in named - others
+            and pool.name in named
+            and not of_others
             and set(pool.applications) <= {planning.APPLICATION}
         ):
             yield f"{_POOL}{pool.name}"
+
+
+@derived
+def _filesystems_by_pool(cluster: Cluster) -> Mapping[str, set[str]]:
+    names: dict[str, set[str]] = {}
+    for filesystem in cluster.filesystems or ():
+        for pool in _pools(filesystem):
+            names.setdefault(pool, set()).add(filesystem.name)
+    return names
 
 
 def _pools(filesystem: Filesystem | None) -> tuple[str, ...]:
@@ -138,7 +149,8 @@ def _mds_leftovers(name: str, facts: Facts, cluster: Cluster) -> dict[str, list[
         for _, one in facts.daemons(DaemonType.MDS)
         if mds.belongs_to_filesystem(name, one.id)
     ]
-    users = [one.entity for one in cluster.auth if _is_mds_entity(name, one.entity, prefix)]
+    alike = known.users(f"{prefix}{name}-", cluster)
+    users = [entity for entity in alike if _is_mds_entity(name, entity, prefix)]
     settings = [
         {"section": one.section, "name": one.name}
         for one in cluster.config

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
 from orchestrator.kinds.mirroring.target import Target
+from orchestrator.model.derived import derived
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Reason
@@ -40,8 +41,13 @@ def entries(names: Iterable[str], facts: Facts, *, kept: bool = False) -> list[d
 
 def from_daemons(pool: str, wanted: Objects, facts: Facts) -> list[str]:
     """Return the names of the peer Secrets for this pool, taken from all CephRBDMirrors."""
+    return [name for name in _secrets_of_daemons(wanted) if _is_for_pool(name, pool, facts)]
+
+
+@derived
+def _secrets_of_daemons(wanted: Objects) -> tuple[str, ...]:
     named = (name for child in wanted.of(DAEMON_KIND) for name in daemon_secrets(child))
-    return [name for name in dict.fromkeys(named) if _is_for_pool(name, pool, facts)]
+    return tuple(dict.fromkeys(named))
 
 
 def daemon_reasons(child: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]:

@@ -5,7 +5,8 @@ An ObjectBucketClaim selects a notification with a label. Both must be in the sa
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from functools import cached_property
+from functools import cache, cached_property
+from operator import attrgetter
 from typing import Any
 
 from orchestrator.kinds.buckets import bindings
@@ -15,6 +16,7 @@ from orchestrator.kinds.notifications import records, topics, work
 from orchestrator.kinds.notifications.records import NOTIFICATION, TOPIC, Record
 from orchestrator.kinds.notifications.spec import NotificationSpec
 from orchestrator.kinds.notifications.work import Work
+from orchestrator.model.derived import derived, grouped
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import ObjectPlan, Reason
@@ -24,9 +26,13 @@ from orchestrator.planning.options.records import config_hash
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     if records.are_unknown(facts):
         return ObjectPlan(blocked=(records.UNKNOWN,))
-    known = list(records.read(NOTIFICATION, facts))
+    present = (*wanted.of(claim_names.KIND), *wanted.of(TOPIC))
+    by_namespace = grouped(
+        (one for one in present if not one.deleting), attrgetter("key.namespace")
+    )
+    neighbours = cache(lambda namespace: _Neighbours(by_namespace.get(namespace, ()), facts))
     every = [
-        _Notification(child=one, known=known, wanted=wanted, facts=facts)
+        _Notification(child=one, neighbours=neighbours(one.key.namespace), facts=facts)
         for one in wanted.of(NOTIFICATION)
         if not one.deleting
     ]
@@ -50,13 +56,35 @@ def _without_waiting(found: ObjectPlan) -> ObjectPlan:
     )
 
 
+class _Neighbours:
+    """The topics and claims of one namespace."""
+
+    def __init__(self, children: Sequence[Child[Any]], facts: Facts) -> None:
+        claims = [child for child in children if child.key.kind == claim_names.KIND]
+        self.topics = {child.key.name: child for child in children if child.key.kind == TOPIC}
+        self.buckets = _buckets(claims, facts)
+        self.claims_by_label: dict[str, list[Claim]] = {}
+        for claim in claims:
+            for label in claim.labels:
+                self.claims_by_label.setdefault(label, []).append(claim)
+
+
+def _buckets(claims: Sequence[Claim], facts: Facts) -> set[tuple[str, str]]:
+    bound = (bindings.bound(claim, facts) for claim in claims)
+    return {(binding.store, binding.bucket) for binding in bound if binding}
+
+
+@derived
+def _claimed_buckets(facts: Facts) -> frozenset[tuple[str, str]]:
+    return frozenset((one.store, one.bucket) for _, _, one in bindings.all_recorded(facts))
+
+
 @dataclass(frozen=True, kw_only=True)
 class _Notification:
     """Compares one CephBucketNotification with the notifications that we set up on buckets."""
 
     child: Child[NotificationSpec]
-    known: Sequence[Record]
-    wanted: Objects
+    neighbours: _Neighbours
     facts: Facts
 
     @property
@@ -64,40 +92,30 @@ class _Notification:
         return f"bucket-notification-{self.child.key.name}"
 
     @cached_property
-    def _records(self) -> list[Record]:
-        own = (self.child.key.namespace, self.child.key.name)
-        return [one for one in self.known if (one.namespace, one.name) == own]
+    def _records(self) -> Mapping[tuple[str, str, str], Record]:
+        own = records.of_resource(self.child.key, self.facts)
+        return {(record.store, record.topic, record.bucket): record for record in own}
 
-    @cached_property
-    def _claims(self) -> list[Claim]:
-        return self._neighbours(claim_names.KIND)
+    @property
+    def _labelled(self) -> Sequence[Claim]:
+        return self.neighbours.claims_by_label.get(self._label, ())
 
     @cached_property
     def _joined(self) -> list[Claim]:
-        return [one for one in self._claims if one.labels.get(self._label) == self.child.key.name]
+        return [one for one in self._labelled if one.labels[self._label] == self.child.key.name]
 
     @cached_property
     def _topic(self) -> topics.Topic | None:
-        return next(
-            (one for one in self._neighbours(TOPIC) if one.key.name == self.child.spec.topic), None
-        )
+        return self.neighbours.topics.get(self.child.spec.topic)
 
     @cached_property
     def _ready_topic(self) -> Record | None:
         """Our record of the notification's topic, or None if the topic is not up to date."""
         if self._topic is None:
             return None
-        found = topics.recorded(self._topic, list(records.read(TOPIC, self.facts)))
+        found = topics.recorded(self._topic, self.facts)
         settings = topics.wanted_record(self._topic, self.facts).settings
         return found if found and found.settings == settings else None
-
-    def _neighbours(self, kind: str) -> list[Child[Any]]:
-        namespace = self.child.key.namespace
-        return [
-            one
-            for one in self.wanted.of(kind)
-            if one.key.namespace == namespace and not one.deleting
-        ]
 
     def additions(self) -> Iterator[Work | Reason]:
         name = self.child.spec.topic
@@ -134,10 +152,7 @@ class _Notification:
             bucket=bound.bucket,
             settings=config_hash(**settings, topic=topic.settings, claim=claim.uid),
         )
-        place = (after.store, after.topic, after.bucket)
-        before = next(
-            (one for one in self._records if (one.store, one.topic, one.bucket) == place), None
-        )
+        before = self._records.get((after.store, after.topic, after.bucket))
         if before is None or before.settings != after.settings:
             entry = {**after.module_input(self.facts), **settings}
             yield work.writing(self.child, before, after, entry, f"events go to topic {topic.name}")
@@ -149,26 +164,21 @@ class _Notification:
         exists but its manifest is missing or invalid, we cannot read the labels. In that case the
         bucket keeps the notification.
         """
-        joined, described = self._buckets(self._joined), self._buckets(self._claims)
-        claimed = {(one.store, one.bucket) for _, _, one in bindings.all_recorded(self.facts)}
-        for record in self._records:
+        joined, claimed = _buckets(self._joined, self.facts), _claimed_buckets(self.facts)
+        for record in self._records.values():
             place = (record.store, record.bucket)
             if place in joined:
                 if self._ready_topic and record.topic != self._ready_topic.name:
                     yield work.removal(record, f"it leaves topic {record.topic}", self.facts)
-            elif place in described:
+            elif place in self.neighbours.buckets:
                 yield work.removal(record, f"the claim lacks the label {self._label}", self.facts)
             elif place not in claimed:
                 yield work.removal(record, "the bucket's claim is deleted", self.facts)
 
-    def _buckets(self, claims: Sequence[Claim]) -> set[tuple[str, str]]:
-        found = (bindings.bound(one, self.facts) for one in claims)
-        return {(one.store, one.bucket) for one in found if one}
-
     def notices(self) -> Iterator[Reason]:
         name = self.child.key.name
-        for claim in self._claims:
-            if claim.labels.get(self._label, name) != name:
+        for claim in self._labelled:
+            if claim.labels[self._label] != name:
                 text = f"{self._subject}: claim {claim.key.name} does not join, because its label "
                 text += f"{self._label} has another value than {name}"
                 yield Reason(code="NotificationLabelIgnored", message=text)

@@ -5,13 +5,15 @@ in the metadata pool of their object store. If that pool was deleted, they are l
 their records are ignored.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
 from orchestrator.kinds import sites
 from orchestrator.kinds.object_stores import found_gateways
+from orchestrator.model.derived import derived, grouped
 from orchestrator.model.facts import Facts
+from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Reason
 
@@ -65,6 +67,25 @@ class Record:
 
 def are_unknown(facts: Facts) -> bool:
     return facts.cluster is not None and None in (facts.cluster.made, facts.cluster.pools)
+
+
+def named(kind: str, name: str, facts: Facts) -> Sequence[Record]:
+    """Return the records with this name, from all stores and namespaces."""
+    return _by_name(kind, facts).get(name, ())
+
+
+def of_resource(key: ObjectKey, facts: Facts) -> Sequence[Record]:
+    return _by_resource(key.kind, facts).get((key.namespace, key.name), ())
+
+
+@derived
+def _by_name(kind: str, facts: Facts) -> Mapping[str, Sequence[Record]]:
+    return grouped(read(kind, facts), lambda record: record.name)
+
+
+@derived
+def _by_resource(kind: str, facts: Facts) -> Mapping[tuple[str, str], Sequence[Record]]:
+    return grouped(read(kind, facts), lambda record: (record.namespace, record.name))
 
 
 def read(kind: str, facts: Facts) -> Iterator[Record]:

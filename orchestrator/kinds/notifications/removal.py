@@ -23,7 +23,7 @@ def plan_topic(topic: topics.Topic, facts: Facts) -> ObjectPlan:
     """
     if facts.cluster is None or records.are_unknown(facts):
         return ObjectPlan(blocked=(records.UNKNOWN,))
-    found = topics.recorded(topic, list(records.read(TOPIC, facts)))
+    found = topics.recorded(topic, facts)
     if found is None:
         return ObjectPlan()
     users = (
@@ -38,9 +38,7 @@ def plan_notification(child: Child[NotificationSpec], facts: Facts) -> ObjectPla
     if facts.cluster is None or records.are_unknown(facts):
         return ObjectPlan(blocked=(records.UNKNOWN,))
     return work.to_plan(
-        work.removal(one, _NO_EVENTS, facts)
-        for one in records.read(NOTIFICATION, facts)
-        if (one.namespace, one.name) == (child.key.namespace, child.key.name)
+        work.removal(one, _NO_EVENTS, facts) for one in records.of_resource(child.key, facts)
     )
 
 

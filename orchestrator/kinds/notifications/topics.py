@@ -5,6 +5,7 @@ from dataclasses import replace
 from typing import Any
 from urllib.parse import urlsplit
 
+from orchestrator.kinds import sites
 from orchestrator.kinds.notifications import logins, records, work
 from orchestrator.kinds.notifications.records import TOPIC, Record
 from orchestrator.kinds.notifications.topic_spec import Amqp, Http, Kafka, Target, TopicSpec
@@ -22,22 +23,22 @@ Topic = Child[TopicSpec]
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     if records.are_unknown(facts):
         return ObjectPlan(blocked=(records.UNKNOWN,))
-    known, usable = list(records.read(TOPIC, facts)), stores.usability_by_store(wanted, facts)
+    usable = stores.usability_by_store(wanted, facts)
     topics = (one for one in wanted.of(TOPIC) if not one.deleting)
     return work.to_plan(
-        found for one in topics for found in _plan_topic(one, known, usable, wanted, facts)
+        found for one in topics for found in _plan_topic(one, usable, wanted, facts)
     )
 
 
 def _plan_topic(
-    topic: Topic, known: Sequence[Record], usable: Mapping[str, bool], wanted: Objects, facts: Facts
+    topic: Topic, usable: Mapping[str, bool], wanted: Objects, facts: Facts
 ) -> Sequence[work.Work | Reason]:
-    before, after = recorded(topic, known), wanted_record(topic, facts)
+    before, after = recorded(topic, facts), wanted_record(topic, facts)
     if missing := list(_missing_secrets(topic, facts)):
         return missing
     if before and before.settings == after.settings:
         return []
-    obstacles = [*_store_obstacles(topic, usable, wanted, facts), *_rivals(topic, known, wanted)]
+    obstacles = [*_store_obstacles(topic, usable, wanted, facts), *_rivals(topic, wanted, facts)]
     entry = {**after.module_input(facts, wanted), **_settings(topic, facts)}
     purpose = f"events go to {_public_address(topic.spec)}"
     return obstacles or [work.writing(topic, before, after, entry, purpose)]
@@ -48,9 +49,9 @@ def identity(topic: Topic) -> Record:
     return Record(store=store, namespace=topic.key.namespace, name=topic.key.name)
 
 
-def recorded(topic: Topic, known: Sequence[Record]) -> Record | None:
-    own = (topic.spec.object_store_name, topic.key.namespace, topic.key.name)
-    return next((one for one in known if (one.store, one.namespace, one.name) == own), None)
+def recorded(topic: Topic, facts: Facts) -> Record | None:
+    own = records.of_resource(topic.key, facts)
+    return next((one for one in own if one.store == topic.spec.object_store_name), None)
 
 
 def wanted_record(topic: Topic, facts: Facts) -> Record:
@@ -116,7 +117,7 @@ def _store_obstacles(
     topic: Topic, usable: Mapping[str, bool], wanted: Objects, facts: Facts
 ) -> Iterator[Reason]:
     name = topic.spec.object_store_name
-    store = next((one for one in wanted.of(stores.KIND) if one.key.name == name), None)
+    store = sites.find(stores.KIND, name, wanted)
     if store is None or name not in usable:
         yield _impossible(topic, "no manifest describes this store; correct spec.objectStoreName")
     elif is_external(store.spec):
@@ -128,18 +129,16 @@ def _store_obstacles(
         yield Reason(code="NotificationWaits", message=text, transient=True)
 
 
-def _rivals(topic: Topic, known: Sequence[Record], wanted: Objects) -> Iterator[Reason]:
+def _rivals(topic: Topic, wanted: Objects, facts: Facts) -> Iterator[Reason]:
     """Refuse a topic if its name is already used in the object store.
 
     Two CephBucketTopics in different Kubernetes namespaces can have the same name. In Ceph they
     would be one topic, so one namespace would receive the events of the other.
     """
     own = identity(topic)
-    every = (one for one in (*wanted.children, *wanted.peers) if one.key.kind == TOPIC)
+    known, every = records.named(TOPIC, own.name, facts), wanted.named(TOPIC, own.name)
     for candidates in (known, map(identity, every)):
-        same = [
-            one.namespace for one in candidates if (one.store, one.name) == (own.store, own.name)
-        ]
+        same = [one.namespace for one in candidates if one.store == own.store]
         if same:
             if min(same) != own.namespace:
                 yield _impossible(topic, "another namespace has this name; choose another name")
@@ -151,7 +150,7 @@ def _impossible(topic: Topic, text: str) -> Reason:
 
 
 def status_fields(topic: Topic, facts: Facts) -> Mapping[str, Any]:
-    found = recorded(topic, list(records.read(TOPIC, facts)))
+    found = recorded(topic, facts)
     arn = (
         {"ARN": f"arn:aws:sns:{found.zonegroup}::{found.name}"} if found and found.zonegroup else {}
     )

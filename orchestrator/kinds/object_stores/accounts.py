@@ -10,6 +10,7 @@ from orchestrator.kinds.object_stores.account_spec import AccountSpec
 from orchestrator.kinds.sites import Record
 from orchestrator.kinds.user_secrets import Wanted, Work
 from orchestrator.model import kube_names
+from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
@@ -32,7 +33,8 @@ def qualified_name(account: Account) -> str:
     return f"{account.spec.store}/{account.key.name}"
 
 
-def records(cluster: Cluster | None) -> dict[str, Record]:
+@derived
+def records(cluster: Cluster | None) -> Mapping[str, Record]:
     """Return what we have saved in the mons about each RGW account, by `<store>/<name>`.
 
     Each record has three parts: a hash, the account's id, and the root user's id.

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import Any
 
-from orchestrator.kinds import sites
+from orchestrator.kinds import known, sites
 from orchestrator.kinds.object_stores import gateways, options, planning
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec, Zone
 from orchestrator.kinds.pools import owners, removal
@@ -61,9 +61,9 @@ def served_site(child: Child[ObjectStoreSpec], cluster: Cluster) -> sites.Site |
 def _gateway_ids_with_keys(store: str, cluster: Cluster) -> Iterator[str]:
     """Yield the ids of gateways that have a key in Ceph."""
     prefix = RGW.about.entity("")
-    for one in cluster.auth:
-        name = one.entity.removeprefix(prefix)
-        if name != one.entity and gateways.belongs_to_store(store, name):
+    for entity in known.users(f"{prefix}{store}.", cluster):
+        name = entity.removeprefix(prefix)
+        if gateways.belongs_to_store(store, name):
             yield name
 
 

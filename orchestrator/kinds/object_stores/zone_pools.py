@@ -8,6 +8,7 @@ from orchestrator.kinds.pools import owners
 from orchestrator.kinds.pools.planning import WantedPool
 from orchestrator.kinds.pools.spec import PoolSpec
 from orchestrator.kinds.sites import ROOT
+from orchestrator.model.derived import derived
 from orchestrator.model.facts import Facts
 
 METADATA = ("control", "meta", "log", "buckets.index", "buckets.non-ec", "otp")
@@ -67,10 +68,12 @@ def missing_pools(zone: str, described: list[WantedPool], facts: Facts) -> list[
 
     A pool counts as present if it exists in Ceph, or if the manifest describes it.
     """
-    there = {*known.pools(facts.cluster), *(pool.name for pool in described)}
-    return [name for name in pool_names(zone) if name not in there]
+    there = known.pools(facts.cluster)
+    planned = {pool.name for pool in described}
+    return [name for name in pool_names(zone) if name not in there and name not in planned]
 
 
+@derived
 def has_root(facts: Facts) -> bool:
     """Return whether the shared pool `.rgw.root` exists.
 

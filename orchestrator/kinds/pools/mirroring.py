@@ -1,6 +1,6 @@
 """Plans the section `mirroring` of CephBlockPools and CephBlockPoolRadosNamespaces."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from orchestrator.kinds import takeover
@@ -11,6 +11,7 @@ from orchestrator.kinds.pools.spec import BlockPoolSpec, SnapshotSchedule
 from orchestrator.model import key_generations
 from orchestrator.model.access import Access
 from orchestrator.model.client_profiles import IMPLICIT
+from orchestrator.model.derived import derived, grouped
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import ObjectPlan, Reason
@@ -72,12 +73,19 @@ def _turn_on(child: Pool, wanted: Objects, facts: Facts) -> ObjectPlan:
         "peers": [*peers.entries(own, facts), *peers.entries(older, facts, kept=True)],
         **takeover.module_option(child),
     }
-    for one in wanted.of(_NAMESPACES):
-        if namespace_target(one) == target and one.spec.mirroring and _fits(one, child):
+    for one in _mirrored_namespaces(wanted).get(target.name, ()):
+        if namespace_target(one) == target and _fits(one, child):
             unnamed = _namespace_entry(one)
             more = [each for each in unnamed["schedules"] if each not in entry["schedules"]]
             entry |= {**unnamed, "schedules": [*entry["schedules"], *more]}
     return changes.turn_on(target, entry, facts)
+
+
+@derived
+def _mirrored_namespaces(wanted: Objects) -> Mapping[str, Sequence[Namespace]]:
+    """Return the RADOS namespaces that ask for mirroring, by their pool."""
+    mirrored = (child for child in wanted.of(_NAMESPACES) if child.spec.mirroring)
+    return grouped(mirrored, lambda child: child.spec.block_pool_name)
 
 
 def _turn_off(child: Pool, wanted: Objects, facts: Facts) -> ObjectPlan:
@@ -85,10 +93,8 @@ def _turn_off(child: Pool, wanted: Objects, facts: Facts) -> ObjectPlan:
     found = changes.turn_off(
         target, facts, asked="enabled" in child.spec.mirroring.model_fields_set
     )
-    mirrored = (
-        [one for one in wanted.of(_NAMESPACES) if one.spec.mirroring] if found.changes else []
-    )
-    if names := [one.key.name for one in mirrored if one.spec.block_pool_name == target.name]:
+    mirrored = _mirrored_namespaces(wanted).get(target.name, ()) if found.changes else ()
+    if names := [one.key.name for one in mirrored]:
         text = f"the {target.subject} stays: its namespaces {', '.join(names)} ask for mirroring"
         return ObjectPlan(blocked=(Reason(code="MirroringImpossible", message=text),))
     return (

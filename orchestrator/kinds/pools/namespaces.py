@@ -137,7 +137,7 @@ def _blocking_reasons(
     child: Child[NamespaceSpec], wanted: Objects, facts: Facts
 ) -> Iterator[Reason]:
     pool, name = pool_and_namespace(child)
-    parent = next((one for one in wanted.of(planning.KIND) if one.key.name == pool), None)
+    parent = next(iter(wanted.named(planning.KIND, pool)), None)
     found = known.pools(facts.cluster).get(pool)
     if parent is None:
         text = f"{_subject(pool, name)}: no CephBlockPool describes its pool. Add one with the "

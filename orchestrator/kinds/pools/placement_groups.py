@@ -1,6 +1,9 @@
 """Checks pools against `mon_max_pg_per_osd`, and estimates data movement for a new `pg_num`."""
 
+from collections.abc import Mapping
+
 from orchestrator.kinds.pools.spec import PoolSpec
+from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Pool
 from orchestrator.model.plan import Reason
 
@@ -19,14 +22,7 @@ class Budget:
     """
 
     def __init__(self, cluster: Cluster) -> None:
-        self._options = {
-            one.name: one.value
-            for section in ("global", "mon")
-            for one in cluster.config
-            if one.section == section
-        }
-        self._osds = max(LEAST_OSDS, sum(osd.in_ for osd in cluster.osds))
-        self._used = sum(pool.pg_num * pool.size for pool in cluster.pools or ())
+        self._options, self._osds, self._used = _options_osds_and_replicas(cluster)
 
     def needed(self, spec: PoolSpec, existing: Pool | None) -> int:
         """Return how many placement group replicas a new or changed pool adds.
@@ -73,6 +69,18 @@ class Budget:
         if spec.parameters.get("pg_autoscale_mode", usual) == "on":
             return 1
         return _int_or_default(self._options.get("osd_pool_default_pg_num"), DEFAULT_PGS)
+
+
+@derived
+def _options_osds_and_replicas(cluster: Cluster) -> tuple[Mapping[str, str], int, int]:
+    options = {
+        one.name: one.value
+        for section in ("global", "mon")
+        for one in cluster.config
+        if one.section == section
+    }
+    osds = max(LEAST_OSDS, sum(osd.in_ for osd in cluster.osds))
+    return options, osds, sum(pool.pg_num * pool.size for pool in cluster.pools or ())
 
 
 def estimate_moved_bytes(pool: Pool, parameter: str, value: str) -> int:

@@ -67,7 +67,8 @@ def is_forced(child: Child[Any], facts: Facts) -> bool:
 
 def data_loss_message(names: Collection[str], cluster: Cluster) -> str:
     """Return a message that says how much data is lost if the given pools are deleted."""
-    stored = sum(pool.stored for pool in cluster.pools or () if pool.name in names)
+    pools = known.pools(cluster)
+    stored = sum(pools[name].stored for name in set(names) if name in pools)
     return f"{wording.format_bytes(stored)} of data are lost" if stored else "it has no data"
 
 

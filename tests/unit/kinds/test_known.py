@@ -3,9 +3,10 @@ from types import SimpleNamespace
 import pytest
 
 from orchestrator.kinds import known
+from tests.fakes import facts
 
 
-@pytest.mark.parametrize("cluster", [None, SimpleNamespace(pools=None, made=None)])
+@pytest.mark.parametrize("cluster", [None, facts.view(pools=None, made=None)])
 def test_nothing_is_known_without_an_answer_of_ceph(cluster):
     assert known.pools(cluster) == {}
     assert known.records("CephNFS", cluster) == {}
@@ -13,7 +14,7 @@ def test_nothing_is_known_without_an_answer_of_ceph(cluster):
 
 def test_a_kind_does_not_get_the_records_of_a_kind_with_a_longer_name():
     made = {"CephObjectZone/a": "1", "CephObjectZoneGroup/b": "2"}
-    assert known.records("CephObjectZone", SimpleNamespace(made=made)) == {"a": "1"}
+    assert known.records("CephObjectZone", facts.view(made=made)) == {"a": "1"}
 
 
 @pytest.mark.parametrize(

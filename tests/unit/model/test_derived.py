@@ -1,0 +1,24 @@
+import weakref
+from dataclasses import replace
+
+from orchestrator.kinds import known
+from orchestrator.model.derived import derived
+from orchestrator.model.facts import Pool
+from tests.fakes import facts
+
+
+def test_an_index_is_computed_once_and_anew_for_changed_facts():
+    cluster = facts.view(pools=(Pool(id=1, name="a"),))
+
+    assert known.pools(cluster) is known.pools(cluster)
+    assert known.pools(replace(cluster, pools=())) == {}
+
+
+def test_an_index_goes_with_its_facts():
+    names = derived(lambda cluster: set(cluster.quorum_names))
+    cluster = facts.view()
+    index = weakref.ref(names(cluster))
+    assert index() == {"a", "b", "c"}
+
+    del cluster
+    assert index() is None
