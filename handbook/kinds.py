@@ -18,7 +18,7 @@ PAGE = """\
 {made}
 
 Its `apiVersion` is `{kind.api_version}`. It has the namespace of its `CephCluster`, and on hosts it
-is in the same file.{blocks}
+is in one of the [files of the manifest](../files.md).{blocks}
 
 Paths are below `spec`. `[]` stands for any element of a list, `*` for any key of a map. `null`
 means the same as no field. A required field is needed only if the section above it is there.
