@@ -116,7 +116,8 @@ def _objects(node: nodes.Node, raw: object, source: str) -> Iterator[Document | 
     if isinstance(raw, Mapping):
         document = Document(node, raw, source)
         items = node.values.get("items") if isinstance(node, nodes.Fields) else None
-        if document.kind.endswith("List") and isinstance(items, nodes.Items):
+        nameless = document.kind and not document.key.name  # kubectl does not ask for a kind List
+        if (nameless or document.kind.endswith("List")) and isinstance(items, nodes.Items):
             for item, value in zip(items.items, raw["items"], strict=True):
                 yield from _objects(item, _with_kind_of_list(value, document), source)
         else:

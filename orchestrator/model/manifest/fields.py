@@ -1,6 +1,7 @@
 """Looks up the valid field names at a path of the spec, for "did you mean" suggestions."""
 
 import difflib
+import unicodedata
 from collections.abc import Collection, Container, Iterable, Mapping
 from typing import Any, get_args, get_origin
 
@@ -50,7 +51,8 @@ def closest_match(name: str, candidates: Collection[str]) -> str:
     The result is empty if none is similar enough.
     """
     by_lower = {candidate.lower(): candidate for candidate in candidates}
-    found = difflib.get_close_matches(name.lower().replace("_", ""), by_lower, 1, _ALIKE)
+    plain = unicodedata.normalize("NFKC", name).lower().replace("_", "")
+    found = difflib.get_close_matches(plain, by_lower, 1, _ALIKE)
     return by_lower[found[0]] if found else ""
 
 

@@ -55,6 +55,7 @@ TOPIC = document(
     [
         (POOL, "must be given together with its CephCluster; remedy: add the file"),
         ("resources: [a.yaml]", "remedy: give the output of `kustomize build`"),
+        ("kind: " + "".join(chr(ord(sign) + 0xFEE0) for sign in "CephCluster"), "did you mean"),
         ("cephBlockPools: []", "remedy: give the output of `helm template`"),
         ("service_type: rgw", "cephadm, which is not read; remedy: write it as a CephObjectStore"),
         ("service_type: ingress", "has no counterpart here"),
@@ -155,6 +156,6 @@ def test_json_objects_keep_their_lines():
 def test_lists_may_be_nested_and_give_their_kind_to_their_items():
     item = {key: yaml.safe_load(POOL)[key] for key in ("metadata", "spec")}
     pools = {"apiVersion": "ceph.rook.io/v1", "kind": "CephBlockPoolList", "items": [item]}
-    (pool,) = read(a=cluster(), b=json.dumps({"kind": "List", "items": [pools]})).children
+    (pool,) = read(a=cluster(), b=json.dumps({"kind": "list", "items": [pools]})).children
 
     assert (pool.key.kind, pool.source) == ("CephBlockPool", "b.yaml")
