@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
 from orchestrator.kinds import pod_daemons
+from orchestrator.model.derived import derived, grouped
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Children
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
@@ -61,10 +62,13 @@ def describe(child: Child[Any], name: str, settings: Entry, depends_on: object =
 
 
 def existing(child: Child[Any], facts: Facts) -> dict[str, Workload]:
-    every = (one for host in facts.hosts.values() for one in host.workloads)
-    return {
-        one.name: one for one in every if (one.kind, one.owner) == (child.key.kind, child.key.name)
-    }
+    return {one.name: one for one in _by_owner(facts).get((child.key.kind, child.key.name), ())}
+
+
+@derived
+def _by_owner(facts: Facts) -> Mapping[tuple[str, str], Sequence[Workload]]:
+    every = (workload for host in facts.hosts.values() for workload in host.workloads)
+    return grouped(every, lambda workload: (workload.kind, workload.owner))
 
 
 def plan(

@@ -1,11 +1,12 @@
 """Plans the keyring files for applications. An annotation of the CephClient lists the hosts."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import PurePosixPath
 
 from orchestrator.kinds.clients.spec import ClientSpec
+from orchestrator.model.derived import derived
 from orchestrator.model.facts import AuthEntity, Facts, Host
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Child
@@ -51,7 +52,7 @@ def plan_files(
         changes=tuple(
             change
             for host in usable.values()
-            for change in _changes(host, path, entity, existing_user)
+            for change in _changes(host, path, entity, existing_user, facts)
         ),
         blocked=tuple(
             _not_written_reason(name, path, facts) for name in names if name not in usable
@@ -73,14 +74,19 @@ def _not_written_reason(name: HostName, path: str, facts: Facts) -> Reason:
     return Reason(code="KeyringNotWritten", host=name, message=f"{path} is not written: {why}")
 
 
+@derived
+def _keys_by_path(host: HostName, facts: Facts) -> Mapping[str, Mapping[str, str]]:
+    return {keyring.path: keyring.keys for keyring in facts.hosts[host].keyrings}
+
+
 def _changes(
-    host: Host, path: str, entity: str, existing_user: AuthEntity | None
+    host: Host, path: str, entity: str, existing_user: AuthEntity | None, facts: Facts
 ) -> Iterator[Change]:
     """Yield the change that writes the keyring on a host.
 
     There is no change if the file already has the same key as Ceph.
     """
-    there = next((one.keys.get(entity, "") for one in host.keyrings if one.path == path), "")
+    there = _keys_by_path(host.name, facts).get(path, {}).get(entity)
     if not there:
         reason = f"applications there are {entity}"
         yield Change(action=Action.CREATE, subject=path, host=host.name, reason=reason)

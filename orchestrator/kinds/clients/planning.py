@@ -13,6 +13,7 @@ from orchestrator.kinds import takeover
 from orchestrator.kinds.clients import access, keyrings, rotation, rules, secrets
 from orchestrator.kinds.clients.keyrings import Files
 from orchestrator.kinds.clients.spec import ClientSpec
+from orchestrator.model.derived import derived
 from orchestrator.model.facts import AuthEntity, Cluster, Facts
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Child, Objects
@@ -74,7 +75,12 @@ def is_managed(user: AuthEntity, cluster: Cluster) -> bool:
     So the result is False if somebody has since re-created that user with a new key.
     """
     record = takeover.stored_record(f"{access.KIND}/{user.entity}", cluster)
-    return user.entity in cluster.owned.clients or record == f"{takeover.TAKEN}{user.key_digest}"
+    return user.entity in _created_users(cluster) or record == f"{takeover.TAKEN}{user.key_digest}"
+
+
+@derived
+def _created_users(cluster: Cluster) -> frozenset[str]:
+    return frozenset(cluster.owned.clients)
 
 
 def _variables(changed_clients: list[_Client]) -> dict[str, Any]:
