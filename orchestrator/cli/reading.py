@@ -63,7 +63,12 @@ def manifest(
     Raises click.UsageError if a file can't be read, and SpecError if its content is wrong.
     """
     found = parse_files(
-        sources.read(), source=str(sources), name=name, platform=platform, kinds=kinds
+        sources.read(),
+        source=str(sources),
+        overriding=sources.named,
+        name=name,
+        platform=platform,
+        kinds=kinds,
     )
     if warn:
         for warning in found.warnings:

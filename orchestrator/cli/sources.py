@@ -30,13 +30,20 @@ class Sources:
     def __str__(self) -> str:
         return ", ".join(map(texts.source_name, self.paths))
 
+    @property
+    def named(self) -> frozenset[str]:
+        """The names that the user wrote. Their order is meant; that in a folder is by chance."""
+        return frozenset(map(texts.source_name, self.paths))
+
     def files(self) -> tuple[Path, ...]:
         """Return the files that are there now, each once. Raises click.UsageError."""
         by_real_path: dict[str, Path] = {}
         try:
             for path in self.paths:
                 for file in self._files_of(path):
-                    by_real_path.setdefault(os.path.realpath(file), file)
+                    real = os.path.realpath(file)
+                    by_real_path.pop(real, None)  # it counts where it is named last
+                    by_real_path[real] = file
         except OSError as error:
             raise click.UsageError(f"{error.filename}: cannot be read: {error.strerror}") from error
         return tuple(by_real_path.values())

@@ -1,10 +1,30 @@
-"""Chooses the CephCluster among the objects of a manifest."""
+"""Chooses the objects of a manifest that count: its CephCluster, and the last of two alike."""
 
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 
 from orchestrator.model.manifest import missing
 from orchestrator.model.manifest.documents import EXPECTED, Document
 from orchestrator.model.manifest.problems import Problem, SpecError
+
+
+def apply_overrides(
+    documents: Sequence[Document], overriding: Container[str]
+) -> tuple[list[Document], list[Problem]]:
+    """Let an object in one of the `overriding` files replace itself in earlier files.
+
+    Return the remaining documents, and a warning for each one that was replaced.
+    """
+    last = {(one.group, one.kind, one.key): one for one in documents}
+    kept, warnings = [], []
+    for document in documents:
+        later = last[document.group, document.kind, document.key]
+        if document.key.name and later.source != document.source and later.source in overriding:
+            place = later.place.seen_from(document.source)
+            text = f"{document.kind} {document.key} is ignored: the one at {place} replaces it"
+            warnings.append(document.problem(text))
+        else:
+            kept.append(document)
+    return kept, warnings
 
 
 def select_cluster(documents: Sequence[Document], *, source: str, name: str) -> Document:

@@ -62,10 +62,11 @@ def parse_manifest(
     return parse_files({source: text}, source=source, name=name, platform=platform, kinds=kinds)
 
 
-def parse_files(
+def parse_files(  # noqa: PLR0913 - all but two are optional
     files: Mapping[str, str],
     *,
     source: str,
+    overriding: Collection[str] = (),
     name: str = "",
     platform: Platform = Platform.HOSTS,
     kinds: Collection[Kind] = (),
@@ -76,11 +77,13 @@ def parse_files(
 
     - `files`: the text of each file, by the name to show in messages
     - `source`: what messages call all files together
+    - `overriding`: the files whose objects may replace those of earlier files
     - `name`: selects one of several clusters, by name or by namespace/name
     - `platform`: where the cluster will run
     - `kinds`: the kinds of child resources to read
     """
-    found, broken = documents.read(files)
+    written, broken = documents.read(files)
+    found, replaced = choice.apply_overrides(written, overriding)
     earlier = (*broken, *unread.errors(found, kinds))
     try:
         chosen = choice.select_cluster(found, source=source, name=name)
@@ -112,7 +115,9 @@ def parse_files(
         if platform is Platform.KUBERNETES
         else _override_warnings(options, manifest.cluster.spec)
     )
-    warnings = sort_by_position((*others, *astray, *lost, *beside.told, *manifest.warnings))
+    warnings = sort_by_position(
+        (*replaced, *others, *astray, *lost, *beside.told, *manifest.warnings)
+    )
     return replace(manifest, children=beside.children, warnings=warnings)
 
 

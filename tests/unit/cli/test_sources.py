@@ -65,6 +65,17 @@ def test_standard_input_is_one_of_several(built):
     assert planned(CliRunner().invoke(cli.cli, words, input=pool("vms"))) == ["vms"]
 
 
+def test_a_later_file_replaces_an_object_but_a_copy_in_a_folder_is_refused(built):
+    write("later.yaml", f"{MANIFEST}---\n{pool('images', 2)}")
+    result = built("plan", "-f", "ceph", "-f", "later.yaml", "-i", "I")
+
+    assert "pool images 2 copies" in " ".join(result.stdout.split())
+    assert "images.yml:1: CephBlockPool rook-ceph/images is ignored: the one at" in result.stderr
+
+    write("ceph/old.yaml", pool("images", 2))
+    assert built("plan", "-f", "ceph", "-i", "I").exit_code == 2
+
+
 def commands(group, words=()):
     for name, command in group.commands.items():
         if isinstance(command, click.Group):

@@ -72,6 +72,11 @@ def test_a_user_that_would_be_made_wrong_is_refused(user, code):
     assert ([one.code for one in plan.blocked], plan.changes) == ([code], ())
 
 
+def test_a_user_with_own_keys_is_told_what_removing_them_costs():
+    (reason,) = planned(alice(keys=({"accessKeyRef": {"key": "id"}},))).blocked
+    assert "gets new keys, and applications with the old ones cannot log in" in reason.message
+
+
 def test_a_store_may_allow_users_of_other_namespaces():
     store = {**SMALLEST, "allowUsersInNamespaces": ("apps",)}
     assert ObjectStoreSpec.model_validate(store)
