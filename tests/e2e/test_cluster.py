@@ -191,6 +191,18 @@ def test_no_key_is_left_in_artifacts_or_logs(site: Site, built: Done) -> None:
     assert not [key for key in keys if key in built.text + logs]
 
 
+def test_a_folder_with_one_object_in_each_file_is_read(site: Site, tmp_path: Path) -> None:
+    cluster, *others = yaml.safe_load_all(site.manifest.read_text())
+    metadata = {"name": "from-a-folder", "namespace": cluster["metadata"]["namespace"]}
+    pool = {"kind": "CephBlockPool", "metadata": metadata, "spec": {"replicated": {"size": 3}}}
+    (tmp_path / "objects").mkdir()
+    for number, document in enumerate((cluster, *others, cluster | pool)):
+        (tmp_path / f"objects/{number}.json").write_text(json.dumps(document))
+    done = site.orchestrator("plan", "-R", manifest=tmp_path)
+    assert done.code == 10, done.text
+    assert re.search(r"create +pool from-a-folder", done.out)
+
+
 def test_an_empty_workstation_picks_the_cluster_up(site: Site, tmp_path: Path) -> None:
     empty = {**site.environment(), "XDG_STATE_HOME": str(tmp_path)}
     command = [str(BIN / "orchestrator"), "plan", "-f", str(site.manifest)]
