@@ -4,7 +4,10 @@ We follow Rook's rules. In a healthy cluster, one OSD may be evicted at a time.
 
 Now suppose that the failure domain is the rack. An OSD in rack A is down, and placement groups
 lack copies. Then all OSDs in rack A may be evicted, so that its nodes can be drained. OSDs in
-other racks must stay until the placement groups have all their copies again.
+other racks must stay until the placement groups have all their copies again. If one of them
+fails meanwhile, those in rack A must stay too.
+
+In a stretch cluster, the failure domain is the one inside a site, never the site.
 """
 
 from collections.abc import Iterator, Mapping
@@ -67,6 +70,8 @@ class Wanted:
 
     @property
     def reason(self) -> str:
+        if self.draining in self.domains:
+            return f"OSDs are down in more than one {self.level}: no OSD may be evicted"
         if self.draining:
             return f"OSDs of {self.level} {self.draining} are down: those elsewhere have to stay"
         if not self.most:
@@ -158,10 +163,8 @@ class _Drain:
     def most(self, draining: str) -> int:
         if draining:
             return 0
-        if self.level == OSD:
-            return 1
         if self.down:
-            return len(self.down) + 1
+            return 1 if self.level == OSD else len(self.down) + 1
         return 1 if self.clean or is_whole(self.cluster) else 0
 
 
@@ -202,7 +205,7 @@ def eviction_rules(context: Context, notes: Mapping[str, str]) -> Wanted | None:
         draining=draining,
         noout=noout,
         most=drain.most(draining),
-        domains=tuple(_other_domains(drain, draining)),
+        domains=tuple(_protected_domains(drain, draining)),
         released=(set_before,) if set_before and not (noout and set_before == draining) else (),
     )
 
@@ -225,7 +228,9 @@ def smallest_failure_domain(domains: tuple[str, ...]) -> str:
     return next((level for level in LEVELS if level in domains), HOST)
 
 
-def _other_domains(drain: _Drain, draining: str) -> Iterator[str]:
+def _protected_domains(drain: _Drain, draining: str) -> Iterator[str]:
+    """The drained domain is protected too while copies are missing in a second one."""
     if draining:
-        names = {drain.domain(one) for one in drain.cluster.osds}
-        yield from sorted(names - {"", draining})
+        names = {drain.domain(osd) for osd in drain.cluster.osds} - {""}
+        failed = {drain.domain(osd) for osd in drain.down if osd.in_} - {"", draining}
+        yield from sorted(names if failed and not is_whole(drain.cluster) else names - {draining})

@@ -156,6 +156,31 @@ def test_if_a_pool_keeps_copies_on_one_host_one_osd_is_evicted_at_a_time():
     assert (found.level, found.draining, found.most) == ("osd", "", 1)
 
 
+@pytest.mark.parametrize(("pgs", "most"), [(CLEAN, 1), (WEAK, 0)])
+def test_the_next_osd_of_a_site_stays_until_the_last_one_has_its_copies(pgs, most):
+    assert wanted(room(pgs=pgs, failure_domains=("osd", "zone"))).most == most
+
+
+def stretched(*down, out=()):
+    sites = {"store-a": {"zone": "x"}, "store-b": {"zone": "x"}, "store-c": {"zone": "y"}}
+    view = {"failure_domains": ("host", "zone"), "crush_hosts": sites}
+    seen = room(*down, pgs=WEAK, cordoned=["store-a"], **view)
+    osds = tuple(replace(osd, in_=osd.id not in out) for osd in seen.cluster.osds)
+    return wanted(replace(seen, cluster=replace(seen.cluster, osds=osds)))
+
+
+def test_a_drain_in_a_stretch_cluster_protects_the_other_host_of_the_site():
+    assert (stretched(0).level, stretched(0).domains) == ("host", ("store-b", "store-c"))
+
+
+def test_a_drain_pauses_when_an_osd_fails_elsewhere():
+    rules = stretched(0, 1)
+
+    assert (rules.domains, rules.noout) == (("store-a", "store-b", "store-c"), True)
+    assert rules.reason == "OSDs are down in more than one host: no OSD may be evicted"
+    assert stretched(0, 1, out=[1]).domains == ("store-b", "store-c")
+
+
 def test_the_manifests_pattern_decides_which_states_are_healthy():
     found = wanted(room(1, pgs=MOVING), pgHealthyRegex="active")
 
