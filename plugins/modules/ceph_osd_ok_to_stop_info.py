@@ -1,13 +1,15 @@
-"""Asks Ceph whether a group of OSDs is safe to stop. Runs just before the OSDs are stopped."""
+"""Checks whether a group of OSDs is safe to stop. Runs just before the OSDs are stopped."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_osd_ok_to_stop_info
-short_description: Ask Ceph whether OSDs may be stopped together
+short_description: Check whether OSDs may be stopped together
 version_added: 0.1.0
 description:
-  - Asks C(ceph osd ok-to-stop) about all given OSDs together. Only a clear yes counts.
+  - Works out from the copies of their placement groups that each stays active without these OSDs,
+    also in stretch mode. Then it asks C(ceph osd ok-to-stop) about them. Both must say yes.
+  - OSDs of a host in maintenance count as stopped.
   - It changes nothing.
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.reading]
 options:
@@ -37,6 +39,11 @@ reason:
   returned: success
   type: str
   sample: pg 11.3 would become inactive
+answered:
+  description: False if Ceph gave no usable answer in two tries. RV(ok) is then false too.
+  returned: success
+  type: bool
+  sample: true
 booted:
   description: The epoch of each OSD's last boot. After a restart it is higher.
   returned: success
@@ -62,8 +69,12 @@ if TYPE_CHECKING:
 
 
 def observe(client: CephClient, osds: Sequence[int]) -> dict[str, Any]:
-    found = stoppable.check_osds(client, osds)
-    return {"ok": found.ok, "reason": found.reason, "booted": _boot_epochs(client, osds)}
+    booted = _boot_epochs(client, osds)
+    answer = stoppable.check_osds(client, osds)
+    if not answer.answered:
+        client.reconnect()
+        answer = stoppable.check_osds(client, osds)
+    return {"ok": answer.ok, "reason": answer.reason, "answered": answer.answered, "booted": booted}
 
 
 def _boot_epochs(client: CephClient, osds: Sequence[int]) -> Mapping[str, int]:

@@ -1,7 +1,7 @@
-"""Restarts running OSDs in groups. Each group must pass `ceph osd ok-to-stop`.
+"""Restarts running OSDs in batches. Each batch must leave all placement groups active.
 
-The OSDs of a group may be on several hosts. No list of the restarts is stored. Instead, each pass
-finds the OSDs that still run with an old configuration, and asks Ceph again.
+A batch lies in one failure domain, which may have several hosts. No list of the restarts is stored.
+Instead, each pass finds the OSDs that still run with an old configuration, and checks them again.
 """
 
 import math
@@ -55,14 +55,15 @@ def plan_round(
     cluster = context.facts.cluster
     answers = cluster.ok_to_stop if cluster else None
     how = stop_consent.restart_policy(context.spec, osds)
-    order = stop_consent.sort_for_ok_to_stop(waiting, answers)
+    order = stop_consent.sort_for_ok_to_stop(waiting, answers, context.facts.restarts.waiting)
     restarts = _restarts(context, order, how.most)
     obstacle = trials.obstacle(waiting) or _pg_wait_reason(context, waiting)
     if obstacle:
         return Round(restarts=restarts, blocked=(obstacle,))
     batch = stop_consent.next_batch(order, answers, how, restarts.refused_seconds)
     batch = replace(batch, osds=trials.first(batch.osds))
-    restarts = replace(restarts, refused=bool(batch.refused) and not batch.consented)
+    refused = bool(batch.refused) and not (batch.consented or batch.unanswered)
+    restarts = replace(restarts, refused=refused)
     rest = [osd for osd in order if osd not in batch.osds]
     reason = _progress_reason(restarts, batch, rest, how)
     return Round(
@@ -106,6 +107,9 @@ def _progress_reason(
     text = f"OSDs restarted so far: {restarts.progress}; {'; '.join(said[:SHOWN])}{more}"
     if batch.osds:
         return Reason(code="RestartsFollow", message=text)
+    if batch.unanswered:
+        text = f"{text} ({batch.unanswered}); check the active mgr with `ceph status`"
+        return Reason(code="StopCheckUnanswered", message=text, transient=True)
     remedy = f"; {_remedy(restarts, policy)}" if batch.refused else ""
     return Reason(code="NotOkToStop", message=f"{text}{remedy}", transient=True)
 

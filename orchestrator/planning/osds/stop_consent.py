@@ -1,10 +1,8 @@
-"""Decides when a running OSD may stop. Usually the OSD must pass `ceph osd ok-to-stop`.
+"""Decides when a running OSD may stop. Usually all its placement groups must stay active.
 
-The manifest can also require that all placement groups are healthy. While Ceph's answer
-is missing, all OSDs keep running.
-
-Ceph's answer may list more OSDs that can stop at the same time. From this list, we stop
-only the OSDs that need a restart.
+The look checks that beside the mons, because the reports of placement groups are too large for
+facts (`stoppable.py`). It answers with a batch inside one failure domain. While that answer is
+missing, all OSDs keep running. The manifest can also require that all placement groups are healthy.
 """
 
 from collections.abc import Mapping, Sequence
@@ -63,8 +61,7 @@ def pg_wait_message(spec: CephClusterSpec, pgmap: Mapping[str, Any]) -> str:
     """Return the reason why OSD restarts must wait for healthy placement groups.
 
     Return "" if the restarts can go ahead. As in Rook, this check runs only if the manifest
-    sets `upgradeOSDRequiresHealthyPGs`. By default we rely on `ceph osd ok-to-stop`, which
-    checks that the data has enough copies.
+    sets `upgradeOSDRequiresHealthyPGs`. By default it is enough that they stay active.
     """
     if spec.skip_upgrade_checks or not spec.upgrade_osd_requires_healthy_pgs:
         return ""
@@ -113,15 +110,17 @@ def restart_policy(spec: CephClusterSpec, osd_count: int | None) -> Consent:
 class Batch:
     """The OSDs that restart now.
 
-    - `consented`: whether `ceph osd ok-to-stop` has allowed them to stop
+    - `consented`: whether the count of copies and `ceph osd ok-to-stop` allow them to stop
     - `asks`: whether that check must still run
-    - `refused`: Ceph's reason for each OSD that failed the check
+    - `refused`: the reason for each OSD that failed the check
+    - `unanswered`: the error that ended the check early, such as a timeout
     """
 
     osds: tuple[OsdId, ...] = ()
     consented: bool = False
     asks: bool = False
     refused: Mapping[OsdId, str] = field(default_factory=lambda: MappingProxyType({}))
+    unanswered: str = ""
 
 
 NOBODY = Batch()
@@ -137,17 +136,20 @@ def next_batch(
 
     OSDs that failed the check are skipped. If all OSDs failed, the batch is empty. The
     manifest can set a time limit for this wait. After that limit, one OSD restarts anyway.
+    A check without an answer is no refusal, so it never leads to such a restart.
     """
     if not waiting or not policy.asked:
         return Batch(osds=tuple(waiting[:1]))
     found = [one for one in answers or () if one.osd in waiting]
     if not found:
         return Batch(asks=True)
-    refused = {one.osd: one.reason for one in found if not one.ok}
+    refused = {one.osd: one.reason for one in found if one.answered and not one.ok}
     allowed = next((one for one in found if one.ok), None)
     if allowed:
         osds = _restart_group(allowed, waiting, policy.most)
         return Batch(osds=osds, consented=True, refused=refused)
+    if errors := [answer.reason for answer in found if not answer.answered]:
+        return Batch(refused=refused, unanswered=errors[0])
     over = policy.patience is not None and refused_seconds >= policy.patience
     alone = (found[0].osd,) if over else ()
     return Batch(osds=alone, refused=refused)
@@ -161,11 +163,13 @@ def _restart_group(
 
 
 def sort_for_ok_to_stop(
-    waiting: Sequence[OsdId], answers: Sequence[StopAnswer] | None
+    waiting: Sequence[OsdId], answers: Sequence[StopAnswer] | None, last_order: Sequence[OsdId] = ()
 ) -> list[OsdId]:
-    """Sort the waiting OSDs for the next `ok-to-stop` check.
+    """Sort the waiting OSDs for the next check.
 
-    OSDs that failed the last check come last.
+    OSDs that failed the last check go to the end of the queue. So each OSD gets its turn, even if
+    one look has time for only a part of them.
     """
-    refused = {one.osd for one in answers or () if not one.ok}
-    return sorted(waiting, key=lambda osd: osd in refused)
+    refused = {answer.osd for answer in answers or () if answer.answered and not answer.ok}
+    places = {osd: place for place, osd in enumerate(last_order)}
+    return sorted(waiting, key=lambda osd: (osd in refused, places.get(osd, len(places))))

@@ -89,14 +89,10 @@ class Checks:
 
         We check these states in addition to `osd safe-to-destroy`. That command accepts an `out`
         OSD as soon as no PG is mapped to it. But PGs may still need this OSD for recovery.
-
-        We ask the mgr, because it has newer PG states than the mons.
         """
-        answer = self._client.command("pg stat", target="mgr")
-        states = (one["name"] for one in answer.get("pg_summary", answer)["num_pg_by_state"])
         return [
             state
-            for state in states
+            for state in stoppable.pg_counts(self._client)
             if _is_inactive(state) or any(word in state for word in _INCOMPLETE)
         ]
 
@@ -121,9 +117,9 @@ class Checks:
     def _objection_to_force(self) -> str:
         """Return why a forced removal of OSDs could lose data, or "" if it is safe.
 
-        `force` may reduce redundancy, but must never lose data. So the OSDs must pass
-        `ok-to-stop`. Also, the cluster must have no unfound objects, and no inactive or stale
-        placement groups.
+        `force` may reduce redundancy, but must never lose data. So each placement group must stay
+        active without the OSDs. Also, the cluster must have no unfound objects, and no inactive or
+        stale placement groups.
         """
         pgmap = self._client.command("status")["pgmap"]
         for one in pgmap.get("pgs_by_state") or ():
@@ -133,8 +129,7 @@ class Checks:
         if pgmap.get("unfound_objects"):
             return "objects are unfound, and it may have their last copy"
         forced = [one["id"] for one in self._leaving if one.get("force")]
-        away = [osd for one in self._maintenances for osd in one.get("osds", ())]
-        return stoppable.check_osds(self._client, sorted({*forced, *away})).reason
+        return stoppable.check_osds(self._client, sorted(forced)).reason
 
     @property
     def _maintenances(self) -> list[Request]:
@@ -144,7 +139,7 @@ class Checks:
         """Yield the reasons why the OSDs, mons or MDS daemons of a host must not stop.
 
         The check includes the daemons of all hosts in maintenance, because those hosts may stop
-        at any moment.
+        at any moment. Raise CephError if Ceph does not answer, because that is no refusal.
         """
         others = self._maintenances
         for kind, field in (("osd", "osds"), ("mon", "mons"), ("mds", "mds")):
@@ -155,7 +150,11 @@ class Checks:
 
     def _objection_to_stopping(self, kind: str, ids: list[Any]) -> str:
         if kind == "osd":
-            return stoppable.check_osds(self._client, ids).reason
+            answer = stoppable.check_osds(self._client, ids)
+            if not answer.answered:
+                text = f"it is not known whether the OSDs may stop: {answer.reason}. Try again"
+                raise CephError(errno.ETIMEDOUT, text)
+            return answer.reason
         try:
             self._client.command(f"{kind} ok-to-stop", ids=ids)
         except CephError as error:

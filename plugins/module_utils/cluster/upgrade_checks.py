@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    pg_copies,
     restart_checks,
     stoppable,
 )
@@ -27,12 +28,20 @@ def why_not_back(client: CephClient, daemons: Sequence[str], version: str) -> st
     The version is checked because Ceph's maps may still list a daemon's old process. Only
     the version distinguishes the old process from the new process.
     """
+    outdated = next((name for name in daemons if not _has_version(client, name, version)), "")
+    missing = outdated or _first_unlisted(client, daemons)
+    return missing and (
+        f"{missing} has not joined the cluster with Ceph {version}; "
+        f"`journalctl -u ceph-{missing.replace('.', '@', 1)}` on its host says why"
+    )
+
+
+def _first_unlisted(client: CephClient, daemons: Sequence[str]) -> str:
+    up = pg_copies.boot_epochs(client.command("osd dump")) if _osd_ids(daemons) else {}
     for daemon in daemons:
-        if not (_has_version(client, daemon, version) and restart_checks.instances(client, daemon)):
-            return (
-                f"{daemon} has not joined the cluster with Ceph {version}; "
-                f"`journalctl -u ceph-{daemon.replace('.', '@', 1)}` on its host says why"
-            )
+        kind, _, name = daemon.partition(".")
+        if not (int(name) in up if kind == "osd" else restart_checks.instances(client, daemon)):
+            return daemon
     return ""
 
 
@@ -50,12 +59,14 @@ def why_next_osds_wait(client: CephClient, restarted: Sequence[str], osds: Seque
     """Return "" if at least one of `osds` may stop now. Otherwise return the reason to wait.
 
     `restarted` lists the daemons that have just restarted. Each restarted OSD must first send
-    new placement group statistics, so that `ok-to-stop` uses current data.
+    new placement group statistics, or its copies would not count for the next batch.
     """
-    for daemon in restarted:
-        if daemon.startswith("osd.") and not _has_fresh_reports(client, daemon):
-            return f"the placement groups of {daemon} have not reported since its restart"
-    return str(stoppable.check_until_ok(client, osds, 1, _ASKING_SECONDS)[-1]["reason"])
+    osd_map = client.command("osd dump")
+    up_since = pg_copies.boot_epochs(osd_map)
+    for osd in _osd_ids(restarted):
+        if osd not in up_since or not _has_reported_since(client, osd, up_since[osd]):
+            return f"the placement groups of osd.{osd} have not reported since its restart"
+    return str(stoppable.check_until_ok(client, osds, 1, _ASKING_SECONDS, osd_map)[-1]["reason"])
 
 
 def ask_for_reports(client: CephClient, restarted: Sequence[str]) -> None:
@@ -64,22 +75,15 @@ def ask_for_reports(client: CephClient, restarted: Sequence[str]) -> None:
     Normally a report takes up to 5 seconds. If an OSD refuses the command, the error is
     ignored, and the caller only waits longer.
     """
-    osds = [one for one in restarted if one.startswith("osd.")]
-    primaries = {group["acting_primary"] for osd in osds for group in _groups(client, osd)}
-    targets = {*osds, *(f"osd.{one}" for one in primaries if one >= 0)}
-    client.together([("flush_pg_stats", {"target": one}) for one in sorted(targets)])
+    osds = _osd_ids(restarted)
+    primaries = {pg["acting_primary"] for osd in osds for pg in stoppable.reports_of(client, osd)}
+    targets = sorted(osd for osd in {*osds, *primaries} if osd >= 0)
+    client.together([("flush_pg_stats", {"target": f"osd.{osd}"}) for osd in targets])
 
 
-def _has_fresh_reports(client: CephClient, osd: str) -> bool:
-    """Return whether the OSD is up and has fresh reports from all its placement groups.
-
-    A report is fresh if it was sent after the OSD started.
-    """
-    boots = [int(epoch) for epoch in restart_checks.instances(client, osd)]
-    groups = _groups(client, osd)
-    return bool(boots) and all(int(one["reported_epoch"]) >= boots[0] for one in groups)
+def _has_reported_since(client: CephClient, osd: int, epoch: int) -> bool:
+    return all(int(pg["reported_epoch"]) >= epoch for pg in stoppable.reports_of(client, osd))
 
 
-def _groups(client: CephClient, osd: str) -> list[dict[str, Any]]:
-    answer = client.command("pg ls-by-osd", target="mgr", osd=int(osd.removeprefix("osd.")))
-    return list(answer.get("pg_stats", ()))
+def _osd_ids(daemons: Sequence[str]) -> list[int]:
+    return [int(name.removeprefix("osd.")) for name in daemons if name.startswith("osd.")]

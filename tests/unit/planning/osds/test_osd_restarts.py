@@ -27,6 +27,23 @@ def test_ceph_is_asked_before_any_osd_restarts():
     assert [(one.code, one.transient) for one in part.blocked] == [("NotOkToStop", True)]
 
 
+@pytest.mark.parametrize("spec", [{}, {"continueUpgradeAfterChecksEvenIfNotHealthy": True}])
+def test_a_timeout_neither_advises_nor_causes_a_restart_without_consent(spec):
+    timeout = StopAnswer(osd=0, ok=False, reason="no answer", answered=False)
+    seen = outdated("store-a", ok_to_stop=(timeout,))
+    late = replace(seen, restarts=Restarts(refused_seconds=3600))
+
+    part = osds.plan_osds(facts.context(late, **spec))
+
+    (reason,) = part.blocked
+    assert (part.steps, part.restarts.refused) == ((), False)
+    assert (reason.code, reason.transient) == ("StopCheckUnanswered", True)
+    assert reason.message == (
+        "OSDs restarted so far: 0 of 1; Ceph did not say yet whether osd.0 may be stopped "
+        "(no answer); check the active mgr with `ceph status`"
+    )
+
+
 def with_one_that_tried(found, **changes):
     """Add a fourth OSD, on store-c, that already runs with the new settings."""
     host = found.hosts["store-c"]

@@ -121,6 +121,10 @@ def test_osds_that_were_refused_are_asked_about_last():
     assert stop_consent.sort_for_ok_to_stop((26, 27), None) == [26, 27]
 
 
+def test_osds_that_were_refused_earlier_do_not_jump_the_queue():
+    assert stop_consent.sort_for_ok_to_stop((26, 27, 28), (no(27),), (27, 28, 26)) == [28, 26, 27]
+
+
 def test_if_no_osd_may_stop_none_is_stopped():
     found = stop_consent.next_batch((26, 27, 28), [no(osd) for osd in (26, 27, 28)], ASK)
 

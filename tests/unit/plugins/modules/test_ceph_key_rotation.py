@@ -13,6 +13,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import key_rotation
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_key_rotation
 
+from tests.fakes.pg_maps import with_pgs
+
 GIVEN = {"generation": 2, "group": "osd", "users": ["osd.0"]}
 
 
@@ -86,7 +88,7 @@ def test_each_osd_that_does_not_take_its_key_is_named(run, ceph, monkeypatch, re
 
 
 def test_an_osd_that_may_not_restart_keeps_its_key(run, user, ceph):
-    ceph.answers["osd ok-to-stop"] = {"ok_to_stop": False, "bad_become_inactive": ["1.0"]}
+    ceph.answers |= with_pgs([0, 1]).answers
     result = run(ceph_key_rotation, state="begun", restarted="osd.0", wait=0, **GIVEN)
     assert result["msg"] == "osd.0 may not restart: pg 1.0 would become inactive"
     assert user == {"key": "k"}

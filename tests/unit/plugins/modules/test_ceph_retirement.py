@@ -5,16 +5,27 @@ import json
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_retirement
 
-OSD = {"osd": 2, "uuid": "old", "up": 0, "in": 0, "state": ["exists"]}
+from tests.fakes.pg_maps import with_pgs
+from tests.unit.plugins.modules.conftest import lost
+
+OSD = {"osd": 2, "uuid": "old", "up": 0, "up_from": 1, "in": 0, "state": ["exists"]}
 REQUEST = {"id": 2, "uuid": "old", "goal": "remove", "source": "command", "done": False}
 
 
 @pytest.fixture
-def order(run, ceph):
+def maps(ceph):
+    stretched = with_pgs([0, 2, 1, 3], stretched=True)
+    ceph.answers |= stretched.answers
+    return stretched
+
+
+@pytest.fixture
+def order(run, ceph, maps):
     def send(action, request=(), osd=(), *, check=False):
         stored = json.dumps(REQUEST | dict(request))
         ceph.answers["config-key dump"] = {"ceph-orchestrator/intents/osd/2/old": stored}
-        ceph.answers["osd dump"] = {"osds": [OSD | dict(osd)], "crush_node_flags": {"c": ["noout"]}}
+        maps.osds[2] = OSD | dict(osd)
+        ceph.answers["osd dump"] = maps.command("osd dump") | {"crush_node_flags": {"c": ["noout"]}}
         return run(ceph_retirement, check=check, orders=[{"key": "osd/2/old", "action": action}])
 
     return send
@@ -74,6 +85,36 @@ def test_safe_to_destroy_is_not_enough_while_copies_are_missing(
     ceph.answers["status"] = {"pgmap": {"pgs_by_state": [{"state_name": "active+clean"}]}}
     ceph.answers["pg stat"] = {"pg_summary": {"num_pg_by_state": [{"name": state, "num": 1}]}}
     assert len(order("check", {"force": force}, {"up": 1})["objections"]) == objections
+
+
+def test_force_counts_the_copies_itself(order, ceph, maps):
+    maps.osds[0]["up"] = 0
+    ceph.answers["osd safe-to-destroy"] = {"safe_to_destroy": []}
+    ceph.answers["status"] = {"pgmap": {}}
+    assert order("check", {"force": True}, {"up": 1})["objections"] == [
+        "osd.2: pg 1.0 would become inactive without a copy in each site"
+    ]
+
+
+def begin_maintenance(run, osd):
+    request = {"goal": "maintenance", "osds": [osd], "force": False}
+    orders = [{"key": "host/b", "action": "store", "request": request}]
+    return run(ceph_retirement, orders=orders).get("msg", "")
+
+
+@pytest.mark.usefixtures("maps")
+def test_a_second_host_of_a_site_is_refused_while_the_first_still_runs(run, ceph):
+    first = json.dumps({"goal": "maintenance", "osds": [0]})
+    ceph.answers["config-key dump"] = {"ceph-orchestrator/intents/host/a": first}
+    assert begin_maintenance(run, 2).startswith("refused: osd.0, osd.2 may not stop: pg 1.0")
+    assert begin_maintenance(run, 1) == ""
+
+
+@pytest.mark.usefixtures("maps")
+def test_a_timeout_does_not_advise_force(run, ceph):
+    ceph.answers["osd ok-to-stop"] = [lost()]
+    expected = "it is not known whether the OSDs may stop: timed out. Try again"
+    assert begin_maintenance(run, 0) == expected
 
 
 @pytest.mark.parametrize("ours", [True, False])

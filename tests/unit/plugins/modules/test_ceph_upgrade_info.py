@@ -7,6 +7,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import upgrade_checks
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_upgrade_info
 
+from tests.fakes.pg_maps import with_pgs
+
 
 def answers(version="20.2.4", *, joined=True):
     metadata = {"name": "a", "ceph_version_short": version}
@@ -33,6 +35,14 @@ def test_only_a_working_new_process_counts(run, ceph, daemon, *, version, joined
     assert back or f"{daemon} has not joined" in result["msg"]
 
 
+def test_each_round_of_a_wait_reads_the_osd_map_once(ceph):
+    ceph.answers |= answers() | with_pgs(osds_per_host=12).answers
+    restarted = [f"osd.{osd}" for osd in range(12)]
+    assert upgrade_checks.why_not_back(ceph, restarted, "20.2.4") == ""
+    assert upgrade_checks.why_next_osds_wait(ceph, restarted, [12]) == ""
+    assert [prefix for prefix, _ in ceph.sent].count("osd dump") == 2
+
+
 def test_no_answer_is_a_failure(run, ceph):
     ceph.answers["mon metadata"] = CephError(errno.ETIMEDOUT, "no answer")
     assert "no answer" in run(ceph_upgrade_info, daemons=["mon.a"], version="20", wait=0)["msg"]
@@ -47,8 +57,9 @@ def test_no_answer_is_a_failure(run, ceph):
     ],
 )
 def test_the_next_osd_waits_for_consent_from_fresh_reports(run, ceph, epoch, ok, expected):
-    ceph.answers.update(answers())
-    ceph.answers["pg ls-by-osd"] = {"pg_stats": [{"reported_epoch": epoch, "acting_primary": 4}]}
+    maps = with_pgs([4, 0, 1])
+    maps.osds[0]["up_from"], maps.pgs[0]["reported_epoch"] = 30, epoch
+    ceph.answers |= answers() | maps.answers
     ceph.answers["osd ok-to-stop"] = {"ok_to_stop": ok, "osds": [1]}
     assert upgrade_checks.why_next_osds_wait(ceph, ["osd.0"], [1]) == expected
     result = run(ceph_upgrade_info, daemons=["osd.0"], version="20.2.4", next_osds=[1], settle=0)

@@ -1,0 +1,69 @@
+"""Finds the failure domain and the site of an OSD in the CRUSH map. This file does no I/O."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator, Mapping, Sequence
+
+    Node = Mapping[str, Any]
+
+
+class Crush:
+    """The CRUSH map, from the answers to `osd tree` and `osd crush rule dump`."""
+
+    def __init__(self, tree: Mapping[str, Any], rules: Iterable[Mapping[str, Any]]) -> None:
+        self._nodes = {node["id"]: node for node in tree["nodes"]}
+        self._parents = {
+            child: node["id"] for node in tree["nodes"] for child in node.get("children", ())
+        }
+        self._steps = {rule["rule_id"]: rule["steps"] for rule in rules}
+        self._sites: dict[tuple[int, int], dict[int, int]] = {}
+
+    def domain(self, osd: int, rules: Iterable[int]) -> frozenset[int]:
+        """Return the OSDs of the smallest failure domain that these rules put around `osd`.
+
+        Without rules, that is its host. An OSD outside such buckets is a domain of its own.
+        """
+        types = {name for rule in rules for name in _separated_types(self._steps[rule])} or {"host"}
+        node = self._nodes.get(osd)
+        while node and node["type"] not in types:
+            node = self._nodes.get(self._parents.get(node["id"]))
+        return frozenset(self._osds_in(node) if node else (osd,))
+
+    def sites(self, rule: int, type_id: int) -> Mapping[int, int]:
+        """Map each OSD that the rule can choose to the id of its bucket of this type."""
+        if (rule, type_id) not in self._sites:
+            nodes = (node for root in self._roots(rule) for node in self._subtree(root))
+            self._sites[rule, type_id] = {
+                osd: node["id"]
+                for node in nodes
+                if node["type_id"] == type_id
+                for osd in self._osds_in(node)
+            }
+        return self._sites[rule, type_id]
+
+    def _roots(self, rule: int) -> list[Node]:
+        taken = (step["item_name"] for step in self._steps[rule] if step["op"] == "take")
+        names = {name.partition("~")[0] for name in taken}  # "default~ssd" is for one device class
+        return [node for node in self._nodes.values() if node["name"] in names]
+
+    def _osds_in(self, bucket: Node) -> list[int]:
+        return [node["id"] for node in self._subtree(bucket) if node["id"] >= 0]
+
+    def _subtree(self, top: Node) -> Iterator[Node]:
+        yield top
+        for child in top.get("children", ()):
+            yield from self._subtree(self._nodes[child])
+
+
+def _separated_types(steps: Sequence[Mapping[str, Any]]) -> Iterator[str]:
+    """Yield the types of buckets that a rule spreads copies over.
+
+    A step that picks one item inside each bucket of the step before spreads nothing.
+    """
+    for before, step in zip(steps, steps[1:]):
+        only_descends = before["op"].startswith("choose") and step.get("num") == 1
+        if step["op"].startswith("choose") and not only_descends:
+            yield step["type"]
