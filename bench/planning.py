@@ -7,7 +7,7 @@ import sys
 import time
 from types import MappingProxyType
 
-from bench import selection
+from bench import osd_batches, selection
 from orchestrator import planning
 from orchestrator.model.facts import (
     Cluster,
@@ -150,7 +150,11 @@ def measure() -> dict[str, float]:
     command = [sys.executable, "-m", "bench.planning"]
     done = subprocess.run(command, capture_output=True, text=True, check=True)
     numbers: dict[str, float] = json.loads(done.stdout)
-    return {**numbers, "selection_1000x60_seconds": selection.seconds()}
+    return {
+        **numbers,
+        "selection_1000x60_seconds": selection.seconds(),
+        "osd_batch_seconds": osd_batches.seconds(),
+    }
 
 
 def main() -> None:

@@ -21,6 +21,7 @@ LIMITS = {
     "plan_1000_hosts_seconds": 2.0,
     "plan_1000_hosts_mb": 500.0,
     "selection_1000x60_seconds": 5.0,
+    "osd_batch_seconds": 2.0,
     "k8s_first_task_seconds": 2.0,
     "k8s_idle_percent": 2.0,
     "k8s_operator_mb": 200.0,

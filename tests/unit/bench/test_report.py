@@ -9,6 +9,7 @@ OTHERS = {
     "host_cpu_seconds": 0.05,
     "plan_1000_hosts_mb": 101.0,
     "selection_1000x60_seconds": 2.5,
+    "osd_batch_seconds": 0.3,
     "k8s_first_task_seconds": 1.5,
     "k8s_idle_percent": 0.2,
     "k8s_operator_mb": 80.0,
