@@ -4,6 +4,7 @@ There is at most one condition of each type, with the time of its last change.
 
 - Progressing, Ready, Deleting: the state of the orchestrator's work, as in Rook
 - Healthy: whether Ceph itself reports no problem
+- Redundant: which failures can lose the data of the pools
 - UpToDate: whether the hosts match the manifest
 """
 
@@ -13,12 +14,15 @@ from datetime import datetime
 from enum import StrEnum
 from typing import Any
 
-from orchestrator.model import wording
+from orchestrator.model import redundancy, wording
+from orchestrator.model.facts import Cluster
 from orchestrator.model.names import ClusterKey
 
 SURVIVING_REASONS = frozenset({"ClusterCreated", "ClusterConnected"})
 DELETION_IS_BLOCKED = "DeletionIsBlocked"
-SURVIVING_TYPES = frozenset({"Deleting", DELETION_IS_BLOCKED, "Healthy", "UpToDate"})
+SURVIVING_TYPES = frozenset(
+    {"Deleting", DELETION_IS_BLOCKED, "Healthy", "UpToDate", redundancy.CONDITION}
+)
 LONGEST_TEXT = 2000
 MOST_CODES = 20
 
@@ -103,6 +107,21 @@ def with_health(
     """
     others = [dict(one) for one in conditions if one.get("type") != "Healthy"]
     return [_with_timestamps(_healthy_condition(ceph), conditions, now), *others]
+
+
+def with_redundancy(
+    conditions: Sequence[Mapping[str, Any]], cluster: Cluster, now: datetime
+) -> list[Mapping[str, Any]]:
+    """Update the condition Redundant, unless Ceph did not tell which pools have data."""
+    if cluster.pools is None or "pools" not in cluster.df:
+        return list(conditions)
+    others = [entry for entry in conditions if entry.get("type") != redundancy.CONDITION]
+    verdict = redundancy.condition(cluster.pools, cluster)
+    if verdict is None:
+        return others
+    name, safe, reason, text = verdict
+    entry = condition_entry(name, str(safe), reason, text)
+    return [add_or_keep_timestamps(entry, conditions, now), *others]
 
 
 def _healthy_condition(ceph: Mapping[str, Any]) -> dict[str, str]:

@@ -299,6 +299,10 @@ def build_status(
         status["observedGeneration"] = cluster.generation
     if facts is None:
         return status
+    if facts.cluster:
+        status["conditions"] = condition_times.with_redundancy(
+            status["conditions"], facts.cluster, now
+        )
     ceph = _ceph_status(facts.cluster, previous.get("ceph") or {}, now)
     if ceph:
         status["ceph"] = ceph
@@ -320,7 +324,7 @@ def build_status(
 def after_health_check(
     cluster: Cluster | None, previous: Mapping[str, Any], now: datetime, why: str = ""
 ) -> dict[str, Any]:
-    """Return the status after a periodic health check. Only Ceph's health is updated.
+    """Return the status after a periodic health check. Only health and redundancy are updated.
 
     If Ceph did not answer, the argument `why` is the error message. The phase, the message and all
     other fields stay unchanged.
@@ -334,6 +338,7 @@ def after_health_check(
     if not ceph:
         return dict(previous)
     known = previous.get("conditions") or ()
+    known = condition_times.with_redundancy(known, cluster, now) if cluster else known
     return {**previous, "ceph": ceph, "conditions": condition_times.with_health(known, ceph, now)}
 
 

@@ -11,6 +11,8 @@ from enum import StrEnum
 from typing import Any
 
 from orchestrator import condition_times
+from orchestrator.kinds.pools import owners
+from orchestrator.model import redundancy
 from orchestrator.model.facts import Facts
 from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.names import ObjectKey
@@ -53,12 +55,14 @@ class State:
     - `fields`: the status fields that only this kind of resource has
     - `held`: status conditions about the deletion of the resource. Each condition is a tuple
       (type, blocked, reason, message). `blocked` is True if something prevents the deletion.
+    - `risks`: the condition that says which failures can lose the data of its pools
     """
 
     phase: Phase
     message: str = ""
     fields: Mapping[str, Any] = field(default_factory=dict)
     held: tuple[tuple[str, bool, str, str], ...] = ()
+    risks: tuple[str, bool, str, str] | None = None
 
 
 def compute_after_run(
@@ -84,7 +88,7 @@ def compute_after_run(
             message=_explain_pending_changes(found.changes, failures),
             fields=own,
         )
-    return State(phase=Phase.READY, message=_join_messages(found.notices), fields=own)
+    return replace(ready_state(kind, child, facts), message=_join_messages(found.notices))
 
 
 def up_to_date_keys(
@@ -113,7 +117,10 @@ def up_to_date_keys(
 
 def ready_state(kind: Kind, child: Child[Any], facts: Facts) -> State:
     """Return the `Ready` state, for a resource that matches its manifest."""
-    return State(phase=Phase.READY, fields=status_fields(kind, child, facts))
+    cluster = facts.cluster
+    pools = owners.managed_pools(kind.name, kind.called(child), cluster) if cluster else ()
+    risks = redundancy.condition(pools, cluster) if cluster else None
+    return State(phase=Phase.READY, fields=status_fields(kind, child, facts), risks=risks)
 
 
 def status_fields(kind: Kind, child: Child[Any], facts: Facts) -> Mapping[str, Any]:
@@ -198,7 +205,7 @@ def build_status(
     """Build the complete new status. Existing fields that we do not manage are preserved."""
     before = [dict(one) for one in previous.get("conditions") or ()]
     entries = [condition_times.condition_entry(*one) for one in _conditions(state, before)]
-    types = {one["type"] for one in entries}
+    types = {one["type"] for one in entries} | {redundancy.CONDITION}
     found = {
         **previous,
         **state.fields,
@@ -220,6 +227,9 @@ def _conditions(
     condition: `DeletionIsBlocked` changes to `False` when nothing prevents the deletion any more.
     """
     yield READY, str(state.phase is Phase.READY), REASONS[state.phase], state.message
+    if state.risks:
+        name, safe, reason, text = state.risks
+        yield name, str(safe), reason, text
     held = {one[0] for one in state.held}
     for kind, blocked, reason, text in state.held:
         yield kind, str(blocked), reason, text

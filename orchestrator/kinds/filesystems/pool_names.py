@@ -5,11 +5,11 @@ the old pool.
 """
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from orchestrator.kinds.filesystems.spec import NamedPool
-from orchestrator.kinds.pools import owners
-from orchestrator.kinds.pools.planning import WantedPool, differences
+from orchestrator.kinds.pools import crush_roots, owners
+from orchestrator.kinds.pools.planning import WantedPool, differences, resolve
 from orchestrator.model.facts import Cluster, Filesystem
 from orchestrator.model.plan import Reason
 
@@ -43,6 +43,8 @@ class Renamed:
         self.new = (
             [pool for pool in names[1:] if pool not in there] if filesystem and self.left else []
         )
+        self._first = there[0] if there else ""
+        self._dropped = [] if self.new else [pool for pool in self.left if pool in tagged]
         other_metadata = bool(filesystem and names and filesystem.metadata_pool != names[0])
         self._unmade = {*self.new, *(names[:1] if other_metadata else ())}
 
@@ -52,6 +54,21 @@ class Renamed:
         Pools that seem to be renamed are skipped.
         """
         return [pool for pool in wanted if pool.name not in self._unmade]
+
+    @property
+    def notices(self) -> Iterator[Reason]:
+        for pool in self._dropped:
+            way_out = (
+                "Ceph can never detach the first data pool, so name it in dataPools again"
+                if pool == self._first
+                else "To remove it, first move all files out of it, or they are lost. Then run "
+                f"`ceph fs rm_data_pool {self._name} {pool}`, and delete it with `ceph osd pool rm`"
+            )
+            text = (
+                f"pool {pool} is no longer in the dataPools of filesystem {self._name}. It stays "
+                f"attached with its data, and its settings are no longer managed. {way_out}"
+            )
+            yield Reason(code="DataPoolNotInManifest", message=text)
 
     @property
     def blocked(self) -> tuple[Reason, ...]:
@@ -68,7 +85,10 @@ class Renamed:
 
 
 def refuse_if_reordered(
-    wanted: Sequence[WantedPool], filesystem: Filesystem, cluster: Cluster
+    wanted: Sequence[WantedPool],
+    filesystem: Filesystem,
+    cluster: Cluster,
+    root: str = crush_roots.DEFAULT,
 ) -> tuple[Reason, ...]:
     """Return an error if the user seems to have reordered unnamed entries of `dataPools`.
 
@@ -86,7 +106,11 @@ def refuse_if_reordered(
         if one.name in filesystem.data_pools and numbered.fullmatch(one.name)
     ]
     fitting = {
-        one.name: {pool.name for pool in there if not any(differences(one, pool, cluster))}
+        one.name: {
+            pool.name
+            for pool in there
+            if not any(differences(resolve(one, pool, cluster, root), pool, cluster))
+        }
         for one in wanted
     }
     named = {one.name for one in wanted if isinstance(one.spec, NamedPool) and one.spec.name}

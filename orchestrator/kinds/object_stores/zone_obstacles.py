@@ -9,6 +9,7 @@ from typing import Any
 
 from orchestrator.kinds import known, sites, takeover, user_secrets
 from orchestrator.kinds.object_stores import found_gateways, shared_pools, zone_pools
+from orchestrator.kinds.pools import crush_roots
 from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.pools.planning import WantedPool
 from orchestrator.kinds.sites import GROUP, REALM, ZONE
@@ -81,7 +82,7 @@ def of_zone(zone: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]
     subject, described = f"zone {zone.key.name}", described_pools(zone)
     yield from _moved(zone, 2, zone.spec.zone_group, facts)
     yield from wait_for(subject, GROUP, zone.spec.zone_group, wanted, facts)
-    yield from pools.plan_pools(described, facts.cluster).blocked
+    yield from pools.plan_pools(described, facts.cluster, crush_roots.of_cluster(wanted)).blocked
     there = {*known.pools(facts.cluster), *(pool.name for pool in described)}
     there |= set(map(pools.pool_name, wanted.of(pools.KIND)))
     if missing := [name for name in needed_pools(zone) if name not in there]:

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 from itertools import count
 
 from orchestrator.kinds import takeover
-from orchestrator.kinds.pools import crush_steps, owners, placement_groups
+from orchestrator.kinds.pools import crush_roots, crush_steps, owners, placement_groups, safety
 from orchestrator.kinds.pools.spec import PoolSpec
 from orchestrator.model import quantities, wording
 from orchestrator.model.facts import Cluster, CrushRule, Pool
@@ -22,6 +22,8 @@ def pool_changes(
     if existing is None:
         yield Change(action=Action.CREATE, subject=subject, reason=_describe_redundancy(spec))
         return
+    moves = bool(cluster and new_crush_rule_name(spec, existing, cluster))
+    risks = safety.risks(spec, existing, cluster, moves=moves) if cluster else {}
     for what, reason in (
         *_size_change(spec, existing),
         *_rule_change(spec, existing, cluster),
@@ -29,7 +31,14 @@ def pool_changes(
         *_application_change(application, existing),
         *_quota_changes(spec, existing),
     ):
-        yield Change(action=Action.SET, subject=f"{what} of {subject}", reason=reason)
+        risk = risks.get(what, "")
+        yield Change(
+            action=Action.SET,
+            subject=f"{what} of {subject}",
+            reason=reason,
+            risk=risk,
+            needs_consent=bool(risk) and what == safety.SIZE and spec.replicated.size == 1,
+        )
 
 
 def owner_tag_changes(wanted_tag: str, existing: Pool, cluster: Cluster) -> Iterator[Change]:
@@ -46,10 +55,12 @@ def owner_tag_changes(wanted_tag: str, existing: Pool, cluster: Cluster) -> Iter
 
 def _describe_redundancy(spec: PoolSpec) -> str:
     disks = f" on disks of the class {spec.device_class}" if spec.device_class else ""
+    disks += f" in the root {spec.crush_root}" if spec.crush_root != crush_roots.DEFAULT else ""
     if spec.is_erasure_coded:
         coded = spec.erasure_coded
+        coding = wording.pluralize(coded.coding_chunks, "coding chunk")
         return (
-            f"{coded.data_chunks} data and {coded.coding_chunks} coding chunks, "
+            f"{coded.data_chunks} data and {coding}, "
             f"each {spec.failure_domain} with one of them{disks}"
         )
     copies = wording.pluralize(spec.replicated.size, "copy", "copies")
@@ -71,7 +82,8 @@ def _size_change(spec: PoolSpec, existing: Pool) -> Iterator[tuple[str, str]]:
         return
     data = wording.format_bytes(abs(wanted - existing.size) * existing.stored)
     effect = f"{data} are copied" if wanted > existing.size else f"{data} become free"
-    yield "size", f"{wanted} copies instead of {existing.size}; about {effect}"
+    copies = wording.pluralize(wanted, "copy", "copies")
+    yield safety.SIZE, f"{copies} instead of {existing.size}; about {effect}"
 
 
 def _rule_change(
@@ -79,7 +91,7 @@ def _rule_change(
 ) -> Iterator[tuple[str, str]]:
     if cluster and (wanted := new_crush_rule_name(spec, existing, cluster)):
         data = wording.format_bytes(existing.size * existing.stored)
-        yield "CRUSH rule", f"{wanted} instead of {existing.rule}; up to {data} move"
+        yield safety.RULE, f"{wanted} instead of {existing.rule}; up to {data} move"
 
 
 def new_crush_rule_name(spec: PoolSpec, existing: Pool, cluster: Cluster) -> str:
@@ -112,9 +124,10 @@ def _rule_of(pool: Pool, cluster: Cluster | None) -> CrushRule | None:
 def _rule_matches_spec(spec: PoolSpec, rule: CrushRule | None) -> bool:
     """Return whether a CRUSH rule does what the manifest asks for.
 
-    An unknown rule (None) counts as a match, so that the pool keeps it.
+    An unknown rule (None) counts as a match, so that the pool keeps it. So does any rule if
+    `parameters` names one: the pool would otherwise move back and forth between the two.
     """
-    if rule is None:
+    if rule is None or "crush_rule" in spec.parameters:
         return True
     steps = () if spec.is_erasure_coded else crush_steps.rule_steps(spec)
     if steps or (rule.steps and not spec.is_erasure_coded):
@@ -134,11 +147,12 @@ def parameters(spec: PoolSpec) -> Mapping[str, str]:
 
 
 def _parameter_changes(spec: PoolSpec, existing: Pool) -> Iterator[tuple[str, str]]:
+    present = {**existing.parameters, "crush_rule": existing.rule}
     for name, value in sorted(parameters(spec).items()):
-        current = existing.parameters.get(name, "0")
+        current = present.get(name, "0")
         if not option_values.are_equivalent(current, value):
             moved = _data_movement_text(existing, name, value)
-            yield name, f"{value} instead of {existing.parameters.get(name) or 'nothing'}{moved}"
+            yield name, f"{value} instead of {present.get(name) or 'nothing'}{moved}"
 
 
 def _data_movement_text(existing: Pool, parameter: str, value: str) -> str:
@@ -182,7 +196,7 @@ def _byte_quota_text(size: int) -> str:
 
 
 def _object_quota_text(objects: int) -> str:
-    return f"{objects} objects" if objects else "no limit of objects"
+    return wording.pluralize(objects, "object") if objects else "no limit of objects"
 
 
 def unapplied_setting_notices(
@@ -190,8 +204,10 @@ def unapplied_setting_notices(
 ) -> Iterator[Reason]:
     """Report the settings of the manifest that will not be applied to the existing pool."""
     if spec.is_erasure_coded != found.erasure_coded:
-        now = "chunks" if found.erasure_coded else "whole copies"
-        yield _difference_notice(name, f"it has {now}, and that of an existing pool never changes")
+        now = "erasure coded" if found.erasure_coded else "replicated"
+        yield _difference_notice(
+            name, f"it is {now}, and Ceph cannot convert a pool. Create a new one and copy the data"
+        )
     chunks = spec.erasure_coded.data_chunks + spec.erasure_coded.coding_chunks
     if spec.is_erasure_coded and found.erasure_coded and chunks != found.size:
         yield _difference_notice(

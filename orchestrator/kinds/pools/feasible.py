@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Iterator
 from itertools import chain
 
+from orchestrator.kinds.pools import crush_roots
 from orchestrator.kinds.pools.spec import PoolSpec, Replicated
 from orchestrator.model import wording
 from orchestrator.model.facts import Cluster, Osd
@@ -55,17 +56,20 @@ def _check_failure_domains(name: str, spec: PoolSpec, cluster: Cluster) -> tuple
     disks = f" with OSDs of the class {spec.device_class}" if spec.device_class else " with OSDs"
     noun = "OSD" if spec.failure_domain == OSD else spec.failure_domain
     there = f"{wording.pluralize(len(domains), noun)}{'' if noun == 'OSD' else disks}"
+    there += f" in the root {spec.crush_root}" if spec.crush_root != crush_roots.DEFAULT else ""
+    there = f"there {'is' if len(domains) == 1 else 'are'} {there}"
+    needed = wording.pluralize(wanted, "failure domain")
     if len(domains) < least:
         text = (
-            f"pool {name} needs {wanted} failure domains of the type {spec.failure_domain}, and "
-            f"there are {there}: nothing could be written. Add disks, or use fewer copies or a "
+            f"pool {name} needs {needed} of the type {spec.failure_domain}, and "
+            f"{there}: nothing could be written. Add disks, or use fewer copies or a "
             "narrower failureDomain"
         )
         return (Reason(code="PoolImpossible", message=text),), ()
     if len(domains) < wanted:
         text = (
-            f"pool {name} lacks copies until there are {wanted} failure domains of the type "
-            f"{spec.failure_domain}; there are {there}"
+            f"pool {name} lacks copies until there are {needed} of the type "
+            f"{spec.failure_domain}; {there}"
         )
         return (), (Reason(code="PoolUndersized", message=text),)
     return (), ()

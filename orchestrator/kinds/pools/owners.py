@@ -12,6 +12,7 @@ from orchestrator.kinds import takeover
 from orchestrator.model.facts import Cluster, Pool
 
 _STAYS, _TAKEN = "stays", "taken"
+_KINDS = ("CephBlockPool", "CephFilesystem", "CephObjectStore", "CephObjectZone", "CephObjectRealm")
 
 
 def build_tag(kind: str, name: str, *, stays: bool = False) -> str:
@@ -70,6 +71,8 @@ def next_tag(resource_tag: str, pool: Pool, cluster: Cluster) -> str:
 
 def managed_pools(kind: str, name: str, cluster: Cluster) -> tuple[Pool, ...]:
     """Return the pools that the given resource created or took over."""
+    if kind not in _KINDS:  # thousands of users and claims need no search
+        return ()
     return tuple(
         one
         for one in cluster.pools or ()

@@ -4,12 +4,21 @@ Ceph accepts some pool settings that can never work. So we check each pool first
 if it has such settings.
 """
 
+from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from typing import Any
 
 from orchestrator.kinds import known, takeover
 from orchestrator.kinds.mirroring.changes import join
-from orchestrator.kinds.pools import changes, crush_steps, feasible, mirroring, owners, statistics
+from orchestrator.kinds.pools import (
+    changes,
+    crush_roots,
+    crush_steps,
+    feasible,
+    mirroring,
+    owners,
+    statistics,
+)
 from orchestrator.kinds.pools.placement_groups import Budget
 from orchestrator.kinds.pools.spec import BlockPoolSpec, PoolSpec
 from orchestrator.model import quantities
@@ -63,7 +72,9 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 
 def plan_without_mirroring(wanted: Objects, facts: Facts) -> ObjectPlan:
     return plan_pools(
-        [_wanted_pool(child, facts.cluster) for child in wanted.of(KIND)], facts.cluster
+        [_wanted_pool(child, facts.cluster) for child in wanted.of(KIND)],
+        facts.cluster,
+        crush_roots.of_cluster(wanted),
     )
 
 
@@ -85,17 +96,20 @@ def _wanted_pool(child: Child[BlockPoolSpec], cluster: Cluster | None) -> Wanted
     )
 
 
-def plan_pools(wanted: list[WantedPool], cluster: Cluster | None) -> ObjectPlan:
+def plan_pools(
+    wanted: list[WantedPool], cluster: Cluster | None, root: str = crush_roots.DEFAULT
+) -> ObjectPlan:
     """Plan the given pools. They may be block pools, or belong to a filesystem or object store.
 
-    If `cluster` is None, the cluster is new, and all pools must be created.
+    If `cluster` is None, the cluster is new, and all pools must be created. `root` is the
+    CRUSH root of the cluster.
     """
     if cluster is not None and cluster.pools is None:
         return ObjectPlan(blocked=(UNKNOWN,))
     if cluster is not None and wanted and not any(osd.up and osd.in_ for osd in cluster.osds):
         return ObjectPlan(blocked=(NO_OSDS,))
-    wanted = [replace(one, spec=crush_steps.in_stretch_mode(one.spec, cluster)) for one in wanted]
     pools = known.pools(cluster)
+    wanted = [resolve(pool, pools.get(pool.name), cluster, root) for pool in wanted]
     found = [_Judged(one, pools.get(one.name), cluster) for one in wanted]
     added = _reserve_placement_groups(found, pools, Budget(cluster)) if cluster else 0
     due = [one for one in found if one.changes and not one.blocked]
@@ -110,8 +124,23 @@ def plan_pools(wanted: list[WantedPool], cluster: Cluster | None) -> ObjectPlan:
     )
 
 
+def resolve(
+    wanted: WantedPool, existing: Pool | None, cluster: Cluster | None, root: str
+) -> WantedPool:
+    """Fill in what the pool's spec leaves to the cluster, and let `parameters.size` win."""
+    spec = crush_steps.in_stretch_mode(wanted.spec, cluster)
+    values: dict[str, Any] = {
+        "crush_root": spec.crush_root or crush_roots.of_pool(root, existing, cluster)
+    }
+    parameters = dict(spec.parameters)
+    if spec.is_replicated and (size := parameters.pop("size", "")):
+        values["replicated"] = spec.replicated.model_copy(update={"size": int(size)})
+        values["parameters"] = parameters
+    return replace(wanted, spec=spec.model_copy(update=values))
+
+
 def _reserve_placement_groups(
-    planned_pools: list["_Judged"], existing_pools: dict[str, Pool], budget: Budget
+    planned_pools: list["_Judged"], existing_pools: Mapping[str, Pool], budget: Budget
 ) -> int:
     """Refuse each planned pool that would exceed Ceph's limit `mon_max_pg_per_osd`.
 

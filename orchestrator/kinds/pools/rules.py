@@ -21,6 +21,7 @@ from orchestrator.model.spec import CephClusterSpec
 
 _LEAST_DATA, _LEAST_CODING = 2, 1
 _STRETCH_SIZE = 4
+_REDUNDANT_SIZES = tuple(map(str, range(2, 11)))
 
 
 def _check_pool_type(spec: PoolSpec) -> Iterator[Finding]:
@@ -69,6 +70,14 @@ def _check_safe_size(spec: PoolSpec) -> Iterator[Finding]:
             "use 3, or set requireSafeReplicaSize to false to keep a single copy",
             1,
         )
+
+
+def _check_size_parameter(spec: PoolSpec) -> Iterator[Finding]:
+    """Refuse what Ceph refuses as a parameter. So nothing gets around `requireSafeReplicaSize`."""
+    size = spec.parameters.get("size")
+    if spec.is_replicated and size not in {None, str(spec.replicated.size), *_REDUNDANT_SIZES}:
+        remedy = "remove it, and use replicated.size"
+        yield Finding(("parameters", "size"), "must be a number from 2 to 10", remedy, size)
 
 
 def _check_replicas_per_domain(spec: PoolSpec) -> Iterator[Finding]:
@@ -162,6 +171,10 @@ def _warn_overridden_fields(spec: PoolSpec) -> Iterator[Finding]:
         if value and parameter in spec.parameters:
             message = f"has no effect beside parameters.{parameter}"
             yield Finding(path, message, "remove it", value)
+    size = spec.replicated.size
+    if size and spec.parameters.get("size", str(size)) != str(size):
+        message = "has no effect beside parameters.size"
+        yield Finding(("replicated", "size"), message, "remove parameters.size", size)
     if spec.quotas.max_size is not None and spec.quotas.max_bytes is not None:
         message = "has no effect beside quotas.maxSize"
         yield Finding(("quotas", "maxBytes"), message, "remove it", spec.quotas.max_bytes)
@@ -221,6 +234,7 @@ POOL_REFUSALS: tuple[Rule[PoolSpec], ...] = (
     Rule(_check_chunk_counts, ("erasureCoded.**",)),
     Rule(_check_crush_field_pair, ("erasureCoded.**",)),
     Rule(_check_safe_size, ("replicated.**",)),
+    Rule(_check_size_parameter, ("replicated.**", "parameters.**")),
     Rule(_check_replicas_per_domain, ("replicated.**",)),
     Rule(_check_sub_failure_domain, ("replicated.**", "failureDomain")),
     Rule(_check_compression, ("parameters.**",)),

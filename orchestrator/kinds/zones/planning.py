@@ -5,6 +5,7 @@ from typing import Any
 from orchestrator.kinds import sites, takeover
 from orchestrator.kinds.object_stores import planning as stores
 from orchestrator.kinds.object_stores import shared_pools, zone_obstacles
+from orchestrator.kinds.pools import crush_roots
 from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.sites import GROUP, REALM, ZONE
 from orchestrator.kinds.zones import realms
@@ -37,7 +38,9 @@ def _plan_zone(zone: Child[ZoneSpec], wanted: Objects, facts: Facts) -> list[Obj
     why += f", reached at {' '.join(entry['endpoints'])}" if entry["endpoints"] else ""
     changes = tuple(realms.changes_for(zone, entry["record"], why, facts))
     return [
-        pools.plan_pools(zone_obstacles.described_pools(zone), facts.cluster),
+        pools.plan_pools(
+            zone_obstacles.described_pools(zone), facts.cluster, crush_roots.of_cluster(wanted)
+        ),
         ObjectPlan(
             changes=changes, roles={realms.ROLE: {"zones_wanted": [entry] if changes else []}}
         ),

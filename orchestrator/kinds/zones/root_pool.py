@@ -3,7 +3,7 @@
 from orchestrator.kinds import sites
 from orchestrator.kinds.object_stores import planning as stores
 from orchestrator.kinds.object_stores import zone_pools
-from orchestrator.kinds.pools import owners
+from orchestrator.kinds.pools import crush_roots, owners
 from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.pools.spec import PoolSpec, Replicated
 from orchestrator.model.facts import Cluster, Facts
@@ -23,7 +23,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         return ObjectPlan()
     owner = owners.build_tag(sites.REALM, wanted.of(sites.REALM)[0].key.name)
     pool = zone_pools.metadata_pool(sites.ROOT, _settings(wanted, facts), owner)
-    return pools.plan_pools([pool], facts.cluster)
+    return pools.plan_pools([pool], facts.cluster, crush_roots.of_cluster(wanted))
 
 
 def _settings(wanted: Objects, facts: Facts) -> PoolSpec:

@@ -173,7 +173,9 @@ def _rule_commands(
 
 
 def _parameter_commands(wanted: Pool, existing: Pool) -> Iterator[Command]:
-    current = existing.get("parameters", {})
+    current = {**existing.get("parameters", {}), "crush_rule": existing.get("rule", "")}
+    if "size" in existing and any(_size_commands(wanted, existing)):
+        current.pop("min_size", None)  # the mons reset it with each new size
     for name, value in wanted["parameters"].items():
         if not config_value.are_equivalent(str(current.get(name, "0")), str(value)):
             yield _pool_set_command(wanted["name"], name, str(value))

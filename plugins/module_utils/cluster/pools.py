@@ -32,6 +32,8 @@ _FIELDS = {
     "pgp_num": "pg_placement_num_target",
 }
 """Maps parameters of `ceph osd pool set` to their fields in `ceph osd dump`."""
+_CHECKSUMS = dict(enumerate(("none", "xxhash32", "xxhash64", "crc32c", "crc32c_16", "crc32c_8"), 1))
+"""`csum_type` is set by its name, and `ceph osd dump` has its number."""
 
 
 def pools(
@@ -97,6 +99,8 @@ def parameters(pool: Mapping[str, Any]) -> dict[str, str]:
         **{name: pool[field] for name, field in _FIELDS.items() if field in pool},
         **(pool.get("options") or {}),
     }
+    if found.get("csum_type") in _CHECKSUMS:
+        found["csum_type"] = _CHECKSUMS[found["csum_type"]]
     return {name: format_value(value) for name, value in found.items()}
 
 

@@ -1,0 +1,98 @@
+"""Says what can be lost after a change that lowers the safety of a pool with data."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from orchestrator.kinds.pools import crush_steps
+from orchestrator.kinds.pools.spec import PoolSpec
+from orchestrator.model import redundancy
+from orchestrator.model.facts import Cluster, CrushRule, Pool
+from orchestrator.model.redundancy import LEVELS, OSD, Redundancy
+from orchestrator.planning.options import option_values
+
+SIZE, RULE = "size", "CRUSH rule"
+_UNSAFE = {
+    **redundancy.UNCHECKED,
+    "nodelete": ("0", "one command can delete it with all its data"),
+    "nosizechange": ("0", "one command can take away its copies"),
+    "eio": ("1", "all reads and writes fail"),
+}
+
+
+def risks(spec: PoolSpec, pool: Pool, cluster: Cluster, *, moves: bool) -> dict[str, str]:
+    """Map settings, such as `min_size`, to what can be lost once they are as the manifest says.
+
+    `moves` says whether the pool gets a CRUSH rule that is built from the manifest. A pool counts
+    as empty only if Ceph said so.
+    """
+    if "pools" in cluster.df and not redundancy.has_data(pool, cluster):
+        return {}
+    before = redundancy.of_pool(pool, cluster)
+    after = _predict(spec, pool, cluster, moves=moves)
+    writes = _min_size_risk(before, after)
+    min_size_follows = spec.parameters.get("min_size") in {None, str(pool.min_size)}
+    by_size = (*_size_risk(before, after), writes if min_size_follows else "")
+    return {
+        SIZE: ", and ".join(filter(None, by_size)),
+        "min_size": writes,
+        RULE if moves else "crush_rule": _rule_risk(before, after),
+        **{
+            name: text
+            for name, (unsafe, text) in _UNSAFE.items()
+            if name in spec.parameters
+            and option_values.are_equivalent(unsafe, spec.parameters[name])
+        },
+    }
+
+
+def _predict(spec: PoolSpec, pool: Pool, cluster: Cluster, *, moves: bool) -> Redundancy:
+    size = pool.size if pool.erasure_coded or spec.is_erasure_coded else spec.replicated.size
+    min_size = pool.min_size if size == pool.size else _default_min_size(size, cluster)
+    asked = spec.parameters.get("min_size", "")
+    rule = (
+        CrushRule(name="", failure_domain=spec.failure_domain, steps=crush_steps.rule_steps(spec))
+        if moves
+        else redundancy.find_rule(spec.parameters.get("crush_rule", pool.rule), cluster)
+    )
+    return replace(
+        redundancy.of_pool(pool, cluster),
+        size=size,
+        min_size=int(asked) if asked.isdecimal() else min_size,
+        spread=redundancy.spread_of(rule),
+    )
+
+
+def _default_min_size(size: int, cluster: Cluster) -> int:
+    """Return the `min_size` that the mons give a pool whenever its size is set."""
+    values = {
+        option.section: int(option.value)
+        for option in cluster.config
+        if option.name == "osd_pool_default_min_size" and option.value.isdecimal()
+    }
+    return min(size, values.get("mon", values.get("global")) or size - size // 2)
+
+
+def _size_risk(before: Redundancy, after: Redundancy) -> Iterator[str]:
+    if after.size < before.size:
+        yield _loss_text(before, after, OSD)
+
+
+def _rule_risk(before: Redundancy, after: Redundancy) -> str:
+    if before.spread is None or after.spread is None:
+        return "the rules cannot be compared; if the new one spreads less, fewer failures lose data"
+    unmoved = replace(after, spread=before.spread)
+    for level in reversed(LEVELS):
+        if after.fatal_failures(level) < unmoved.fatal_failures(level):
+            return f"one {level} may hold more of each object: {_loss_text(before, after, level)}"
+    return ""
+
+
+def _loss_text(before: Redundancy, after: Redundancy, level: str) -> str:
+    return f"{after.loss_text(level)} (now it takes {before.fatal_failures(level)})"
+
+
+def _min_size_risk(before: Redundancy, after: Redundancy) -> str:
+    if after.size > 1 and after.min_size == after.size and before.min_size < before.size:
+        return "any disk that fails or restarts stops reads and writes"
+    lower = after.needed <= after.min_size < min(before.min_size, after.size)
+    return after.new_writes_text() if lower else ""
