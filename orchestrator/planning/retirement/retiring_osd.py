@@ -7,6 +7,7 @@ from functools import cached_property
 from orchestrator.model import retirement
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host, Osd, RequestState
 from orchestrator.model.retirement import DESTROYED, OsdGoal, OsdRequest
+from orchestrator.planning.disks.retired_disks import data_devices
 from orchestrator.planning.retirement import movement
 
 NOT_ASKED = RequestState(objection="Ceph has not said yet whether it is safe to destroy")
@@ -55,11 +56,19 @@ class RetiringOsd:
         return next((pair for pair in osd_units(self.facts) if self._is_unit(*pair)), None)
 
     def _is_unit(self, host: Host, daemon: Daemon) -> bool:
-        if daemon.id != str(self.request.id):
+        if daemon.id != str(self.request.id) or self._runs_successor(host, daemon):
             return False
         if daemon.osd_uuid:
             return daemon.osd_uuid == self.request.uuid
         return host.name == self.request.host and not self.successor and not self.request.done
+
+    def _runs_successor(self, host: Host, daemon: Daemon) -> bool:
+        """Return whether the unit runs the new OSD, whatever uuid its folder shows.
+
+        At boot, ceph-volume may have written the uuid of the old disk there.
+        """
+        new = self.successor
+        return bool(new and new.up and daemon.running and data_devices(host, new.uuid))
 
     @property
     def wanted_weight(self) -> float | None:

@@ -39,6 +39,7 @@ if TYPE_CHECKING:
     )
 
 KEEP, ASIDE, DELETE = "keep", "aside", "delete"
+BOOT_UNITS = Path("/etc/systemd/system/multi-user.target.wants")
 
 
 @dataclass(frozen=True)
@@ -49,6 +50,7 @@ class State:
     paths: frozenset[str] = frozenset()  # files and folders that exist
     temporary: frozenset[str] = frozenset()  # data directories on tmpfs, which can be recreated
     conf: tuple[str, str] = ("", "")  # ceph.conf as it is, and as it will be
+    activators: tuple[str, ...] = ()  # enabled units of ceph-volume
 
 
 @dataclass
@@ -88,7 +90,18 @@ def observe(daemons: Sequence[daemon_description.Daemon]) -> State:
         paths=frozenset(path for path in paths if os.path.lexists(path)),
         temporary=frozenset(one.data_dir for one in daemons if mounts.is_tmpfs(one.data_dir)),
         conf=(text, conf_record.remove_daemon_options(text, _settings(daemons))),
+        activators=tuple(unit for one in daemons if one.type == "osd" for unit in _activators(one)),
     )
+
+
+def _activators(osd: daemon_description.Daemon) -> list[str]:
+    """Return the units with which ceph-volume starts an adopted OSD at boot.
+
+    If they stayed, they would put the old disk into the folder of the next OSD with this id.
+    """
+    uuid = managed_file.read(f"{osd.data_dir}/fsid").strip() or "*"
+    patterns = (f"ceph-volume@{mode}-{osd.id}-{uuid}.service" for mode in ("lvm", "simple"))
+    return sorted(link.name for pattern in patterns for link in BOOT_UNITS.glob(pattern))
 
 
 def _paths(daemon: daemon_description.Daemon) -> tuple[str, ...]:
@@ -146,7 +159,7 @@ def _cluster_fsid(
 
 
 def difference(state: State, daemons: Sequence[daemon_description.Daemon]) -> Changes:
-    changes = Changes()
+    changes = Changes(disable=list(state.activators))
     for one in daemons:
         unit = state.units[one.unit]
         *unit_files, data, record = _paths(one)

@@ -259,3 +259,15 @@ def test_a_file_and_a_link_to_nothing_are_deleted_too(tmp_path):
     removal.delete_tree(file)
     removal.delete_tree(link)
     assert {file, link}.isdisjoint(tmp_path.iterdir())
+
+
+@pytest.mark.parametrize("uuid_in_folder", [OURS, ""])
+def test_ceph_volume_no_longer_starts_a_removed_osd(tmp_path, monkeypatch, uuid_in_folder):
+    own = f"ceph-volume@lvm-1-{OURS}.service"
+    for name in (own, f"ceph-volume@lvm-11-{OTHER}.service"):
+        (tmp_path / name).touch()
+    (tmp_path / "fsid").write_text(uuid_in_folder)
+    osd = described("osd", id="1", data_dir=str(tmp_path))
+    monkeypatch.setattr(removal, "BOOT_UNITS", tmp_path)
+    monkeypatch.setattr(removal.systemctl, "show", lambda _units: {osd.unit: unit()})
+    assert removal.difference(removal.observe([osd]), [osd]).disable == [own, "ceph-osd@1.service"]
