@@ -4,10 +4,11 @@ Only devices that already have OSDs are listed, so that no blank disk becomes an
 """
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from orchestrator.adoption.documents import Fields, without_empty
-from orchestrator.model.facts import Cluster, Facts, Host, LvmOsd
+from orchestrator.model import logical_volumes
+from orchestrator.model.facts import Cluster, Facts, Host
 
 
 def build_storage(facts: Facts, cluster: Cluster) -> Fields:
@@ -41,29 +42,28 @@ def _devices(host: Host, cluster: Cluster) -> list[Fields]:
 def _osds(host: Host, cluster: Cluster) -> Iterator[tuple[str, Fields]]:
     """Yield the device and the settings of each OSD on a host."""
     classes = {osd.uuid: osd.device_class for osd in cluster.osds}
-    lasting = {disk.path: disk.stable_path for disk in host.devices}
     for osd in host.osds_lvm:
         if osd.uuid in classes:
-            device = osd.devices[0] if _is_made_from_disk(osd) else osd.path
-            database = next(iter(osd.db_devices), "")
-            log = next((one for one in osd.wal_devices if one != database), "")
+            database = _name(host, osd.db, osd.db_devices)
+            log = _name(host, osd.wal, osd.wal_devices)
             config = without_empty(
                 deviceClass=classes.pop(osd.uuid),
-                metadataDevice=lasting.get(database, database),
-                walDevice=lasting.get(log, log),
+                metadataDevice=database,
+                walDevice=log != database and log,
                 encryptedDevice=osd.encrypted and "true",
             )
-            yield lasting.get(device, device), config
+            yield _name(host, osd.path, osd.devices if len(osd.devices) == 1 else ()), config
     for disk in host.devices:
         if disk.osd and disk.osd.id >= 0 and disk.osd.uuid in classes and not disk.multipath_member:
             yield disk.stable_path, without_empty(deviceClass=classes.pop(disk.osd.uuid))
 
 
-def _is_made_from_disk(osd: LvmOsd) -> bool:
-    """Return whether ceph-volume itself created the OSD's logical volume on a single disk.
+def _name(host: Host, volume: str, disks: Sequence[str]) -> str:
+    """Return the device on which a new OSD would get what is now in a volume or partition.
 
-    A logical volume that an admin created may share its disk with other volumes.
+    That is the disk if ceph-volume created the volume. What an admin created is named itself,
+    because it may share its disk with anything.
     """
-    return len(osd.devices) == 1 and osd.path.rpartition("/")[2].startswith(
-        ("osd-block-", "osd-data-")
-    )
+    if not disks or not logical_volumes.is_generated(volume):
+        return volume
+    return next((disk.stable_path for disk in host.devices if disk.path == disks[0]), disks[0])

@@ -18,7 +18,9 @@ from orchestrator.cli import ending, options, reading, stations
 from orchestrator.console import documents, plans
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Plan, RetirementStep
+from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.hosts import cluster_hosts
+from orchestrator.planning.retirement import succession
 from orchestrator.planning.retirement.proposal import NotFoundError, Proposal, RefusedError
 from orchestrator.reconcile import Result
 from orchestrator.stores import BusyError
@@ -142,7 +144,7 @@ class _Session:
         if self.station.cluster.deleting:
             _refuse("the cluster is being deleted")
         facts = self._look()[1]
-        self._proposal = _proposal(propose, facts)
+        self._proposal = _proposal(propose, self.station.cluster.spec, facts)
         self.plan = reconcile.plan_for_predicted_facts(
             self.station.cluster, self.station.world, self._proposal.predict_facts(facts)
         )
@@ -233,9 +235,10 @@ class _Session:
         )
 
 
-def _proposal(propose: Propose, facts: Facts) -> Proposal:
+def _proposal(propose: Propose, spec: CephClusterSpec, facts: Facts) -> Proposal:
+    facts = cluster_hosts.drop_unrelated_hosts(facts)
     try:
-        return propose(cluster_hosts.drop_unrelated_hosts(facts))
+        return succession.checked(spec, facts, propose(facts))
     except NotFoundError as error:
         _exit(ending.USAGE, f"Error: {error}")
     except RefusedError as error:

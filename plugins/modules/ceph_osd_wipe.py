@@ -76,11 +76,11 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
+    from collections.abc import Iterable, Mapping, Sequence
 
 _LIST_SECONDS = 30.0
 _ZAP_SECONDS = 600.0
-_MADE_BY_CEPH_VOLUME = ("osd-block-", "osd-db-", "osd-wal-")
+_DEVICE_TAGS = ("ceph.db_uuid=", "ceph.wal_uuid=")
 
 
 def volumes_to_wipe(volumes: Mapping[str, Sequence[str]], given: Mapping[str, Any]) -> list[str]:
@@ -108,31 +108,72 @@ def devices_to_wipe(found: Sequence[devices.Device], given: Mapping[str, Any]) -
     ]
 
 
-def _zap_volume(path: str) -> None:
+def encrypted_partitions(
+    found: Sequence[devices.Device], volumes: Mapping[str, Sequence[str]], uuid: str
+) -> dict[str, list[str]]:
+    """Map each encrypted partition with the OSD's DB or WAL to its open dm-crypt devices.
+
+    A partition has no tags. While it is open, the label inside proves whose it is. Otherwise the
+    tags of this OSD's volumes must name it, and those of no other OSD.
+    """
+    own_tag = f"ceph.osd_fsid={uuid}"
+    links = _partition_links(tags for tags in volumes.values() if own_tag in tags)
+    links -= _partition_links(tags for tags in volumes.values() if own_tag not in tags)
+    labelled = devices_to_wipe(found, {"uuid": uuid, "data": False})
+    partitions = {}
+    for device in found:
+        if device.is_partition and device.filesystem == "crypto_LUKS":
+            opened = [child.path for child in found if child.parent == device.name]
+            if set(opened) <= set(labelled) and (opened or links & set(device.links)):
+                partitions[device.path] = opened
+    return partitions
+
+
+def _partition_links(tag_lists: Iterable[Sequence[str]]) -> set[str]:
+    tags = (tag for tags in tag_lists for tag in tags if tag.startswith(_DEVICE_TAGS))
+    return {lvm_list.partition_link(tag.partition("=")[2]) for tag in tags}
+
+
+def _require_stopped(path: str) -> None:
     if device_lock.is_running_on_or_above(path):
         raise HostError(f"an OSD runs on {path}, so it is left alone")
-    destroy = ["--destroy"] if Path(path).name.startswith(_MADE_BY_CEPH_VOLUME) else []
-    with prepare_volumes.blanking_freed_disks([Path(path).parent.name]):
-        program.run(["ceph-volume", "lvm", "zap", *destroy, path], _ZAP_SECONDS)
+
+
+def _zap_partition(path: str, opened: Sequence[str]) -> None:
+    _require_stopped(path)
+    for device in opened:
+        program.run(["cryptsetup", "close", device], _ZAP_SECONDS)
+    prepare_volumes.clear_head(path)
+
+
+def _zap_volume(path: str) -> None:
+    _require_stopped(path)
+    if lvm_list.is_generated(path):
+        with prepare_volumes.blanking_freed_disks([Path(path).parent.name]):
+            program.run(["ceph-volume", "lvm", "zap", "--destroy", path], _ZAP_SECONDS)
+    else:
+        program.run(["ceph-volume", "lvm", "zap", path], _ZAP_SECONDS)
+        systemctl.trigger_udev([path], _LIST_SECONDS)
 
 
 def _wipe(given: Mapping[str, Any], *, check: bool) -> list[str]:
     found = devices.collect(_LIST_SECONDS)
-    volumes = (
-        volumes_to_wipe(prepare_volumes.read_volume_tags(), given)
-        if lvm_list.may_hold_osds(found)
-        else []
-    )
+    tags = prepare_volumes.read_volume_tags() if lvm_list.may_hold_osds(found) else {}
+    volumes = volumes_to_wipe(tags, given)
+    partitions = encrypted_partitions(found, tags, given["uuid"])
+    zapped = [*partitions, *volumes]
     if check:
-        return volumes or devices_to_wipe(found, given)
+        return zapped or devices_to_wipe(found, given)
+    for path, opened in partitions.items():  # first, because only the volumes' tags name them
+        _zap_partition(path, opened)
     for path in volumes:
         _zap_volume(path)
-    disks = devices_to_wipe(devices.collect(_LIST_SECONDS) if volumes else found, given)
+    disks = devices_to_wipe(devices.collect(_LIST_SECONDS) if zapped else found, given)
     owner = sanitize.Owner(given["fsid"], frozenset([given["uuid"]]), only=given["uuid"])
     for path in disks:
         sanitize.clear(path, owner, sanitize.Way())
         systemctl.trigger_udev([path], _LIST_SECONDS)
-    return [*volumes, *disks]
+    return [*zapped, *disks]
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:

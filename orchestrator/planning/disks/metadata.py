@@ -69,7 +69,7 @@ def check_metadata_devices(
         names = wanted.other_devices.items()
         found = {key: disk for key, name in names if (disk := metadata.disks.get(name))}
         problems = (
-            conflicts.get(disk.name) or next(_problems(key, disk, wanted, tree, fsid), None)
+            conflicts.get(disk.name) or next(device_problems(key, disk, wanted, tree, fsid), None)
             for key, disk in found.items()
         )
         if missing:
@@ -129,9 +129,10 @@ def _contradiction(path: str, shapes: set[tuple[int, int]]) -> str:
     return f"devices that share the metadata device {path} ask for {values}; give them one value"
 
 
-def _problems(
+def device_problems(
     key: str, disk: Disk, wanted: OsdSettings, tree: Tree, fsid: Fsid | None
 ) -> Iterator[Finding]:
+    """Yield why `disk` cannot be the `metadataDevice` or `walDevice` (`key`) of a new OSD."""
     named = f"{key} {wanted.other_devices[key]}"
     if disk.type in PARTS and (wanted.shared_wal if key == "walDevice" else wanted.shared_metadata):
         kind = "a partition" if disk.type == "part" else "a logical volume"

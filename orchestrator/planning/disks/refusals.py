@@ -232,8 +232,6 @@ def request_refusals(disk: Disk, host: Host, request: Request) -> Iterator[Findi
 def _settings_refusals(disk: Disk, request: Request) -> Iterator[Finding]:
     wanted = request.settings
     kind = {"lvm": "a logical volume", "part": "a partition"}.get(disk.type)
-    if kind and wanted.encrypted:
-        yield "EncryptionNotPossible", f"is {kind}, and ceph-volume encrypts whole disks only"
     if kind and wanted.osds_per_device > 1:
         text = f"is {kind}, and osdsPerDevice {wanted.osds_per_device} needs a whole disk"
         yield "SeveralNotPossible", text

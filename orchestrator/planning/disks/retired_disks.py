@@ -12,6 +12,7 @@ from orchestrator.model.facts import Cluster, Device, Host
 from orchestrator.model.retirement import DESTROYED, OsdGoal, OsdRequest
 from orchestrator.planning.disks.refusals import Tree
 from orchestrator.planning.disks.selection import mark_skipped
+from orchestrator.planning.disks.selectors import device_names
 
 UNKNOWN = ("RemovalsUnknown", "it is unknown which disks were removed or are being replaced")
 
@@ -60,6 +61,26 @@ def data_devices(host: Host, uuid: str) -> list[Device]:
         disk
         for disk in host.devices
         if any(one.id >= 0 and one.uuid == uuid for one in tree.labels(disk))
+    ]
+
+
+def database_devices(host: Host, uuid: str) -> list[Device]:
+    """Return the volumes, partitions and disks that hold only this OSD's database or WAL.
+
+    The labels find them even if the data disk, which has the LVM tags, is gone.
+    """
+    tree = Tree(host=host)
+    tagged = {path for osd in host.osds_lvm if osd.uuid == uuid for path in (osd.db, osd.wal)}
+
+    def is_labelled(disk: Device) -> bool:
+        opened = (child for child in tree.children(disk) if child.type == "crypt")
+        labels = (device.osd for device in (disk, *opened) if device.osd)
+        return any(label.uuid == uuid and label.id < 0 for label in labels)
+
+    return [
+        disk
+        for disk in host.devices
+        if disk.type != "crypt" and (is_labelled(disk) or tagged & set(device_names(disk)))
     ]
 
 

@@ -59,7 +59,6 @@ is normal that some of them are mounted or read-only, for example.
 
 IMPOSSIBLE = frozenset(
     {
-        "EncryptionNotPossible",
         "NoSize",
         "ReadOnly",
         "Removable",

@@ -126,6 +126,7 @@ def new_request(facts: Facts, cluster: Cluster, osd: Osd) -> OsdRequest:
     holding = retired_disks.data_devices(host, osd.uuid)
     volumes = next((one for one in host.osds_lvm if one.uuid == osd.uuid), None)
     unknown = not holding and osd.uuid != DESTROYED and any(x.type == "lvm" for x in host.devices)
+    tagged = bool(volumes.db or volumes.wal) if volumes else unknown
     return OsdRequest(
         id=osd.id,
         uuid=osd.uuid,
@@ -137,7 +138,7 @@ def new_request(facts: Facts, cluster: Cluster, osd: Osd) -> OsdRequest:
         was_up=osd.up,
         disks=retired_disks.identities(holding),
         size=next((one.size for one in holding if one.osd), 0),
-        database=bool(volumes.db or volumes.wal) if volumes else unknown,
+        database=tagged or bool(retired_disks.database_devices(host, osd.uuid)),
         database_mb=_database_bytes(osd, tree) >> 20,
     )
 
@@ -193,7 +194,7 @@ def _ending(request: OsdRequest) -> Iterator[str]:
     if request.zap:
         yield f"WIPE its data{' and its database' if request.database else ''} (--zap)"
     elif request.needs_wipe:
-        yield "DELETE its database on the metadata device; the data disk is not wiped"
+        yield "DELETE its database; your own volume or partition stays. The data disk is not wiped"
     else:
         yield "wipe nothing"
     if replaced:

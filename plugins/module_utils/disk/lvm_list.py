@@ -6,6 +6,7 @@ We also need the tags to find out which OSD a DB volume belongs to.
 
 from __future__ import annotations
 
+import re
 from dataclasses import asdict, dataclass
 from typing import TYPE_CHECKING, Any
 
@@ -24,6 +25,8 @@ _UNSET = "None"
 _MEMBER = "LVM2_member"
 _SEALED = "crypto_LUKS"
 _NAMES = ("osd--block--", "osd--db--", "osd--wal--")
+_PARTUUID = re.compile(r"[0-9a-f]{8}-[0-9a-f-]{2,27}")  # of GPT or MBR; LVM's uuids look different
+_GENERATED = re.compile(r"/dev/ceph-[^/]{1,127}/osd-[a-z-]{2,9}-[0-9a-f-]{36}")
 
 
 @dataclass(frozen=True)
@@ -65,6 +68,19 @@ def _has_osd_volume_name(path: str) -> bool:
     return any(name in path for name in _NAMES)
 
 
+def is_generated(volume: str) -> bool:
+    """Return whether ceph-volume or we created this volume for one OSD, and not an admin."""
+    return bool(_GENERATED.fullmatch(volume))
+
+
+def partition_link(uuid: str) -> str:
+    """Return the partition that a tag such as `ceph.db_uuid` names, or "" if it names a volume.
+
+    The tag `ceph.db_device` has the partition's kernel name, which may have changed since.
+    """
+    return f"/dev/disk/by-partuuid/{uuid}" if _PARTUUID.fullmatch(uuid) else ""
+
+
 def list_osds(seconds: float, errors: list[str]) -> list[LvmOsd]:
     """List the OSDs that ceph-volume finds. If ceph-volume fails, add its message to `errors`."""
     try:
@@ -102,7 +118,7 @@ def parse(text: str) -> tuple[list[LvmOsd], list[str]]:
             uuid = _tag(volume, "osd_fsid") if isinstance(volume, dict) else ""
             if uuid:
                 by_uuid.setdefault(uuid, []).append(volume)
-            else:
+            elif not _is_partition(volume):
                 messages.append(f"ceph-volume lvm list: a volume of '{key}' names no OSD")
     osds = [_osd(uuid, volumes, messages) for uuid, volumes in sorted(by_uuid.items())]
     return sorted((osd for osd in osds if osd), key=lambda osd: (osd.id, osd.uuid)), messages
@@ -130,11 +146,21 @@ def _osd(uuid: str, volumes: Sequence[Mapping[str, Any]], messages: list[str]) -
         devices=_devices(block),
         device_class=_tag(block, "crush_device_class"),
         encrypted=_tag(block, "encrypted") == "1",
-        db=_path(fast.get("db", {})) or _tag(block, "db_device"),
+        db=_path(fast.get("db", {})) or _tagged_device(block, "db"),
         db_devices=_devices(fast.get("db", {})),
-        wal=_path(fast.get("wal", {})) or _tag(block, "wal_device"),
+        wal=_path(fast.get("wal", {})) or _tagged_device(block, "wal"),
         wal_devices=_devices(fast.get("wal", {})),
     )
+
+
+def _is_partition(entry: object) -> bool:
+    """Return whether this is a DB or WAL on a partition. The data volume's tags name it too."""
+    tags = entry.get("tags") if isinstance(entry, dict) else None
+    return isinstance(tags, dict) and "PARTUUID" in tags
+
+
+def _tagged_device(block: Mapping[str, Any], kind: str) -> str:
+    return partition_link(_tag(block, f"{kind}_uuid")) or _tag(block, f"{kind}_device")
 
 
 def _kind(volume: Mapping[str, Any]) -> str:

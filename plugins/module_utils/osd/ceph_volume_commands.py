@@ -52,16 +52,11 @@ def choose_mode(entry: Mapping[str, Any], device_type: str) -> str:
 
 
 def refusal_reason(entry: Mapping[str, Any], device_type: str, size: int) -> str:
-    """Return why a device cannot be prepared with the requested settings, or "" if it can.
-
-    Rook has the same restrictions.
-    """
+    """Return why a device cannot be prepared with the requested settings, or "" if it can."""
     if entry.get("size") and entry["size"] != size:
         return f"it has {size} bytes and not {entry['size']}: another device has its name now"
     if entry.get("mode") == "raw" and choose_mode(entry, device_type) != "raw":
         return "mode raw does not go with encryption, a metadata device, several OSDs or a volume"
-    if device_type in {"part", "lvm"} and entry.get("encrypted"):
-        return "encryption of a partition or of a logical volume is not supported"
     if device_type == "lvm" and (entry.get("osds_per_device") or 1) > 1:
         return "a logical volume holds one OSD only"
     return ""

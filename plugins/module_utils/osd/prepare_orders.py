@@ -160,7 +160,7 @@ class Orders:
             raise HostError(f"{named}: {error}") from None
         slots = self._slots.setdefault(seen.device, self._count_slots(users, there))
         try:
-            return _checked_share(kind, seen, count, slots=slots, size=_size(entry, kind))
+            return _checked_share(kind, seen, count, slots=slots, size=_size(entry, kind, seen))
         except HostError as error:
             remedy = f"set a smaller {_REMEDIES[kind]}, or name another device"
             raise HostError(f"{named}: {error}; {remedy}") from None
@@ -211,9 +211,13 @@ def _osd_count(entry: Mapping[str, Any]) -> int:
     return int(entry.get("osds_per_device") or 1)
 
 
-def _size(entry: Mapping[str, Any], kind: str) -> int:
+def _size(entry: Mapping[str, Any], kind: str, seen: blank.Look) -> int:
+    """Return the size of a DB or WAL volume in bytes, or 0 for an equal share of the device."""
     if kind == "wal":
-        return ceph_volume_commands.wal_bytes(entry.get("wal_size_mb") or 0)
+        megabytes = entry.get("wal_size_mb") or 0
+        size = ceph_volume_commands.wal_bytes(megabytes)
+        is_small_partition = seen.type == "part" and seen.size <= size
+        return 0 if is_small_partition and not megabytes else size
     return ceph_volume_commands.database_bytes(entry.get("database_size_mb") or 0)
 
 

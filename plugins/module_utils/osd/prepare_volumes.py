@@ -73,10 +73,11 @@ def blanking_freed_disks(groups: Collection[str]) -> Iterator[None]:
     used = {disk for disks in after.values() for disk in disks}
     for group in (before.keys() - after.keys()) & set(groups):
         for disk in set(before[group]) - used:
-            _clear_head(disk)
+            clear_head(disk)
 
 
-def _clear_head(disk: str) -> None:
+def clear_head(disk: str) -> None:
+    """Make a device blank that held LVM or LUKS. Raise HostError if it is in use."""
     try:
         descriptor = os.open(disk, os.O_WRONLY | os.O_EXCL | os.O_CLOEXEC)
         try:

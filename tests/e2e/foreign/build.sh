@@ -117,6 +117,20 @@ lvm_osd() {
   ceph-volume lvm create --bluestore --data "$(readlink -f /dev/disk/by-id/lab-disk-a)"
 }
 
+# As with ceph-ansible's lvm_volumes and dmcrypt: data and database in the admin's groups, the WAL on a partition.
+own_volumes_osd() {
+  local fast
+  fast=$(readlink -f /dev/disk/by-id/lab-disk-c)
+  sgdisk --new 1:0:+512M --new 2:0:+2G "$fast"
+  udevadm settle
+  mapfile -t parts < <(lsblk --noheadings --list --paths --output NAME "$fast")
+  vgcreate data-vg /dev/disk/by-id/lab-disk-b
+  lvcreate --extents 100%FREE --name data-lv1 data-vg
+  vgcreate db-vg "${parts[2]}"
+  lvcreate --size 1G --name osd-db-1 db-vg
+  ceph-volume lvm create --bluestore --dmcrypt --data data-vg/data-lv1 --block.db db-vg/osd-db-1 --block.wal "${parts[1]}"
+}
+
 # OSDs of this host get their CRUSH location from a program.
 hook() {
   printf '#!/bin/sh\necho root=default rack=r2 host=shelf-7\n' > /usr/local/bin/crush-hook

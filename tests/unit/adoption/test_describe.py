@@ -54,23 +54,38 @@ def test_counts_release_and_disks_are_those_of_the_cluster_and_no_blank_disk_is_
 
 @pytest.mark.parametrize(
     ("volume", "named"),
-    [("/dev/ceph-1/osd-block-1", "/dev/disk/by-id/wwn-sdb"), ("/dev/vg/data", "/dev/vg/data")],
+    [
+        (f"/dev/ceph-1/osd-block-{facts.uuid(0)}", "/dev/disk/by-id/wwn-sdb"),
+        ("/dev/vg/data", "/dev/vg/data"),
+    ],
 )
-def test_an_osd_on_lvm_is_named_by_its_disk_unless_an_admin_made_the_volume(volume, named):
+@pytest.mark.parametrize(
+    ("db", "db_devices", "db_named"),
+    [
+        (f"/dev/ceph-2/osd-db-{facts.uuid(0)}", ("/dev/sdc",), "/dev/disk/by-id/wwn-sdc"),
+        ("/dev/db-vg1/db-lv1", ("/dev/sdc",), "/dev/db-vg1/db-lv1"),
+        ("/dev/ceph-db/osd-db-1", ("/dev/sdc",), "/dev/ceph-db/osd-db-1"),
+        ("/dev/disk/by-partuuid/0a1b2c3d-01", (), "/dev/disk/by-partuuid/0a1b2c3d-01"),
+    ],
+)
+def test_an_osd_on_lvm_is_named_by_its_disk_unless_an_admin_made_the_volume(
+    volume, named, db, db_devices, db_named
+):
     osd = model.LvmOsd(
         id=0,
         uuid=facts.uuid(0),
         fsid=facts.OURS,
         path=volume,
         devices=("/dev/sdb",),
-        db_devices=("/dev/sdc",),
+        db=db,
+        db_devices=db_devices,
         encrypted=True,
     )
     disks = tuple(facts.disk(name, filesystem="LVM2_member") for name in ("sdb", "sdc"))
     node = specs(on_hosts(untouched(), "a", devices=disks, osds_lvm=(osd,)))["ceph"]["storage"][
         "nodes"
     ][0]
-    config = {"metadataDevice": "/dev/disk/by-id/wwn-sdc", "encryptedDevice": "true"}
+    config = {"metadataDevice": db_named, "encryptedDevice": "true"}
     assert node["devices"] == [{"name": named, "config": config}]
 
 

@@ -252,8 +252,8 @@ def test_logical_volumes_need_their_path(storage, expected):
     ("kind", "config", "expected"),
     [
         ("disk", {"encryptedDevice": "true"}, "Selected"),
-        ("part", {"encryptedDevice": "true"}, "EncryptionNotPossible"),
-        ("lvm", {"encryptedDevice": "true"}, "EncryptionNotPossible"),
+        ("part", {"encryptedDevice": "true"}, "Selected"),
+        ("lvm", {"encryptedDevice": "true"}, "Selected"),
         ("disk", {"osdsPerDevice": "2"}, "Selected"),
         ("disk", {"osdsPerDevice": "3"}, "TooSmall"),
         ("lvm", {"osdsPerDevice": "2"}, "SeveralNotPossible"),

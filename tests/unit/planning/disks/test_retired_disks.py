@@ -11,6 +11,7 @@ from tests.fakes.retirement import (
     cluster,
     destroyed,
     in_ceph,
+    noted,
     plan,
     purged,
     with_host,
@@ -56,7 +57,8 @@ def test_a_new_database_gets_the_size_of_the_old_one():
     volume = facts.disk("mapper/ceph--1-osd--db--1", type="lvm", size=3 * facts.GIB, osd=label)
     found = asked("replace", with_host(cluster(), devices=(volume, facts.osd_disk("sdb", 2))))
     assert list(found.cluster.intents[KEY]["disks"]) == ["/dev/disk/by-id/wwn-sdb"]
-    found = with_host(destroyed(found), devices=(facts.disk("sdc"), facts.disk("fast")))
+    found = noted(destroyed(found), wiped=True)
+    found = with_host(found, devices=(facts.disk("sdc"), facts.disk("fast")))
     storage = {"useAllNodes": True, "useAllDevices": True, "config": {"metadataDevice": "fast"}}
     wanted = facts.context(found, storage=storage).survey.decisions["store-c"][0].wanted
     assert (wanted.osd_ids, wanted.database_size_mb) == ((2,), 3072)

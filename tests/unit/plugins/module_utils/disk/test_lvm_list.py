@@ -7,6 +7,8 @@ import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import lsblk, lvm_list
 
+from orchestrator.model import logical_volumes
+
 OURS = "0a1b2c3d-1111-4222-8333-444455556666"
 OTHER = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
 OUR_OSD = "11111111-0000-4000-8000-000000000001"
@@ -199,3 +201,32 @@ def test_a_failure_is_an_error_of_the_host(
     errors: list[str] = []
     assert lvm_list.list_osds(1.0, errors) == []
     assert len(errors) == 1
+
+
+def test_a_database_on_a_partition_is_no_error_and_gets_its_lasting_name():
+    partuuid = "0b7e9a53-7d0c-4d0e-8f5b-9f6f8f1c7a11"
+    tags = {
+        "ceph.osd_id": "0",
+        "ceph.osd_fsid": "a",
+        "ceph.db_device": "/dev/sdc1",
+        "ceph.db_uuid": partuuid,
+    }
+    block = {"type": "block", "lv_path": "/dev/vg/data", "tags": tags}
+    partition = {"type": "db", "path": "/dev/sdc1", "tags": {"PARTUUID": partuuid}}
+    (osd,), errors = lvm_list.parse(json.dumps({"0": [block, partition]}))
+    assert (osd.db, errors) == (f"/dev/disk/by-partuuid/{partuuid}", [])
+
+
+@pytest.mark.parametrize(
+    ("volume", "generated"),
+    [
+        ("/dev/ceph-{0}/osd-block-{0}", True),
+        ("/dev/ceph-{0}/osd-data-{0}", True),
+        ("/dev/ceph-block-dbs-{0}/osd-block-db-{0}", True),
+        ("/dev/fast/osd-db-{0}", False),
+        ("/dev/ceph-db-0/osd-db-1", False),
+    ],
+)
+def test_the_plan_and_the_wipe_agree_on_who_made_a_volume(volume, generated):
+    path = volume.format("0b7e9a53-7d0c-4d0e-8f5b-9f6f8f1c7a11")
+    assert lvm_list.is_generated(path) is logical_volumes.is_generated(path) is generated

@@ -78,8 +78,6 @@ def test_mode(entry: dict[str, Any], kind: str, expected: str) -> None:
         ({"encrypted": True}, "disk", ""),
         ({"mode": "raw", "encrypted": True}, "disk", "mode raw does not go with"),
         ({"mode": "raw"}, "lvm", "mode raw does not go with"),
-        ({"encrypted": True}, "part", "encryption of a partition"),
-        ({"encrypted": True}, "lvm", "encryption of a partition"),
         ({"osds_per_device": 2}, "lvm", "holds one OSD only"),
         ({"size": 100}, "disk", ""),
         ({"size": 0}, "disk", ""),
@@ -140,3 +138,8 @@ def test_conflicts_of_a_shared_metadata_device(
 def test_sizes_are_in_mebibytes() -> None:
     assert ceph_volume_commands.database_bytes(1024) == 1 << 30
     assert [ceph_volume_commands.wal_bytes(size) for size in (0, 512)] == [2 << 30, 1 << 29]
+
+
+@pytest.mark.parametrize("device_type", ["part", "lvm"])
+def test_partitions_and_volumes_can_be_encrypted(device_type):
+    assert ceph_volume_commands.refusal_reason({"encrypted": True}, device_type, 1) == ""

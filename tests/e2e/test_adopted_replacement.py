@@ -1,0 +1,62 @@
+"""An adopted, encrypted OSD on an admin's volumes and partition is replaced on the same devices."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+import pytest
+
+from tests.e2e import volumes
+from tests.e2e.foreign import clusters
+from tests.e2e.retirement import osds
+from tests.e2e.site import Site, checked
+from tests.waiting import eventually
+
+pytestmark = [pytest.mark.long, pytest.mark.timeout(2400)]
+
+DATABASE = "/dev/db-vg/osd-db-1"
+
+
+@pytest.fixture(scope="module")
+def host() -> Iterator[Site]:
+    # ceph-volume 20 cannot make an OSD with a partition, so such OSDs come from older releases.
+    with volumes.guest("adopted-replacement", "--disks", "3", ceph="18") as lab:
+        clusters.first_host(lab, "conf_by_hand", "raw_osd")
+        clusters.build(lab, "ceph-1", "own_volumes_osd")
+        eventually(lambda: volumes.up(lab) == [0, 1], 300, pause=5)
+        checked(clusters.adopt(lab, lab.folder / "adopted", "--take-options"))
+        site = replace(lab, manifest=lab.folder / "adopted" / "cluster.yaml")
+        checked(site.orchestrator("run"))
+        yield site
+
+
+def replace_osd(site, manifest):
+    files = ("-f", str(manifest), "-i", str(site.inventory))
+    return site.cli("osd", "replace", "1", "--zap", "--yes", "--wait", *files)
+
+
+def test_nothing_begins_if_the_manifest_names_the_device_below_the_volume(host):
+    below = host.ssh("ceph-1", "vgs --noheadings --options pv_name db-vg").strip()
+    manifest = host.folder / "below.yaml"
+    manifest.write_text(host.manifest.read_text().replace(DATABASE, below))
+    done = replace_osd(host, manifest)
+    assert done.code == 3, done.text
+    assert f"Name {DATABASE} as metadataDevice" in done.text
+    assert osds(host)[1]["in"]
+
+
+def test_the_new_osd_gets_the_same_devices_and_the_old_one_no_longer_starts_at_boot(host):
+    old = osds(host)[1]["uuid"]
+    boot_units = "ls /etc/systemd/system/multi-user.target.wants"
+    assert old in host.ssh("ceph-1", boot_units)
+    host.ssh("ceph-1", f"echo kept | rados --pool {clusters.POOL} put proof -")
+
+    checked(replace_osd(host, host.manifest))
+
+    new = osds(host)[1]
+    assert (new["up"], new["uuid"] != old) == (1, True)
+    assert old not in host.ssh("ceph-1", boot_units)
+    for volume in ("/dev/data-vg/data-lv1", DATABASE):
+        assert volumes.kinds(host, volume) == ["lvm", "crypt"]
+    wal = host.ssh("ceph-1", "lsblk --inverse -no TYPE /var/lib/ceph/osd/ceph-1/block.wal")
+    assert wal.split()[:3] == ["crypt", "lvm", "part"]
+    assert host.ssh("ceph-1", f"rados --pool {clusters.POOL} get proof -").strip() == "kept"

@@ -1,0 +1,77 @@
+"""Test that `osd replace` begins only if a new OSD can follow."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.model.facts import LvmOsd, OsdLabel
+from orchestrator.model.retirement import OsdGoal
+from orchestrator.planning.retirement import host_requests, osd_requests, succession
+from orchestrator.planning.retirement.proposal import RefusedError
+from tests.fakes import facts
+from tests.fakes.retirement import asked, changes, cluster, with_host, with_osd
+
+OWN, GENERATED = "/dev/db-vg1/db-lv1", f"/dev/ceph-1/osd-db-{facts.uuid(2)}"
+LABEL = OsdLabel(id=-1, uuid=facts.uuid(2), fsid="")
+
+
+def with_database(path, *, kind="lvm", dead=False):
+    """Return a cluster whose osd.2 has its data on sdb, and its database in a part of sdc."""
+    fast = facts.disk("sdc", filesystem="LVM2_member", children=("db",))
+    database = facts.disk(
+        "db", type=kind, parent="sdc", links=(path,), osd=LABEL, filesystem="ceph_bluestore"
+    )
+    others = (fast, database, facts.disk("sdd", filesystem="xfs"))
+    if dead:
+        return with_host(cluster(), devices=others)
+    osd = LvmOsd(id=2, uuid=facts.uuid(2), fsid=facts.OURS, devices=("/dev/sdb",), db=path)
+    return with_host(cluster(), devices=(facts.disk("sdb"), *others), osds_lvm=(osd,))
+
+
+def notes(found, node="store-c", **config):
+    nodes = [{"name": node, "devices": [{"name": "sdb", "config": config}]}]
+    proposal = osd_requests.retire(found, [2], OsdGoal.REPLACE)
+    checked = succession.checked(facts.spec(storage={"nodes": nodes}), found, proposal)
+    return "".join(checked.lines[len(proposal.lines) :])
+
+
+@pytest.mark.parametrize("dead", [False, True])
+def test_an_admins_volume_must_be_named_itself(dead):
+    with pytest.raises(RefusedError, match=f"Name {OWN} as metadataDevice"):
+        notes(with_database(OWN, dead=dead), metadataDevice="sdc")
+    assert notes(with_database(OWN, dead=dead), metadataDevice=OWN, encryptedDevice="true") == ""
+
+
+def test_a_partition_and_the_room_of_a_generated_volume_are_used_again():
+    assert notes(with_database("/dev/sdc1", kind="part"), metadataDevice="/dev/sdc1") == ""
+    assert notes(with_database(GENERATED), metadataDevice="sdc", databaseSizeMB="10240") == ""
+
+
+@pytest.mark.parametrize(
+    ("given", "why"),
+    [
+        ({"node": "store-a"}, "store-c gets no new OSDs: this host is not in storage.nodes"),
+        ({"metadataDevice": "sdd"}, "metadataDevice sdd holds xfs"),
+        ({"metadataDevice": "sdc", "databaseSizeMB": "20480"}, "will have 10240 MiB free"),
+    ],
+)
+def test_what_no_new_disk_would_mend_is_refused(given, why):
+    with pytest.raises(RefusedError, match=why):
+        notes(with_database(GENERATED), **given)
+
+
+def test_what_can_end_well_gets_a_note():
+    assert "its database will be on its data device" in notes(with_database(OWN))
+    assert "waits for its metadataDevice sdx" in notes(with_database(OWN), metadataDevice="sdx")
+
+
+def test_a_disk_is_replaced_during_the_maintenance_of_its_host():
+    found = host_requests.maintenance(cluster(), "store-c").predict_facts(cluster())
+    assert notes(found) == ""
+
+
+def test_the_new_osd_keeps_running_although_its_folder_shows_the_old_uuid():
+    disk = facts.osd_disk("sdb", 2)
+    disk = replace(disk, osd=replace(disk.osd, uuid=facts.uuid(9)))
+    found = with_host(with_osd(asked("replace"), uuid=facts.uuid(9)), devices=(disk,))
+    assert changes(found) == ["release request for osd.2"]
