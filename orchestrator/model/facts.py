@@ -520,6 +520,7 @@ class Osd:
     host: str = ""
     device_class: str = ""
     down_since: float | None = None
+    full: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -643,11 +644,15 @@ class Mgr:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MgrModules:
-    """Names of mgr modules, grouped as in the output of `ceph mgr module ls`."""
+    """Names of mgr modules, grouped as in the output of `ceph mgr module ls`.
+
+    `failed` has the modules that the mgr cannot load, each with the mgr's reason.
+    """
 
     enabled: tuple[str, ...] = ()
     always_on: tuple[str, ...] = ()
     available: tuple[str, ...] = ()
+    failed: Mapping[str, str] = field(default_factory=dict)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

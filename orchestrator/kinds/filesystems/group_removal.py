@@ -23,6 +23,8 @@ def plan(child: Child[GroupSpec], facts: Facts) -> ObjectPlan:
         return ObjectPlan(blocked=(groups.UNKNOWN,))
     if groups.record_key(child) not in groups.stored_records(cluster):
         return ObjectPlan()
+    if held := groups.module_obstacles(child, facts):
+        return ObjectPlan(blocked=held)
     name, filesystem = groups.group_name(child), child.spec.filesystem_name
     hint = f" ({FORCED} has no effect on groups)" if child.annotations.get(FORCED) == "true" else ""
     change = Change(

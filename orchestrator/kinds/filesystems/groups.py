@@ -15,6 +15,7 @@ from orchestrator.model.client_profiles import ClientProfile
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.planning.mgrs import failed_modules
 from orchestrator.planning.options.records import config_hash
 
 KIND = "CephFilesystemSubVolumeGroup"
@@ -43,6 +44,9 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         if child.spec.filesystem_name in usable
         and known.get(record_key(child)) != module_input(child)["record"]
     ]
+    held = [reason for child in due for reason in module_obstacles(child, facts)]
+    if held:
+        due = []
     return ObjectPlan(
         changes=tuple(_change(child, known) for child in due),
         roles={
@@ -52,11 +56,16 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         }
         if due
         else {},
-        blocked=tuple(_wait_reason(child, wanted) for child in waiting),
+        blocked=(*held, *(_wait_reason(child, wanted) for child in waiting)),
         notices=()
         if facts.in_kubernetes
         else tuple(reason for child in children for reason in _ignored_field_notices(child)),
     )
+
+
+def module_obstacles(child: Child[GroupSpec], facts: Facts) -> tuple[Reason, ...]:
+    work = f"group {group_name(child)} of filesystem {child.spec.filesystem_name}"
+    return failed_modules.blocking_reasons(facts, "volumes", work)
 
 
 def stored_records(cluster: Cluster) -> dict[str, str]:

@@ -14,6 +14,7 @@ from orchestrator.model.access import Access
 from orchestrator.model.facts import Facts, MgrModules
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.planning.mgrs import failed_modules
 from orchestrator.planning.mgrs import modules as mgr_modules
 
 DIRECTORIES = "ceph-orchestrator/mirrored-directories"
@@ -113,6 +114,8 @@ def _module_problems(names: Sequence[str], wanted: Objects, facts: Facts) -> Ite
             yield f"it needs the mgr module {name}, which spec.mgr.modules turns off"
         elif available and name not in available:
             yield f"it needs the mgr module {name}, which is not installed"
+        else:
+            yield from (why.message for why in failed_modules.blocking_reasons(facts, name, "it"))
 
 
 def _plan_modules(names: Sequence[str], facts: Facts) -> ObjectPlan:

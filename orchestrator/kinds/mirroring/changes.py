@@ -9,6 +9,7 @@ from orchestrator.kinds.mirroring import peers
 from orchestrator.kinds.mirroring.target import POOL, Target
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.planning.mgrs import failed_modules
 
 ROLE, VARIABLE = "mirroring", "mirroring_wanted"
 UNKNOWN = Reason(
@@ -48,6 +49,10 @@ def turn_on(target: Target, entry: Entry, facts: Facts) -> ObjectPlan:
     """
     if facts.cluster and facts.cluster.intents is None:
         return ObjectPlan(blocked=(UNKNOWN,))
+    work = f"a snapshot schedule for the {target.subject}"
+    held = failed_modules.blocking_reasons(facts, "rbd_support", work)
+    if held and target.kind == POOL and entry.get("schedules"):
+        return ObjectPlan(blocked=held)
     if _interrupts(target.record(facts), entry) and (refusal := _images_refusal(target, facts)):
         return ObjectPlan(blocked=refusal)
     changes = (

@@ -8,6 +8,7 @@ from orchestrator.model.plan import Action, Change, ModuleSetting, Reason, Servi
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.config import config
 from orchestrator.planning.context import Context
+from orchestrator.planning.mgrs import failed_modules
 from orchestrator.planning.options import module_options
 from orchestrator.planning.placement import host_choice
 
@@ -51,7 +52,7 @@ def modules_to_change(context: Context, restarted: Collection[str] = ()) -> Iter
         return
     known = cluster.mgr_modules if cluster else MgrModules()
     for name, on in sorted(desired_states(context.spec).items()):
-        if name in known.always_on or (on and _is_not_installed(context.facts, name)):
+        if name in known.always_on or (on and not is_wanted(context, name)):
             continue
         if on != (name in known.enabled):
             yield ModuleSetting(name=name, enabled=on)
@@ -148,7 +149,10 @@ def notices(context: Context) -> Iterator[Reason]:
     if cluster and BUILT_IN_OF_ROOK in cluster.mgr_modules.enabled:
         yield ROOKS_MODULE
     always_on = cluster.mgr_modules.always_on if cluster else ()
-    for name, on in sorted(desired_states(context.spec).items()):
+    states = desired_states(context.spec)
+    running = dict.fromkeys(cluster.mgr_modules.enabled if cluster else (), True) | states
+    yield from failed_modules.notices(context.facts, {*always_on, *filter(running.get, running)})
+    for name, on in sorted(states.items()):
         if name in always_on:
             if not on and name != module_options.BALANCER:
                 text = f"spec.mgr.modules has {name} off, but Ceph always runs it"
@@ -159,10 +163,11 @@ def notices(context: Context) -> Iterator[Reason]:
 
 
 def is_wanted(context: Context, name: str) -> bool:
-    """Return whether a mgr module is both enabled in the manifest and installed."""
-    return desired_states(context.spec).get(name, False) and not _is_not_installed(
-        context.facts, name
+    """Return whether a mgr module is enabled in the manifest, is installed, and can load."""
+    unusable = _is_not_installed(context.facts, name) or name in failed_modules.errors(
+        context.facts
     )
+    return desired_states(context.spec).get(name, False) and not unusable
 
 
 def health_error_text(cluster: Cluster) -> str:

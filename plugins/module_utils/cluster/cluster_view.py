@@ -20,6 +20,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import
     config_dump,
     config_keys,
     config_view,
+    failed_modules,
     full_ratios,
     owned,
 )
@@ -257,6 +258,7 @@ def _osd(osd: Mapping[str, Any], host: str, device_class: str) -> dict[str, Any]
         "in": bool(osd["in"]),
         "host": host,
         "device_class": device_class,
+        **({"full": True} if "full" in osd.get("state", ()) else {}),
     }
 
 
@@ -360,10 +362,12 @@ def _entry_name(entry: Any) -> str:  # noqa: ANN401 - an object, or in some buil
 
 def mgr_modules(dump: Mapping[str, Any]) -> dict[str, Any]:
     always_on = dump.get("always_on_modules") or {}
+    failed = failed_modules.in_map(dump)
     return {
         "enabled": sorted(dump["modules"]),
         "always_on": sorted({name for names in always_on.values() for name in names}),
         "available": sorted(_entry_name(one) for one in dump.get("available_modules") or ()),
+        **({"failed": failed} if failed else {}),
     }
 
 

@@ -10,7 +10,10 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import owned
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import (
+    failed_modules,
+    owned,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephError,
 )
@@ -117,7 +120,9 @@ class _Look:
         self, place: str, answer: Callable[[], tuple[Entry, Entry]], record: Entry
     ) -> dict[str, Any]:
         info, summary = answer()
-        listing = self._ask_mgr(f"{mirror_pools.SCHEDULE} list", level_spec="")
+        listing = {}
+        if "rbd_support" not in failed_modules.in_map(self._answers["mgr dump"]):
+            listing = self._ask_mgr(f"{mirror_pools.SCHEDULE} list", level_spec="")
         own = mirror_pools.own_schedules(place, listing)
         missing = mirror_pools.missing_schedules(record.get("schedules") or (), own)
         drifted = [

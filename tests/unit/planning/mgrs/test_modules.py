@@ -222,3 +222,21 @@ def test_a_notice_says_that_rooks_module_finds_no_operator():
     assert "RookModuleOn" not in {
         one.code for one in modules.notices(facts.context(facts.healthy()))
     }
+
+
+def test_a_module_that_cannot_load_is_named_and_is_not_turned_on():
+    names = ("dashboard", "influx", "volumes")
+    known = MgrModules(
+        enabled=("prometheus",),
+        always_on=("volumes",),
+        available=(*names, "prometheus"),
+        failed=dict.fromkeys(names, "No module named 'yaml'"),
+    )
+    broken = facts.changed(facts.healthy(), cluster=facts.view(mgr_modules=known))
+
+    assert planned(broken, dashboard=DASHBOARD) == []
+    (note,) = modules.notices(facts.context(broken, dashboard=DASHBOARD))
+    assert note.message.startswith(
+        "the mgr cannot load dashboard, volumes (No module named 'yaml'). "
+        "So the cluster lacks: the dashboard, subvolumes and their group csi. "
+    )

@@ -1,0 +1,44 @@
+"""Says which mgr modules cannot load, and holds up only the work that needs one of them."""
+
+from collections.abc import Collection, Iterator, Mapping
+
+from orchestrator.model.facts import Facts
+from orchestrator.model.plan import Reason
+
+PROVIDES = {
+    "balancer": "balancing of data",
+    "crash": "crash reports",
+    "dashboard": "the dashboard",
+    "mirroring": "mirroring of filesystems",
+    "nfs": "NFS exports",
+    "pg_autoscaler": "autoscaling of placement groups",
+    "prometheus": "metrics",
+    "rbd_support": "snapshot schedules of images",
+    "snap_schedule": "snapshot schedules of filesystems",
+    "volumes": "subvolumes and their group csi",
+}
+REMEDY = "Install what the mgr lacks, or another build of Ceph, and restart the mgrs"
+
+
+def errors(facts: Facts) -> Mapping[str, str]:
+    return facts.cluster.mgr_modules.failed if facts.cluster else {}
+
+
+def blocking_reasons(facts: Facts, module: str, work: str) -> tuple[Reason, ...]:
+    """Return the reason why `work` cannot be done, if `module` cannot load."""
+    if module not in errors(facts):
+        return ()
+    text = f"{work} needs the mgr module {module}, which cannot load: {errors(facts)[module]}"
+    return (Reason(code="MgrModuleFailed", message=f"{text}. {REMEDY}"),)
+
+
+def notices(facts: Facts, wanted: Collection[str]) -> Iterator[Reason]:
+    """Name the `wanted` modules that cannot load, in one notice for each cause."""
+    by_error: dict[str, list[str]] = {}
+    for module in sorted(errors(facts).keys() & set(wanted)):
+        by_error.setdefault(errors(facts)[module], []).append(module)
+    for error, modules in by_error.items():
+        missing = ", ".join(PROVIDES[module] for module in modules if module in PROVIDES)
+        text = f"the mgr cannot load {', '.join(modules)} ({error}). "
+        text += f"So the cluster lacks: {missing}. " if missing else ""
+        yield Reason(code="MgrModuleFailed", message=text + REMEDY)
