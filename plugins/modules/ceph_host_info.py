@@ -223,6 +223,8 @@ host:
         - OSDs also have C(key_digest), the digest of their key. It shows whether the key has
           changed. C(grown) says that a device has grown since the OSD started, and C(growth_error)
           why the OSD did not take new room at that start.
+        - MDS, gateways, NFS servers and mirror daemons have C(running_seconds) too. C(not_serving)
+          says why one that runs does not answer as what it is, and C(stuck) that it never will.
         - C(problem) says why neither a mon nor its store could be read. C(store) is then C(refused)
           if the store can be repaired, C(broken) if it cannot, and otherwise empty.
       type: list
@@ -279,6 +281,14 @@ host:
       type: list
       elements: dict
       sample: [{address: 10.1.2.3, port: 3300, program: ceph-mon}]
+    held_ports:
+      description:
+        - All TCP ports on which something listens. An empty C(address) stands for all addresses.
+        - C(program) and C(daemon) name the owner, if it is known and if it is a daemon of Ceph.
+        - With C(listens=false), a gateway or an NFS server takes the port at its next start.
+      type: list
+      elements: dict
+      sample: [{port: 80, address: "", program: radosgw, daemon: rgw.objects.a, listens: true}]
     closed_ports:
       description: The ranges of TCP ports that firewalld closes in at least one active zone.
       type: list
@@ -566,6 +576,9 @@ def observe(
     """
     errors: list[str] = []
     found, views = found_daemons.collect(errors)
+    listening = listeners.held_ports()
+    found_daemons.fill_serving(found, listening)
+    held_ports = (*listening, *found_daemons.reserved_ports(found, listening))
     disks = devices.collect(device_timeout, errors)
     unfinished = _find_unfinished_osds(disks)
     conf = ceph_install.conf_facts(errors)
@@ -586,6 +599,7 @@ def observe(
         "daemons": [daemon.result() for daemon in found],
         "other_clusters": other_clusters.collect(errors),
         "mon_ports": [] if _has_mon(found) else listeners.collect(),
+        "held_ports": [held.result() for held in held_ports],
         "closed_ports": firewall.closed_ranges(errors),
         "devices": [device.result() for device in disks],
         "osds_lvm": [osd.result() for osd in on_volumes],

@@ -18,6 +18,7 @@ description:
     enables and starts them, and waits until they run. One task covers all daemons of a host.
   - A running daemon is restarted only if its environment or O(daemons[].restart_on) changes, or for
     O(upgraded). It never restarts because of C(ceph.conf).
+  - A gateway or NFS server that runs and has failed to open its port is restarted too.
   - Stores a record of each daemon in C(/var/lib/ceph-orchestrator).
   - An absent daemon is stopped and disabled. Its drop-in, its settings in C(ceph.conf) and its
     record are removed. O(daemons[].data) says what happens to its data.
@@ -75,6 +76,13 @@ options:
       - The time does not count while O(daemons[].before_start) still runs for one of them.
     type: float
     default: 60.0
+  serve_wait:
+    description:
+      - Seconds to wait until each MDS, gateway, NFS server and mirror daemon answers as what it is.
+        With V(0) the module does not wait for that.
+    type: float
+    default: 0.0
+    version_added: 0.2.0
 attributes:
   diff_mode:
     description: Shows files and states that would change, without keys.
@@ -125,6 +133,7 @@ waiting:
 """
 
 
+import time
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
@@ -138,6 +147,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon impo
     daemon_setup,
     daemon_upgrade,
     removal,
+    serving_setup,
 )
 
 _LISTS = ("actions", "daemons", "diff")
@@ -222,10 +232,14 @@ def _ensure_daemons(
     outdated = set(daemon_upgrade.outdated_units(upgraded))
     changes.restart += sorted(outdated - {*changes.start, *changes.restart})
     changes.reset += sorted((outdated & {*changes.restart}) - {*changes.reset})
+    serving_setup.check_certificates(changes.starting(daemons))
     shown = daemon_setup.diff(state, changes)
     if not module.check_mode:
+        began = time.time()
         daemon_setup.apply(changes, daemons, module.params["wait"])
         daemon_upgrade.wait_for_installed_version(upgraded, module.params["wait"])
+        if module.params["serve_wait"]:
+            serving_setup.wait(daemons, module.params["serve_wait"], began)
     restarted = set() if module.check_mode else set(changes.restart)
     started = restarted | (set() if module.check_mode else set(changes.start))
     return {
@@ -256,6 +270,7 @@ def main() -> None:
             "files": {"type": "list", "elements": "dict", "default": [], "options": _FILE},
             "upgraded": {"type": "list", "elements": "str", "default": []},
             "wait": {"type": "float", "default": 60.0},
+            "serve_wait": {"type": "float", "default": 0.0},
         },
         supports_check_mode=True,
     )

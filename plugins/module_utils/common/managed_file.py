@@ -131,16 +131,20 @@ def uid_and_gid(owner: str) -> tuple[int, int]:
 
 
 def conf_file(
-    path: str, settings: Mapping[str, Any], defaults: Mapping[str, Any] | None = None
+    path: str,
+    settings: Mapping[str, Any],
+    defaults: Mapping[str, Any] | None = None,
+    removed: Mapping[str, list[str]] | None = None,
 ) -> ManagedFile:
     """Return the host's ceph.conf with `settings` applied. Other lines stay unchanged.
 
     Settings with an empty value are ignored. An option from `defaults` is added only if
-    ceph.conf does not have that option yet.
+    ceph.conf does not have that option yet. `removed` names options to take out, by section.
     """
     text = read(path)
     there = ceph_conf.parse(text)
     wanted = ceph_conf.edit(text, _non_empty_settings(settings))
+    wanted = ceph_conf.remove_options(wanted, removed) if removed else wanted
     lacking = {
         section: {
             name: value

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import ast
 import json
 import os
 import shutil
+import time
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -21,6 +23,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.mana
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
     daemon_description,
+    serving,
+    serving_setup,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.nfs import host_server
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
@@ -48,6 +52,7 @@ class State:
     records: Sequence[ManagedFile]
     processes: Mapping[str, str]  # the hash in each daemon's record
     missing: frozenset[str]  # paths that don't exist
+    stuck: Sequence[str] = ()  # units that run, and will not serve without a restart
 
 
 @dataclass
@@ -67,6 +72,11 @@ class Changes:
     restart: list[str] = field(default_factory=list)
     records: list[ManagedFile] = field(default_factory=list)
 
+    def starting(
+        self, daemons: Sequence[daemon_description.Daemon]
+    ) -> list[daemon_description.Daemon]:
+        return [daemon for daemon in daemons if daemon.unit in (*self.start, *self.restart)]
+
     def actions(self) -> list[str]:
         return [
             *(f"write {file.path}" for file in self.files),
@@ -85,8 +95,12 @@ def observe(conf: Conf, daemons: Sequence[daemon_description.Daemon]) -> State:
     steps = [step for one in daemons for step in (*one.init, *one.before_start)]
     paths = [one.data_dir for one in daemons] + [step.creates for step in steps]
     names = [one.unit for one in daemons] + sorted({one.target for one in daemons})
+    units = systemctl.show([*names, _ROOT_TARGET] if names else [])
     return State(
-        units=systemctl.show([*names, _ROOT_TARGET] if names else []),
+        units=units,
+        stuck=serving_setup.stuck_units(
+            [one for one in daemons if one.restart and _recorded_process(one)], units
+        ),
         files=managed_file.outdated_files([_conf(conf, daemons), *wanted.values()]),
         records=managed_file.outdated_files([one.record_file() for one in daemons]),
         processes={one.name: _recorded_process(one) for one in daemons},
@@ -99,7 +113,22 @@ def _conf(conf: Conf, daemons: Sequence[daemon_description.Daemon]) -> ManagedFi
     for one in daemons:
         if one.settings:
             settings.setdefault(one.entity, {}).update(one.settings)
-    return managed_file.conf_file(cluster.CONF, settings, conf.defaults)
+    removed = {daemon.entity: names for daemon in daemons if (names := _former_options(daemon))}
+    return managed_file.conf_file(cluster.CONF, settings, conf.defaults, removed)
+
+
+def _former_options(daemon: daemon_description.Daemon) -> list[str]:
+    """Return the options that we once gave a gateway, and that it must not have any more.
+
+    The role `rgw` passes all options as `restart_on`, so the record has those of the last setup.
+    """
+    if daemon.type != "rgw" or not daemon.settings:
+        return []
+    try:
+        former = dict(ast.literal_eval(_read_record(daemon).get("restart_on", "")))
+    except (SyntaxError, TypeError, ValueError):
+        return []
+    return sorted(former.keys() - {name for name, value in daemon.settings if value})
 
 
 def _recorded_process(daemon: daemon_description.Daemon) -> str:
@@ -185,7 +214,7 @@ def _add_daemon_changes(changes: Changes, state: State, daemon: daemon_descripti
         changes.reset.append(daemon.unit)
     if not unit.running:
         changes.start.append(daemon.unit)
-    elif state.processes[daemon.name] not in ("", daemon.process):
+    elif state.processes[daemon.name] not in ("", daemon.process) or daemon.unit in state.stuck:
         changes.restart.append(daemon.unit)
 
 
@@ -197,10 +226,17 @@ def apply(changes: Changes, daemons: Sequence[daemon_description.Daemon], second
     for one, step in changes.steps:
         if not os.path.lexists(step.creates):  # an earlier step may have made it
             _run(one, step)
+    began = time.time()
+    serving_setup.kill_if_unused(changes.starting(daemons))
     _apply_unit_changes(changes)
+    # The facts tell whether these daemons serve. Their record must say what they were started with
+    # even if that fails, or the former manifest would look as if it were in effect.
+    early = {daemon.record_path for daemon in daemons if daemon.type in serving.TYPES}
+    for file in (file for file in changes.records if file.path in early):
+        managed_file.write(file)
     if changes.start or changes.restart:
-        _wait([one.unit for one in daemons], seconds)
-    for file in changes.records:
+        _wait([one.unit for one in daemons], seconds, began)
+    for file in (file for file in changes.records if file.path not in early):
         managed_file.write(file)
 
 
@@ -256,13 +292,13 @@ def _enable(units: Sequence[str]) -> None:
     systemctl.run("enable", [unit for unit in units if unit not in aliased])
 
 
-def _wait(units: Sequence[str], seconds: float) -> None:
+def _wait(units: Sequence[str], seconds: float, since: float) -> None:
     idle = systemctl.wait_running(units, seconds)
     if idle:
         raise HostError(
             "; ".join(
                 f"{name} does not run ({unit.active}, "
-                f"{unit.result}): {systemctl.journal_tail(name)}"
+                f"{unit.result}): {systemctl.journal_tail(name, since=since)}"
                 for name, unit in idle.items()
             )
         )

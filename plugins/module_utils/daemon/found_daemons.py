@@ -23,7 +23,12 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common impo
     daemon_types,
     records,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import running_version
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
+    endpoints,
+    running_version,
+    serving,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import listeners
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import (
     mon_reach,
     monmap,
@@ -33,7 +38,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import unit_states
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
+    from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 DATA = Path("/var/lib/ceph")
 ASIDE_PREFIX = "removed-"
@@ -87,7 +92,14 @@ class Osd(Daemon):
     growth_error: str = ""
 
 
-_MORE: dict[str, type[Daemon]] = {"mon": Mon, "osd": Osd}
+@dataclass
+class Server(Daemon):
+    running_seconds: float = -1.0
+    not_serving: str = ""
+    stuck: bool = False
+
+
+_MORE: dict[str, type[Daemon]] = {"mon": Mon, "osd": Osd, **dict.fromkeys(serving.TYPES, Server)}
 """The subclasses of `Daemon` for daemon types that have additional fields."""
 
 
@@ -228,7 +240,7 @@ def _daemon(kind: str, daemon_id: str, states: Mapping[str, unit_states.Unit] | 
         drifted=record.drifted(),
         version=running_version.ask_daemon(kind, daemon_id) if unit.active == "active" else "",
     )
-    if isinstance(daemon, Mon):
+    if isinstance(daemon, (Mon, Server)):
         daemon.running_seconds = unit.running_seconds()
     if isinstance(daemon, Osd):
         daemon.fsid, daemon.osd_uuid = _read_text(folder / "ceph_fsid"), _read_text(folder / "fsid")
@@ -274,6 +286,28 @@ def _read_mon_view(mon: Mon, stopped_mon_ids: set[str]) -> monmap.MonView:
     if not (data_dir("mon", mon.id) / "store.db").is_dir():
         return monmap.MonView()
     return monmap.read_from_store(mon.id)
+
+
+def fill_serving(daemons: Iterable[Daemon], listening: Sequence[listeners.HeldPort]) -> None:
+    """Ask each running MDS, gateway, NFS server and mirror daemon whether it serves."""
+    for daemon in daemons:
+        if isinstance(daemon, Server) and daemon.active == "active":
+            folder = str(data_dir(daemon.type, daemon.id))
+            process = serving.Process(daemon.type, daemon.id, folder, daemon.running_seconds)
+            verdict = serving.judge(process, listening)
+            daemon.not_serving, daemon.stuck = verdict.why, verdict.stuck
+
+
+def reserved_ports(
+    daemons: Iterable[Daemon], listening: Sequence[listeners.HeldPort]
+) -> Iterator[listeners.HeldPort]:
+    """Yield the ports on which daemons do not listen now, but will after their next start."""
+    open_ports = {(held.daemon, held.port) for held in listening}
+    for daemon in (daemon for daemon in daemons if daemon.enabled or daemon.active == "active"):
+        name, folder = f"{daemon.type}.{daemon.id}", str(data_dir(daemon.type, daemon.id))
+        for port, address, _tls in endpoints.configured(daemon.type, daemon.id, folder):
+            if (name, port) not in open_ports:
+                yield listeners.HeldPort(port, address, daemon=name, listens=False)
 
 
 def fill_osd_uuids(

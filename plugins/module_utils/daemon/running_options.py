@@ -45,7 +45,7 @@ def collect(daemons: Iterable[str]) -> dict[str, dict[str, dict[str, str]]]:
         if time.monotonic() > until:
             break
         try:
-            found[name] = parse(_ask(name, {"prefix": "config diff"})["diff"])
+            found[name] = parse(ask(name, {"prefix": "config diff"})["diff"])
         except (managed_file.HostError, KeyError, TypeError):
             continue
     return found
@@ -63,7 +63,7 @@ def parse(diff: Mapping[str, Mapping[str, Any]]) -> dict[str, dict[str, str]]:
 def change(daemon: str, name: str, value: str) -> None:
     """Set a Ceph option in a running daemon. The value lasts until the daemon restarts."""
     try:
-        _ask(daemon, {"prefix": "config set", "var": name, "val": [value]})
+        ask(daemon, {"prefix": "config set", "var": name, "val": [value]})
     except managed_file.HostError as error:
         problem = f"{daemon} does not accept {name} = {value} while it runs; restart it ({error})"
         raise managed_file.HostError(problem) from error
@@ -74,17 +74,22 @@ def _value_or_digest(name: str, value: object) -> str:
     return owned.digest(text) if redact.is_secret(name) or redact.redact(text) != text else text
 
 
-def _ask(daemon: str, command: Mapping[str, Any]) -> Any:  # noqa: ANN401 - JSON
+def ask(daemon: str, command: Mapping[str, Any]) -> Any:  # noqa: ANN401 - JSON
     """Send a command to the daemon's admin socket. Return the answer or raise HostError.
 
     An RGW can have several socket files: the file name contains the process id, and files of
     dead processes may remain. So we try each file until the daemon answers.
     """
-    kind, _, daemon_id = daemon.partition(".")
-    stem, problem = f"ceph-{daemon_types.by_name(kind).entity(daemon_id)}", "no admin socket"
-    for path in (*SOCKETS.glob(f"{stem}.asok"), *SOCKETS.glob(f"{stem}.[0-9]*.[0-9]*.asok")):
+    problem = "no admin socket"
+    for path in sockets(daemon):
         try:
             return admin_socket.send_command(str(path), command, _SECONDS / 2)
         except ceph_client.CephError as error:  # noqa: PERF203 - usually there is one
             problem = error.message
     raise managed_file.HostError(problem)
+
+
+def sockets(daemon: str) -> list[Path]:
+    kind, _, daemon_id = daemon.partition(".")
+    stem = f"ceph-{daemon_types.by_name(kind).entity(daemon_id)}"
+    return [*SOCKETS.glob(f"{stem}.asok"), *SOCKETS.glob(f"{stem}.[0-9]*.[0-9]*.asok")]

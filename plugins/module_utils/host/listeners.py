@@ -1,37 +1,39 @@
-"""Finds programs that occupy the mon ports 3300 and 6789.
-
-Mons that run in a systemd unit `ceph-mon@` are expected on these ports, so they are not listed.
-"""
+"""Finds the TCP ports of this host on which something listens, and who that is."""
 
 from __future__ import annotations
 
 import contextlib
 import ipaddress
 import sys
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, replace
+from itertools import islice
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import endpoints
+
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Collection, Iterator
 
 PROC = Path("/proc")
 PORTS = (3300, 6789)
 _LISTENS = "0A"
-_OWN_UNIT = "/ceph-mon@"
 _WORD = 8
+_FIRST_FILES = 256
+"""How many open files of an OSD are read. It has thousands, and opens its ports early."""
+_NOBODY = ("", "")
 
 
-@dataclass(frozen=True)
-class Listener:
-    """A process that listens on a mon port and does not belong to a `ceph-mon@` systemd unit.
+@dataclass(frozen=True, order=True)
+class HeldPort:
+    """An entry of `held_ports` in the result of ceph_host_info, which documents the fields."""
 
-    `program` is its name, or "" if the name is unknown.
-    """
-
-    address: str
     port: int
+    address: str = ""
     program: str = ""
+    daemon: str = ""
+    listens: bool = True
 
     def result(self) -> dict[str, Any]:
         return asdict(self)
@@ -42,22 +44,35 @@ def collect() -> list[dict[str, Any]]:
 
     Processes are examined only if one of these ports is in use.
     """
-    sockets = {inode: found for name in ("tcp", "tcp6") for inode, found in _sockets(name)}
-    owners = _owners(set(sockets)) if sockets else {}
     return [
-        Listener(address, port, owners.get(inode, "")).result()
-        for inode, (address, port) in sorted(sockets.items(), key=lambda one: one[1])
-        if owners.get(inode) != _OWN_UNIT
+        {"address": held.address, "port": held.port, "program": held.program}
+        for held in _listening(PORTS)
+        if not held.daemon.startswith("mon.")
     ]
 
 
-def _sockets(name: str) -> Iterator[tuple[str, tuple[str, int]]]:
-    with contextlib.suppress(OSError):  # a kernel without IPv6 has no tcp6
-        for line in (PROC / "net" / name).read_text("ascii").splitlines()[1:]:
-            fields = line.split()
+def held_ports() -> list[HeldPort]:
+    """List all ports on which something listens."""
+    every = _listening(range(1 << 16))
+    return sorted({replace(held, address=endpoints.plain_address(held.address)) for held in every})
+
+
+def _listening(ports: Collection[int]) -> Iterator[HeldPort]:
+    sockets = sorted(row for name in ("tcp", "tcp6") for row in _sockets(name) if row[1] in ports)
+    owners = _owners({inode for _, _, inode in sockets}) if sockets else {}
+    for address, port, inode in sockets:
+        yield HeldPort(port, address, *owners.get(inode, _NOBODY))
+
+
+def _sockets(name: str) -> Iterator[tuple[str, int, str]]:
+    """Yield address, port and inode of each listener. The kernel lists them before connections."""
+    # A kernel without IPv6 has no tcp6.
+    with contextlib.suppress(OSError), (PROC / "net" / name).open(encoding="ascii") as table:
+        for fields in map(str.split, islice(table, 1, None)):
+            if fields[3] != _LISTENS:
+                return
             address, _colon, port = fields[1].partition(":")
-            if fields[3] == _LISTENS and int(port, 16) in PORTS:
-                yield fields[9], (decode_address(address), int(port, 16))
+            yield decode_address(address), int(port, 16), fields[9]
 
 
 def decode_address(address: str) -> str:
@@ -67,32 +82,27 @@ def decode_address(address: str) -> str:
     return str(ipaddress.ip_address(raw))
 
 
-def _owners(inodes: set[str]) -> dict[str, str]:
-    """Map each socket to the name of the program that has it open.
-
-    A process in a `ceph-mon@` systemd unit gets the marker `_OWN_UNIT` instead of a name.
-    """
+def _owners(inodes: set[str]) -> dict[str, tuple[str, str]]:
+    """Map each socket to the names of the program and of the Ceph daemon that have it open."""
     wanted = {f"socket:[{inode}]": inode for inode in inodes}
-    found: dict[str, str] = {}
+    owners: dict[str, tuple[str, str]] = {}
     for process in PROC.glob("[0-9]*"):
-        held = {wanted[link] for link in _links(process / "fd") if link in wanted}
-        if held:
-            found.update(dict.fromkeys(held, _name(process)))
-        if len(found) == len(wanted):
+        with contextlib.suppress(OSError):  # the process has ended
+            program = (process / "comm").read_text("utf-8", "replace").strip()
+            links = islice(_links(process / "fd"), _FIRST_FILES if program == "ceph-osd" else None)
+            if held := {wanted[link] for link in links if link in wanted}:
+                owners.update(dict.fromkeys(held, (program, _daemon_name(process))))
+        if len(owners) == len(wanted):
             break
-    return found
+    return owners
 
 
 def _links(folder: Path) -> Iterator[str]:
-    with contextlib.suppress(OSError):  # the process has ended
-        for entry in folder.iterdir():
-            with contextlib.suppress(OSError):
-                yield str(entry.readlink())
+    for entry in folder.iterdir():
+        with contextlib.suppress(OSError):
+            yield str(entry.readlink())
 
 
-def _name(process: Path) -> str:
-    with contextlib.suppress(OSError):
-        if _OWN_UNIT in (process / "cgroup").read_text("utf-8", "replace"):
-            return _OWN_UNIT
-        return (process / "comm").read_text("utf-8", "replace").strip()
-    return ""
+def _daemon_name(process: Path) -> str:
+    groups = (process / "cgroup").read_text("utf-8", "replace").replace("/", " ").split()
+    return ".".join(next(filter(None, map(daemon_types.parse_unit_name, groups)), ()))

@@ -44,6 +44,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
     replacement as kubernetes_replacement,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    rollout as kubernetes_rollout,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     volume_claims as kubernetes_volume_claims,
 )
 
@@ -305,6 +308,10 @@ def _daemon_report(snapshot: Known, kind: str, deployment: Mapping[str, Any]) ->
             or _has_conf_map_changed(snapshot, deployment)
         )
         return _osd_report(found, snapshot, deployment, stale=stale)
+    if kind in kubernetes_cluster.OF_OBJECTS:
+        labels = deployment["spec"]["selector"]["matchLabels"]
+        pods = (pod for pod in snapshot.pods if _matches(pod, labels))
+        found["not_serving"] = kubernetes_rollout.why_not_serving(deployment, pods)
     return _mark_if_outdated(found, outdated=outdated)
 
 

@@ -19,7 +19,10 @@ if TYPE_CHECKING:
 _SECONDS = 60.0
 _BOOTED = Path("/run/systemd/system")
 _JOURNAL_LINES = 8
-_PROPERTIES = "Id,LoadState,ActiveState,SubState,UnitFileState,NeedDaemonReload,NRestarts,Result"
+_STARTED = "ExecMainStartTimestampMonotonic"
+_PROPERTIES = (
+    f"Id,LoadState,ActiveState,SubState,UnitFileState,NeedDaemonReload,NRestarts,Result,{_STARTED}"
+)
 _PAUSE = 0.15
 # systemd tries again after a failed start. Only a second failure counts.
 _RESTARTS = 2
@@ -40,6 +43,10 @@ class Unit:
     stale: bool = False
     restarts: int = 0
     result: str = ""
+    started: float = 0.0  # on the monotonic clock
+
+    def running_seconds(self) -> float:
+        return time.monotonic() - self.started if self.started else 0.0
 
     @property
     def running(self) -> bool:
@@ -83,6 +90,7 @@ def parse(block: str) -> Unit:
         stale=values.get("NeedDaemonReload") == "yes",
         restarts=int(restarts) if restarts.isdecimal() else 0,
         result=values.get("Result", ""),
+        started=int(values.get(_STARTED) or 0) / 1e6,
     )
 
 
@@ -100,30 +108,37 @@ def wait_running(
     """Wait until every unit is running or has failed, or until the timeout expires.
 
     Return the units that are not running. ExecStartPre commands can be slow, so the timeout
-    starts only after these commands have finished.
+    starts only after these commands have finished. Nor does the time count in which the former
+    process stops: systemd has its own limit for that.
     """
     begun, first = time.monotonic(), dict(read_units(units))
     until, state = begun + timeout, first
     while True:
         now = time.monotonic()
         waiting = {name: unit for name, unit in state.items() if not unit.running}
-        if any(unit.sub == _PREPARING for unit in waiting.values()):
+        if any(
+            unit.sub == _PREPARING or unit.active == "deactivating" for unit in waiting.values()
+        ):
             until = min(now, begun + _PREPARING_SECONDS) + timeout
-        hopeless = all(_has_failed(unit, first[name]) for name, unit in waiting.items())
+        hopeless = all(has_failed(unit, first[name]) for name, unit in waiting.items())
         if hopeless or now > until:
             return waiting
         time.sleep(_PAUSE)
         state = dict(read_units(units))
 
 
-def _has_failed(unit: Unit, initial_state: Unit) -> bool:
+def has_failed(unit: Unit, initial_state: Unit) -> bool:
     return unit.active == "failed" or unit.restarts - initial_state.restarts >= _RESTARTS
 
 
-def journal_tail(unit: str) -> str:
-    """Return the end of the unit's journal, which has the daemon's error message."""
-    lines = str(_JOURNAL_LINES)
+def journal_tail(unit: str, since: float = 0.0, most: int = _JOURNAL_LINES) -> str:
+    """Return the end of the unit's journal, which has the daemon's error message.
+
+    Lines before the time `since` are left out, because they are about former settings.
+    """
+    lines = str(most)
     command = ["journalctl", "--unit", unit, "--lines", lines, "--no-pager", "--output", "cat"]
+    command += [f"--since=@{since:.3f}"] if since else []
     try:
         done = subprocess.run(command, capture_output=True, timeout=_SECONDS, check=False)
     except (OSError, subprocess.TimeoutExpired):

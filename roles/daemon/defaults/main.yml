@@ -20,6 +20,9 @@ daemon_files: []
 # Seconds to wait until all of them run. The time of commands before a start does not count.
 daemon_start_timeout: 60
 
+# On hosts: seconds to wait until they answer as what they are. With 0 the role does not wait for that.
+daemon_serve_timeout: 0
+
 # Daemons to remove, and the fsid of the cluster to which they must belong.
 daemon_fsid: ""
 daemon_removed: []

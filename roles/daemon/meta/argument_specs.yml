@@ -65,6 +65,12 @@ argument_specs:
           - Whether they start with their host. The entry point quorum later turns this on for those that don't.
         type: bool
         default: true
+      daemon_serve_timeout:
+        description:
+          - On hosts, seconds to wait until each MDS, gateway, NFS server and mirror daemon answers as what it is.
+          - With 0 the role does not wait for that.
+        type: int
+        default: 0
       daemon_start_timeout:
         description:
           - Seconds to wait until all of them run.

@@ -14,4 +14,5 @@
     enabled: "{{ daemon_enabled }}"
     upgraded: "{{ upgrade_daemons | default(omit) }}"
     wait: "{{ daemon_start_timeout }}"
+    serve_wait: "{{ daemon_serve_timeout }}"
   register: daemon_kept

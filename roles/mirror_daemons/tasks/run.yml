@@ -35,3 +35,4 @@
     daemon_conf: "{{ _mirror_daemons_conf }}"
     daemon_instances: >-
       {{ _mirror_daemons_of_type | ceph_orchestrator.ceph.daemon_descriptions(_mirror_daemons_description) }}
+    daemon_serve_timeout: 60

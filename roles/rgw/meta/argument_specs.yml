@@ -53,8 +53,12 @@ argument_specs:
             type: dict
             required: true
           port:
-            description: The port on which it serves. Without it, the role does not wait for the gateway.
+            description: The port on which it serves. It is opened in a managed firewall.
             type: int
+          more_ports:
+            description: Its other ports, such as that for HTTPS.
+            type: list
+            elements: int
           record:
             description: A text that is stored with it. Later runs compare it to notice changes.
             type: str

@@ -7,13 +7,4 @@
     daemon_conf: "{{ _rgw_conf }}"
     daemon_instances: "{{ _rgw_instances }}"
     daemon_ports: "{{ _rgw_ports }}"
-
-- name: Wait until the gateways serve
-  ansible.builtin.wait_for:
-    port: "{{ item.port }}"
-    timeout: "{{ rgw_timeout }}"
-    msg: "gateway {{ item.id }} does not serve on port {{ item.port }}: journalctl -u ceph-radosgw@rgw.{{ item.id }}"
-  loop: "{{ _rgw_daemons | selectattr('port', 'defined') }}"
-  loop_control:
-    label: "{{ item.id }}"
-  when: rgw_timeout | int > 0 and not ansible_check_mode
+    daemon_serve_timeout: "{{ rgw_timeout }}"

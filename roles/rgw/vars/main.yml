@@ -31,7 +31,9 @@ _rgw_description:
   data_dir: /var/lib/ceph/radosgw/ceph-rgw.{id}
   restart_on: "{settings}"
 _rgw_instances: "{{ _rgw_daemons | ceph_orchestrator.ceph.daemon_descriptions(_rgw_description) }}"
-_rgw_ports: "{{ _rgw_daemons | map(attribute='port', default=0) | select | product(['/tcp']) | map('join') | list }}"
+_rgw_ports: >-
+  {{ [_rgw_daemons | map(attribute='port', default=0), _rgw_daemons | map(attribute='more_ports', default=0)]
+     | flatten | select | product(['/tcp']) | map('join') | list }}
 
 _rgw_absent: {type: rgw, data: delete, state: absent, data_dir: "/var/lib/ceph/radosgw/ceph-rgw.{id}"}
 _rgw_former: {entity: "client.rgw.{id}", state: absent}

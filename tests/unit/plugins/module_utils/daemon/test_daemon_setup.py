@@ -261,3 +261,21 @@ def test_a_unit_with_an_alias_starts_with_its_host_without_enable(
         ("add-wants", [gateway], "ceph-radosgw.target"),
         ("enable", ["ceph-mgr@a.service", "ceph.target"]),
     ]
+
+
+def test_an_option_that_a_gateway_no_longer_gets_leaves_ceph_conf(tmp_path, monkeypatch):
+    def gateway(**settings):
+        return daemon_description.parse(
+            {**entry("rgw", "s.a"), "settings": settings, "restart_on": str(settings)}
+        )
+
+    conf = tmp_path / "ceph.conf"
+    conf.write_text("[client.rgw.s.a]\nrgw_zone = s\nrgw_run_sync_thread = false\ndebug_rgw = 5\n")
+    former = gateway(rgw_zone="s", rgw_run_sync_thread="false")
+    (tmp_path / "rgw.s.a.json").write_text(former.record_file().content)
+    monkeypatch.setattr(daemon_description, "RECORDS", str(tmp_path))
+    monkeypatch.setattr(daemon_setup.cluster, "CONF", str(conf))
+
+    written = daemon_setup._conf(daemon_setup.Conf({}), [gateway(rgw_zone="s")])
+
+    assert written.content == "[client.rgw.s.a]\nrgw_zone = s\ndebug_rgw = 5\n"

@@ -1,0 +1,53 @@
+"""Asks a gateway or an NFS server of this host what a client would ask, without credentials."""
+
+from __future__ import annotations
+
+import http.client
+import socket
+import ssl
+import struct
+from contextlib import closing
+from http import HTTPStatus
+
+_SECONDS = 3.0
+_LAST_FRAGMENT = 1 << 31
+_XID, _NFS_PROGRAM = 1, 100003
+_NULL_CALL = struct.pack(">11I", _LAST_FRAGMENT | 40, _XID, 0, 2, _NFS_PROGRAM, 4, 0, 0, 0, 0, 0)
+"""The procedure NULL of NFS 4, as an RPC call without authentication."""
+_NULL_REPLY = struct.pack(">7I", _LAST_FRAGMENT | 24, _XID, 1, 0, 0, 0, 0)
+
+
+def gateway_problem(address: str, port: int, *, tls: bool) -> str:
+    """Return why the answer at this port is not that of a working gateway, or ""."""
+    try:
+        with closing(_connection(address, port, tls=tls)) as connection:
+            connection.request("HEAD", "/")
+            answer = connection.getresponse()
+    except (OSError, http.client.HTTPException) as error:
+        return f"port {port} gives no answer in HTTP{'S' if tls else ''} ({type(error).__name__})"
+    if not (answer.getheader("x-amz-request-id") or answer.getheader("x-trans-id")):
+        return f"the answer on port {port} is not that of a gateway"
+    # Any refusal shows that the gateway works, and 503 asks clients to slow down.
+    broken = answer.status == HTTPStatus.INTERNAL_SERVER_ERROR
+    return f"port {port} answers with the HTTP status {answer.status}" if broken else ""
+
+
+def _connection(address: str, port: int, *, tls: bool) -> http.client.HTTPConnection:
+    if not tls:
+        return http.client.HTTPConnection(address, port, timeout=_SECONDS)
+    # The certificate is for the name that clients use, and the request has no secret.
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+    return http.client.HTTPSConnection(address, port, timeout=_SECONDS, context=context)
+
+
+def nfs_problem(address: str, port: int) -> str:
+    """Return why the answer at this port is not that of an NFS server, or ""."""
+    try:
+        with socket.create_connection((address, port), _SECONDS) as connection:
+            connection.sendall(_NULL_CALL)
+            with connection.makefile("rb") as stream:
+                reply = stream.read(len(_NULL_REPLY))
+    except OSError as error:
+        return f"port {port} gives no answer in NFS ({type(error).__name__})"
+    return "" if reply == _NULL_REPLY else f"the answer on port {port} is not that of NFS 4"

@@ -1,0 +1,84 @@
+"""What the start of a daemon needs so that it serves: checks before it, and the wait after it."""
+
+from __future__ import annotations
+
+import contextlib
+import time
+from typing import TYPE_CHECKING
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
+    endpoints,
+    serving,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import listeners
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
+        daemon_description,
+    )
+
+    Daemon = daemon_description.Daemon
+
+_PAUSE = 0.5
+
+
+def check_certificates(daemons: Sequence[Daemon]) -> None:
+    """Raise HostError if a gateway would start without the files of its certificate."""
+    for daemon in daemons:
+        if paths := endpoints.missing_files(dict(daemon.settings).get(endpoints.FRONTENDS, "")):
+            raise HostError(
+                f"{daemon.name}: rgw_frontends names {', '.join(paths)}, which this host lacks, so "
+                "the gateway was left as it is. Copy the file here, or correct the path"
+            )
+
+
+def stuck_units(daemons: Sequence[Daemon], units: Mapping[str, systemctl.Unit]) -> list[str]:
+    """Return the units whose process stays although its start has failed."""
+    servers = (daemon for daemon in daemons if daemon.type in endpoints.TYPES)
+    return [server.unit for server in servers if _judge(server, units[server.unit]).stuck]
+
+
+def kill_if_unused(daemons: Sequence[Daemon]) -> None:
+    """Kill the gateways that listen nowhere. They have no client, and they ignore SIGTERM."""
+    gateways = [daemon for daemon in daemons if daemon.type == "rgw"]
+    listening = {held.daemon for held in listeners.held_ports()} if gateways else set()
+    for gateway in gateways:
+        if gateway.name not in listening:
+            with contextlib.suppress(HostError):  # it has no process
+                systemctl.run("kill", [gateway.unit], "--signal=KILL")
+
+
+def wait(daemons: Sequence[Daemon], seconds: float, since: float) -> None:
+    """Wait until the daemons serve, or raise HostError with what they have logged `since`."""
+    until = time.monotonic() + seconds
+    problems = [
+        f"{daemon.name}: does not serve: {why}\n{systemctl.journal_tail(daemon.unit, since=since)}"
+        for daemon in daemons
+        if daemon.type in serving.TYPES and (why := _lasting_problem(daemon, until))
+    ]
+    if problems:
+        raise HostError("; ".join(problems))
+
+
+def _lasting_problem(daemon: Daemon, until: float) -> str:
+    first = unit = systemctl.show([daemon.unit])[daemon.unit]
+    while True:
+        verdict = _judge(daemon, unit)
+        hopeless = verdict.stuck or systemctl.has_failed(unit, first)
+        if not verdict.why or hopeless or time.monotonic() > until:
+            return verdict.why
+        time.sleep(_PAUSE)
+        unit = systemctl.show([daemon.unit])[daemon.unit]
+
+
+def _judge(daemon: Daemon, unit: systemctl.Unit) -> serving.Verdict:
+    if not unit.running:
+        return serving.Verdict(f"{unit.name} is {unit.active}")
+    process = serving.Process(daemon.type, daemon.id, daemon.data_dir, unit.running_seconds())
+    return serving.judge(process, listeners.held_ports())

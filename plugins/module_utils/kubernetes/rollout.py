@@ -1,0 +1,35 @@
+"""Tells from a Deployment and its pods whether all of them serve. It does no I/O."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator, Mapping
+
+
+def why_not_serving(deployment: Mapping[str, Any], pods: Iterable[Mapping[str, Any]]) -> str:
+    """Return "" if all wanted pods have the newest template and pass their probes.
+
+    One ready pod is not enough: it may be an old one that stays because its successor fails.
+    """
+    status, wanted = deployment.get("status") or {}, deployment["spec"].get("replicas", 1)
+    if status.get("observedGeneration", 0) < deployment["metadata"].get("generation", 0):
+        return "Kubernetes has not begun to replace its pods"
+    ready, updated = status.get("availableReplicas", 0), status.get("updatedReplicas", 0)
+    if ready < wanted:
+        why = f"{ready} of {wanted} pods are ready"
+    elif updated < max(wanted, status.get("replicas", 0)):
+        why = "its former pods are not replaced yet"
+    else:
+        return ""
+    causes = sorted({cause for pod in pods for cause in _causes(pod.get("status") or {}) if cause})
+    return f"{why} ({', '.join(causes)})" if causes else why
+
+
+def _causes(status: Mapping[str, Any]) -> Iterator[str]:
+    for condition in status.get("conditions") or ():
+        if condition["type"] == "PodScheduled":
+            yield condition.get("reason", "")
+    for container in status.get("containerStatuses") or ():
+        yield ((container.get("state") or {}).get("waiting") or {}).get("reason", "")

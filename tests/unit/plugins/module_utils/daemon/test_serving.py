@@ -1,0 +1,84 @@
+"""A gateway or NFS server serves only if its own port answers in its own protocol."""
+
+import socket
+import threading
+from contextlib import contextmanager
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
+    endpoints,
+    probes,
+    serving,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host.listeners import HeldPort
+
+from orchestrator.kinds.object_stores import frontends
+
+
+@contextmanager
+def answering(reply):
+    def answer():
+        with server.accept()[0] as connection:
+            connection.recv(4096)
+            connection.sendall(reply)
+
+    with socket.create_server(("127.0.0.1", 0)) as server:
+        threading.Thread(target=answer, daemon=True).start()
+        yield server.getsockname()
+
+
+@pytest.mark.parametrize(
+    ("reply", "serves"),
+    [
+        (b"HTTP/1.1 200 OK\r\nx-amz-request-id: tx1\r\n\r\n", True),
+        (b"HTTP/1.1 503 Slow Down\r\nx-amz-request-id: tx1\r\n\r\n", True),
+        (b"HTTP/1.1 500 Error\r\nx-amz-request-id: tx1\r\n\r\n", False),
+        (b"HTTP/1.1 200 OK\r\nServer: Ceph-Prometheus\r\n\r\n", False),
+        (b"SSH-2.0-OpenSSH\r\n", False),
+        (b"", False),
+    ],
+)
+def test_only_the_answer_of_a_gateway_counts(reply, serves):
+    with answering(reply) as address:
+        assert (probes.gateway_problem(*address, tls=False) == "") is serves
+
+
+@pytest.mark.parametrize(("accept_state", "serves"), [("00000000", True), ("00000001", False)])
+def test_only_the_answer_of_an_nfs_server_counts(accept_state, serves):
+    reply = bytes.fromhex(f"80000018 00000001 00000001 00000000 00000000 00000000 {accept_state}")
+    with answering(reply) as address:
+        assert (probes.nfs_problem(*address) == "") is serves
+
+
+@pytest.mark.parametrize(
+    ("seconds", "journal", "stuck"),
+    [(5, "", False), (5, "ERROR: failed initializing frontend", True), (301, "", True)],
+)
+def test_the_port_of_another_gateway_does_not_count(monkeypatch, seconds, journal, stuck):
+    monkeypatch.setattr(
+        serving.running_options, "ask", lambda *_: {"rgw_frontends": "beast port=80"}
+    )
+    monkeypatch.setattr(serving.systemctl, "journal_tail", lambda *_, **__: journal)
+    other = HeldPort(80, "", "radosgw", "rgw.old.a")
+    verdict = serving.judge(serving.Process("rgw", "new.a", "", seconds), [other])
+    assert verdict == serving.Verdict("it does not listen on port 80, which rgw.old.a uses", stuck)
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("beast port=80 ssl_port=443 ssl_certificate=/a", [(80, "", False), (443, "", True)]),
+        ("beast endpoint=0.0.0.0:81, beast endpoint=[::]:82", [(81, "", False), (82, "", False)]),
+        ("beast endpoint=192.0.2.1", [(80, "192.0.2.1", False)]),
+        ("beast ssl_endpoint=[2001:db8::1]", [(443, "2001:db8::1", True)]),
+        ("civetweb port=192.0.2.1:80+443s", [(80, "192.0.2.1", False), (443, "", True)]),
+        ("beast so_reuseport=1 port=http", []),
+    ],
+)
+def test_host_and_planner_read_the_same_ports(text, expected):
+    assert endpoints.of_frontends(text) == frontends.endpoints(text) == expected
+
+
+def test_only_plain_paths_of_certificates_are_looked_for(tmp_path):
+    text = f"beast ssl_certificate=config://rgw/cert ssl_private_key={tmp_path}/key"
+    assert endpoints.missing_files(text) == [f"{tmp_path}/key"]
