@@ -91,7 +91,7 @@ def _new_entries(
     new: Condition, old_conditions: Sequence[Mapping[str, Any]], now: datetime
 ) -> list[dict[str, Any]]:
     current = new.cause is Cause.AS_DESCRIBED
-    text = "the hosts are as the manifest says" if current else new.lacking or new.message
+    text = new.lacking or ("the hosts are as the manifest says" if current else new.message)
     up_to_date = condition_entry("UpToDate", str(current), new.cause, text)
     rook = condition_entry(new.type, str(new.status), new.reason, new.message)
     return [_with_timestamps(entry, old_conditions, now) for entry in (up_to_date, rook)]

@@ -11,6 +11,7 @@ The conditions behave as in Rook. The condition `Progressing` is temporary. The 
 import math
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
@@ -150,6 +151,19 @@ def end_of_pass_condition(
     Temporary obstacles such as a mon election count as progress, not as an error. While a cluster
     is being deleted, the condition stays Deleting.
     """
+    condition = _pass_condition(plan, outcome, deleting=deleting)
+    # If the plan has no step, the condition's message already has all that is blocked.
+    untold = (*(plan.blocked if plan.steps else ()), *plan.notices)
+    outages = [format_reason(reason) for reason in untold if reason.code == "NotServing"]
+    if not outages:
+        return condition
+    rest = (
+        () if condition.cause is Cause.AS_DESCRIBED else (condition.lacking or condition.message,)
+    )
+    return replace(condition, lacking="; ".join((*outages, *rest))[:LONGEST_TEXT])
+
+
+def _pass_condition(plan: Plan, outcome: Outcome | None, *, deleting: bool) -> Condition:
     failed = bool(outcome and not outcome.ok)
     failures = "; ".join(str(one) for one in outcome.failures) if outcome else ""
     if deleting:

@@ -65,12 +65,13 @@ def report_user_errors(command: Callable[P, R]) -> Callable[P, R]:
     return wrapped
 
 
-SHOWN_AFTER_FAILURE = ("OsdNotBack", "MgrNotBack", "TakeoverRefused")
+SHOWN_AFTER_FAILURE = ("OsdNotBack", "MgrNotBack", "RestartWaits", "PortInUse", "TakeoverRefused")
 """The reason codes that are still printed after a failed run.
 
 A plan lists the reasons why some work is blocked. After a failure, we print only these:
 
 - OsdNotBack and MgrNotBack: the run itself may have caused these problems.
+- RestartWaits and PortInUse: they say which daemons were left as they are.
 - TakeoverRefused: a run fails if it is not allowed to take over an existing S3 user. The
   admin should then see all other refused takeovers too.
 """

@@ -59,7 +59,7 @@ class Plain:
         if progress.kind == "task":
             self._echo(f"{run}: {progress.task}")
         elif progress.message:
-            self._echo(f"{run}: {progress.host}: {progress.kind}: {progress.message}")
+            self._echo(f"{run}: {progress.host}: {progress.kind}: {_headline(progress)}")
         elif progress.changed:
             self._echo(f"{run}: {progress.host}: changed ({progress.seconds:.1f} s)")
 
@@ -122,7 +122,7 @@ class Terminal:
 
     def _print_host_result(self, progress: Progress) -> None:
         if progress.message:
-            line = Text(f"{progress.host}: {progress.kind}: {progress.message}", style="red")
+            line = Text(f"{progress.host}: {progress.kind}: {_headline(progress)}", style="red")
             self._console.print(line)
         elif progress.changed:
             took = f"({progress.seconds:.1f} s)"
@@ -158,3 +158,8 @@ def step_line(plan: Plan, step: Step) -> str:
     left = len(plan.steps) - 1
     after = f"; {wording.pluralize(left, 'more run')} planned" if left else ""
     return f"run {playbook(step)}: {wording.join_limited(changes, MOST_NAMES)}{after}"
+
+
+def _headline(progress: Progress) -> str:
+    """Return the first line of a failure. The end of the run prints the rest, such as a log."""
+    return progress.message.partition("\n")[0]

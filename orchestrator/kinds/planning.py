@@ -5,6 +5,7 @@ from dataclasses import replace
 from itertools import chain
 from typing import Any, TypeVar
 
+from orchestrator.kinds.daemon_sets import order
 from orchestrator.kinds.mirroring import changes as mirroring
 from orchestrator.kinds.pools.placement_groups import Budget
 from orchestrator.kinds.table import CHILDREN
@@ -27,14 +28,17 @@ def plan(wanted: Objects, facts: Facts, cluster: Plan) -> Plan:
         return cluster  # the cluster's plan reports that the resources wait
     found = plan_each_kind(wanted, facts)
     work = merge_into_step(found, cluster)
+    blocked = (*cluster.blocked, *chain.from_iterable(one.blocked for one in found))
     return replace(
         cluster,
         steps=_insert_step(work, cluster.steps) if work else cluster.steps,
-        blocked=(*cluster.blocked, *chain.from_iterable(one.blocked for one in found)),
+        later=tuple(change for kind_plan in found for change in kind_plan.later),
+        blocked=blocked,
         notices=(
             *cluster.notices,
             *chain.from_iterable(one.notices for one in found),
             *_placement_group_excess(found, facts),
+            *order.other_outages(facts, blocked),
         ),
     )
 

@@ -7,6 +7,7 @@ each role. `ansible_host` therefore picks one node as the Ansible host for all o
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from orchestrator.model.derived import derived
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Child
@@ -67,6 +68,7 @@ def describe_daemon(kind: DaemonType, daemon_id: str, **own: Any) -> dict[str, A
     return {"id": daemon_id, "record": config_hash(type=str(kind), id=daemon_id, **own), **own}
 
 
+@derived
 def existing_daemons(kind: DaemonType, facts: Facts) -> Mapping[str, tuple[Host, Daemon]]:
     """Return all daemons of this type, by id."""
     return {one.id: (host, one) for host, one in facts.daemons(kind)}

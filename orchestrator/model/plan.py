@@ -18,9 +18,6 @@ from orchestrator.model.packages import Order
 from orchestrator.model.resources import UNLIMITED, DaemonResources
 from orchestrator.model.upgrade import Upgrade
 
-NOT_SERVING = "NotServing"
-"""The code of the `Reason` for a daemon that runs, and that clients cannot use."""
-
 
 class Action(StrEnum):
     """The type of a planned change. The plan shows it as a verb."""

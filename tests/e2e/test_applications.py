@@ -11,6 +11,7 @@ from shlex import quote
 import pytest
 
 from tests.applications import use
+from tests.e2e.gateways import PEM, TwoGateways
 from tests.e2e.site import Site, checked
 
 pytestmark = pytest.mark.usefixtures("built", "manifest")
@@ -110,6 +111,69 @@ def test_no_file_is_lost_when_the_mds_is_killed(site: Site) -> None:
 def test_no_object_is_lost_when_the_gateway_is_killed(site: Site, s3: use.S3) -> None:
     with s3.writing():
         site.ssh("ceph-1", f"systemctl kill --signal KILL ceph-radosgw@{GATEWAY}")
+
+
+@pytest.fixture(scope="module")
+def gateways(site: Site, manifest: Path) -> TwoGateways:
+    gateways = TwoGateways(site, manifest, port=8000)
+    checked(gateways.call("run"))
+    return gateways
+
+
+def test_no_gateway_restarts_for_a_port_that_is_in_use(gateways: TwoGateways) -> None:
+    before = gateways.processes()
+    refused = gateways.call("run", port=22)
+    assert refused.code == 3, refused.text
+    assert "PortInUse: ceph-1: rgw.objects.a stays as it is" in refused.text
+    assert gateways.processes() == before
+
+
+def test_a_broken_certificate_stops_one_gateway_until_the_edit_is_undone(
+    gateways: TwoGateways,
+) -> None:
+    gateways.on_both(f"echo no certificate > {PEM}")
+    failed = gateways.call("run", **gateways.with_tls)
+    assert failed.code == 1, failed.text
+    assert "rgw.objects.a: does not serve" in failed.text
+    assert gateways.serving() == ["ceph-2"]
+    status = gateways.call("status", "-o", "json", **gateways.with_tls)
+    assert "rgw.objects.a runs and does not serve" in status.out
+
+    untouched = gateways.processes()[1]
+    checked(gateways.call("run"))
+    assert (gateways.serving(), gateways.processes()[1]) == (["ceph-1", "ceph-2"], untouched)
+    gateways.on_both(f"rm {PEM}")
+
+
+@pytest.mark.long
+def test_a_renamed_store_keeps_off_the_ports_of_the_old_one(gateways: TwoGateways) -> None:
+    plan = json.loads(gateways.call("plan", "-o", "json", name="s3", instances=1).out)
+    hosts = {change["subject"]: change["host"] for change in plan["steps"][-1]["changes"]}
+    assert hosts["rgw.s3.a"] == "ceph-3"
+
+
+@pytest.mark.long
+def test_gateways_wait_for_their_certificate_and_are_repaired_together(
+    gateways: TwoGateways,
+) -> None:
+    before = gateways.processes()
+    refused = gateways.call("run", **gateways.with_tls)
+    assert (refused.code, gateways.processes()) == (1, before), refused.text
+    assert f"names {PEM}, which this host lacks" in refused.text
+
+    request = "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=s3 -keyout - 2>/dev/null"
+    gateways.on_both(f"{request} > {PEM}")
+    planned = gateways.call("plan", **gateways.with_tls).out
+    restarts = [line.split()[1] for line in planned.splitlines() if line.startswith("  restart")]
+    assert restarts == ["rgw.objects.a", "rgw.objects.b"]
+    checked(gateways.call("run", **gateways.with_tls, rgwConfig={"rgw_max_put_size": "4096"}))
+    assert gateways.serving(tls=True) == ["ceph-1", "ceph-2"]
+
+    gateways.on_both(f"rm {PEM}; systemctl restart ceph-radosgw.target")
+    assert gateways.call("plan").out.count("runs and does not serve") == 2
+    checked(gateways.call("run"))
+    assert gateways.serving() == ["ceph-1", "ceph-2"]
+    assert "rgw_max_put_size" not in gateways.site.ssh("ceph-1", "cat /etc/ceph/ceph.conf")
 
 
 THEIRS = """\

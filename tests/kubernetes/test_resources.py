@@ -4,6 +4,7 @@ The tests follow each other, and the last one deletes all resources.
 """
 
 import base64
+import json
 from functools import partial
 from typing import Any
 
@@ -145,6 +146,47 @@ def test_what_was_deleted_or_edited_by_hand_comes_back(built: Site, shell: use.S
     until(lambda: GATEWAY in built.names("services"), 60, "the Service is back")
     until(lambda: use.active_mds(shell), 60, "the filesystem is served again")
     until_ready(built)
+
+
+def patch(site: Site, name: str, **spec: Any) -> None:
+    site.kubectl("patch", name, "--type", "merge", "--patch", json.dumps({"spec": spec}))
+
+
+def until_applied(site: Site, *names: str) -> None:
+    def applied(resource: dict[str, Any]) -> bool:
+        return bool(resource["status"]["observedGeneration"] == resource["metadata"]["generation"])
+
+    for name in names:
+        eventually(partial(site.get, name), 400, good=applied, pause=2)
+
+
+@pytest.mark.long
+def test_a_bad_edit_stops_one_daemon_of_each_set_until_it_is_undone(
+    built: Site, shell: use.Shell, s3: use.S3
+) -> None:
+    def until_told(name: str, words: str) -> None:
+        eventually(
+            lambda: str(built.get(name)["status"]), 400, good=lambda text: words in text, pause=2
+        )
+        assert built.get(name)["status"]["phase"] != "Ready"
+
+    store, filesystem = "cephobjectstore/objects", "cephfilesystem/files"
+    patch(built, store, gateway={"instances": 2})
+    until_applied(built, store)
+    active = use.active_mds(shell)
+
+    frontends = "beast port=8080 ssl_port=8443 ssl_certificate=/nowhere.pem"
+    patch(built, store, gateway={"rgwCommandFlags": {"rgw_frontends": frontends}})
+    patch(built, filesystem, metadataServer={"resources": {"requests": {"cpu": "999"}}})
+    until_told(store, "rgw.objects.a does not serve: 1 of 2 pods are ready")
+    until_told(filesystem, "does not serve: 0 of 1 pods are ready (Unschedulable)")
+    with s3.writing():
+        assert use.active_mds(shell) == active
+
+    patch(built, store, gateway={"rgwCommandFlags": None})
+    patch(built, filesystem, metadataServer={"resources": None})
+    until_applied(built, store, filesystem)
+    assert use.active_mds(shell) == active
 
 
 def test_a_deletion_waits_for_what_is_inside(built: Site, shell: use.Shell) -> None:

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from orchestrator.kinds.daemon_sets.ports import of_daemon
 from orchestrator.kinds.object_stores import addresses, found_gateways, gateways, options
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model.facts import Facts
@@ -43,5 +44,8 @@ def _on_hosts(store: Child[ObjectStoreSpec], facts: Facts) -> Iterator[Endpoint]
         if found.zone == store.key.name:
             yield found.bound_address or addresses.of_host(found.host), str(found.ports[0])
     made = gateways.existing_gateways(store.key.name, facts)
-    for host, _ in sorted(made, key=lambda pair: not pair[1].running):
-        yield addresses.of_host(host), str(options.http_port(store.spec))
+    wanted = options.http_port(store.spec)
+    for host, gateway in sorted(made, key=lambda pair: not pair[1].running or pair[1].stuck):
+        # A new port may be refused, so applications get it only when the gateway has it.
+        ports = of_daemon(host, gateway.name) or [wanted]
+        yield addresses.of_host(host), str(wanted if wanted in ports else ports[0])

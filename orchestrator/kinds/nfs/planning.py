@@ -4,19 +4,16 @@ The order is: the pool `.nfs`, the RADOS objects in that pool, the exports, the 
 """
 
 import re
-from collections.abc import Collection, Iterable, Iterator, Sequence
-from dataclasses import replace
+from collections.abc import Collection, Iterator, Sequence
 from typing import Any
 
 from orchestrator.kinds import takeover
+from orchestrator.kinds.daemon_sets.wanted import SetPlan, host_variables
 from orchestrator.kinds.filesystems.planning import usable_filesystem_names
 from orchestrator.kinds.nfs import exports, servers, shared_pool
-from orchestrator.kinds.nfs.host_servers import HostServers
-from orchestrator.kinds.nfs.pod_servers import PodServers
-from orchestrator.kinds.nfs.servers import KIND, NFS, Work
+from orchestrator.kinds.nfs.servers import KIND, NFS
 from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.model.facts import Facts
-from orchestrator.model.names import HostName
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 from orchestrator.planning.mgrs import modules
@@ -69,16 +66,9 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
             nfs_removed=(work for one in due for work in one.servers.surplus),
         ),
         blocked=(*map(_name_refusal, refused), *(one for nfs in found for one in nfs.blocked())),
-        notices=tuple(one for nfs in found for one in nfs.servers.notices()),
+        notices=tuple(one for nfs in found for one in nfs.notices()),
+        later=tuple(change for nfs in due for change in nfs.servers.later),
     )
-
-
-def host_variables(**lists: Iterable[Work]) -> dict[HostName, dict[str, Any]]:
-    found: dict[HostName, dict[str, Any]] = {}
-    for variable, work in lists.items():
-        for one in work:
-            found.setdefault(one.host, {}).setdefault(variable, []).append(dict(one.server))
-    return found
 
 
 def user_removal(server_id: str) -> Change:
@@ -112,20 +102,13 @@ def _compare(children: Sequence[Child[NfsSpec]], wanted: Objects, facts: Facts) 
     port is still free.
     """
     filesystems = usable_filesystem_names(wanted, facts)
-    used = {
-        (one.spec.server.port, host.name)
-        for one in children
-        for host, _ in servers.existing(one.key.name, facts).values()
-    }
     for child in children:
         if facts.in_kubernetes:
-            yield _Nfs(child, PodServers(child=child, facts=facts), wanted, filesystems)
+            yield _Nfs(child, servers.plan_pods(child, facts), wanted, facts, filesystems)
             continue
-        port, cluster = child.spec.server.port, wanted.cluster.spec
-        own = HostServers(name=child.key.name, spec=child.spec, cluster=cluster, facts=facts)
-        own = replace(own, busy=[host for other, host in used if other == port])
-        used |= {(port, host.name) for host in own.new.values()}
-        yield _Nfs(child, own, wanted, filesystems)
+        own = servers.host_set(child, wanted.cluster.spec, facts)
+        yield _Nfs(child, own.plan, wanted, facts, filesystems)
+        facts = own.facts_with_ports
 
 
 class _Nfs:
@@ -134,24 +117,25 @@ class _Nfs:
     def __init__(
         self,
         child: Child[NfsSpec],
-        own: HostServers | PodServers,
+        own: SetPlan,
         wanted: Objects,
+        facts: Facts,
         filesystems: Collection[str],
     ) -> None:
-        self._child, self._name, self._facts = child, child.key.name, own.facts
+        self._child, self._name, self._facts = child, child.key.name, facts
         self.servers, self._filesystems = own, filesystems
         self._forbidden = _is_module_forbidden(wanted)
         self._pending = (
-            *exports.to_remove(self._name, child.spec.exports, own.facts),
-            *exports.to_write(child, own.facts, filesystems),
+            *exports.to_remove(self._name, child.spec.exports, facts),
+            *exports.to_write(child, facts, filesystems),
         )
         self.exports = () if self._forbidden else self._pending
-        leaving = [one.server["id"] for one in own.surplus]
-        ids = {*own.present, *(one.server["id"] for one in own.work)}
+        leaving = [one.id for one in own.surplus]
+        ids = {*servers.existing(self._name, facts), *(one.id for one in own.work)}
         self._members = sorted(ids - set(leaving))
-        known = {*ids, *servers.unseen(self._name, own.facts)}
+        known = {*ids, *own.unseen}
         self.is_possible = bool(known)
-        self._gone = [one for one in servers.recorded(self._name, own.facts) if one not in known]
+        self._gone = [one for one in servers.recorded(self._name, facts) if one not in known]
         self.former = [*leaving, *self._gone]
 
     @property
@@ -163,11 +147,10 @@ class _Nfs:
 
     @property
     def changes(self) -> tuple[Change, ...]:
-        work = (*self.servers.work, *self.servers.surplus)
         return (
             *self._object_changes(),
             *(one.change for one in self.exports),
-            *(one.change for one in work),
+            *self.servers.changes,
             *map(user_removal, self._gone),
         )
 
@@ -178,8 +161,25 @@ class _Nfs:
             action = Action.UPDATE if found else Action.CREATE
             yield Change(action=action, subject=f"NFS cluster {self._name}", reason=reason)
 
+    def _placement_problems(self) -> Iterator[Reason]:
+        server = self._child.spec.server
+        text = (
+            f"CephNFS {self._name} wants {server.active} servers, but can place "
+            f"{server.active - self.servers.lacking}. A host can have one server on port "
+            f"{server.port}; add hosts, or change spec.server"
+        )
+        yield Reason(code="NfsPlacement", message=text)
+        yield from self.servers.no_place
+
+    def notices(self) -> Iterator[Reason]:
+        if 0 < self.servers.lacking < self._child.spec.server.active:
+            yield from self._placement_problems()
+        yield from self.servers.notices
+
     def blocked(self) -> Iterator[Reason]:
-        yield from self.servers.blocked()
+        if self.servers.lacking >= self._child.spec.server.active:
+            yield from self._placement_problems()
+        yield from self.servers.blocked
         yield from exports.without_filesystem(self._child, self._facts, self._filesystems)
         if self._forbidden and self._pending:
             text = f"the exports of CephNFS {self._name} need the mgr module {MODULE}, but "

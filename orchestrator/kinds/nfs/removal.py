@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from orchestrator.kinds import known, pod_daemons, takeover
+from orchestrator.kinds.daemon_sets.wanted import host_variables
 from orchestrator.kinds.nfs import exports, planning, servers
 from orchestrator.kinds.nfs.servers import KIND
 from orchestrator.kinds.nfs.spec import NfsSpec, Server
@@ -42,7 +43,7 @@ def plan(child: Child[NfsSpec], facts: Facts) -> ObjectPlan:
     return ObjectPlan(
         changes=tuple(changes),
         roles={planning.ROLE: variables} if changes else {},
-        hosts=planning.host_variables(nfs_removed=work),
+        hosts=host_variables(nfs_removed=work),
     )
 
 

@@ -1,30 +1,29 @@
-"""Helpers for the NFS servers of a CephNFS. They work both on hosts and in Kubernetes.
+"""Describes the NFS servers of a CephNFS as a set of daemons, for hosts and for Kubernetes.
 
 A server's id is the name of its CephNFS, a dot and a letter, such as `shares.a`.
 """
 
 import re
-from collections.abc import Mapping
-from dataclasses import dataclass
+from collections.abc import Collection, Iterator
+from functools import partial
+from itertools import count
 from typing import Any
 
-from orchestrator.kinds import known
+from orchestrator.kinds import known, pod_daemons
+from orchestrator.kinds.daemon_sets import in_pods, on_hosts
+from orchestrator.kinds.daemon_sets.on_hosts import HostSet
+from orchestrator.kinds.daemon_sets.wanted import DaemonSet, SetPlan, Work, by_resource
 from orchestrator.kinds.nfs.spec import NfsSpec
-from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
-from orchestrator.model.names import HostName
-from orchestrator.model.plan import Action, Change
+from orchestrator.model import names
+from orchestrator.model.facts import Daemon, DaemonType, Facts, HeldPort, Host
+from orchestrator.model.objects import Child
+from orchestrator.model.plan import Action, Change, Reason
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.planning.options import resources
+from orchestrator.planning.options.records import config_hash
 
 KIND = "CephNFS"
 NFS = DaemonType.NFS
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Work:
-    """A planned change to one server. `server` describes it to the Ansible role `nfs`."""
-
-    change: Change
-    host: HostName
-    server: Mapping[str, Any]
 
 
 def belongs_to(name: str, server_id: str) -> bool:
@@ -33,16 +32,16 @@ def belongs_to(name: str, server_id: str) -> bool:
 
 def existing(name: str, facts: Facts) -> dict[str, tuple[Host, Daemon]]:
     """Return the servers of a CephNFS by id, in the order a, b … z, aa."""
-    found = (pair for pair in facts.daemons(NFS) if belongs_to(name, pair[1].id))
+    found = (
+        pair for pair in by_resource(NFS, ".", facts).get(name, ()) if belongs_to(name, pair[1].id)
+    )
     ordered = sorted(found, key=lambda pair: (len(pair[1].id), pair[1].id))
     return {one.id: (host, one) for host, one in ordered}
 
 
 def with_keys(name: str, facts: Facts) -> list[str]:
     """Return the ids of the servers for which Ceph has a user and its key."""
-    prefix = NFS.about.entity("")
-    users = (one.entity for one in (facts.cluster.auth if facts.cluster else ()))
-    ids = (one.removeprefix(prefix) for one in users if one.startswith(prefix))
+    ids = on_hosts.ids_with_keys(NFS, f"{name}.", facts)
     return [one for one in ids if belongs_to(name, one)]
 
 
@@ -54,10 +53,7 @@ def recorded(name: str, facts: Facts) -> list[str]:
 
 def unseen(name: str, facts: Facts) -> list[str]:
     """Return the ids of servers that may be on a host that does not answer."""
-    if facts.in_kubernetes or all(host.reachable for host in facts.hosts.values()):
-        return []
-    present = existing(name, facts)
-    return [one for one in with_keys(name, facts) if one not in present]
+    return list(on_hosts.unseen(with_keys(name, facts), existing(name, facts), facts))
 
 
 def settings(name: str, spec: NfsSpec) -> dict[str, Any]:
@@ -70,4 +66,73 @@ def settings(name: str, spec: NfsSpec) -> dict[str, Any]:
 def removal(server_id: str, host: Host, reason: str) -> Work:
     place = None if host.pods else host.name
     change = Change(action=Action.REMOVE, subject=f"{NFS}.{server_id}", host=place, reason=reason)
-    return Work(change=change, host=host.name, server={"id": server_id})
+    return Work(change=change, host=host.name, entry={"id": server_id})
+
+
+def host_set(child: Child[NfsSpec], cluster: CephClusterSpec, facts: Facts) -> HostSet:
+    name, server = child.key.name, child.spec.server
+    wanted = DaemonSet(
+        type=NFS,
+        owner=f"{KIND} {name}",
+        count=server.active,
+        present=tuple(existing(name, facts).values()),
+        describe=partial(_host_entry, child),
+        reason=f"{server.active} wanted for {KIND} {name}, on port {server.port}",
+    )
+    return HostSet(
+        wanted=wanted,
+        facts=facts,
+        cluster=cluster,
+        placement=server.placement,
+        labels={"ceph_nfs": name},
+        keyed=with_keys(name, facts),
+        new_ids=partial(_free_ids, name),
+        ports=[HeldPort(port=server.port)],
+        port_field="spec.server.port",
+        packages="the packages nfs-ganesha, nfs-ganesha-ceph and nfs-ganesha-rados-grace",
+    )
+
+
+def _free_ids(name: str, used: Collection[str]) -> Iterator[str]:
+    ids = (f"{name}.{names.daemon_letter(index)}" for index in count())
+    return (server_id for server_id in ids if server_id not in used)
+
+
+def _host_entry(child: Child[NfsSpec], server_id: str) -> dict[str, Any]:
+    given, own = child.spec.server.resources, settings(child.key.name, child.spec)
+    amounts = resources.read(given.limits, given.requests)
+    record = config_hash(
+        type=str(NFS), id=server_id, **own, **resources.config_hash_fields(amounts)
+    )
+    limits = {"resources": amounts.limits} if amounts.limits else {}
+    return {"id": server_id, "record": record, **own, **limits}
+
+
+def plan_pods(child: Child[NfsSpec], facts: Facts) -> SetPlan:
+    name, active = child.key.name, child.spec.server.active
+    wanted = DaemonSet(
+        type=NFS,
+        owner=f"{KIND} {name}",
+        count=active,
+        ids=[f"{name}.{names.daemon_letter(index)}" for index in range(active)],
+        present=tuple(existing(name, facts).values()),
+        describe=partial(_pod_entry, child),
+        reason=f"{active} wanted for {KIND} {name}",
+    )
+    down = ", ".join(server.id for _, server in wanted.present if server.running_seconds < 0)
+    text = f"{KIND} {name} waits for {down}: kubectl get pods -l ceph_nfs={name}"
+    return in_pods.plan(wanted, facts, Reason(code="NfsServersStart", message=text, transient=True))
+
+
+def _pod_entry(child: Child[NfsSpec], server_id: str) -> dict[str, Any]:
+    spec = child.spec
+    own = settings(child.key.name, spec)
+    pod = {
+        **own,
+        "host_network": spec.server.host_network,
+        "image": spec.server.image,
+        "image_pull_policy": spec.server.image_pull_policy,
+        "security": spec.security.model_dump(mode="json", by_alias=True, exclude_unset=True),
+    }
+    owner = {**pod_daemons.describe_owner(child, spec.server, 0), "server": pod}
+    return pod_daemons.describe_daemon(NFS, server_id, object=owner, **own)

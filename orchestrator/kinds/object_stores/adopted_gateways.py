@@ -30,8 +30,6 @@ class AdoptedGateways(Gateways):
     manifest adds.
     """
 
-    ids: tuple[str, ...]
-
     @property
     def count(self) -> int:
         return max(len(self.ids), self.spec.gateway.instances)
@@ -52,8 +50,8 @@ class AdoptedGateways(Gateways):
         return [one for one in found if one.daemon.id in self.ids]
 
     @property
-    def _candidates(self) -> tuple[Host, ...]:
-        return () if any(self._obstacles()) else super()._candidates
+    def _grows(self) -> bool:
+        return not any(self._obstacles())
 
     @property
     def _conf_options(self) -> dict[str, str]:
@@ -75,6 +73,7 @@ class AdoptedGateways(Gateways):
         entry = super().entry(name)
         if name in self.ids:
             entry.pop("port", None)
+            entry.pop("more_ports", None)
             entry["settings"] = {}
         return entry
 

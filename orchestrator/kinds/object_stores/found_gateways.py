@@ -1,11 +1,11 @@
 """Reads zone, realm and options of the gateways that somebody else has set up on hosts."""
 
-import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
 from orchestrator.kinds import sites
+from orchestrator.kinds.object_stores import frontends
 from orchestrator.kinds.object_stores.gateways import RGW, belongs_to_store
 from orchestrator.kinds.object_stores.options import FRONTENDS
 from orchestrator.model import adoption
@@ -41,19 +41,16 @@ class FoundGateway:
     @property
     def ports(self) -> list[int]:
         """The ports in the gateway's `rgw_frontends` option. TLS ports come last."""
-        found = re.findall(r"(ssl_)?(?:port|endpoint)=(?:\S*:)?(\d+)s?(?:\s|$)", self.frontends)
-        return [int(port) for _, port in sorted(found)] or [80]
+        return [endpoint.port for endpoint in frontends.endpoints(self.frontends)] or [80]
 
     @property
     def bound_address(self) -> str:
         """The address in `endpoint=`. Empty if the gateway listens on all addresses."""
-        found = re.search(r"endpoint=\[?(\S+?)\]?:\d+(?:\s|$)", self.frontends)
-        return found[1] if found and found[1].strip("0.:") else ""
+        return next((endpoint.address for endpoint in frontends.endpoints(self.frontends)), "")
 
     @property
     def has_only_tls(self) -> bool:
-        plain = re.search(r"\b(port=\S*\d(\s|$)|endpoint=)", self.frontends)
-        return "ssl_" in self.frontends and not plain
+        return {endpoint.tls for endpoint in frontends.endpoints(self.frontends)} == {True}
 
 
 def find_gateways(facts: Facts) -> list[FoundGateway]:

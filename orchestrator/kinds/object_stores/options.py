@@ -5,9 +5,9 @@ command-line argument or an entry in the mon config database. A change in the da
 restart.
 """
 
-import re
 from collections.abc import Iterator, Mapping
 
+from orchestrator.kinds.object_stores import frontends
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.sites import Site
 from orchestrator.model.names import ObjectKey
@@ -37,17 +37,16 @@ def given_options(spec: ObjectStoreSpec) -> dict[str, str]:
 
 def http_port(spec: ObjectStoreSpec) -> int:
     """Return the port at which gateways on hosts serve HTTP."""
-    found = re.search(r"\b(?:port=|endpoint=\S+:)(\d+)(?!\S)", custom_frontends(spec))
-    return int(found[1]) if found else spec.gateway.port
+    endpoints = frontends.endpoints(custom_frontends(spec))
+    return next((endpoint.port for endpoint in endpoints if not endpoint.tls), spec.gateway.port)
 
 
 def ceph_conf_options(
     store: str, spec: ObjectStoreSpec, site: Site | None = None
 ) -> dict[str, str]:
     """Return the ceph.conf options for gateways on hosts. The manifest overrides our defaults."""
-    frontends = {FRONTENDS: f"beast port={spec.gateway.port}"}
     return {
-        **frontends,
+        FRONTENDS: f"beast port={spec.gateway.port}",
         **dict(_zone_and_api_options(site or Site(store, store, store), spec, _dns_names(spec))),
         **_sync_options(spec),
         **dict(_swift_options(spec)),
@@ -73,7 +72,14 @@ def command_line_options(
 
 def mon_config_options(spec: ObjectStoreSpec) -> dict[str, str]:
     """Return the options that gateways in Kubernetes read from the mon config database."""
-    return {**_RECORDED, **dict(_swift_options(spec)), **_normalize_names(spec.gateway.rgw_config)}
+    # Rook stores this option too, and its `false` would stay in effect if we said nothing.
+    sync = {"rgw_run_sync_thread": "true", **_sync_options(spec)}
+    return {
+        **_RECORDED,
+        **sync,
+        **dict(_swift_options(spec)),
+        **_normalize_names(spec.gateway.rgw_config),
+    }
 
 
 def service_dns_name(store: ObjectKey) -> str:

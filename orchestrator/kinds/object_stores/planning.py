@@ -6,17 +6,17 @@ from functools import cached_property
 from typing import Any
 
 from orchestrator.kinds import known, sites, takeover
+from orchestrator.kinds.daemon_sets.wanted import host_variables
 from orchestrator.kinds.object_stores import (
     addresses,
     found_gateways,
-    options,
     secrets,
     unbuilt,
     zone_obstacles,
     zone_pools,
 )
 from orchestrator.kinds.object_stores.adopted_gateways import AdoptedGateways
-from orchestrator.kinds.object_stores.gateways import RGW, Gateways, existing_gateways
+from orchestrator.kinds.object_stores.gateways import Gateways
 from orchestrator.kinds.object_stores.pod_gateways import PodGateways
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.zone_pools import DATA, pool_names
@@ -25,7 +25,6 @@ from orchestrator.kinds.pools.planning import WantedPool
 from orchestrator.kinds.sites import ROOT
 from orchestrator.model import adoption
 from orchestrator.model.facts import Facts
-from orchestrator.model.names import HostName
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 
@@ -40,9 +39,21 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     return ObjectPlan(
         changes=tuple(change for one in due for change in one.changes),
         roles=_roles(due),
-        hosts=_host_variables(due),
+        hosts=host_variables(
+            rgw_daemons=(work for store in due for work in store.gateways.plan.work),
+            rgw_removed=(work for store in due for work in store.gateways.plan.surplus),
+        ),
+        later=tuple(
+            change for store in found if not store.blocked for change in store.gateways.plan.later
+        ),
         placement_groups=sum(one.stored.placement_groups for one in due),
-        blocked=tuple(reason for one in found for reason in one.blocked),
+        blocked=tuple(
+            dict.fromkeys(
+                reason
+                for store in found
+                for reason in (*store.blocked, *store.gateways.plan.blocked)
+            )
+        ),
         notices=tuple(reason for one in found for reason in one.notices),
     )
 
@@ -75,24 +86,16 @@ def _compare_stores(wanted: Objects, facts: Facts) -> Iterator["_Store"]:
     needs port 80 too, then B's new gateways go to other hosts.
     """
     children = [one for one in wanted.of(KIND) if not one.deleting]
-    ports: dict[HostName, set[int]] = {}
-    for child in children:
-        ids = adoption.daemon_ids(child.annotations)
-        adopted = (pair for pair in facts.daemons(RGW) if pair[1].id in ids)
-        for host, _ in (*existing_gateways(child.key.name, facts), *adopted):
-            ports.setdefault(host.name, set()).add(options.http_port(child.spec))
     named = {child.spec.name or child.key.name for child in wanted.of(pools.KIND)}
     if zone_pools.has_root(facts) or wanted.of(sites.REALM):  # the plan of a realm creates it
         named.add(ROOT)
     for child in children:
-        port = options.http_port(child.spec)
-        busy = [host for host, used in ports.items() if port in used]
-        store = _Store(child, wanted, facts, busy=busy, root=ROOT not in named)
+        store = _Store(child, wanted, facts, root=ROOT not in named)
         yield store
         if not store.blocked:
             named.add(ROOT)
-        for name in store.gateways.hosts:
-            ports.setdefault(name, set()).add(port)
+        if isinstance(store.gateways, Gateways):
+            facts = store.gateways.on_hosts.facts_with_ports
 
 
 class _Store:
@@ -107,7 +110,6 @@ class _Store:
         wanted: Objects,
         facts: Facts,
         *,
-        busy: list[HostName],
         root: bool,
     ) -> None:
         self.name, self.spec, self._facts = child.key.name, child.spec, facts
@@ -130,7 +132,6 @@ class _Store:
                 spec=self.spec,
                 cluster=wanted.cluster.spec,
                 facts=facts,
-                busy=busy,
                 site=self.site,
             )
         )
@@ -140,7 +141,6 @@ class _Store:
                 spec=self.spec,
                 cluster=wanted.cluster.spec,
                 facts=facts,
-                busy=busy,
                 ids=self.adopted,
             )
 
@@ -149,7 +149,9 @@ class _Store:
         return tuple(self._blocking_reasons())
 
     def _blocking_reasons(self) -> Iterator[Reason]:
-        yield from unbuilt.blocking_reasons(self.name, self.spec, pods=self._pods)
+        if unsupported := list(unbuilt.blocking_reasons(self.name, self.spec, pods=self._pods)):
+            yield from unsupported  # the other remedies would lead away from this one
+            return
         yield from self.stored.blocked
         yield from zone_obstacles.of_store(self._child, self._wanted, self._facts)
         if self.adopted and self.spec.zone.name:
@@ -172,8 +174,7 @@ class _Store:
 
     @property
     def changes(self) -> tuple[Change, ...]:
-        work = (*self.gateways.work, *self.gateways.surplus)
-        return (*self.stored.changes, *self._creation(), *(one.change for one in work))
+        return (*self.stored.changes, *self._creation(), *self.gateways.plan.changes)
 
     def _creation(self) -> Iterator[Change]:
         if not self.gateways.present:
@@ -187,14 +188,13 @@ class _Store:
 
     @property
     def endpoints(self) -> list[str] | None:
-        """The URLs at which other zones reach the gateways. None if a host does not answer."""
+        """The URLs at which other zones reach the gateways. None if that is not sure yet."""
         if isinstance(self.gateways, PodGateways):
             return [secrets.endpoint(self._child)]
         if told := addresses.advertised(self.spec):
             return [told]
-        hosts = (self._facts.hosts[name] for name in self.gateways.hosts)
-        urls = [addresses.of_gateway(host, self.spec) for host in hosts]
-        return urls if self.gateways.all_seen else None
+        urls = [addresses.of_gateway(host, self.spec) for host in self.gateways.hosts]
+        return None if self.gateways.plan.unseen or self.gateways.plan.ports_taken else urls
 
     @property
     def notices(self) -> Iterator[Reason]:
@@ -243,7 +243,7 @@ def _roles(stores: list[_Store]) -> Mapping[str, Mapping[str, Any]]:
     roles: dict[str, Mapping[str, Any]] = {pools.ROLE: {pools.VARIABLE: stored}} if stored else {}
     if zones := [one.entry for one in stores if not one.adopted]:
         roles[ROLE] = {"object_stores_wanted": zones}
-    if any(one.gateways.work or one.gateways.surplus for one in stores):
+    if any(one.gateways.plan.changes for one in stores):
         settings = [
             {"section": section, "name": name, "value": value}
             for one in stores
@@ -251,15 +251,3 @@ def _roles(stores: list[_Store]) -> Mapping[str, Mapping[str, Any]]:
         ]
         roles["rgw"] = {"rgw_settings": settings} if settings else {}
     return roles
-
-
-def _host_variables(stores: list[_Store]) -> Mapping[HostName, Mapping[str, Any]]:
-    found: dict[HostName, dict[str, Any]] = {}
-    for one in stores:
-        for work in one.gateways.work:
-            own = found.setdefault(work.host, {})
-            own.setdefault("rgw_daemons", []).append(one.gateways.entry(work.id))
-        for work in one.gateways.surplus:
-            own = found.setdefault(work.host, {})
-            own.setdefault("rgw_removed", []).append(one.gateways.removed(work.id))
-    return found

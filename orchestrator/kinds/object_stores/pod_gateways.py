@@ -4,21 +4,22 @@ All gateways of a store are replicas of one Deployment, as in Rook. For the plan
 daemon, and Kubernetes decides on which nodes they run.
 """
 
-from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any
 
 from orchestrator.kinds import pod_daemons
+from orchestrator.kinds.daemon_sets import in_pods
+from orchestrator.kinds.daemon_sets.wanted import DaemonSet, Placed, SetPlan, Work
 from orchestrator.kinds.object_stores import options
-from orchestrator.kinds.object_stores.gateways import Work
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.sites import Site
-from orchestrator.model.facts import Daemon, DaemonType, Facts
-from orchestrator.model.names import HostName
+from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.planning.options import option_values
+from orchestrator.planning.upgrades import turns
 
 RGW = DaemonType.RGW
 
@@ -35,8 +36,6 @@ class PodGateways:
     child: Child[ObjectStoreSpec]
     facts: Facts
     site: Site | None = None
-    surplus: tuple[Work, ...] = ()
-    hosts: frozenset[HostName] = frozenset()
 
     @property
     def spec(self) -> ObjectStoreSpec:
@@ -60,22 +59,31 @@ class PodGateways:
         return daemon_id(self.child.key.name)
 
     @cached_property
-    def present(self) -> tuple[Daemon, ...]:
-        found = pod_daemons.existing_daemons(RGW, self.facts).get(self._id)
-        return (found[1],) if found else ()
+    def present(self) -> tuple[Placed, ...]:
+        placed = pod_daemons.existing_daemons(RGW, self.facts).get(self._id)
+        return (placed,) if placed else ()
 
     @cached_property
-    def work(self) -> tuple[Work, ...]:
-        if self.present and self.present[0].held:
-            return ()
-        reason = f"{self.count} wanted for object store {self.child.key.name}"
-        found = list(pod_daemons.plan_change(RGW, self.entry(self._id), self.facts, reason))
-        if not found and self.settings:
-            names = ", ".join(name for _, name, _ in self.settings)
-            subject = f"{RGW}.{self._id}"
-            found = [Change(action=Action.UPDATE, subject=subject, reason=f"options {names}")]
+    def plan(self) -> SetPlan:
+        owner = f"object store {self.child.key.name}"
+        wanted = DaemonSet(
+            type=RGW,
+            owner=owner,
+            count=1,
+            ids=(self._id,),
+            present=self.present,
+            describe=self.entry,
+            reason=f"{self.count} wanted for {owner}",
+        )
+        plan = in_pods.plan(wanted, self.facts, self._starting)
+        # The role also writes the Deployment, which must not get a new image before its turn.
+        held = any(daemon.held for _, daemon in self.present) or turns.is_image_ahead(self.facts)
+        if plan.work or held or not self.settings:
+            return plan
+        reason = f"options {', '.join(name for _, name, _ in self.settings)}"
+        change = Change(action=Action.UPDATE, subject=f"{RGW}.{self._id}", reason=reason)
         place = pod_daemons.ansible_host(self.facts)
-        return tuple(Work(change=one, id=self._id, host=place) for one in found)
+        return replace(plan, work=(Work(change=change, host=place, entry=self.entry(self._id)),))
 
     @cached_property
     def settings(self) -> tuple[tuple[str, str, str], ...]:
@@ -115,12 +123,13 @@ class PodGateways:
             "path": options.health_probe_path(self.spec),
         }
 
-    def removed(self, name: str) -> Mapping[str, Any]:
-        return {"id": name}
+    @property
+    def _starting(self) -> Reason:
+        text = f"object store {self.child.key.name} waits for its first gateway: "
+        text += f"kubectl get pods -l rgw={self.child.key.name}"
+        return Reason(code="GatewaysStart", message=text, transient=True)
 
     def shortfall(self) -> Iterator[Reason]:
         """Yield a reason to wait if the gateways' Deployment exists but no pod runs yet."""
-        if self.present and not self.work and self.present[0].running_seconds < 0:
-            text = f"object store {self.child.key.name} waits for its first gateway: "
-            text += f"kubectl get pods -l rgw={self.child.key.name}"
-            yield Reason(code="GatewaysStart", message=text, transient=True)
+        if not self.plan.work and self._starting in self.plan.blocked:
+            yield self._starting

@@ -90,6 +90,8 @@ def _daemon(host: Host, daemon: Daemon, obstacle: str) -> Member:
         obstacle = "it is not taken over yet"
     elif not daemon.running or (host.pods and daemon.running_seconds < 0):
         obstacle = "it does not run"
+    elif daemon.not_serving:
+        obstacle = f"it does not serve: {daemon.not_serving}"
     return Member(
         group=str(daemon.type),
         name=daemon.type.about.entity(daemon.id),

@@ -163,7 +163,7 @@ def test_two_cephnfses_share_a_host_only_with_different_ports():
 
     assert lines(plan)[-1] == "create nfs.other.a store-a"
     assert not any("same" in line for line in lines(plan))
-    assert codes(plan.blocked) == ["NfsPlacement"]
+    assert codes(plan.blocked) == ["NfsPlacement", *["PortInUse"] * 3]
 
 
 def test_without_ganesha_nothing_is_made():

@@ -43,7 +43,10 @@ def running(name):
 
 
 def lines(found):
-    return [f"{one.change.action} {one.id} on {one.host}" for one in (*found.work, *found.surplus)]
+    return [
+        f"{one.change.action} {one.id} on {one.host}"
+        for one in (*found.plan.work, *found.plan.surplus)
+    ]
 
 
 def test_only_hosts_that_match_the_placement_get_a_gateway():
@@ -81,11 +84,12 @@ def test_a_closed_port_is_named_on_the_hosts_of_present_and_new_gateways():
 
 def test_a_managed_firewall_is_opened_for_a_running_gateway():
     found = gateways(a={**CLOSED, **running("s.a"), "firewall_managed": True})
-    assert [one.change.reason for one in found.work] == ["open 80/tcp for rgw.s.a"]
+    assert [one.change.reason for one in found.plan.work] == ["open 80/tcp for rgw.s.a"]
     assert found.entry("s.a") == gateways().entry("s.a")
     assert list(found.shortfall()) == []
 
 
-def test_the_port_of_the_users_own_frontend_is_not_guessed():
-    found = gateways({"rgwConfig": {"rgw_frontends": "beast port=81"}}, a=CLOSED)
-    assert list(found.shortfall()) == []
+def test_the_ports_of_the_users_own_frontend_are_checked_in_the_firewall():
+    found = gateways({"rgwConfig": {"rgw_frontends": "beast ssl_port=443 port=81"}}, a=CLOSED)
+    assert "keeps 81/tcp, 443/tcp closed" in next(found.shortfall()).message
+    assert (found.entry("s.a")["port"], found.entry("s.a")["more_ports"]) == (81, [443])

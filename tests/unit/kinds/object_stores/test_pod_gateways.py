@@ -34,7 +34,12 @@ POOLS = tuple(
 )
 OPTIONS = tuple(
     Setting(section=USER, name=f"rgw_{name}", value="true")
-    for name in ("enable_usage_log", "log_nonexistent_bucket", "log_object_name_utc")
+    for name in (
+        "enable_usage_log",
+        "log_nonexistent_bucket",
+        "log_object_name_utc",
+        "run_sync_thread",
+    )
 )
 
 
@@ -96,6 +101,17 @@ def test_a_store_whose_gateways_have_not_started_is_not_ready():
     plan = planned(pods(*POOLS, daemons=[served(seconds=-1.0)], config=OPTIONS))
     assert plan.changes == ()
     assert [(one.code, one.transient) for one in plan.blocked] == [("GatewaysStart", True)]
+
+
+@pytest.mark.parametrize(
+    ("disabled", "old", "new"), [(False, "false", "true"), (True, "true", "false")]
+)
+def test_the_option_for_sync_in_the_mons_follows_the_manifest(disabled, old, new):
+    spec = with_gateway(disableMultisiteSyncTraffic=disabled)
+    config = (*OPTIONS[:-1], replace(OPTIONS[-1], value=old))
+    plan = planned(pods(*POOLS, daemons=[served(spec)], config=config), spec)
+    assert lines(plan) == ["update rgw.my.store.a: options rgw_run_sync_thread"]
+    assert [setting["value"] for setting in plan.roles["rgw"]["rgw_settings"]] == [new]
 
 
 def test_an_option_of_the_manifest_reaches_running_gateways_through_the_mons():
@@ -161,7 +177,7 @@ def test_a_deleted_store_goes_with_its_pools_its_gateways_and_their_options():
     (entry,) = removed(pods(*POOLS, users=[USER], config=OPTIONS))
     assert entry["pools"] == planning.pool_names(STORE)
     assert entry["gateways"] == [{"id": ID}]
-    assert [one["section"] for one in entry["settings"]] == [USER] * 3
+    assert [one["section"] for one in entry["settings"]] == [USER] * 4
     assert removed(pods()) == []
 
 

@@ -1,0 +1,48 @@
+"""Compares a set of daemons with their Deployments. The scheduler chooses their nodes."""
+
+from orchestrator.kinds import pod_daemons
+from orchestrator.kinds.daemon_sets import order
+from orchestrator.kinds.daemon_sets.wanted import DaemonSet, SetPlan, Work
+from orchestrator.model.facts import Daemon, Facts, Host
+from orchestrator.model.plan import Action, Change, Reason
+
+
+def plan(wanted: DaemonSet, facts: Facts, starting: Reason | None = None) -> SetPlan:
+    """Plan one Deployment for each id. `starting` is the kind's word for one without any pod."""
+    place = pod_daemons.ansible_host(facts)
+    due = {
+        entry["id"]: Work(change=change, host=place, entry=entry)
+        for entry in map(wanted.describe, wanted.ids)
+        for change in pod_daemons.plan_change(wanted.type, entry, facts, wanted.reason)
+    }
+    members = [
+        _member(wanted, host, daemon, due.get(daemon.id), starting)
+        for host, daemon in wanted.present
+        if daemon.id in wanted.ids
+    ]
+    reason = f"{wanted.owner} wants {wanted.count}"
+    removals = [
+        Work(
+            change=Change(action=Action.REMOVE, subject=daemon.name, reason=reason),
+            host=place,
+            entry={"id": daemon.id},
+        )
+        for _, daemon in wanted.present
+        if daemon.id not in wanted.ids and not daemon.left_alone
+    ]
+    creations = [work for work in due.values() if work.change.action is Action.CREATE]
+    return order.plan(wanted, members, creations, removals)
+
+
+def _member(
+    wanted: DaemonSet, host: Host, daemon: Daemon, work: Work | None, starting: Reason | None
+) -> order.Member:
+    down = daemon.running_seconds < 0
+    why = daemon.not_serving or ("no pod runs" if down else wanted.objection(daemon))
+    outage = order.outage(host, daemon, why) if why else None
+    if down:  # if it needs a change, the failure of that change tells more
+        outage = None if work else starting or outage
+    # A Deployment without a record is Rook's, and its takeover only writes annotations.
+    return order.Member(
+        daemon=daemon, down=down, outage=outage, work=work, restarts=bool(daemon.record)
+    )

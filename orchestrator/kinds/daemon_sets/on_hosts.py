@@ -1,0 +1,280 @@
+"""Compares a set of daemons with the hosts: where new ones go, and which are changed or removed."""
+
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+
+from orchestrator.kinds import known
+from orchestrator.kinds.daemon_sets import order, ports
+from orchestrator.kinds.daemon_sets.wanted import DaemonSet, Placed, SetPlan, Work
+from orchestrator.model import retirement
+from orchestrator.model.facts import Daemon, DaemonType, Facts, HeldPort, Host
+from orchestrator.model.plan import Action, Change, Reason
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.spec.kube import Placement
+from orchestrator.planning import firewall
+from orchestrator.planning.daemons.daemon_repair import Repair, needed_repair
+from orchestrator.planning.mons import mon_members
+from orchestrator.planning.placement import host_choice, host_rules
+from orchestrator.planning.placement.host_rules import Rules
+
+
+def ids_with_keys(kind: DaemonType, beginning: str, facts: Facts) -> list[str]:
+    """Return the ids with this beginning for which Ceph has a user."""
+    users = known.users(kind.about.entity(beginning), facts.cluster)
+    return [user.removeprefix(kind.about.entity("")) for user in users]
+
+
+def unseen(keyed: Iterable[str], present: Collection[str], facts: Facts) -> tuple[str, ...]:
+    """Return the ids of daemons that have a key, and may be on a host that does not answer."""
+    silent = (host.name for host in facts.hosts.values() if not host.reachable and not host.pods)
+    if all(retirement.is_drained(facts, name) for name in silent):
+        return ()
+    return tuple(daemon_id for daemon_id in keyed if daemon_id not in present)
+
+
+@dataclass(frozen=True, kw_only=True)
+class HostSet:
+    """A set of daemons on hosts.
+
+    - `labels`: what the rules of affinity take as the labels of its daemons
+    - `keyed`, `new_ids`: for a set without fixed ids, those that have a key, and the ids for
+      new daemons if the given ones are in use
+    - `adopted`: the ids of daemons that others made. They keep their hosts and their ports.
+    - `grows`: whether daemons may be added
+    - `shares_hosts`: whether several may run on one host, if there is no other
+    - `moves`: whether a daemon gets a successor when its host no longer suits it
+    - `ports`: where each daemon listens; `port_field` is their place in the manifest
+    - `changed_options`: returns the names of the options for which a daemon must restart
+    - `packages`: what a host needs, if that is more than the package of the program's name
+    """
+
+    wanted: DaemonSet
+    facts: Facts
+    cluster: CephClusterSpec
+    placement: Placement
+    labels: Mapping[str, str] = field(default_factory=dict)
+    keyed: Sequence[str] = ()
+    new_ids: Callable[[Collection[str]], Iterable[str]] = lambda _used: ()
+    adopted: Collection[str] = ()
+    grows: bool = True
+    shares_hosts: bool = False
+    moves: bool = True
+    ports: Sequence[HeldPort] = ()
+    port_field: str = ""
+    changed_options: Callable[[Host, Daemon], Sequence[str]] = lambda _host, _daemon: ()
+    packages: str = ""
+
+    @cached_property
+    def plan(self) -> SetPlan:
+        wanted = self.wanted
+        members = [self._member(host, daemon) for host, daemon in self._kept]
+        creations = [
+            self._work(self._change(Action.CREATE, daemon_id, host, wanted.reason), daemon_id, host)
+            for daemon_id, host in self._new.items()
+        ]
+        # The keys of former daemons stay, for example after a host was reinstalled.
+        absent = self._unseen if len(members) < wanted.count else ()
+        ordered = order.plan(wanted, members, creations, list(self._removals()), absent)
+        lacking = max(0, wanted.count - len(self._staying) - len(self._unseen) - len(self._new))
+        return replace(
+            ordered,
+            blocked=(*self._port_conflicts.values(), *ordered.blocked),
+            notices=tuple(self._port_notices()),
+            new=self._new,
+            lacking=lacking,
+            no_place=tuple(self._no_place()) if lacking else (),
+            unseen=self._unseen,
+            ports_taken=bool(self._port_conflicts),
+        )
+
+    @property
+    def facts_with_ports(self) -> Facts:
+        """The facts for the next set, in which the daemons of this one have their ports."""
+        kept = () if self._port_conflicts else self._with_our_ports
+        daemons = [(host.name, str(daemon.name)) for host, daemon in kept]
+        daemons += [(host.name, f"{self.wanted.type}.{name}") for name, host in self._new.items()]
+        return ports.promised(self.facts, daemons, self.ports)
+
+    # Which daemons stay, and which go
+
+    @cached_property
+    def _rules(self) -> Rules:
+        kind = self.wanted.type
+        placement = {**self.cluster.placement, str(kind): self.placement}
+        spec = self.cluster.model_copy(update={"placement": placement})
+        return Rules(spec=spec, facts=self.facts, kind=kind, labels=self.labels)
+
+    def _eviction(self, host: Host, daemon: Daemon) -> str:
+        return self._rules.eviction(host) if self.moves and daemon.id not in self.adopted else ""
+
+    @cached_property
+    def _staying(self) -> Mapping[str, Host]:
+        """The hosts of the daemons that need no successor, by id."""
+        ids = self.wanted.ids
+        return {
+            daemon.id: host
+            for host, daemon in reversed(self.wanted.present)
+            if (not ids or daemon.id in ids) and not self._eviction(host, daemon)
+        }
+
+    @cached_property
+    def _unseen(self) -> tuple[str, ...]:
+        kind, ids = self.wanted.type, self.wanted.ids
+        own = self.keyed or (name for name in ids if name in ids_with_keys(kind, name, self.facts))
+        return unseen(own, {daemon.id for _, daemon in self.wanted.present}, self.facts)
+
+    @cached_property
+    def _extra(self) -> Sequence[Placed]:
+        """The daemons that are too many: first the evicted, then those that are down or newest."""
+        wanted = self.wanted
+        if wanted.ids:
+            return [
+                (host, daemon)
+                for host, daemon in wanted.present
+                if daemon.id not in wanted.ids
+                or (self.moves and self._staying.get(daemon.id, host) is not host)
+            ]
+
+        def rank(placed: Placed) -> tuple[bool, bool, int, str]:
+            daemon = placed[1]
+            return daemon.id not in self._staying, _is_down(daemon), len(daemon.id), daemon.id
+
+        own = (placed for placed in wanted.present if placed[1].id not in self.adopted)
+        return sorted(own, key=rank, reverse=True)[: max(0, len(wanted.present) - wanted.count)]
+
+    @cached_property
+    def _kept(self) -> Sequence[Placed]:
+        return [placed for placed in self.wanted.present if placed not in self._extra]
+
+    def _removals(self) -> Iterator[Work]:
+        surplus = f"{self.wanted.count} wanted, {len(self.wanted.present)} exist"
+        for host, daemon in self._extra:
+            if host.reachable:
+                reason = self._eviction(host, daemon) or surplus
+                change = self._change(Action.REMOVE, daemon.id, host, reason)
+                yield Work(change=change, host=host.name, entry={"id": daemon.id})
+
+    # Where new daemons go
+
+    @cached_property
+    def _new(self) -> Mapping[str, Host]:
+        wanted, placed = self.wanted, {*self._staying, *self._unseen}
+        missing = [name for name in wanted.ids if name not in placed and name not in self.adopted]
+        used = [host.name for host, _ in wanted.present]
+        hosts = host_choice.choose(
+            len(missing) if wanted.ids else wanted.count - len(placed),
+            [host for host in self._candidates if not self._unfit(host)],
+            load=lambda host: used.count(host.name),
+            per_host=None if self.shares_hosts else 1,
+            rules=self._rules,
+        )
+        ids = missing or self.new_ids({*placed, *(daemon.id for _, daemon in wanted.present)})
+        return dict(zip(ids, hosts, strict=False))
+
+    @cached_property
+    def _candidates(self) -> Sequence[Host]:
+        used = () if self.shares_hosts else {host.name for host, _ in self.wanted.present}
+        eligible = host_choice.eligible_hosts(self.facts, self.wanted.type) if self.grows else ()
+        return [host for host in eligible if host.reachable and host.name not in used]
+
+    def _unfit(self, host: Host) -> Reason | None:
+        about = self.wanted.type.about
+        subject = f"{about.singular} of {self.wanted.owner}"
+        if about.program not in host.binaries:
+            packages = self.packages or f"the package {about.program}"
+            text = f"{about.program} is not installed; install {packages} to place {subject} here"
+            return Reason(code="MissingPackage", host=host.name, message=text)
+        rival = ports.obstacle(host, subject, self.ports)
+        return (
+            ports.in_use(host, f"no place for {subject}", rival, self.port_field) if rival else None
+        )
+
+    def _no_place(self) -> Iterator[Reason]:
+        yield from filter(None, map(self._unfit, self._candidates))
+        chosen = tuple(self._new.values())
+        fit = [host for host in self._candidates if not self._unfit(host) and host not in chosen]
+        yield from host_rules.excluded_host_reasons(self._rules, fit, chosen)
+
+    # What the daemons that stay need
+
+    def _member(self, host: Host, daemon: Daemon) -> order.Member:
+        # Before its takeover we do not answer for a daemon, and that must restart nothing.
+        why = (
+            (daemon.not_serving or self.wanted.objection(daemon))
+            if daemon.running and daemon.record
+            else ""
+        )
+        outage = order.outage(host, daemon, why) if why else None
+        member = order.Member(daemon=daemon, down=_is_down(daemon), outage=outage)
+        if not host.reachable or daemon.held or daemon.id in self._port_conflicts:
+            return member
+        if repair := self._repair(host, daemon):
+            if self._port_conflicts and repair.restarts and not member.down:
+                return member  # or clients would find some daemons at the old port, some at the new
+            work = self._work(repair.change, daemon.id, host)
+            return replace(member, work=work, restarts=repair.restarts)
+        closed = () if daemon.id in self.adopted or daemon.left_alone else self._closed_ports(host)
+        opening = firewall.open_ports_change(host, daemon.name, closed)
+        return replace(member, work=self._work(opening, daemon.id, host)) if opening else member
+
+    def _repair(self, host: Host, daemon: Daemon) -> Repair | None:
+        fsid = self.facts.cluster.fsid if self.facts.cluster else None
+        record, mons = self.wanted.describe(daemon.id)["record"], mon_members.members(self.facts)
+        repair = needed_repair(host, daemon, record=record, fsid=fsid, mons=mons)
+        if daemon.left_alone:
+            return None  # even for ceph.conf, its role would start it
+        why = ""
+        if repair and repair.restarts and repair.change.action is Action.UPDATE:
+            why = self._difference(host, daemon)
+        elif not repair and daemon.stuck:
+            why = daemon.not_serving
+        change = self._change(Action.RESTART, daemon.id, host, why)
+        return Repair(change=change, restarts=True, conf_only=False) if why else repair
+
+    def _difference(self, host: Host, daemon: Daemon) -> str:
+        """Say for which setting a daemon restarts. New limits alone need no restart."""
+        if daemon.id in self.adopted:
+            return ""
+        old, new = ports.of_daemon(host, daemon.name), sorted({held.port for held in self.ports})
+        if old and not set(new) <= set(old):
+            return f"port {', '.join(map(str, new))} instead of {', '.join(map(str, old))}"
+        names = self.changed_options(host, daemon)
+        return f"{', '.join(names)} changed" if names else ""
+
+    def _change(self, action: Action, daemon_id: str, host: Host, reason: str) -> Change:
+        subject = f"{self.wanted.type}.{daemon_id}"
+        return Change(action=action, subject=subject, host=host.name, reason=reason)
+
+    def _work(self, change: Change, daemon_id: str, host: Host) -> Work:
+        return Work(change=change, host=host.name, entry=self.wanted.describe(daemon_id))
+
+    # Ports
+
+    @property
+    def _with_our_ports(self) -> Sequence[Placed]:
+        return [placed for placed in self._kept if placed[1].id not in self.adopted]
+
+    @cached_property
+    def _port_conflicts(self) -> Mapping[str, Reason]:
+        return {
+            daemon.id: ports.in_use(host, f"{daemon.name} stays as it is", rival, self.port_field)
+            for host, daemon in self._with_our_ports
+            if (rival := ports.obstacle(host, daemon.name, self.ports))
+        }
+
+    def _closed_ports(self, host: Host) -> tuple[str, ...]:
+        return firewall.blocked_ports(host, [f"{held.port}/tcp" for held in self.ports])
+
+    def _port_notices(self) -> Iterator[Reason]:
+        for host, daemon in () if self._port_conflicts else self._with_our_ports:
+            rivals = ports.rivals(host, daemon.name, self.ports)
+            if rival := next((held for held in rivals if not held.listens), None):
+                yield ports.contested(host, daemon.name, rival)
+        for host in (*(host for host, _ in self._with_our_ports), *self._new.values()):
+            if not host.firewall_managed and (closed := self._closed_ports(host)):
+                yield firewall.closed_ports_notice(host, closed, f"{self.wanted.owner} is served")
+
+
+def _is_down(daemon: Daemon) -> bool:
+    return not daemon.running or daemon.stuck

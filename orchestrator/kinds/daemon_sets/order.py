@@ -1,0 +1,108 @@
+"""Decides which changes to a set of daemons are made now, so that its clients stay served.
+
+1. New daemons, and all that are down, are set up together. No client loses anything by that.
+2. A daemon that serves is restarted alone, and only while the others serve.
+3. The surplus goes last, when the daemons that stay serve.
+"""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from orchestrator.kinds.daemon_sets.wanted import DaemonSet, SetPlan, Work
+from orchestrator.model.facts import Daemon, Facts, Host
+from orchestrator.model.plan import Reason
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Member:
+    """A daemon that stays in its set.
+
+    - `down`: no client can be using it. One that merely fails to answer may be busy.
+    - `outage`: tells the user that it does not serve
+    - `work`: the change that it needs; `restarts` if that may stop its process
+    """
+
+    daemon: Daemon
+    down: bool
+    outage: Reason | None
+    work: Work | None = None
+    restarts: bool = False
+
+    @property
+    def serves(self) -> bool:
+        return not self.down and not self.outage
+
+
+def plan(
+    wanted: DaemonSet,
+    members: Sequence[Member],
+    creations: Sequence[Work],
+    removals: Sequence[Work],
+    unseen: Sequence[str] = (),
+) -> SetPlan:
+    """Put the changes in order. `unseen` has the ids of daemons on hosts that do not answer."""
+    queue = sorted(
+        (member for member in members if member.work and member.restarts and not member.down),
+        key=lambda member: (member.serves, member.daemon.id in wanted.last),
+    )
+    restarts = [member.work for member in queue if member.work]
+    harmless = (
+        *creations,
+        *(member.work for member in members if member.work and member not in queue),
+    )
+    awaited = _awaited(members, queue, [f"{wanted.type}.{daemon_id}" for daemon_id in unseen])
+    work = harmless or tuple(() if awaited else restarts[:1])
+    surplus = () if work or awaited else tuple(removals)
+    later = tuple(due.change for due in (*restarts, *removals) if due not in (*work, *surplus))
+    blocked = [
+        member.outage for member in members if member.outage and not member.daemon.left_alone
+    ]
+    if later and awaited:
+        names = ", ".join(change.subject for change in later)
+        text = f"{wanted.owner}: the change of {names} waits for {', '.join(awaited)} to serve"
+        passing = bool(blocked) and all(reason.transient for reason in blocked)
+        blocked.append(Reason(code="RestartWaits", message=text, transient=passing))
+    return SetPlan(
+        work=work,
+        surplus=surplus,
+        restarts=bool(work) and not harmless,
+        later=later,
+        blocked=tuple(dict.fromkeys(blocked)),
+    )
+
+
+def _awaited(
+    members: Sequence[Member], queue: Sequence[Member], unseen: Sequence[str]
+) -> list[str]:
+    """Return the names of the daemons that must serve before another one may stop.
+
+    A daemon that still awaits its restart holds up nobody: it is first in the queue. One that is in
+    maintenance or out of reach matters only if no other daemon would serve meanwhile.
+    """
+    idle = [member.daemon for member in members if not member.serves and member not in queue]
+    failed = [str(daemon.name) for daemon in idle if not daemon.left_alone]
+    covered = any(member.serves for member in members if member not in queue[:1])
+    return failed if covered else [*(daemon.name for daemon in idle), *unseen]
+
+
+def outage(host: Host, daemon: Daemon, why: str) -> Reason:
+    """Tell that a daemon runs and does not serve."""
+    if host.pods:
+        text = (
+            f"{daemon.name} does not serve: {why}: kubectl get pods -l app=rook-ceph-{daemon.type}"
+        )
+        return Reason(code="NotServing", message=text, transient=True)
+    unit = daemon.type.about.unit(daemon.id)
+    text = f"{daemon.name} runs and does not serve: {why}: journalctl -u {unit}"
+    return Reason(code="NotServing", host=host.name, message=text, transient=not daemon.stuck)
+
+
+def other_outages(facts: Facts, told: Sequence[Reason]) -> Iterator[Reason]:
+    """Name our daemons that no set has named, such as those of a store that left the manifest.
+
+    In Kubernetes there are none, because daemons go with their resource.
+    """
+    for host in (host for host in facts.hosts.values() if not host.pods):
+        for daemon in (daemon for daemon in host.daemons if daemon.not_serving and daemon.record):
+            if (reason := outage(host, daemon, daemon.not_serving)) not in told:
+                yield reason

@@ -1,0 +1,95 @@
+"""What a kind says about its set of daemons, and the plan that it gets back."""
+
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+from orchestrator.model.derived import derived, grouped
+from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
+from orchestrator.model.names import HostName
+from orchestrator.model.plan import Change, Reason
+
+Placed = tuple[Host, Daemon]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DaemonSet:
+    """The daemons that one resource wants.
+
+    - `owner`: the resource, for messages, such as "object store s3"
+    - `ids`: the wanted ids; empty if any `count` daemons will do
+    - `present`: the daemons of the set that exist
+    - `describe`: returns a daemon as input for its role, with the hash `record`
+    - `reason`: what the plan says about a new daemon
+    - `last`: the ids of daemons that restart after the others
+    - `objection`: returns why Ceph's maps do not show a daemon at work, or ""
+    """
+
+    type: DaemonType
+    owner: str
+    count: int
+    ids: Sequence[str] = ()
+    present: Sequence[Placed]
+    describe: Callable[[str], Mapping[str, Any]]
+    reason: str
+    last: Collection[str] = ()
+    objection: Callable[[Daemon], str] = lambda _daemon: ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Work:
+    """A change to one daemon. Its role runs on `host`, and gets `entry`."""
+
+    change: Change
+    host: HostName
+    entry: Mapping[str, Any]
+
+    @property
+    def id(self) -> str:
+        return str(self.entry["id"])
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SetPlan:
+    """The plan for a set of daemons.
+
+    - `work`, `surplus`: the daemons that the next step sets up, and those that it removes
+    - `restarts`: whether `work` may stop a daemon that clients use
+    - `later`: the changes that follow, one at a time
+    - `blocked`: what keeps the set from being done. It holds up no other work of the resource.
+    - `new`: the host of each new daemon
+    - `lacking`: how many daemons have no host; `no_place` says why hosts were passed over
+    - `unseen`: the ids of daemons that may be on a host that does not answer
+    - `ports_taken`: whether a daemon cannot get the ports of the manifest
+    """
+
+    work: tuple[Work, ...] = ()
+    surplus: tuple[Work, ...] = ()
+    restarts: bool = False
+    later: tuple[Change, ...] = ()
+    blocked: tuple[Reason, ...] = ()
+    notices: tuple[Reason, ...] = ()
+    new: Mapping[str, Host] = field(default_factory=dict)
+    lacking: int = 0
+    no_place: tuple[Reason, ...] = ()
+    unseen: tuple[str, ...] = ()
+    ports_taken: bool = False
+
+    @property
+    def changes(self) -> tuple[Change, ...]:
+        return tuple(work.change for work in (*self.work, *self.surplus))
+
+
+def host_variables(**lists: Iterable[Work]) -> dict[HostName, dict[str, Any]]:
+    """Give each host its entries. Each keyword is the name of a role's variable."""
+    variables: dict[HostName, dict[str, Any]] = {}
+    for name, listed in lists.items():
+        for work in listed:
+            variables.setdefault(work.host, {}).setdefault(name, []).append(dict(work.entry))
+    return variables
+
+
+@derived
+def by_resource(kind: DaemonType, separator: str, facts: Facts) -> Mapping[str, Sequence[Placed]]:
+    """Group the daemons of a type by their id without its last part: `files` for `files-a`."""
+    return grouped(facts.daemons(kind), lambda placed: placed[1].id.rpartition(separator)[0])

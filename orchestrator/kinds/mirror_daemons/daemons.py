@@ -1,0 +1,99 @@
+"""Describes the mirror daemons of one type as a set of daemons, for hosts and for Kubernetes.
+
+To move a daemon, we first start a second daemon with the same id on the new host. This
+works because two mirror daemons may use the same key at the same time.
+"""
+
+from collections.abc import Mapping
+from dataclasses import replace
+from functools import partial
+from typing import Any
+
+from orchestrator.kinds import pod_daemons
+from orchestrator.kinds.daemon_sets import in_pods
+from orchestrator.kinds.daemon_sets.on_hosts import HostSet
+from orchestrator.kinds.daemon_sets.wanted import DaemonSet, SetPlan
+from orchestrator.kinds.mirror_daemons.spec import MirrorSpec
+from orchestrator.model import names
+from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
+from orchestrator.model.objects import Child
+from orchestrator.model.plan import Reason
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.planning.options import resources
+from orchestrator.planning.options.records import config_hash
+
+
+def daemon_ids(kind: DaemonType, count: int) -> tuple[str, ...]:
+    """Return the daemon ids as in Rook: `fs-mirror` for CephFS, or letters for rbd-mirror."""
+    if kind is DaemonType.FS_MIRROR:
+        return (str(kind),)
+    return tuple(map(names.daemon_letter, range(count)))
+
+
+def managed_daemons(kind: DaemonType, facts: Facts) -> tuple[tuple[Host, Daemon], ...]:
+    return tuple((host, daemon) for host, daemon in facts.daemons(kind) if daemon.record)
+
+
+def plan_hosts(
+    kind: DaemonType, child: Child[MirrorSpec], cluster: CephClusterSpec, facts: Facts
+) -> SetPlan:
+    """Plan at most one daemon for a host. We take over those of others that have a wanted id."""
+    ids = daemon_ids(kind, child.spec.daemons)
+    present = [
+        (host, daemon) for host, daemon in facts.daemons(kind) if daemon.record or daemon.id in ids
+    ]
+    wanted = DaemonSet(
+        type=kind,
+        owner=f"{child.key.kind} {child.key.name}",
+        count=len(ids),
+        ids=ids,
+        present=present,
+        describe=partial(_host_entry, kind, child.spec),
+        reason=f"{len(ids)} wanted, {len(present)} exist",
+        objection=partial(_objection, facts),
+    )
+    plan = HostSet(wanted=wanted, facts=facts, cluster=cluster, placement=child.spec.placement).plan
+    if not plan.lacking:
+        return plan
+    text = (
+        f"{len(ids)} {kind.about.program} wanted, and {plan.lacking} of them have no host. A host "
+        "gets at most one. Add hosts, or ask for fewer daemons"
+    )
+    lack = Reason(code="MirrorPlacement", message=text)
+    return replace(plan, blocked=(lack, *plan.no_place, *plan.blocked))
+
+
+def _host_entry(kind: DaemonType, spec: MirrorSpec, daemon_id: str) -> dict[str, Any]:
+    amounts = resources.read(spec.resources.limits, spec.resources.requests)
+    record = config_hash(type=str(kind), id=daemon_id, **resources.config_hash_fields(amounts))
+    limits = {"resources": amounts.limits} if amounts.limits else {}
+    return {"id": daemon_id, "record": record, **limits}
+
+
+def plan_pods(kind: DaemonType, child: Child[MirrorSpec], facts: Facts) -> SetPlan:
+    """Plan one Deployment whose replicas share a key, as in Rook."""
+    ids = daemon_ids(kind, 1)
+    owner = {**pod_daemons.describe_owner(child, child.spec, 0), "replicas": child.spec.daemons}
+    wanted = DaemonSet(
+        type=kind,
+        owner=f"{child.key.kind} {child.key.name}",
+        count=1,
+        ids=ids,
+        present=[placed for placed in facts.daemons(kind) if placed[1].id in ids],
+        describe=partial(pod_daemons.describe_daemon, kind, object=owner),
+        reason=f"{child.spec.daemons} wanted",
+        objection=partial(_objection, facts),
+    )
+    text = f"no pod of {kind.about.program} runs yet: kubectl get pods -l app=rook-ceph-{kind}"
+    return in_pods.plan(wanted, facts, Reason(code="MirrorStarts", message=text, transient=True))
+
+
+def _objection(facts: Facts, daemon: Daemon) -> str:
+    """Look for the daemon in the service map, where it registers when it has begun its work."""
+    service_map = facts.cluster.status.get("servicemap") if facts.cluster else None
+    if not service_map:
+        return ""
+    service = service_map.get("services", {}).get(daemon.type.about.service, {})
+    entries = (entry for entry in service.get("daemons", {}).values() if isinstance(entry, Mapping))
+    listed = {entry.get("metadata", {}).get("id") for entry in entries}
+    return "" if daemon.id in listed else "Ceph does not list it in `ceph service dump`"
