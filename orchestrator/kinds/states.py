@@ -74,9 +74,7 @@ def compute_after_run(
     """
     if kind.plan is None:
         raise AssertionError(f"{kind.name} is not made, so it has no state")
-    others = (one for one in wanted.children if one.key.kind != kind.name)
-    peers = tuple(one for one in wanted.of(kind.name) if one.key != child.key)
-    found = kind.plan(replace(wanted, children=(*others, child), peers=peers), facts)
+    found = kind.plan(wanted.only((child,)), facts)
     own = status_fields(kind, child, facts)
     if found.blocked:
         waiting = all(reason.transient for reason in found.blocked)
@@ -103,10 +101,7 @@ def up_to_date_keys(
     """
     if kind.plan is None or not children:
         return
-    others = (one for one in wanted.children if one.key.kind != kind.name)
-    keys = {one.key for one in children}
-    peers = tuple(one for one in wanted.of(kind.name) if one.key not in keys)
-    found = kind.plan(replace(wanted, children=(*others, *children), peers=peers), facts)
+    found = kind.plan(wanted.only(children), facts)
     if not (found.blocked or found.changes or found.notices):
         yield from (one.key for one in children)
     elif len(children) > 1:

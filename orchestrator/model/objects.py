@@ -40,21 +40,41 @@ Children = tuple[Child[Any], ...]
 class Objects:
     """The input for planning: the CephCluster and its resources, which may refer to each other.
 
-    `children` are the resources to plan. `peers` are further resources that are not planned now.
-    The planner only reads them, for example to detect two resources with the same name in Ceph.
+    `children` are the resources to plan. If they are only some of their kind, `part_of` has all
+    resources. The planner reads these, for example to detect two with the same name in Ceph.
     """
 
     cluster: CephCluster
     children: Children = ()
-    peers: Children = ()
+    part_of: "Objects | None" = None
+
+    @property
+    def whole(self) -> "Objects":
+        """All resources of the cluster, also those that are not planned now."""
+        return self.part_of or self
+
+    @property
+    def peers(self) -> Children:
+        """The resources that have the kind of `children`, and are not planned now."""
+        if self.part_of is None or not self.children:
+            return ()
+        planned = {child.key for child in self.children}
+        alike = self.part_of.of(self.children[0].key.kind)
+        return tuple(child for child in alike if child.key not in planned)
+
+    def only(self, children: Sequence[Child[Any]]) -> "Objects":
+        """Return the input for planning only these resources, which are of one kind."""
+        return Objects(cluster=self.cluster, children=tuple(children), part_of=self.whole)
 
     def of(self, kind: str) -> Children:
-        """Return all child resources of the given kind, in the order of the manifest."""
+        """Return the child resources of the given kind, in the order of the manifest."""
+        if self.part_of and self.children:
+            return self.children if self.children[0].key.kind == kind else self.part_of.of(kind)
         return _of_kind(kind, self)
 
     def named(self, kind: str, name: str) -> Sequence[Child[Any]]:
-        """Return the children and peers with this kind and name. Each namespace can have one."""
-        return _by_name(kind, self).get(name, ())
+        """Return all resources with this kind and name. Each namespace can have one."""
+        return _by_name(kind, self.whole).get(name, ())
 
 
 @derived
@@ -64,5 +84,4 @@ def _of_kind(kind: str, objects: Objects) -> Children:
 
 @derived
 def _by_name(kind: str, objects: Objects) -> Mapping[str, Sequence[Child[Any]]]:
-    peers = (peer for peer in objects.peers if peer.key.kind == kind)
-    return grouped((*objects.of(kind), *peers), lambda child: child.key.name)
+    return grouped(objects.of(kind), lambda child: child.key.name)

@@ -46,9 +46,9 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     clients = [child for child in wanted.of(access.KIND) if not child.deleting]
     if facts.cluster is not None and not facts.cluster.auth:
         return ObjectPlan(blocked=(UNKNOWN,))
-    named = Counter(access.ceph_user_name(one) for one in (*clients, *wanted.peers))
+    named = _name_counts(wanted.whole)
     refused = {client.key: _refusal_text(client, named, facts.cluster) for client in clients}
-    users = {one.entity: one for one in (facts.cluster.auth if facts.cluster else ())}
+    users = _users(facts.cluster)
     found = [_plan_client(client, users, facts) for client in clients if not refused[client.key]]
     due = [one for one in found if one.changes]
     files = _keyrings_by_host(due)
@@ -66,6 +66,16 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         ),
         notices=tuple(reason for one in found for reason in one.notices),
     )
+
+
+@derived
+def _name_counts(wanted: Objects) -> Counter[str]:
+    return Counter(access.ceph_user_name(one) for one in wanted.of(access.KIND) if not one.deleting)
+
+
+@derived
+def _users(cluster: Cluster | None) -> Mapping[str, AuthEntity]:
+    return {user.entity: user for user in cluster.auth} if cluster else {}
 
 
 def is_managed(user: AuthEntity, cluster: Cluster) -> bool:

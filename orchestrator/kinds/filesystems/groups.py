@@ -12,6 +12,7 @@ from orchestrator.kinds.filesystems import planning
 from orchestrator.kinds.filesystems.group_spec import GroupSpec
 from orchestrator.model import client_profiles, quantities, wording
 from orchestrator.model.client_profiles import ClientProfile
+from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
@@ -68,7 +69,8 @@ def module_obstacles(child: Child[GroupSpec], facts: Facts) -> tuple[Reason, ...
     return failed_modules.blocking_reasons(facts, "volumes", work)
 
 
-def stored_records(cluster: Cluster) -> dict[str, str]:
+@derived
+def stored_records(cluster: Cluster) -> Mapping[str, str]:
     """Return our records of the subvolume groups that we created or took over.
 
     The result maps `<kind>/<filesystem>/<group>` to a hash of the group's settings. While a

@@ -7,6 +7,7 @@ the old pool.
 import re
 from collections.abc import Iterator, Sequence
 
+from orchestrator.kinds import known
 from orchestrator.kinds.filesystems.spec import NamedPool
 from orchestrator.kinds.pools import crush_roots, owners
 from orchestrator.kinds.pools.planning import WantedPool, differences, resolve
@@ -100,10 +101,11 @@ def refuse_if_reordered(
     and settings.
     """
     numbered = re.compile(rf"{re.escape(filesystem.name)}-data\d+")
+    by_name = known.pools(cluster)
     there = [
-        one
-        for one in cluster.pools or ()
-        if one.name in filesystem.data_pools and numbered.fullmatch(one.name)
+        by_name[name]
+        for name in filter(numbered.fullmatch, filesystem.data_pools)
+        if name in by_name
     ]
     fitting = {
         one.name: {

@@ -4,6 +4,7 @@ The settings are in `spec.security.cephx.rbdMirrorPeer`. The peer tokens of all 
 user's key.
 """
 
+from orchestrator.kinds import known
 from orchestrator.kinds.mirroring.changes import ROLE
 from orchestrator.model import key_generations
 from orchestrator.model.facts import Facts
@@ -25,7 +26,7 @@ def plan(wanted: Objects, facts: Facts, *, needed: bool) -> ObjectPlan:
     roles = {ROLE: {"mirroring_peer_key_generation": generation, **typed}}
     if cluster and (cluster.intents is None or not cluster.auth):
         return ObjectPlan(roles={ROLE: typed} if needed else {})
-    if cluster is None or all(one.entity != PEER_USER for one in cluster.auth):
+    if cluster is None or PEER_USER not in known.users(PEER_USER, cluster):
         first = generation == key_generations.FIRST
         return ObjectPlan(roles=({ROLE: typed} if first else roles) if needed else {})
     if generation <= key_generations.generation(key_generations.peer_status(facts)):

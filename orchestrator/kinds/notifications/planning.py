@@ -5,8 +5,7 @@ An ObjectBucketClaim selects a notification with a label. Both must be in the sa
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from functools import cache, cached_property
-from operator import attrgetter
+from functools import cached_property
 from typing import Any
 
 from orchestrator.kinds.buckets import bindings
@@ -26,13 +25,10 @@ from orchestrator.planning.options.records import config_hash
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     if records.are_unknown(facts):
         return ObjectPlan(blocked=(records.UNKNOWN,))
-    present = (*wanted.of(claim_names.KIND), *wanted.of(TOPIC))
-    by_namespace = grouped(
-        (one for one in present if not one.deleting), attrgetter("key.namespace")
-    )
-    neighbours = cache(lambda namespace: _Neighbours(by_namespace.get(namespace, ()), facts))
     every = [
-        _Notification(child=one, neighbours=neighbours(one.key.namespace), facts=facts)
+        _Notification(
+            child=one, neighbours=_neighbours(wanted.whole)[one.key.namespace], facts=facts
+        )
         for one in wanted.of(NOTIFICATION)
         if not one.deleting
     ]
@@ -59,14 +55,25 @@ def _without_waiting(found: ObjectPlan) -> ObjectPlan:
 class _Neighbours:
     """The topics and claims of one namespace."""
 
-    def __init__(self, children: Sequence[Child[Any]], facts: Facts) -> None:
-        claims = [child for child in children if child.key.kind == claim_names.KIND]
+    def __init__(self, children: Sequence[Child[Any]]) -> None:
+        self.claims = [child for child in children if child.key.kind == claim_names.KIND]
         self.topics = {child.key.name: child for child in children if child.key.kind == TOPIC}
-        self.buckets = _buckets(claims, facts)
         self.claims_by_label: dict[str, list[Claim]] = {}
-        for claim in claims:
+        for claim in self.claims:
             for label in claim.labels:
                 self.claims_by_label.setdefault(label, []).append(claim)
+
+
+@derived
+def _neighbours(wanted: Objects) -> Mapping[str, _Neighbours]:
+    present = (child for child in wanted.children if not child.deleting)
+    by_namespace = grouped(present, lambda child: child.key.namespace)
+    return {namespace: _Neighbours(children) for namespace, children in by_namespace.items()}
+
+
+@derived
+def _described_buckets(neighbours: _Neighbours, facts: Facts) -> frozenset[tuple[str, str]]:
+    return frozenset(_buckets(neighbours.claims, facts))
 
 
 def _buckets(claims: Sequence[Claim], facts: Facts) -> set[tuple[str, str]]:
@@ -170,7 +177,7 @@ class _Notification:
             if place in joined:
                 if self._ready_topic and record.topic != self._ready_topic.name:
                     yield work.removal(record, f"it leaves topic {record.topic}", self.facts)
-            elif place in self.neighbours.buckets:
+            elif place in _described_buckets(self.neighbours, self.facts):
                 yield work.removal(record, f"the claim lacks the label {self._label}", self.facts)
             elif place not in claimed:
                 yield work.removal(record, "the bucket's claim is deleted", self.facts)

@@ -10,6 +10,7 @@ from orchestrator.kinds.object_stores.account_spec import IAM_NAME
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
 from orchestrator.kinds.user_secrets import Work
+from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
@@ -97,7 +98,8 @@ def _variables(
     }
 
 
-def stored_records(cluster: Cluster) -> dict[str, str]:
+@derived
+def stored_records(cluster: Cluster) -> Mapping[str, str]:
     """Return our records of the RGW users that we created or took over.
 
     The result maps `<kind>/<store>/<user>` to a hash of the user's settings. While a user is

@@ -13,6 +13,7 @@ from orchestrator.kinds.pools import crush_roots
 from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.pools.planning import WantedPool
 from orchestrator.kinds.sites import GROUP, REALM, ZONE
+from orchestrator.model.derived import derived
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Reason
@@ -83,15 +84,23 @@ def of_zone(zone: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]
     yield from _moved(zone, 2, zone.spec.zone_group, facts)
     yield from wait_for(subject, GROUP, zone.spec.zone_group, wanted, facts)
     yield from pools.plan_pools(described, facts.cluster, crush_roots.of_cluster(wanted)).blocked
-    there = {*known.pools(facts.cluster), *(pool.name for pool in described)}
-    there |= set(map(pools.pool_name, wanted.of(pools.KIND)))
-    if missing := [name for name in needed_pools(zone) if name not in there]:
+    there = (
+        known.pools(facts.cluster),
+        {pool.name for pool in described},
+        _block_pools(wanted.whole),
+    )
+    if missing := [name for name in needed_pools(zone) if not any(name in one for one in there)]:
         shared = bool(set(missing) & set(shared_pools.pool_names(zone.spec.shared_pools)))
         text = (
             f"{subject}: the pools {', '.join(missing)} are not there, and no manifest describes "
             f"them. Add {'CephBlockPools' if shared else 'metadataPool and dataPool'}"
         )
         yield Reason(code="ZoneImpossible", message=text, transient=shared and facts.in_kubernetes)
+
+
+@derived
+def _block_pools(wanted: Objects) -> frozenset[str]:
+    return frozenset(map(pools.pool_name, wanted.of(pools.KIND)))
 
 
 def _moved(child: Child[Any], word: int, parent: str, facts: Facts) -> Iterator[Reason]:

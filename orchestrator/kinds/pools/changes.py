@@ -10,6 +10,7 @@ from orchestrator.kinds import takeover
 from orchestrator.kinds.pools import crush_roots, crush_steps, owners, placement_groups, safety
 from orchestrator.kinds.pools.spec import PoolSpec
 from orchestrator.model import quantities, wording
+from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, CrushRule, Pool
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.planning.options import option_values
@@ -111,14 +112,20 @@ def new_crush_rule_name(spec: PoolSpec, existing: Pool, cluster: Cluster) -> str
         crush_steps.rule_name_suffix(spec),
     )
     usual = "_".join(part for part in parts if part)
-    others = {rule.name for rule in cluster.crush_rules if not _rule_matches_spec(spec, rule)}
+    rules = _rules_by_name(cluster)
     names = (f"{usual}_{number}" if number > 1 else usual for number in count(1))
-    return next(name for name in names if name not in others)
+    return next(
+        name for name in names if name not in rules or _rule_matches_spec(spec, rules[name])
+    )
 
 
 def _rule_of(pool: Pool, cluster: Cluster | None) -> CrushRule | None:
-    rules = cluster.crush_rules if cluster else ()
-    return next((rule for rule in rules if rule.name == pool.rule), None)
+    return _rules_by_name(cluster).get(pool.rule)
+
+
+@derived
+def _rules_by_name(cluster: Cluster | None) -> Mapping[str, CrushRule]:
+    return {rule.name: rule for rule in cluster.crush_rules} if cluster else {}
 
 
 def _rule_matches_spec(spec: PoolSpec, rule: CrushRule | None) -> bool:

@@ -55,7 +55,7 @@ def plan_pools(children: Sequence[Pool], wanted: Objects, facts: Facts) -> Itera
     if on:
         owner, renewed = tokens.cluster_as_owner(wanted), any(one.changes for one in (key, *found))
         yield tokens.plan_secret(owner, pool_target(on[0]), facts, renewed=renewed)
-    shared = {pool_target(one) for one in _with_peers(wanted, _POOLS) if is_mirrored(one)}
+    shared = _mirrored_pools(wanted.whole)
     for child in children:
         if pool_target(child) not in shared:
             yield _turn_off(child, wanted, facts)
@@ -73,7 +73,7 @@ def _turn_on(child: Pool, wanted: Objects, facts: Facts) -> ObjectPlan:
         "peers": [*peers.entries(own, facts), *peers.entries(older, facts, kept=True)],
         **takeover.module_option(child),
     }
-    for one in _mirrored_namespaces(wanted).get(target.name, ()):
+    for one in _mirrored_namespaces(wanted.whole).get(target.name, ()):
         if namespace_target(one) == target and _fits(one, child):
             unnamed = _namespace_entry(one)
             more = [each for each in unnamed["schedules"] if each not in entry["schedules"]]
@@ -93,7 +93,7 @@ def _turn_off(child: Pool, wanted: Objects, facts: Facts) -> ObjectPlan:
     found = changes.turn_off(
         target, facts, asked="enabled" in child.spec.mirroring.model_fields_set
     )
-    mirrored = _mirrored_namespaces(wanted).get(target.name, ()) if found.changes else ()
+    mirrored = _mirrored_namespaces(wanted.whole).get(target.name, ()) if found.changes else ()
     if names := [one.key.name for one in mirrored]:
         text = f"the {target.subject} stays: its namespaces {', '.join(names)} ask for mirroring"
         return ObjectPlan(blocked=(Reason(code="MirroringImpossible", message=text),))
@@ -109,19 +109,15 @@ def plan_namespaces(
 
     `children` are the namespaces that will exist after this run.
     """
-    every = _with_peers(wanted, _NAMESPACES)
-    first = {
-        namespace_target(one): one
-        for one in sorted(every, key=lambda one: one.key.name, reverse=True)
-        if one.spec.mirroring
-    }
-    pools = {one.key.name: one for one in wanted.of(_POOLS)}
+    first = _first_mirrored_namespaces(wanted.whole)
     for child in children:
         target = namespace_target(child)
         if not child.spec.mirroring:
             if target.namespace and target not in first:
                 yield changes.turn_off(target, facts, asked=False)
-        elif why := _obstacle(child, first[target], pools[child.spec.block_pool_name]):
+        elif why := _obstacle(
+            child, first[target], wanted.named(_POOLS, child.spec.block_pool_name)[0]
+        ):
             text = f"{child.key} is not mirrored as it asks: {why}"
             yield ObjectPlan(blocked=(Reason(code="MirroringImpossible", message=text),))
         elif target.namespace and first[target].key == child.key:
@@ -162,16 +158,20 @@ def _schedules(listed: Iterable[SnapshotSchedule]) -> list[dict[str, str]]:
     return [{"path": "", "interval": interval, "start": start} for interval, start in pairs]
 
 
-def _with_peers(wanted: Objects, kind: str) -> list[Child[Any]]:
-    """Return all resources of a kind, even those that this run does not reconcile.
+@derived
+def _mirrored_pools(wanted: Objects) -> frozenset[Target]:
+    """Return the pools that any CephBlockPool mirrors. Two of them may describe the same pool."""
+    pools = (child for child in wanted.of(_POOLS) if not child.deleting)
+    return frozenset(pool_target(child) for child in pools if is_mirrored(child))
 
-    The caller needs the full list. For example, two CephBlockPools may describe the same pool.
-    """
-    return [
-        one
-        for one in (*wanted.children, *wanted.peers)
-        if one.key.kind == kind and not one.deleting
-    ]
+
+@derived
+def _first_mirrored_namespaces(wanted: Objects) -> Mapping[Target, Namespace]:
+    return {
+        namespace_target(child): child
+        for child in sorted(wanted.of(_NAMESPACES), key=lambda one: one.key.name, reverse=True)
+        if child.spec.mirroring and not child.deleting
+    }
 
 
 def peer_access(child: Pool, wanted: Objects, facts: Facts) -> Access:

@@ -6,9 +6,10 @@ application metadata, so it is deleted with the pool.
 A new pool has no application metadata yet. Until it does, we store the tag in the mons.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
 
 from orchestrator.kinds import takeover
+from orchestrator.model.derived import derived, grouped
 from orchestrator.model.facts import Cluster, Pool
 
 _STAYS, _TAKEN = "stays", "taken"
@@ -73,11 +74,12 @@ def managed_pools(kind: str, name: str, cluster: Cluster) -> tuple[Pool, ...]:
     """Return the pools that the given resource created or took over."""
     if kind not in _KINDS:  # thousands of users and claims need no search
         return ()
-    return tuple(
-        one
-        for one in cluster.pools or ()
-        if _parse_owner(current_tag(one, cluster)) == (kind, name)
-    )
+    return tuple(_pools_by_owner(cluster).get((kind, name), ()))
+
+
+@derived
+def _pools_by_owner(cluster: Cluster) -> Mapping[tuple[str, str], Sequence[Pool]]:
+    return grouped(cluster.pools or (), lambda pool: _parse_owner(current_tag(pool, cluster)))
 
 
 def created_pools(kind: str, name: str, cluster: Cluster) -> tuple[Pool, ...]:
