@@ -4,7 +4,7 @@ Two clusters may share a host, so we compare fsids. A mon or OSD has the fsid in
 For a mgr, we use the fsid in the host's ceph.conf.
 """
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host, PutAside
@@ -58,6 +58,19 @@ def fsid_of(facts: Facts) -> Fsid | None:
     if facts.identity:
         return facts.identity.fsid
     return next((one.fsid for host in facts.hosts.values() for one in fsids_on_host(host)), None)
+
+
+def data_of_any_cluster(facts: Facts) -> Iterator[tuple[str, str]]:
+    """Yield the fsid and the place of each disk, claim and folder that a wipe could concern."""
+    for host in facts.hosts.values():
+        places = (
+            *((disk.osd.fsid, disk.stable_path) for disk in host.devices if disk.osd),
+            *((osd.fsid, osd.path) for osd in host.osds_lvm),
+            *((mon.fsid, mon.path) for mon in host.other_mons),
+            *((old.fsid, f"the old folder of {old.type}.{old.id}") for old in host.put_aside),
+        )
+        yield from ((fsid, f"{place} on {host.name}") for fsid, place in places if fsid)
+    yield from ((claim.fsid, f"claim {claim.name}") for claim in facts.claims or () if claim.fsid)
 
 
 def find_on_host(host: Host, fsid: Fsid, claimed: Collection[str] = ()) -> ClusterParts:

@@ -11,7 +11,7 @@ parts. Other clusters are not touched.
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from orchestrator.model import volume_claims
+from orchestrator.model import volume_claims, wording
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import (
@@ -34,6 +34,7 @@ from orchestrator.planning.identity.identity import fsid_conflict
 from orchestrator.planning.osds import osd_reasons
 from orchestrator.planning.services import host_services
 
+NAMED = 6
 CONF = "/etc/ceph/ceph.conf"
 LOST = "HostUnreachable"
 DELETED = "the cluster is deleted"
@@ -54,7 +55,7 @@ def plan(spec: CephClusterSpec, facts: Facts) -> Plan:
     destroy = _sanitize_settings(spec)
     silent = tuple(_unreachable_host_reasons(facts, destroy))
     if fsid is None:
-        return Plan(blocked=silent)
+        return Plan(blocked=(*(_unwiped_data_reasons(facts) if destroy else ()), *silent))
     claimed = volume_claims.osd_uuids(facts.claims)
     found = [
         cluster_parts.find_on_host(host, fsid, claimed)
@@ -73,6 +74,23 @@ def plan(spec: CephClusterSpec, facts: Facts) -> Plan:
     return Plan(
         steps=steps, blocked=silent, notices=tuple(_foreign_daemon_notices(facts)), fsid=fsid
     )
+
+
+def _unwiped_data_reasons(facts: Facts) -> Iterator[Reason]:
+    """Report the data that a confirmed wipe leaves, because the cluster's fsid is lost.
+
+    Only the fsid tells our disks from those of another cluster.
+    """
+    places: dict[str, dict[str, None]] = {}
+    for fsid, place in cluster_parts.data_of_any_cluster(facts):
+        places.setdefault(fsid, {})[place] = None
+    for fsid, names in places.items():
+        text = (
+            "nothing is wiped, because the fsid of this cluster is no longer known. Data of "
+            f"cluster {fsid} is still in {wording.join_limited(list(names), NAMED)}. If that is "
+            "this cluster, restore its fsid. If not, remove spec.cleanupPolicy.confirmation"
+        )
+        yield Reason(code="WipeImpossible", message=text)
 
 
 def _foreign_daemon_notices(facts: Facts) -> Iterator[Reason]:

@@ -476,3 +476,20 @@ def test_the_confirmation_alone_deletes_nothing():
     found = planning.plan(facts.spec(**WORDS), healthy())
 
     assert [one.code for one in found.blocked] == ["CleanupConfirmed"]
+
+
+def test_a_confirmed_wipe_without_an_identity_names_what_stays():
+    seen = bare(healthy())
+    seen = facts.changed(seen, *(replace(host, daemons=()) for host in seen.hosts.values()))
+
+    refused = plan(seen, **WORDS)
+
+    assert refused.steps == ()
+    (reason,) = refused.blocked
+    assert reason.code == "WipeImpossible"
+    assert f"Data of cluster {facts.OURS} is still in /dev/" in reason.message
+    assert plan(seen).converged
+
+    named = replace(seen.hosts["store-a"], conf=Conf(fsid=facts.OURS))
+    wiped = plan(facts.changed(seen, named), **WORDS).changes
+    assert {change.host for change in wiped if change.subject.startswith("osd.")} == set(seen.hosts)
