@@ -66,17 +66,20 @@ def usability_by_store(wanted: Objects, facts: Facts) -> Mapping[str, bool]:
     return {one.name: not one.blocked for one in _compare_stores(wanted, facts)}
 
 
-def zone_endpoints(zone: str, wanted: Objects, facts: Facts) -> list[str]:
-    """Return the URLs of the gateways that will sync this zone after the run.
+def endpoints_by_zone(wanted: Objects, facts: Facts) -> Mapping[str, list[str]]:
+    """Return the URLs of the gateways that will sync each zone after the run.
 
-    The list is empty if the URLs are not known.
+    A zone is left out if some of its URLs are not known.
     """
-    found = [
-        one.endpoints
-        for one in _compare_stores(wanted, facts)
-        if one.spec.zone.name == zone and not one.spec.gateway.disable_multisite_sync_traffic
-    ]
-    return [] if None in found else sorted({url for urls in found for url in urls or ()})
+    by_zone: dict[str, list[list[str] | None]] = {}
+    for store in _compare_stores(wanted, facts):
+        if store.spec.zone.name and not store.spec.gateway.disable_multisite_sync_traffic:
+            by_zone.setdefault(store.spec.zone.name, []).append(store.endpoints)
+    return {
+        zone: sorted({url for urls in of_stores for url in urls or ()})
+        for zone, of_stores in by_zone.items()
+        if None not in of_stores
+    }
 
 
 def _compare_stores(wanted: Objects, facts: Facts) -> Iterator["_Store"]:
@@ -86,7 +89,7 @@ def _compare_stores(wanted: Objects, facts: Facts) -> Iterator["_Store"]:
     needs port 80 too, then B's new gateways go to other hosts.
     """
     children = [one for one in wanted.of(KIND) if not one.deleting]
-    named = {child.spec.name or child.key.name for child in wanted.of(pools.KIND)}
+    named = {ROOT} & zone_obstacles.block_pools(wanted.whole)
     if zone_pools.has_root(facts) or wanted.of(sites.REALM):  # the plan of a realm creates it
         named.add(ROOT)
     for child in children:

@@ -87,7 +87,7 @@ def of_zone(zone: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]
     there = (
         known.pools(facts.cluster),
         {pool.name for pool in described},
-        _block_pools(wanted.whole),
+        block_pools(wanted.whole),
     )
     if missing := [name for name in needed_pools(zone) if not any(name in one for one in there)]:
         shared = bool(set(missing) & set(shared_pools.pool_names(zone.spec.shared_pools)))
@@ -99,7 +99,7 @@ def of_zone(zone: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]
 
 
 @derived
-def _block_pools(wanted: Objects) -> frozenset[str]:
+def block_pools(wanted: Objects) -> frozenset[str]:
     return frozenset(map(pools.pool_name, wanted.of(pools.KIND)))
 
 

@@ -63,7 +63,8 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     """Return the plan for all CephBlockPools."""
     stored, cluster = plan_without_mirroring(wanted, facts), facts.cluster
     names = {one["name"] for one in stored.roles.get(ROLE, {}).get(VARIABLE, ())}
-    for pool in known.pools(cluster).values():
+    existing = (known.pools(cluster).get(pool_name(child)) for child in wanted.of(KIND))
+    for pool in filter(None, existing):
         if cluster and not owners.is_foreign(owners.build_tag(KIND, pool.name), pool, cluster):
             names.add(pool.name)
     usable = [child for child in wanted.of(KIND) if pool_name(child) in names]

@@ -24,16 +24,20 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     groups = {one.key.name: index for index, one in enumerate(wanted.of(GROUP))}
     children = [one for one in wanted.of(ZONE) if not one.deleting]
     children.sort(key=lambda one: groups.get(one.spec.zone_group, 0))
-    return realms.join([part for one in children for part in _plan_zone(one, wanted, facts)])
+    urls = stores.endpoints_by_zone(wanted, facts)
+    plans = (_plan_zone(zone, urls.get(zone.key.name, []), wanted, facts) for zone in children)
+    return realms.join([part for parts in plans for part in parts])
 
 
-def _plan_zone(zone: Child[ZoneSpec], wanted: Objects, facts: Facts) -> list[ObjectPlan]:
+def _plan_zone(
+    zone: Child[ZoneSpec], urls: list[str], wanted: Objects, facts: Facts
+) -> list[ObjectPlan]:
     blocked = tuple(zone_obstacles.of_zone(zone, wanted, facts))
     site = sites.of_zone(zone.key.name, facts.cluster, wanted)
     realm = sites.find(REALM, site.realm, wanted) if site else None
     if blocked or site is None or realm is None:
         return [ObjectPlan(blocked=blocked)]
-    entry = _module_input(zone, site, realm, wanted, facts)
+    entry = _module_input(zone, site, realm, urls, facts)
     why = f"in zone group {site.zonegroup}"
     why += f", reached at {' '.join(entry['endpoints'])}" if entry["endpoints"] else ""
     changes = tuple(realms.changes_for(zone, entry["record"], why, facts))
@@ -48,14 +52,14 @@ def _plan_zone(zone: Child[ZoneSpec], wanted: Objects, facts: Facts) -> list[Obj
 
 
 def _module_input(
-    zone: Child[ZoneSpec], site: sites.Site, realm: Child[RealmSpec], wanted: Objects, facts: Facts
+    zone: Child[ZoneSpec], site: sites.Site, realm: Child[RealmSpec], urls: list[str], facts: Facts
 ) -> dict[str, Any]:
     """Return the zone as input for the Ansible module `ceph_object_zone`.
 
     The desired endpoints may still be unknown. Then the zone keeps its current endpoints,
     and the field `record` keeps the stored hash of these endpoints.
     """
-    endpoints = list(zone.spec.custom_endpoints) or stores.zone_endpoints(site.zone, wanted, facts)
+    endpoints = list(zone.spec.custom_endpoints) or urls
     stored = sites.records(ZONE, facts.cluster).get(site.zone)
     reached = stored.words[3] if stored and not endpoints else config_hash(urls=sorted(endpoints))
     layout = shared_pools.layout(site.zone, zone.spec.shared_pools)

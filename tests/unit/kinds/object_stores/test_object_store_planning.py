@@ -196,6 +196,7 @@ def test_gateways_go_to_the_hosts_of_the_inventorys_group():
     [
         ({"zone": {"name": "paris"}}, "ZoneWaits"),
         ({"gateway": {"securePort": 443}}, "ObjectStoreNotBuilt"),
+        ({"metadataPool": {}, "sharedPools": {"metadataPoolName": "a"}}, "ObjectStoreNotBuilt"),
         ({"metadataPool": {}}, "ObjectStoreImpossible"),
     ],
 )
