@@ -9,7 +9,7 @@ import yaml
 
 from tests import rook_examples
 from tests.applications import witness
-from tests.e2e.retirement import ask
+from tests.e2e.retirement import ask, osds, wait_until_clean
 from tests.e2e.site import Site, checked, thrown_away
 from tests.faults import hosts
 from tests.faults.cluster import until_ceph_warns
@@ -44,10 +44,32 @@ def test_mons_mgrs_and_copies_are_in_both_sites(stretched: Site) -> None:
     stretched.healthy(300)
     assert mon_zones(stretched) == ("a", {"a": "a", "b": "b", "c": "c", "d": "b", "e": "c"})
     assert {ZONES[one["hostname"]] for one in stretched.ceph("mgr", "metadata")} == {"b", "c"}
-    osds = {one["id"]: ZONES[one["hostname"]] for one in stretched.ceph("osd", "metadata")}
+    zones = {one["id"]: ZONES[one["hostname"]] for one in stretched.ceph("osd", "metadata")}
     copies = stretched.ceph("osd", "map", "images", "any")["acting"]
-    assert sorted(osds[one] for one in copies) == sorted(osds.values()) == ["b", "b", "c", "c"]
+    assert sorted(zones[one] for one in copies) == sorted(zones.values()) == ["b", "b", "c", "c"]
     assert ": nothing to do" in checked(stretched.orchestrator("plan"))
+
+
+def test_osds_restart_host_by_host(stretched: Site) -> None:
+    cluster, *others = yaml.safe_load_all(stretched.manifest.read_text())
+    cluster["spec"]["resources"] = {"osd": {"limits": {"memory": "4Gi"}}}
+    stretched.manifest.write_text(yaml.safe_dump_all([cluster, *others]))
+    first = stretched.ceph("osd", "dump")["epoch"]
+    with witness.writing(partial(stretched.ssh, "ceph-1"), "images"):
+        checked(stretched.orchestrator("run", "--timeout", "300"))
+    boots = [osd["up_from"] for osd in osds(stretched).values()]
+    assert min(boots) > first
+    maps = (stretched.ceph("osd", "dump", str(epoch)) for epoch in range(first, max(boots)))
+    assert max(sum(not osd["up"] for osd in osd_map["osds"]) for osd_map in maps) == 1
+
+
+def test_only_one_host_of_a_site_goes_into_maintenance(stretched: Site) -> None:
+    wait_until_clean(stretched)
+    checked(ask(stretched, "host maintenance ceph-3"))
+    second = ask(stretched, "host maintenance ceph-4")
+    checked(ask(stretched, "host return ceph-3"))
+    assert second.code == 3, second.text
+    assert "without a copy in each site" in second.err
 
 
 def test_no_write_is_lost_while_a_site_is_off(stretched: Site, record_property) -> None:

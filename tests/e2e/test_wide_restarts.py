@@ -1,0 +1,117 @@
+"""On 20 hosts, each batch that the look chooses is stopped. The tests follow each other."""
+
+from collections.abc import Iterator
+from itertools import combinations
+from typing import Any
+
+import pytest
+
+from tests.e2e import wide_cluster
+from tests.e2e.wide_cluster import WideCluster
+from tests.waiting import eventually
+
+pytestmark = pytest.mark.long
+
+DOWN = 0
+
+
+@pytest.fixture(scope="module")
+def wide() -> Iterator[WideCluster]:
+    with wide_cluster.made("wide", hosts=20, osds_per_host=2) as cluster:
+        cluster.run(
+            "ceph osd pool create copies 64",
+            "ceph osd erasure-code-profile set wide k=4 m=2",
+            "ceph osd pool create shards 32 32 erasure wide",
+        )
+        cluster.wait_until_clean()
+        cluster.write()
+        yield cluster
+
+
+def look(wide: WideCluster, waiting: set[int]) -> Any:
+    facts = wide.module("ceph_host_info", restarting_osds=sorted(waiting), restarting_at_once=20)
+    return facts["cluster"]["ok_to_stop"]
+
+
+def stop_each_batch(wide: WideCluster, waiting: set[int], held: set[int]) -> list[list[int]]:
+    """Go on until only `held` wait. Like a run, do not wait for recovery between the batches."""
+    batches, waiting = [], set(waiting)
+    while waiting != held:
+        answers = eventually(lambda: look(wide, waiting), good=lambda answers: answers[-1]["ok"])
+        batch = answers[-1]["osds"]
+        with wide.stopped(batch) as inactive:
+            assert inactive == set(), batch
+            wide.write()
+        assert len({wide.host_of(osd) for osd in batch}) == 1
+        waiting.difference_update(batch)
+        batches.append(batch)
+    return batches
+
+
+def partners(wide: WideCluster, osd: int) -> set[int]:
+    return {other for pg in wide.pgs() if osd in pg["acting"] for other in pg["acting"]} - {osd}
+
+
+def test_no_batch_makes_a_pg_inactive_while_an_osd_is_down(wide: WideCluster) -> None:
+    held = partners(wide, DOWN)
+    with wide.stopped([DOWN]):
+        batches = stop_each_batch(wide, set(wide.osds) - {DOWN}, held)
+        refusals = look(wide, held)
+        assert {answer["osd"] for answer in refusals if not answer["ok"]} == held
+        with wide.stopped([refusals[0]["osd"]]) as inactive:
+            assert any(pg in refusals[0]["reason"] for pg in inactive), "the refusal was right"
+    batches += stop_each_batch(wide, held, set())
+    assert max(map(len, batches)) == wide.osds_per_host
+
+
+def test_a_pg_counts_also_if_its_last_osd_stays(wide: WideCluster) -> None:
+    """`ok-to-stop` of Ceph 20.2.4 allows such a pair."""
+    wide.wait_until_clean()
+    sets = [pg["acting"] for pg in wide.pgs()]
+    pairs = (set(pair) for acting in sets for pair in combinations(acting, 2))
+    pair = next(p for p in pairs if not any(p <= {*osds} and osds[-1] in p for osds in sets))
+    answer = wide.module("ceph_osd_ok_to_stop_info", osds=sorted(pair))
+    with wide.stopped(pair) as inactive:
+        assert not answer["ok"]
+        assert any(pg in answer["reason"] for pg in inactive)
+
+
+@pytest.fixture(scope="module")
+def stretched(wide: WideCluster) -> WideCluster:
+    wide.run("ceph osd pool rm shards shards --yes-i-really-really-mean-it")
+    locations = {"a": "zone=site-0", "b": "zone=site-1", "c": "zone=arbiter"}
+    result = wide.module("ceph_stretch_mode", locations=locations, tiebreaker="c")
+    assert wide.site.ceph("mon", "dump")["stretch_mode"], result
+    eventually(lambda: {len(pg["acting"]) for pg in wide.pgs()} == {4}, 600, pause=2)
+    wide.wait_until_clean()
+    return wide
+
+
+def test_no_batch_takes_both_copies_of_a_site(stretched: WideCluster) -> None:
+    held = {osd for osd in partners(stretched, DOWN) if stretched.host_of(osd) % 2 == 0}
+    with stretched.stopped([DOWN]):
+        stop_each_batch(stretched, set(stretched.osds) - {DOWN}, held)
+        assert {answer["osd"] for answer in look(stretched, held) if not answer["ok"]} == held
+
+
+def begin_maintenance(wide: WideCluster, host: int) -> str:
+    name = f"sim-{host}"
+    request = {"goal": "maintenance", "bucket": name, "osds": wide.osds_on(host), "force": False}
+    order = {"key": f"host/{name}", "action": "store", "request": request}
+    return str(wide.module("ceph_retirement", orders=[order]).get("msg", ""))
+
+
+def test_a_second_host_may_go_into_maintenance_only_in_the_other_site(
+    stretched: WideCluster,
+) -> None:
+    stretched.wait_until_clean()
+    hosts = sorted(map(stretched.host_of, stretched.pgs()[0]["acting"]), key=lambda host: host % 2)
+    first, same_site, other_site, _ = hosts
+    assert begin_maintenance(stretched, first) == ""
+    assert "without a copy in each site" in begin_maintenance(stretched, same_site)
+    assert begin_maintenance(stretched, other_site) == ""
+    with stretched.stopped(stretched.osds_on(first)):
+        with stretched.stopped(stretched.osds_on(other_site)) as inactive:
+            assert inactive == set()
+        with stretched.stopped(stretched.osds_on(same_site)) as inactive:
+            assert inactive, "the refusal was right"

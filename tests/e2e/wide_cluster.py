@@ -1,0 +1,118 @@
+"""A cluster with many failure domains on one lab host. Its OSDs are real, but have no disks."""
+
+import json
+import shlex
+from collections.abc import Collection, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from typing import Any
+
+import yaml
+
+from lab.hosts import INSIDE
+from tests.e2e.site import Site, thrown_away
+from tests.waiting import eventually
+
+HOST = "ceph-1"
+_WRITE = """
+import rados
+with rados.Rados(conffile="", conf={"rados_osd_op_timeout": "120"}) as cluster:
+    for name in set(cluster.list_pools()) - {".mgr"}:
+        with cluster.open_ioctx(name) as pool:
+            for write in [pool.aio_write_full(str(number), b"data") for number in range(128)]:
+                write.wait_for_complete()
+                assert write.get_return_value() == 0, name
+"""
+
+
+@dataclass(frozen=True, slots=True)
+class WideCluster:
+    """OSDs are numbered host by host. Even hosts are in the zone site-0, odd ones in site-1."""
+
+    site: Site
+    hosts: int
+    osds_per_host: int
+
+    @property
+    def osds(self) -> list[int]:
+        return list(range(self.hosts * self.osds_per_host))
+
+    def host_of(self, osd: int) -> int:
+        return osd // self.osds_per_host
+
+    def osds_on(self, host: int) -> list[int]:
+        return [osd for osd in self.osds if self.host_of(osd) == host]
+
+    def run(self, *commands: str) -> str:
+        return self.site.ssh(HOST, " && ".join(commands))
+
+    def module(self, name: str, **arguments: Any) -> Any:
+        """Run a module of the collection on the host. Return its result, also if it fails."""
+        words = ("-m", f"ceph_orchestrator.ceph.{name}", "-a", json.dumps(arguments))
+        done = self.site.ansible("ansible", HOST, *words)
+        _, arrow, result = done.out.partition(" => ")
+        assert arrow, done.text
+        return yaml.safe_load(result)
+
+    def pgs(self) -> list[dict[str, Any]]:
+        return list(self.site.ceph("pg", "dump", "pgs_brief").get("pg_stats", ()))
+
+    def wait_until_clean(self) -> None:
+        expected = sum(pool["pg_num"] for pool in self.site.ceph("osd", "dump")["pools"])
+        eventually(
+            lambda: [pg["state"] for pg in self.pgs()],
+            600,
+            good=lambda states: len(states) >= expected and set(states) == {"active+clean"},
+            tell=set,
+            pause=2,
+        )
+
+    def write(self) -> None:
+        """Write objects to all pools as a client."""
+        self.run(f"python3 -c {shlex.quote(_WRITE)}")
+
+    @contextmanager
+    def stopped(self, osds: Collection[int]) -> Iterator[set[str]]:
+        """Stop OSDs for the block. Yield the PGs that are not active after they have peered.
+
+        The OSDs are frozen and marked down, because a process that ends would lose its data.
+        """
+        ids, units = " ".join(map(str, osds)), " ".join(f"wide-osd-{osd}" for osd in osds)
+        self.run(f"systemctl kill -s STOP {units}", f"ceph osd down {ids} --definitely-dead")
+        try:
+            pgs = eventually(
+                self.pgs,
+                good=lambda pgs: not _unsettled(pgs, osds),
+                tell=lambda pgs: _unsettled(pgs, osds),
+                pause=1,
+            )
+            yield {pg["pgid"] for pg in pgs if "active" not in pg["state"].split("+")}
+        finally:
+            self.run(f"systemctl kill -s CONT {units}")
+            self.wait_until_up(osds)
+
+    def wait_until_up(self, osds: Collection[int]) -> None:
+        eventually(
+            lambda: {osd["osd"] for osd in self.site.ceph("osd", "dump")["osds"] if osd["up"]},
+            good=set(osds).issubset,
+            pause=1,
+        )
+
+
+def _unsettled(pgs: list[dict[str, Any]], down: Collection[int]) -> list[dict[str, Any]]:
+    peered = {"active", "peered", "down", "incomplete"}
+    return [
+        pg
+        for pg in pgs
+        if set(down) & set(pg["acting"]) or peered.isdisjoint(pg["state"].split("+"))
+    ]
+
+
+@contextmanager
+def made(name: str, *, hosts: int, osds_per_host: int) -> Iterator[WideCluster]:
+    """Make a wide cluster in a lab of its own. Each OSD takes about 64 MiB."""
+    with thrown_away(name, "--hosts", "1") as site:
+        cluster = WideCluster(site, hosts, osds_per_host)
+        cluster.run(f"{INSIDE}/wide-cluster.sh {hosts} {osds_per_host}")
+        cluster.wait_until_up(cluster.osds)
+        yield cluster
