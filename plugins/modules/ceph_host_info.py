@@ -44,8 +44,8 @@ options:
     default: {}
   restarting_osds:
     description:
-      - OSDs that need a restart. Ceph is asked about one after the other, in this order, until it
-        allows one to be stopped.
+      - OSDs that need a restart. They are checked in this order until one may stop. Others of its
+        failure domain join it, as long as all placement groups stay active.
     type: list
     elements: int
     default: []
@@ -441,8 +441,8 @@ cluster:
       O(grown_osds), and is null if no mgr answers.
     - C(full_ratios) has the limits at which OSDs count as full. C(required_osd_release) is the
       oldest release that OSDs may have.
-    - C(ok_to_stop) has Ceph's answers about O(restarting_osds). C(osds) may be stopped together
-      with C(osd).
+    - C(ok_to_stop) has the answers about O(restarting_osds). C(osds) may be stopped together
+      with C(osd). C(answered) is false after a timeout, which is no refusal.
   returned: always
   type: dict
   sample:
@@ -513,8 +513,8 @@ cluster:
     auth: [{entity: mgr.a, caps: {mon: profile mgr}}]
     locks: [{owner: root@admin-1, id: 4f0c1d2e3a4b, seconds_left: 287.4}]
     ok_to_stop:
-      - {osd: 27, ok: false, osds: [], reason: pg 11.3 would become inactive}
-      - {osd: 26, ok: true, osds: [26, 28], reason: ""}
+      - {osd: 27, ok: false, answered: true, osds: [], reason: pg 11.3 would become inactive}
+      - {osd: 26, ok: true, answered: true, osds: [26, 28], reason: ""}
     errors: []
 """
 
