@@ -3,10 +3,10 @@
 The cluster is made up. The time includes reading the answers from JSON, but not the mgr's work.
 """
 
+import importlib
 import json
 import random
 import time
-from typing import Any
 
 from tests import collection
 from tests.fakes.pg_maps import NONE, Maps
@@ -19,6 +19,7 @@ COUNTERS = {f"num_objects_of_{number}": 123_456 for number in range(135)}
 """They make the report of a placement group 4 kB long. In an idle Ceph 20 it has 2.5 kB."""
 
 ROUNDS = 3
+STOPPABLE = "ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.stoppable"
 
 
 class _Recording:
@@ -58,13 +59,10 @@ def seconds() -> float:
 
 def _fastest_round(maps: Maps) -> float:
     collection.register()
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (  # noqa: PLC0415 - it has this name only now
-        stoppable,
-    )
-
+    stoppable = importlib.import_module(STOPPABLE)  # it has this name only now
     held = {osd for pg in maps.pgs if NONE in pg["acting"] for osd in pg["acting"]}
     worst_order = sorted(range(HOSTS * OSDS_PER_HOST), key=lambda osd: osd not in held)
-    client: Any = _Recording(maps)
+    client = _Recording(maps)
     times = []
     for _ in range(ROUNDS):
         started = time.perf_counter()
