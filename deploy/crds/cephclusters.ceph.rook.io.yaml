@@ -272,7 +272,7 @@ spec:
                   description: Ceph's web interface, which the active mgr serves.
                 dataDirHostPath:
                   type: string
-                  pattern: ^((?s:/\S+.*)?)$
+                  pattern: ^((?s:/\S.*)?)$
                   nullable: true
                   description: The directory on each node for the data of mons, logs and crash dumps,
                     usually `/var/lib/rook`. It cannot be changed later.

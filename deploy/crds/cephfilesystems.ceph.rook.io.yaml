@@ -224,7 +224,7 @@ spec:
                             description: The limit for the number of RADOS objects, or 0 for none.
                           maxSize:
                             type: string
-                            pattern: ^([0-9]+[\.]?[0-9]*([KMGTPE]i|[kMGTPE])?)$
+                            pattern: ^([0-9]+(\.[0-9]*)?([KMGTPE]i|[kMGTPE])?)$
                             nullable: true
                             description: The limit as a size, such as `10Gi`, or `"0"` for none.
                         nullable: true
@@ -474,7 +474,7 @@ spec:
                           description: The limit for the number of RADOS objects, or 0 for none.
                         maxSize:
                           type: string
-                          pattern: ^([0-9]+[\.]?[0-9]*([KMGTPE]i|[kMGTPE])?)$
+                          pattern: ^([0-9]+(\.[0-9]*)?([KMGTPE]i|[kMGTPE])?)$
                           nullable: true
                           description: The limit as a size, such as `10Gi`, or `"0"` for none.
                       nullable: true

@@ -219,7 +219,7 @@ spec:
                           description: The limit for the number of RADOS objects, or 0 for none.
                         maxSize:
                           type: string
-                          pattern: ^([0-9]+[\.]?[0-9]*([KMGTPE]i|[kMGTPE])?)$
+                          pattern: ^([0-9]+(\.[0-9]*)?([KMGTPE]i|[kMGTPE])?)$
                           nullable: true
                           description: The limit as a size, such as `10Gi`, or `"0"` for none.
                       nullable: true
@@ -463,7 +463,7 @@ spec:
                           description: The limit for the number of RADOS objects, or 0 for none.
                         maxSize:
                           type: string
-                          pattern: ^([0-9]+[\.]?[0-9]*([KMGTPE]i|[kMGTPE])?)$
+                          pattern: ^([0-9]+(\.[0-9]*)?([KMGTPE]i|[kMGTPE])?)$
                           nullable: true
                           description: The limit as a size, such as `10Gi`, or `"0"` for none.
                       nullable: true

@@ -16,8 +16,8 @@ _REASON = re.compile(
     r"\[WARNING\]:\s+(?:\* )?Failed to parse (?:inventory|\S+) with '?(?P<plugin>\w+)'? plugin: "
     r"(?P<reason>.+)"
 )
-_ORIGIN = re.compile(r"^Origin: (?P<path>[^<>]+):(?P<line>\d+):\d+$", re.MULTILINE)
-_SKIPPED = re.compile(r"Skipping\s+unexpected\s+key\s+\((.+?)\)\s+in\s+group\s+\((.+?)\)")
+_ORIGIN = re.compile(r"^Origin: (?P<path>[^<>\n]+):(?P<line>\d+):\d+$", re.MULTILINE)
+_SKIPPED = re.compile(r"Skipping\s+unexpected\s+key\s+\((.{1,255}?)\)\s+in\s+group\s+\(([^()]+)\)")
 _MARK = re.compile(r"^(?:\[ERROR\]: |ERROR! )")
 _VAULT = re.compile(r"\bvault\b", re.IGNORECASE)
 _YAML = (".yml", ".yaml", ".json")

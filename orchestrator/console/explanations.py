@@ -8,8 +8,8 @@ from functools import cache
 
 from orchestrator.console import links
 
-TITLE = re.compile(r"^#{1,3} +(.*)$", re.MULTILINE)
-LINK = re.compile(r"\[([^\]]+)\]\([^)]*\)")
+TITLE = re.compile(r"^#{1,3} +(\S.*)$", re.MULTILINE)
+LINK = re.compile(r"\[([^\[\]]+)\]\([^()]*\)")
 
 
 @cache

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 MSGR2_PORT = 3300
 MSGR1_PORT = 6789
 
-_PARTS = re.compile(r"(?:(v[12]|any):)?(\[[^\[\]]+\]|[^:,\[\]]+):(\d+)(?:/\d+)?")
+_PARTS = re.compile(r"(?:(v[12]|any):)?(\[[^\[\]]+\]|(?<![^:,\[\]\s])[^:,\[\]\s]+):(\d+)(?:/\d+)?")
 _ENDPOINT = re.compile(r"(\[[^\[\]]+\]|[^:\[\]]+):(\d+)")
 
 

@@ -50,4 +50,4 @@ def short_hash(name: str) -> str:
 
 def label_value(text: str) -> str:
     """Truncate `text` to the length of a label value, and strip trailing punctuation."""
-    return re.sub(r"[^A-Za-z0-9]+$", "", text[:LABEL_LIMIT])
+    return re.sub(r"(?<![^A-Za-z0-9])[^A-Za-z0-9]+$", "", text[:LABEL_LIMIT])

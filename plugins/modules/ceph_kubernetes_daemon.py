@@ -146,7 +146,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
 
-_ADDRESS = re.compile(r"v[12]:(\[[^\]]+\]|[^:,\[\]]+):")
+_ADDRESS = re.compile(r"v[12]:(\[[^\[\]]+\]|[^:,\[\]]+):")
 
 
 @dataclass

@@ -23,7 +23,7 @@ PROGRAMS = ("ceph-crash", "ceph-exporter")
 """The optional Ceph programs that some container images lack."""
 
 _VERSION = re.compile(r"ceph version (\d+)\.(\d+)\.(\d+)")
-_TAG = re.compile(r":v?(\d+\.\d+\.\d+)[^/]*$")
+_TAG = re.compile(r":v?(\d+\.\d+\.\d+)(?!\d)[^/:@]*(?:@\w+:\w+)?$")
 _ASK = (
     "exec >/dev/termination-log 2>&1; ceph --version; "
     f"for one in {' '.join(PROGRAMS)}; do command -v $one >/dev/null && echo program $one; done; :"

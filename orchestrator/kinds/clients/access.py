@@ -44,5 +44,4 @@ def pool_access(child: Child[Any], wanted: Objects, facts: Facts) -> Access:
 
 
 def _caps_name_pool(spec: ClientSpec, pool: str) -> bool:
-    named = rf"\bpool[= ]{re.escape(pool)}(?![\w.-])"
-    return bool(re.search(named, spec.caps.get("osd", "")))
+    return bool(re.search(rf"\bpool[= ]{re.escape(pool)}(?![\w.-])", spec.caps.get("osd", "")))

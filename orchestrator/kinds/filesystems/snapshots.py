@@ -48,7 +48,7 @@ def periods(duration: str) -> dict[str, int]:
     The numbers say how many snapshots to keep. The form `h 24` is accepted too.
     """
     text = "".join(reversed(duration.split()))
-    return {period: int(count) for count, period in re.findall(r"(\d+)(\D)", text)}
+    return {period: int(count) for count, period in re.findall(r"(?<!\d)(\d+)(\D)", text)}
 
 
 def _start(text: str) -> str:

@@ -17,7 +17,8 @@ from orchestrator.model.objects import Child
 
 _SCHEMES = {"amqp": ("amqp", "amqps"), "http": ("http", "https"), "kafka": ("kafka",)}
 _METADATA = re.compile(r"x-amz-[^A-Z]+")
-_LITERAL = re.compile(r"\\.|\[(?:\\.|[^\]])*\]|\{\d+(?:,\d*)?\}")
+_LITERAL = re.compile(r"\\.|\[(?:\\.|[^\\\]])*\]?|\{\d+(?:,\d*)?\}", re.DOTALL)
+_CODE_POINT = re.compile(r"\\u(?:00([0-9a-fA-F]{2})|[0-9a-fA-F]{4})")
 _PYTHON_ONLY = re.compile(r"\(\?[^:=!]|\{")
 
 
@@ -90,10 +91,15 @@ def _check_regex(spec: NotificationSpec) -> Iterator[Finding]:
 
 
 def _is_ecmascript(pattern: str) -> bool:
+    """Check the syntax. We never apply the pattern to a text.
+
+    It is read as bytes, as in the gateway. Python needs milliseconds for each range of Unicode.
+    """
+    narrow = _CODE_POINT.sub(lambda code: rf"\x{code[1] or 'ff'}", pattern)
     try:
         with warnings.catch_warnings(action="ignore"):
-            re.compile(pattern)
-    except (re.error, OverflowError, RecursionError):
+            re.compile(narrow.encode())
+    except (re.error, OverflowError, RecursionError, ValueError):
         return False
     return not _PYTHON_ONLY.search(_LITERAL.sub("x", pattern))
 

@@ -147,7 +147,7 @@ class Quotas(Section):
         Annotated[
             str,
             matching(
-                r"[0-9]+[\.]?[0-9]*([KMGTPE]i|[kMGTPE])?",
+                r"[0-9]+(\.[0-9]*)?([KMGTPE]i|[kMGTPE])?",
                 "must be a size",
                 "write a number with an optional unit, such as 10Gi",
             ),

@@ -7,12 +7,11 @@ no device, and the cluster would get no OSDs.
 import re
 
 _VARIABLE = re.compile(r"\$\{[^{}]*\}|\$\([A-Z_][A-Z0-9_]*\)|\$[A-Z_][A-Z0-9_]+")
-_NOT_CEPHS = re.compile(r"\$\{[^{}]*[A-Z][^{}]*\}")
+_NOT_CEPHS = re.compile(r"\$\{[^{}A-Z]*[A-Z][^{}]*\}")
 """Finds variables that another tool should have replaced, such as `${NAME}`.
 
 Variables in lower case, such as `$host`, do not match, because Ceph replaces them itself.
 """
-_TEMPLATE = re.compile(r"\{\{.*?\}\}", re.DOTALL)
 _UNQUOTED_TEMPLATE = re.compile(r"^[^#\"'\n]*?(\{\{[^\n]*)", re.MULTILINE)
 
 IS_TEMPLATE = ("is a template", "render it first, as `helm template` does")
@@ -35,7 +34,7 @@ def find_option_placeholder(text: str) -> Words | None:
 
 
 def _placeholder_message(text: str, variable: re.Pattern[str]) -> Words | None:
-    if _TEMPLATE.search(text):
+    if "}}" in text.partition("{{")[2]:
         return IS_TEMPLATE
     names = ", ".join(dict.fromkeys(variable.findall(text)))
     if not names:

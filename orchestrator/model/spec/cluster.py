@@ -41,7 +41,7 @@ class CephClusterSpec(Section):
     csi: Csi = Csi()
     dashboard: Dashboard = Dashboard()
     data_dir_host_path: Annotated[
-        str, matching(r"(?s:/\S+.*)?", "must be an absolute path", "write it as /var/lib/rook")
+        str, matching(r"(?s:/\S.*)?", "must be an absolute path", "write it as /var/lib/rook")
     ] = ""
     disruption_management: DisruptionManagement = DisruptionManagement()
     external: External = External()

@@ -16,8 +16,8 @@ from orchestrator.planning.options import option_values
 _LOCAL = re.compile(
     r"fsid|host|chdir|daemonize|monmap|mon_(host.*|dns_srv_name|initial_members|config_key_.*)"
     r"|key|keyfile|.*keyring|auth_(.*_required|supported)|cephx_.*|ms_.*|admin_socket.*"
-    r"|(public|cluster)_(.*addrv?|network.*)|mon_addr|.*crush_location.*|osd_crush_update_on_start"
-    r"|.*_(data|dir|path|file|journal|uuid|objectstore)|set(user|group).*|.*rocksdb.*"
+    r"|(public|cluster)_(.*addrv?|network.*)|mon_addr|osd_crush_update_on_start"
+    r"|.*_(data|dir|path|file|journal|uuid|objectstore)|set(user|group).*"
     r"|mon_keyvaluedb|fatal_signal_handlers|lockdep.*|no_config_file|thp"
 )
 _OF_CLIENTS = ("rbd_", "client_", "fuse_", "rados_", "objecter_")
@@ -39,7 +39,7 @@ def is_local(name: str) -> bool:
     Return True if a daemon needs the option before it can ask the mons, or if the option
     describes one host.
     """
-    return bool(_LOCAL.fullmatch(name))
+    return "crush_location" in name or "rocksdb" in name or bool(_LOCAL.fullmatch(name))
 
 
 def sections_of(daemon: Daemon) -> tuple[str, ...]:

@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 PROGRAM = "crushtool"
 _SECONDS = 30.0
 _END = "# end crush map"
-_ID = re.compile(r"^\s*(?:id|ruleset) (\d+)$", re.MULTILINE)
+_ID = re.compile(r"^[ \t]*(?:id|ruleset) (\d+)$", re.MULTILINE)
 _WORDS = re.compile(r"[\w. -]+", re.ASCII)
 
 

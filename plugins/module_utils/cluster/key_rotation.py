@@ -141,7 +141,8 @@ def _is_done(record: Mapping[str, Any], generation: int) -> bool:
 
 def _status(client: CephClient, generation: int, key: str) -> dict[str, Any]:
     """Return a key's generation number, Ceph version and type, named as in Rook's status."""
-    version = re.search(r"(\d+\.\d+\.\d+)(?:-(\d+))?", str(client.command("version")["version"]))
+    printed = str(client.command("version")["version"])
+    version = re.search(r"(?<!\d)(\d+\.\d+\.\d+)(?:-(\d+))?", printed)
     fields = {
         "keyGeneration": generation,
         "keyCephVersion": f"{version[1]}-{version[2] or 0}" if version else "",

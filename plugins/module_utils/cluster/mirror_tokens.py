@@ -33,7 +33,7 @@ POOL_USER, FILESYSTEM_USER = "client.rbd-mirror-peer", "client.mirror"
 POOL_FIELDS = ("fsid", "client_id", "key", "mon_host")
 FILESYSTEM_FIELDS = ("fsid", "filesystem", "user", "site_name", "key", "mon_host")
 _POOL_CAPS = ["mon", "profile rbd-mirror-peer", "osd", "profile rbd"]
-_ADDRESS = re.compile(r"(?:\[([0-9a-fA-F:.]+)\]|(\d+\.\d+\.\d+\.\d+)):(\d+)")
+_ADDRESS = re.compile(r"(?:\[([0-9a-fA-F:.]+)\]|(?<!\d)(\d+\.\d+\.\d+\.\d+)):(\d+)")
 _CONNECT_SECONDS = 3.0
 
 

@@ -10,7 +10,7 @@ _ASSIGNED = re.compile(r"(\bkey\b[\"']?\s*[:=]\s*[\"']?)[A-Za-z0-9+/]{16,}={0,2}
 _SUSPICIOUS = r"(?:passw|secret|token|credential|api[ _-]?key|private|encryption[ _-]?key)"
 _SECRET_NAME = re.compile(_SUSPICIOUS, re.IGNORECASE)
 _SECRET_LINE = re.compile(
-    rf"^(?P<name>[^=#;\n]*{_SUSPICIOUS}[^=\n]*=[^\S\n]*)\S.*$", re.IGNORECASE | re.MULTILINE
+    rf"^(?P<name>(?=[^=#;\n]*{_SUSPICIOUS})[^=\n]*=[^\S\n]*)\S.*$", re.IGNORECASE | re.MULTILINE
 )
 HIDDEN = "********"
 

@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING, NamedTuple
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping
 
-_SECTION = re.compile(r"^\s*\[\s*([^]]*?)\s*\]")
-_OPTION = re.compile(r"^\s*([^=#;\[][^=]*?)\s*=\s*(.*)$")
-_COMMENT = re.compile(r"(?<!\\)\s*[#;].*$")
+_SECTION = re.compile(r"^\s*\[([^]]*)\]")
+_OPTION = re.compile(r"^\s*([^=#;\[\s][^=]*)=(.*)$")
+_COMMENT = re.compile(r"(?<!\\)[#;].*")
 
 
 class Entry(NamedTuple):
@@ -165,7 +165,7 @@ def _entry(text: str, section: str) -> Entry:
     joined = re.sub(r"\\\r?\n\s*", "", text).rstrip()
     header = _SECTION.match(joined)
     if header:
-        return Entry(text, header.group(1), "", "")
+        return Entry(text, header.group(1).strip(), "", "")
     option = _OPTION.match(joined)
     if not option:
         return Entry(text, section, "", "")

@@ -28,7 +28,7 @@ DROP_IN = "orchestrator.conf"
 _OTHER_UNITS = re.compile(
     r"(ceph-(rbd-mirror|radosgw|exporter|immutable)|cephfs-mirror|nfs-ganesha|rbd-target).*service"
 )
-_START_COMMAND = re.compile(r"^\s*ExecStartPre\s*=\s*\S", re.MULTILINE)
+_START_COMMAND = re.compile(r"^[ \t]*ExecStartPre\s*=\s*\S", re.MULTILINE)
 
 
 def facts(errors: list[str]) -> dict[str, Any]:

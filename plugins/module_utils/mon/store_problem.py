@@ -14,10 +14,10 @@ REFUSED, BROKEN = errno.ENOSPC, errno.EUCLEAN
 _STATES = {REFUSED: "refused", BROKEN: "broken"}
 
 _OPENING = "error opening mon data directory"
-_DAMAGED = re.compile(r"rocksdb: .*(?:Corruption: |No such file or directory)")
+_DAMAGED = re.compile(r"(?m)^(?=.*rocksdb: ).*(?:Corruption: |No such file or directory)")
 _LOCKED = re.compile(r"LOCK: Resource temporarily unavailable")
 _FULL = re.compile(r"No space left|concerning levels of available storage")
-_CAUSE = re.compile(r"^.* -1 (?:rocksdb: )?(?:verify_sharding [a-z ]+: )?(.+)$", re.MULTILINE)
+_CAUSE = re.compile(r"^.* -1 (?:rocksdb: )?(?:verify_sharding [a-z ]+: )?(.+)", re.MULTILINE)
 _MEGABYTE = 1000**2
 
 

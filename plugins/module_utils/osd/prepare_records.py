@@ -27,8 +27,8 @@ if TYPE_CHECKING:
 
 FOLDER = Path("/var/lib/ceph-orchestrator/prepare")
 _NEW_UUID = re.compile(r"\bosd new ([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})\b")
-_NEW_GROUP = re.compile(r"\bvgcreate (?:-\S+ )*(ceph-[0-9a-f-]{36}) /")
-_NEW_VOLUME = re.compile(r"\blvcreate .*?-n (osd-[a-z]+-[0-9a-f-]{36}) (\S+)")
+_NEW_GROUP = re.compile(r"(?<![\w-])vgcreate (?:-[\w-]+ )*(ceph-[0-9a-f-]{36}) /")
+_NEW_VOLUME = re.compile(r"\blvcreate .{0,200}?-n (osd-[a-z]+-[0-9a-f-]{36}) (\S+)")
 
 
 @dataclass(frozen=True)

@@ -6,7 +6,7 @@ _logrotate_shared: /etc/logrotate.d/00-ceph-orchestrator
 _logrotate_own: /var/lib/ceph-orchestrator/logrotate.conf
 _logrotate_version: >-
   {{ (_logrotate_said.stdout | default('') ~ _logrotate_said.stderr | default(''))
-     | regex_search('[0-9]+[.][0-9]+') | default('3.21', true) }}
+     | regex_search('(?<![0-9])[0-9]+[.][0-9]+') | default('3.21', true) }}
 _logrotate_ignores: "{{ _logrotate_version is version('3.21', '>=') }}"
 _logrotate_path: "{{ _logrotate_shared if _logrotate_ignores else _logrotate_own }}"
 

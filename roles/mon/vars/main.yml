@@ -132,7 +132,7 @@ _mon_instances: >-
 # The ports in the mons' addresses. A second mon on a host does not have the usual ones.
 _mon_ports: >-
   {{ _mon_daemons | map(attribute='addrs', default='') | join(',')
-     | regex_findall('v[12]:[^,]+:([0-9]+)') | product(['/tcp']) | map('join') | list }}
+     | regex_findall('v[12]:[^,]{1,255}:([0-9]+)') | product(['/tcp']) | map('join') | list }}
 
 _mon_absent:
   type: mon
