@@ -205,6 +205,7 @@ def _remove_daemons(
     changes = removal.difference(state, daemons)
     shown = removal.diff(state, changes)
     if not module.check_mode:
+        serving_setup.kill_if_unused([one for one in daemons if one.unit in changes.stop])
         removal.apply(changes, module.params["wait"], module.params["fsid"])
     still = set() if not module.check_mode else set(changes.stop)
     return {

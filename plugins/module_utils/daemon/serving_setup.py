@@ -52,6 +52,7 @@ def kill_if_unused(daemons: Sequence[Daemon]) -> None:
         if gateway.name not in listening:
             with contextlib.suppress(HostError):  # it has no process
                 systemctl.run("kill", [gateway.unit], "--signal=KILL")
+                systemctl.run("stop", [gateway.unit])
 
 
 def wait(daemons: Sequence[Daemon], seconds: float, since: float) -> None:

@@ -21,7 +21,8 @@ _BOOTED = Path("/run/systemd/system")
 _JOURNAL_LINES = 8
 _STARTED = "ExecMainStartTimestampMonotonic"
 _PROPERTIES = (
-    f"Id,LoadState,ActiveState,SubState,UnitFileState,NeedDaemonReload,NRestarts,Result,{_STARTED}"
+    "Id,LoadState,ActiveState,SubState,UnitFileState,NeedDaemonReload,NRestarts,Result,"
+    f"Job,{_STARTED}"
 )
 _PAUSE = 0.15
 # systemd tries again after a failed start. Only a second failure counts.
@@ -43,6 +44,7 @@ class Unit:
     stale: bool = False
     restarts: int = 0
     result: str = ""
+    queued: bool = False  # systemd has a job for it, so its state is about to change
     started: float = 0.0  # on the monotonic clock
 
     def running_seconds(self) -> float:
@@ -90,6 +92,7 @@ def parse(block: str) -> Unit:
         stale=values.get("NeedDaemonReload") == "yes",
         restarts=int(restarts) if restarts.isdecimal() else 0,
         result=values.get("Result", ""),
+        queued=values.get("Job", "") not in ("", "0"),
         started=int(values.get(_STARTED) or 0) / 1e6,
     )
 
@@ -115,7 +118,7 @@ def wait_running(
     until, state = begun + timeout, first
     while True:
         now = time.monotonic()
-        waiting = {name: unit for name, unit in state.items() if not unit.running}
+        waiting = {name: unit for name, unit in state.items() if unit.queued or not unit.running}
         if any(
             unit.sub == _PREPARING or unit.active == "deactivating" for unit in waiting.values()
         ):
@@ -128,7 +131,8 @@ def wait_running(
 
 
 def has_failed(unit: Unit, initial_state: Unit) -> bool:
-    return unit.active == "failed" or unit.restarts - initial_state.restarts >= _RESTARTS
+    ended = unit.active == "failed" and not unit.queued
+    return ended or unit.restarts - initial_state.restarts >= _RESTARTS
 
 
 def journal_tail(unit: str, since: float = 0.0, most: int = _JOURNAL_LINES) -> str:

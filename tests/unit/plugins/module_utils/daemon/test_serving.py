@@ -82,3 +82,12 @@ def test_host_and_planner_read_the_same_ports(text, expected):
 def test_only_plain_paths_of_certificates_are_looked_for(tmp_path):
     text = f"beast ssl_certificate=config://rgw/cert ssl_private_key={tmp_path}/key"
     assert endpoints.missing_files(text) == [f"{tmp_path}/key"]
+
+
+def test_the_end_of_the_former_process_is_no_failed_start():
+    states = iter(["deactivating\nJob=7", "failed\nJob=7", "active\nSubState=running\nJob="])
+
+    def read(_units):
+        return {"unit": serving.systemctl.parse(f"ActiveState={next(states)}")}
+
+    assert serving.systemctl.wait_running(["unit"], 60, read) == {}
