@@ -285,11 +285,14 @@ def mark_no_active_run(previous: Mapping[str, Any], now: datetime) -> dict[str, 
     if previous.get("phase") != "Progressing" or not begun:
         return dict(previous)
     text = f"no run is active; `orchestrator run` continues with this: {message}"
+    conditions = {entry.get("type"): entry for entry in previous.get("conditions") or ()}
+    lacking = str(conditions.get("UpToDate", {}).get("message", message))
+    idle = _error_condition(text, Cause.CHANGES_PENDING)
+    if lacking != message:  # it tells more, such as a daemon that does not serve
+        idle = replace(idle, lacking=lacking)
     return {
         **previous,
-        **condition_times.status_fields(
-            _error_condition(text, Cause.CHANGES_PENDING), previous, now
-        ),
+        **condition_times.status_fields(idle, previous, now),
     }
 
 
