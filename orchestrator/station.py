@@ -6,6 +6,7 @@ stored on the local machine.
 """
 
 import threading
+import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, nullcontext
 from dataclasses import dataclass, replace
@@ -16,11 +17,13 @@ from orchestrator.app import Interruption, Workstation, create_recorder
 from orchestrator.console.progress import ProgressView
 from orchestrator.controller.lease import NAME, Lease
 from orchestrator.controller.managed_cluster import ManagedCluster
-from orchestrator.controller.object_passes import ObjectPasses
+from orchestrator.controller.object_passes import NEXT_PART_SECONDS, ObjectPasses
 from orchestrator.controller.passes import Passes
 from orchestrator.controller.tokens import CanceledError, Token
 from orchestrator.controller.verdict import Ending, Verdict
+from orchestrator.converge import PAUSE_SECONDS
 from orchestrator.kinds.planning import secret_names
+from orchestrator.kinds.states import Phase
 from orchestrator.model import operator_settings
 from orchestrator.model.manifest import parse_object
 from orchestrator.model.names import ClusterKey
@@ -134,20 +137,33 @@ class Station(Workstation):
             self.recorder.begin(self.cluster)
             try:
                 found = passes.run(self.managed, token)
-                unready = self._reconcile_children() if found.ending is Ending.CONVERGED else ()
+                unready = (
+                    self._reconcile_children(patience_seconds)
+                    if found.ending is Ending.CONVERGED
+                    else ()
+                )
             except CanceledError:
                 return Result(plan=Plan(), outcome=_canceled_outcome())
             result = _verdict_to_result(found, self.cluster.key)
             blocked = (*result.plan.blocked, *unready)
             return self.recorder.end(replace(result, plan=replace(result.plan, blocked=blocked)))
 
-    def _reconcile_children(self) -> tuple[Reason, ...]:
+    def _reconcile_children(self, patience_seconds: float) -> tuple[Reason, ...]:
         """Reconcile the child resources, such as CephBlockPools.
 
-        Returns a Reason for each resource that is not ready afterwards.
+        A pass restarts one daemon of each resource, and new pods need time until they serve. So
+        passes repeat. Returns a Reason for each resource that is not ready afterwards.
         """
-        self.object_passes.run(self.managed)
-        found = self.object_passes.objects.found(self.cluster)
+        until = time.monotonic() + patience_seconds
+        while True:
+            advanced = self.object_passes.run(self.managed) == NEXT_PART_SECONDS
+            found = self.object_passes.objects.found(self.cluster)
+            waits = any(resource.phase == Phase.PROGRESSING for resource in found)
+            if self.interruption.event.is_set() or not (
+                advanced or (waits and time.monotonic() < until)
+            ):
+                break
+            self.interruption.sleep(PAUSE_SECONDS)
         return tuple(
             Reason(code="ObjectNotReady", message=f"{one.child.key}: {one.message}")
             for one in found
