@@ -16,10 +16,14 @@ from orchestrator.model.plan import Action, Change, ObjectStep, Plan, Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.crush import topology
 from orchestrator.planning.crush.crush_names import crush_name
+from orchestrator.planning.upgrades import releases
 
 RULE = "default_stretch_cluster_rule"
 COPIES_IN_ZONE = 2
 _POOLS_OF_MGR = (".mgr", "device_health_metrics")
+_WEIGHT_UNITS = 0x10000
+_TOLERANCE, _DEFAULT_TOLERANCE = "mon_stretch_max_bucket_weight_delta", 0.1
+_TOLERANT_SINCE = (19, 2, 7)
 
 NOT_IN_MANIFEST = Reason(
     code="StretchNotInManifest",
@@ -80,6 +84,42 @@ def _missing_conditions(
     for zone in zones.with_data:
         if len(_places_for_copies(cluster, zones.level, zone, below)) < COPIES_IN_ZONE:
             yield f"zone {zone} has OSDs that are up for two copies, each in another {below}"
+    yield from _unequal_weights(cluster, zones)
+
+
+def _unequal_weights(cluster: Cluster, zones: Zones) -> Iterator[str]:
+    osds = {zone: _weights_in(cluster, zones.level, zone) for zone in zones.with_data}
+    (less, light), *_, (more, heavy) = sorted((sum(osds[zone].values()), zone) for zone in osds)
+    tolerance = _weight_tolerance(cluster)
+    if more - less <= tolerance * less:
+        return
+    rule = f"differ by {tolerance:.0%} at most" if tolerance else "are exactly equal"
+    weight, osd = max((weight, osd) for osd, weight in osds[heavy].items())
+    lowered = weight - (more - less)
+    # Ceph rounds a weight down, so the advice aims at the middle of the unit.
+    example = f" osd.{osd} {(lowered + 0.5) / _WEIGHT_UNITS:.6f}" if lowered > 0 else ""
+    yield (
+        f"the CRUSH weights of the zones {rule}, as this Ceph demands; {light} has "
+        f"{less / _WEIGHT_UNITS:.5f} and {heavy} has {more / _WEIGHT_UNITS:.5f}. Add disks to "
+        f"{light}, or lower weights in {heavy} with `ceph osd crush reweight{example}`"
+    )
+
+
+def _weights_in(cluster: Cluster, level: str, zone: str) -> dict[int, int]:
+    """Return the weight of each OSD in the zone, in Ceph's units. OSDs that are out count too."""
+    return {
+        osd.id: round(cluster.crush_weights.get(osd.id, 0.0) * _WEIGHT_UNITS)
+        for osd in cluster.osds
+        if cluster.crush_hosts.get(osd.host, {}).get(level) == crush_name(zone)
+    }
+
+
+def _weight_tolerance(cluster: Cluster) -> float:
+    """Return by which part of the lighter site's weight the mons let the sites differ."""
+    if any(mon < _TOLERANT_SINCE for mon in releases.count_daemons_by_version(cluster, "mon")):
+        return 0.0
+    values = {option.who: option.value for option in cluster.config if option.name == _TOLERANCE}
+    return float(values.get("mon") or values.get("global") or _DEFAULT_TOLERANCE)
 
 
 def _level_in_zone(spec: CephClusterSpec) -> str:

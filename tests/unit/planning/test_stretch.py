@@ -7,7 +7,7 @@ import pytest
 from orchestrator import planning
 from orchestrator.kinds.pools import crush_steps
 from orchestrator.kinds.pools.spec import PoolSpec, Replicated
-from orchestrator.model.facts import CrushRule, DaemonType, Facts, Osd, Pool, Taint
+from orchestrator.model.facts import CrushRule, DaemonType, Facts, Osd, Pool, Setting, Taint
 from orchestrator.model.plan import PlacedMon, Plan
 from orchestrator.planning import stretch
 from orchestrator.planning.mons import mon_places
@@ -130,3 +130,35 @@ def test_a_pool_gets_two_copies_in_each_site_whatever_its_failure_domain():
     cluster = facts.view(crush_rules=(rule,), tiebreaker="a")
     assert crush_steps.rule_steps(crush_steps.in_stretch_mode(spec, cluster)) == steps
     assert crush_steps.in_stretch_mode(spec, replace(cluster, tiebreaker="")) is spec
+
+
+def weighing(version, last, **view):
+    versions = {"mon": {f"ceph version {version} (0) name (stable)": 3}}
+    return planned(ready(crush_weights={0: 10, 1: 10, 2: 10, 3: last}, versions=versions, **view))
+
+
+@pytest.mark.parametrize(
+    ("version", "last", "begins"),
+    [
+        ("18.2.7", 10, True),
+        ("18.2.7", 10.0001, False),
+        ("19.2.3", 11, False),
+        ("20.2.4", 12, True),
+        ("20.2.4", 12.1, False),
+    ],
+)
+def test_each_release_has_its_limit_for_unequal_sites(version, last, begins):
+    assert bool(weighing(version, last).steps) is begins
+
+
+def test_unequal_sites_are_named_with_a_way_out():
+    assert (
+        weighing("20.2.4", 22)
+        .blocked[0]
+        .message.endswith(
+            "y has 20.00000 and z has 32.00000. Add disks to y, or lower weights in z with "
+            "`ceph osd crush reweight osd.3 10.000008`"
+        )
+    )
+    wider = Setting(section="mon", name="mon_stretch_max_bucket_weight_delta", value="0.700000")
+    assert weighing("20.2.4", 22, config=(wider,)).steps
