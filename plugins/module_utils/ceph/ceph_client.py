@@ -13,6 +13,7 @@ import re
 import time
 from typing import TYPE_CHECKING, Any, TypeVar
 
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import repeated_commands
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child, redact
 
 if TYPE_CHECKING:
@@ -125,6 +126,8 @@ class CephClient:
 
         `target` says who gets the command: "mon" (the default), "mgr", or an OSD such as
         "osd.3". A JSON answer is parsed. Any other answer is returned as text.
+
+        A command that Ceph refuses because its work is done already is no failure.
         """
         given = {"inbuf": inbuf, "target": target, **arguments}
         (answer,) = self.together([(prefix, given)])
@@ -168,9 +171,25 @@ class CephClient:
             raise CephError(errno.EPIPE, f"{names}: {error}") from error
         except CephError as error:
             raise _prefix_error(names, error) from error
-        for (prefix, _), answer in zip(commands, answers):
-            failed = isinstance(answer, CephError)
-            yield _prefix_error(prefix, answer) if failed else decode_output(answer)
+        for (prefix, given), answer in zip(commands, answers):
+            if not isinstance(answer, CephError):
+                yield decode_output(answer)
+            else:
+                yield "" if self._is_done(prefix, given, answer) else _prefix_error(prefix, answer)
+
+    def _is_done(self, prefix: str, given: Mapping[str, Any], error: CephError) -> bool:
+        try:
+            return repeated_commands.is_done(self._find, prefix, given, error.errno)
+        except (CephError, KeyError, TypeError):
+            return False  # without proof, the command's own error stands
+
+    def _find(self, prefix: str, **arguments: Any) -> Any:  # noqa: ANN401 - JSON
+        try:
+            return self.command(prefix, **arguments)
+        except CephError as error:
+            if error.errno != errno.ENOENT:
+                raise
+        return None
 
     def _receive_answer(self) -> Any:  # noqa: ANN401 - whatever the child sends
         if not self._child:

@@ -11,6 +11,9 @@ import tempfile
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
@@ -60,4 +63,10 @@ def add_rule(client: CephClient, name: str, steps: Sequence[str]) -> None:
         changed = with_rule(Path(text).read_text("utf-8"), name, steps)
         Path(text).write_text(changed, "utf-8")
         program.run([PROGRAM, "-c", text, "-o", new], _SECONDS)
-        client.command("osd setcrushmap", inbuf=Path(new).read_bytes(), prior_version=version)
+        compiled = Path(new).read_bytes()
+    try:
+        client.command("osd setcrushmap", inbuf=compiled, prior_version=version)
+    except CephError as error:
+        # If librados has sent the map twice, the version is too old the second time.
+        if not error.refused or name not in client.command("osd crush rule ls"):
+            raise

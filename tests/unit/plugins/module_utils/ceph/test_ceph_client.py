@@ -200,3 +200,20 @@ def test_a_command_needs_a_connection() -> None:
 def test_an_error_without_text_gets_the_systems_text() -> None:
     error: Any = ceph_client.CephError(errno.EACCES, " ")
     assert error.message == "Permission denied"
+
+
+@pytest.mark.parametrize(
+    ("prefix", "argument"),
+    [("mon enable_stretch_mode", "tiebreaker_mon"), ("mon set_new_tiebreaker", "name")],
+)
+def test_a_refusal_is_no_failure_if_the_wanted_state_is_there(conf, monkeypatch, prefix, argument):
+    def answer(_self, text, _inbuf):
+        if json.loads(text)["prefix"] == "mon dump":
+            return 0, b'{"stretch_mode": true, "tiebreaker_mon": "a"}', ""
+        return -errno.EINVAL, b"", "stretch mode is already engaged"
+
+    monkeypatch.setattr(Rados, "mon_command", answer)
+    with ceph_client.CephClient(conf=conf) as client:
+        assert client.command(prefix, **{argument: "a"}) == ""
+        with pytest.raises(ceph_client.CephError, match="already engaged"):
+            client.command(prefix, **{argument: "b"})

@@ -1,0 +1,93 @@
+"""Tells whether a command that failed has had its effect all the same.
+
+librados sends a command again if a mon election or a new mgr cuts off the answer. Most commands
+then succeed a second time. Those in `_PROOFS` are refused, because their work is done already.
+For each of them, a function looks whether the wanted state is there.
+"""
+
+from __future__ import annotations
+
+import errno
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping
+
+    Ask = Callable[..., Any]
+    Given = Mapping[str, Any]
+
+_REMOVALS = ("fs subvolumegroup rm", "rbd task add trash remove")
+"""For these commands, ENOENT itself is the proof."""
+
+
+def is_done(ask: Ask, prefix: str, given: Given, error_number: int) -> bool:
+    """Return whether Ceph is as the failed command wants it.
+
+    `ask` sends a query, and returns None if Ceph answers ENOENT.
+    """
+    if prefix in _REMOVALS:
+        return error_number == errno.ENOENT
+    return prefix in _PROOFS and _PROOFS[prefix](ask, given)
+
+
+def _is_tiebreaker(ask: Ask, mon: str) -> bool:
+    monmap = ask("mon dump")
+    return bool(monmap["stretch_mode"] and monmap["tiebreaker_mon"] == mon)
+
+
+def _filesystem(ask: Ask, given: Given) -> Given:
+    by_name = {entry["mdsmap"]["fs_name"]: entry for entry in ask("fs dump")["filesystems"]}
+    return dict(by_name.get(given["fs_name"], {}))
+
+
+def _has_data_pool(ask: Ask, given: Given) -> bool:
+    pools = {entry["name"]: entry["data_pools"] for entry in ask("fs ls")}
+    return given["pool"] in pools.get(given["fs_name"], ())
+
+
+def _lacks_peer(ask: Ask, given: Given) -> bool:
+    return given["peer_uuid"] not in _filesystem(ask, given).get("mirror_info", {}).get("peers", {})
+
+
+def _is_mirrored(ask: Ask, given: Given) -> bool:
+    place = {"fs_name": given["fs_name"], "path": given["path"]}
+    directory = ask("fs snapshot mirror dirmap", target="mgr", **place)
+    return directory is not None and directory["state"] != "unmapping"
+
+
+def _schedules(ask: Ask, given: Given) -> list[Given]:
+    place = {"fs": given["fs"], "path": given["path"]}
+    return list(ask("fs snap-schedule status", target="mgr", **place) or ())
+
+
+def _has_schedule(ask: Ask, given: Given) -> bool:
+    interval, start = given.get("snap_schedule") or given["repeat"], given.get("start", "T00:00:00")
+    return any(
+        entry["schedule"] == interval and entry["start"].endswith(start)
+        for entry in _schedules(ask, given)
+    )
+
+
+def _retentions(ask: Ask, given: Given) -> set[str]:
+    """Return the directory's rule, such as `7d`, for the period that the command is about."""
+    period = given["retention_spec_or_period"][-1]
+    rules = (entry["retention"] for entry in _schedules(ask, given))
+    return {f"{rule[period]}{period}" for rule in rules if period in rule}
+
+
+def _has_retention(ask: Ask, given: Given) -> bool:
+    return given["retention_spec_or_period"] in _retentions(ask, given)
+
+
+_PROOFS: Mapping[str, Callable[[Ask, Given], bool]] = {
+    "mon enable_stretch_mode": lambda ask, given: _is_tiebreaker(ask, given["tiebreaker_mon"]),
+    "mon set_new_tiebreaker": lambda ask, given: _is_tiebreaker(ask, given["name"]),
+    "fs add_data_pool": _has_data_pool,
+    "fs snapshot mirror add": _is_mirrored,
+    "fs snapshot mirror remove": lambda ask, given: not _is_mirrored(ask, given),
+    "fs snapshot mirror peer_remove": _lacks_peer,
+    "fs snap-schedule add": _has_schedule,
+    "fs snap-schedule remove": lambda ask, given: not _has_schedule(ask, given),
+    "fs snap-schedule retention add": _has_retention,
+    "fs snap-schedule retention remove": lambda ask, given: not _retentions(ask, given),
+}
