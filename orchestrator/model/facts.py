@@ -592,6 +592,14 @@ class Filesystem:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class OsdUsage:
+    """How large an OSD is and how much it holds, in bytes. An OSD that is out has the size 0."""
+
+    size: float
+    used: float
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class GrownOsd:
     """An OSD whose size is larger than its weight in the CRUSH map. Both numbers are in TiB."""
 
@@ -749,6 +757,7 @@ class Cluster:
     - `request_states`: the progress of each unfinished request to retire an OSD or to maintain a
       host; the keys are the same as in `intents`
     - `grown_osds`: OSDs whose size is larger than their CRUSH weight
+    - `osd_usage`: empty if no mgr answered; None if the pools are too empty to ask
     - `full_ratios`: the ratios at which OSDs count as `nearfull`, `backfillfull` and `full`
     - `required_osd_release`: the oldest Ceph release that OSDs may run
     - `dashboard`: None if the dashboard module is off, or if its state is unknown
@@ -773,6 +782,7 @@ class Cluster:
     safe_to_destroy: tuple[OsdId, ...] | None = None
     request_states: Mapping[str, RequestState] = field(default_factory=dict)
     grown_osds: tuple[GrownOsd, ...] = ()
+    osd_usage: Mapping[OsdId, OsdUsage] | None = None
     crush_rules: tuple[CrushRule, ...] = ()
     pools: tuple[Pool, ...] | None = None
     filesystems: tuple[Filesystem, ...] | None = None

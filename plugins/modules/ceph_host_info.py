@@ -437,6 +437,8 @@ cluster:
       if no mgr answers.
     - C(request_states) says for each OSD that leaves why it must not be destroyed yet, and for each
       host in maintenance whether it lacks noout and whether its OSDs have restarted.
+    - C(osd_usage) has the size and the used bytes of each OSD. It is null while all pools are
+      nearly empty, and empty if no mgr answers.
     - C(grown_osds) lists OSDs that are larger than their CRUSH weight says, both in TiB. It needs
       O(grown_osds), and is null if no mgr answers.
     - C(full_ratios) has the limits at which OSDs count as full. C(required_osd_release) is the
@@ -496,6 +498,7 @@ cluster:
     safe_to_destroy: [7]
     mirroring: {}
     request_states: {host/store-a: {objection: "", lacks_noout: false, restarted: false}}
+    osd_usage: {"0": {size: 960193626112, used: 412316860416}}
     grown_osds: [{id: 0, weight: 0.4366, size: 0.8732}]
     full_ratios: {nearfull: 0.85, backfillfull: 0.9, full: 0.95}
     required_osd_release: tentacle

@@ -9,11 +9,12 @@ from dataclasses import replace
 
 from orchestrator.model import retirement
 from orchestrator.model.facts import Cluster, Daemon, Facts, Osd
+from orchestrator.model.names import OsdId
 from orchestrator.model.plan import Action, Reason
 from orchestrator.model.retirement import OsdGoal, OsdRequest, Source
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.crush.crush_names import Buckets
-from orchestrator.planning.retirement import osd_requests, retiring_osd
+from orchestrator.planning.retirement import osd_requests, retiring_osd, room, succession
 from orchestrator.planning.retirement.retiring_osd import RetiringOsd
 from orchestrator.planning.retirement.work import Work, store_order
 
@@ -28,30 +29,64 @@ def work(
     A request is obsolete if its annotation was removed, or if its Node exists again.
     """
     if facts.in_kubernetes and cluster.intents is not None:
-        yield from _annotations(facts, cluster, osds)
+        yield from _annotations(spec, facts, cluster, osds)
         if spec.remove_osds_if_out_and_safe_to_remove:
             yield from _gone_nodes(facts, cluster, osds)
 
 
-def _annotations(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) -> Iterator[Work]:
+def _annotations(
+    spec: CephClusterSpec, facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]
+) -> Iterator[Work]:
     known = {osd.uuid: osd for osd in cluster.osds}
     stored = {one.request.uuid: one.request for one in osds}
+    for new, obstacle in _new_replacements(spec, facts, cluster, osds):
+        if not obstacle:
+            yield _store(new, f"its Deployment has the annotation {ANNOTATION}")
     for host, daemon in retiring_osd.osd_units(facts):
         osd, request = known.get(daemon.osd_uuid), stored.get(daemon.osd_uuid)
         if osd is None or daemon.left_alone:
             continue
-        asked = daemon.replace_request == _confirmation(daemon) and not daemon.claim
+        asked = _is_asked(daemon)
         replacing = request is not None and request.goal is OsdGoal.REPLACE
         if asked and not (request and request.destroys):
-            request = request or osd_requests.new_request(facts, cluster, osd)
-            request = replace(request, goal=OsdGoal.REPLACE, source=Source.ANNOTATION)
-            yield _store(request, f"its Deployment has the annotation {ANNOTATION}")
-        elif not asked and request and replacing and request.source is Source.ANNOTATION:
+            continue
+        if not asked and request and replacing and request.source is Source.ANNOTATION:
             yield _store(replace(request, goal=OsdGoal.KEEP), f"{ANNOTATION} was removed")
         elif daemon.replace_stage and not replacing:
             subject = f"{daemon.name} {daemon.replace_stage}"
             reset = {"deployments": {"id": daemon.id, "stage": "none"}}
             yield Work(Action.UNSET, subject, host.name, "it is not replaced", {}, reset)
+
+
+def _is_asked(daemon: Daemon) -> bool:
+    return daemon.replace_request == _confirmation(daemon) and not daemon.claim
+
+
+def _new_replacements(
+    spec: CephClusterSpec, facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]
+) -> Iterator[tuple[OsdRequest, str]]:
+    """Yield the request of each new annotation, and why it must not begin or ""."""
+    daemons = (daemon for _, daemon in retiring_osd.osd_units(facts) if not daemon.left_alone)
+    stored = {one.request.uuid: one.request for one in osds}
+    asked = {daemon.osd_uuid for daemon in daemons if _is_asked(daemon)}
+    asked -= {uuid for uuid, request in stored.items() if request.destroys}
+    leaving = {one.request.id for one in osds if one.must_go_out}
+    for osd in (osd for osd in cluster.osds if osd.uuid in asked and cluster.intents is not None):
+        request = stored.get(osd.uuid) or osd_requests.new_request(facts, cluster, osd)
+        request = replace(request, goal=OsdGoal.REPLACE, source=Source.ANNOTATION)
+        successors = succession.successors(spec, facts, [request])
+        obstacle = next((why for new in successors for why in new.obstacles()), "")
+        obstacle = obstacle or _lacking_room(cluster, {*leaving, osd.id})
+        if not obstacle:
+            leaving.add(osd.id)
+        yield request, obstacle
+
+
+def _lacking_room(cluster: Cluster, leaving: set[OsdId]) -> str:
+    if cluster.osd_usage == {}:
+        return "no mgr has said how full the OSDs are"
+    why = room.Forecast(cluster, leaving).lacking_space
+    return why and f"{why}. Add disks, or use `orchestrator osd replace --force`"
 
 
 def _gone_nodes(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) -> Iterator[Work]:
@@ -102,7 +137,13 @@ def _confirmation(daemon: Daemon) -> str:
     return f"yes-really-replace-osd-{daemon.id}"
 
 
-def notices(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) -> Iterator[Reason]:
+def notices(
+    spec: CephClusterSpec, facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]
+) -> Iterator[Reason]:
+    for request, obstacle in _new_replacements(spec, facts, cluster, osds):
+        if obstacle:
+            text = f"{request.name} is not replaced yet: {obstacle}"
+            yield Reason(code="ReplacementWaits", host=request.host, message=text)
     for host, daemon in retiring_osd.osd_units(facts):
         if daemon.replace_request and daemon.claim:
             text = (

@@ -10,7 +10,7 @@ from orchestrator.model.retirement import DESTROYED, OsdGoal, OsdRequest, Source
 from orchestrator.planning.crush.crush_names import Buckets
 from orchestrator.planning.disks import retired_disks
 from orchestrator.planning.disks.refusals import Tree
-from orchestrator.planning.retirement import movement, retiring_osd
+from orchestrator.planning.retirement import retiring_osd, room
 from orchestrator.planning.retirement.proposal import (
     NotFoundError,
     Proposal,
@@ -36,11 +36,11 @@ def retire(
     requests = [_changed(one.request, goal, zap=zap, force=force) for one in found]
     for one in found if zap or goal is OsdGoal.REPLACE else ():
         _refuse_on_claim(facts, one.request)
-    if not force and any(one.old for one in found):
-        _require_room(cluster, [one.request.id for one in found if one.old], goal)
+    leaving = [one.old for one in found if one.old]
+    notes = _check_room(cluster, leaving, goal, force=force) if leaving else []
     described = (_lines(new, one) for new, one in zip(requests, found, strict=True))
     return Proposal(
-        lines=tuple(line for lines in described for line in lines), stored=tuple(requests)
+        lines=(*(line for lines in described for line in lines), *notes), stored=tuple(requests)
     )
 
 
@@ -109,11 +109,32 @@ def _changed(request: OsdRequest, goal: OsdGoal, *, zap: bool, force: bool) -> O
     return replace(request, goal=goal, source=source, zap=zap, force=force, wiped=wiped)
 
 
-def _require_room(cluster: Cluster, leaving: Sequence[OsdId], goal: OsdGoal) -> None:
-    if why := movement.obstacle(cluster, leaving):
-        names = ", ".join(f"osd.{osd}" for osd in leaving)
-        forced = "" if goal is OsdGoal.DRAIN else ", or accept fewer copies with --force"
-        raise RefusedError(f"the data of {names} has no place to go: {why}. Add disks{forced}")
+def _check_room(
+    cluster: Cluster, leaving: Sequence[Osd], goal: OsdGoal, *, force: bool
+) -> list[str]:
+    """Raise RefusedError if the data has no place to go. Return notes on OSDs that fill up."""
+    forecast = room.Forecast(cluster, {osd.id for osd in leaving})
+    if not force and (why := forecast.obstacle):
+        names = ", ".join(f"osd.{osd.id}" for osd in leaving)
+        raise RefusedError(
+            f"the data of {names} has no place to go: {why}. {_remedy(leaving, goal)}"
+        )
+    if not force and cluster.osd_usage == {} and any(osd.in_ for osd in leaving):
+        raise RefusedError("no mgr has said how full the OSDs are; try again when one answers")
+    if why := forecast.lacking_space:
+        return [f"note: {why}; add disks soon, because a full OSD stops all writes to its pools"]
+    return [f"note: {why}"] if (why := forecast.crowding) else []
+
+
+def _remedy(leaving: Sequence[Osd], goal: OsdGoal) -> str:
+    if goal is OsdGoal.DRAIN:
+        return "Add disks"
+    if any(osd.up for osd in leaving):
+        return "Add disks, or accept fewer copies with --force"
+    return (
+        "For a dead disk, --force is the normal way: its copies are missing already, and Ceph "
+        "restores them on the new disk. All data must still be available"
+    )
 
 
 def new_request(facts: Facts, cluster: Cluster, osd: Osd) -> OsdRequest:

@@ -13,7 +13,7 @@ from orchestrator.model.plan import Action, Plan, Reason, RetirementStep, WipeSt
 from orchestrator.model.retirement import OsdGoal, OsdRequest
 from orchestrator.planning.disks import retired_disks
 from orchestrator.planning.osds import drains
-from orchestrator.planning.retirement import movement, retiring_osd, work
+from orchestrator.planning.retirement import movement, retiring_osd, room, work
 from orchestrator.planning.retirement.retiring_osd import RetiringOsd
 from orchestrator.planning.retirement.work import Work
 
@@ -204,7 +204,7 @@ def blocked(osds: Sequence[RetiringOsd]) -> Iterator[Reason]:
 def _movement_reason(moving: Sequence[RetiringOsd]) -> Reason:
     cluster = moving[0].cluster
     patient = [one.request.id for one in moving if not one.request.force]
-    if patient and (why := movement.obstacle(cluster, patient)):
+    if patient and (why := room.Forecast(cluster, patient).obstacle):
         ids = " ".join(map(str, patient))
         text = (
             f"the data of {', '.join(f'osd.{osd}' for osd in patient)} has no place to go: {why}. "

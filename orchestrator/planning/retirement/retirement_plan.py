@@ -17,7 +17,7 @@ from orchestrator.planning.retirement import (
 )
 
 LOOK_SECONDS = 30.0
-AWAITED = frozenset({"HostDraining", "HostInMaintenance", "OsdAwaitsDisk"})
+AWAITED = frozenset({"HostDraining", "HostInMaintenance", "OsdAwaitsDisk", "ReplacementWaits"})
 """If the plan has a notice with one of these codes, we poll the cluster.
 
 For example, an OSD waits for a new disk. No event tells us when the disk arrives.
@@ -38,7 +38,7 @@ def add_to_plan(spec: CephClusterSpec, plan: Plan, facts: Facts) -> Plan:
     first = tuple(takewhile(lambda step: isinstance(step, MonStep), plan.steps))
     asked = tuple(work.steps(plan, kubernetes_requests.work(spec, facts, cluster, osds)))
     notices = (
-        *kubernetes_requests.notices(facts, cluster, osds),
+        *kubernetes_requests.notices(spec, facts, cluster, osds),
         *osd_steps.notices(plan, osds),
         *host_steps.notices(facts, cluster),
     )

@@ -31,6 +31,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     locks,
     made_objects,
     mirror_view,
+    osd_usage,
     pools,
     retirement_checks,
     spare_osds,
@@ -61,6 +62,7 @@ SECRETS = "secrets"
 SPARE = "spare osds"
 REQUESTS = "request states"
 GROWN = "grown osds"
+USAGE = "osd usage"
 MADE = "made objects"
 INTENTS = "intents"
 MIRRORING = "mirroring"
@@ -157,6 +159,7 @@ def run_queries(
     if grown:
         questions[GROWN] = lambda: grown_osds.query(client, answers.get("mgr dump"))
     questions[MIRRORING] = lambda: mirror_view.query(client, answers, timeout)
+    questions[USAGE] = lambda: osd_usage.query(client, answers.get("df"), answers.get("mgr dump"))
     for command, question in questions.items():
         if time.monotonic() > until:
             errors.append(f"{command}: not asked, the cluster is too slow")
@@ -416,6 +419,7 @@ _SECTIONS: Mapping[str, tuple[tuple[str, ...], Any]] = {
     "safe_to_destroy": ((SPARE,), pass_through),
     "request_states": ((REQUESTS,), pass_through),
     "grown_osds": ((GROWN,), pass_through),
+    "osd_usage": ((USAGE,), pass_through),
     "full_ratios": (("osd dump",), full_ratios.ratios),
     "required_osd_release": (("osd dump",), required_release),
     "crush_hosts": (("osd tree",), crush_hosts),

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from orchestrator.model.facts import DaemonType
+from orchestrator.model.facts import DaemonType, Taint
 from orchestrator.model.retirement import DESTROYED
 from tests.fakes import facts
 from tests.fakes.retirement import (
@@ -72,3 +72,12 @@ def test_osds_are_removed_only_if_the_node_is_deleted_and_their_data_is_safe():
     assert changes(found) == []
     removal = {"retirement_units": [{"id": "2", "data": "delete"}]}
     assert plan(out(stored(found, **allowed))).first.hosts == {"store-a": removal}
+
+
+def test_the_annotation_waits_for_room_and_for_a_node_that_may_get_the_new_osd():
+    found = annotated(nodes(), replace_request="yes-really-replace-osd-2")
+    full = in_ceph(found, df={"total_bytes": 300, "total_used_raw_bytes": 190})
+    tainted = with_host(found, taints=(Taint(key="other", effect="NoSchedule"),))
+    for waiting, why in ((full, "would be 95% full"), (tainted, "store-c gets no new OSDs")):
+        assert changes(waiting) == []
+        assert why in reasons(waiting)["ReplacementWaits"]

@@ -1,0 +1,60 @@
+"""Reads how full each OSD is, so that the plan can tell whether a drain has room."""
+
+from __future__ import annotations
+
+from collections import Counter
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+_NEARLY_EMPTY = 0.01
+_ODD_ANSWER = (AttributeError, KeyError, TypeError)
+
+
+def query(client: CephClient, df: Any, mgrs: Any) -> dict[str, dict[str, int]] | None:  # noqa: ANN401 - JSON
+    """Map the id of each OSD to its size and its used bytes. Return {} if no mgr answers.
+
+    Return None, and do not ask, while all pools are nearly empty. The mgr of a new cluster restarts
+    for each of its modules, and the question would wait for it.
+    """
+    if not _has_data(df):
+        return None
+    try:
+        return parse(client.command("osd df", target="mgr")["nodes"]) if mgrs["available"] else {}
+    except (CephError, *_ODD_ANSWER):
+        return {}
+
+
+def _has_data(df: Any) -> bool:  # noqa: ANN401 - JSON
+    try:
+        return bool(sum(pool["stats"]["percent_used"] for pool in df["pools"]) >= _NEARLY_EMPTY)
+    except _ODD_ANSWER:
+        return False
+
+
+def parse(nodes: Sequence[Mapping[str, Any]]) -> dict[str, dict[str, int]]:
+    """Convert the nodes of `osd df`.
+
+    Ceph shows no bytes for an OSD that is out. What such an OSD must still hand over is estimated
+    from its placement groups, at the mean size that they have in its device class.
+    """
+    kib: Counter[str] = Counter()
+    groups: Counter[str] = Counter()
+    for node in (node for node in nodes if node["kb"]):
+        kib[node.get("device_class", "")] += node["kb_used"]
+        groups[node.get("device_class", "")] += node["pgs"]
+
+    def used(node: Mapping[str, Any]) -> int:
+        kind = node.get("device_class", "")
+        return int(node["kb_used"] if node["kb"] else node["pgs"] * kib[kind] / (groups[kind] or 1))
+
+    return {str(node["id"]): {"size": node["kb"] << 10, "used": used(node) << 10} for node in nodes}
