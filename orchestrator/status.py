@@ -20,7 +20,7 @@ from jmespath.exceptions import JMESPathError
 
 from orchestrator import condition_times
 from orchestrator.condition_times import LONGEST_TEXT, Cause, Condition
-from orchestrator.model import device_report, key_generations, mgr_report, mon_outages
+from orchestrator.model import device_report, full_osds, key_generations, mgr_report, mon_outages
 from orchestrator.model.decisions import Decision, State
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.outcome import Outcome
@@ -389,11 +389,10 @@ def _ceph_status(
             **_failed_check_status(_unreadable_health_message(cluster), previous, now),
             **readable,
         }
-    return {
-        **_health(health[:LONGEST_NAME], previous, now),
-        "details": _health_details(found["checks"]),
-        **readable,
-    }
+    details = _health_details(found["checks"])
+    if "OSD_FULL" in details and (full := full_osds.describe(cluster)):  # Ceph only counts them
+        details["OSD_FULL"]["message"] = f"{details['OSD_FULL']['message']}: {full}"[:LONGEST_TEXT]
+    return {**_health(health[:LONGEST_NAME], previous, now), "details": details, **readable}
 
 
 def _unreadable_health_message(cluster: Cluster) -> str:

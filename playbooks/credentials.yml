@@ -8,12 +8,19 @@
   gather_facts: false
   become: true
   tasks:
-    - name: Read the credentials
-      ceph_orchestrator.ceph.ceph_credentials_info:
-        fsid: "{{ ceph_fsid | default('') }}"
-        users: "{{ credentials_users | default([]) }}"
-        object_users: "{{ credentials_object_users | default([]) }}"
-        realms: "{{ credentials_realms | default([]) }}"
-        peer_tokens: "{{ credentials_peer_tokens | default([]) }}"
-        pipe: "{{ credentials_pipe }}"
-      no_log: true
+    - name: Read them, or say why not
+      block:
+        - name: Read the credentials
+          ceph_orchestrator.ceph.ceph_credentials_info:
+            fsid: "{{ ceph_fsid | default('') }}"
+            users: "{{ credentials_users | default([]) }}"
+            object_users: "{{ credentials_object_users | default([]) }}"
+            realms: "{{ credentials_realms | default([]) }}"
+            peer_tokens: "{{ credentials_peer_tokens | default([]) }}"
+            pipe: "{{ credentials_pipe }}"
+          no_log: true
+      rescue:
+        # no_log hides the reason too. The module has removed all keys from it.
+        - name: Say why the credentials cannot be read
+          ansible.builtin.fail:
+            msg: "{{ ansible_failed_result.msg | default('the module gave no reason') }}"

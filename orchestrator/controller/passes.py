@@ -51,6 +51,8 @@ from orchestrator.stores.kubernetes.identities import owns_ceph_cluster
 ANNOUNCED = frozenset(
     {
         UNSERVED.code,
+        "ClusterFull",
+        "MgrModuleFailed",
         "SpareOsd",
         "NoDevices",
         "DevicesSkipped",

@@ -7,6 +7,7 @@ As in Rook, the ratios are stored in the OSD map, with commands such as
 from collections.abc import Iterator, Mapping
 from itertools import pairwise
 
+from orchestrator.model import full_osds
 from orchestrator.model.facts import Cluster
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.spec import CephClusterSpec
@@ -47,6 +48,11 @@ def changes(ratios: Ratios, cluster: Cluster | None) -> Iterator[Change]:
         was = "new cluster" if before is None else f"instead of {before:g}"
         reason = f"{value:g} ({was})" if before is None else f"{value:g} {was}"
         yield Change(action=Action.SET, subject=f"{kind} ratio of OSDs", reason=reason)
+
+
+def notices(cluster: Cluster | None) -> Iterator[Reason]:
+    if text := full_osds.describe(cluster):
+        yield Reason(code="ClusterFull", message=text)
 
 
 def blocking_reasons(spec: CephClusterSpec, cluster: Cluster | None) -> Iterator[Reason]:

@@ -5,10 +5,13 @@ If a program is missing, the error names the package that has it.
 
 from __future__ import annotations
 
+import json
 import os
 import shlex
 import shutil
 import subprocess
+import time
+from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import redact
@@ -38,6 +41,15 @@ _PACKAGES = {
     "wipefs": "util-linux",
 }
 _SHOWN_LINES = 12
+_CLIENTS = ("rados", "radosgw-admin", "rbd")
+"""These programs wait for ever if they write to a full pool. radosgw-admin writes at its start."""
+_SLOW_SECONDS = 10.0
+_MAKE_ROOM = frozenset({"ls", "rm", "mv"})
+"""With these words, rados and rbd work in a full pool, and may rightly take long."""
+_FULL = (
+    "the cluster is full (OSD_FULL), so this would wait for ever. Add disks, delete data, or "
+    "raise spec.storage.fullRatio a little"
+)
 
 
 class ProgramError(HostError):
@@ -71,24 +83,47 @@ def run(
 
     Raise HostError if it fails. The error has the last lines of output, with Ceph keys hidden.
     """
-    name = argv[0]
-    require([name])
-    try:
-        done = subprocess.run(
-            list(argv),
-            check=False,
-            capture_output=True,
-            stdin=subprocess.DEVNULL,
-            timeout=seconds,
-            env=environment_with(environment or {}),
-        )
-    except subprocess.TimeoutExpired:
-        raise HostError(f"{shlex.join(argv)}: not finished after {seconds:g} s") from None
-    out, errors = (text.decode("utf-8", "replace") for text in (done.stdout, done.stderr))
+    require(argv[:1])
+    with subprocess.Popen(
+        list(argv),
+        stdin=subprocess.DEVNULL,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.PIPE,
+        env=environment_with(environment or {}),
+    ) as done:
+        try:
+            out, errors = (text.decode("utf-8", "replace") for text in _wait(done, argv, seconds))
+        finally:
+            done.kill()
     if done.returncode:
         said = last_output_lines(errors or out)
         raise ProgramError(f"{shlex.join(argv)}: rc {done.returncode}: {said}", out + errors)
     return out
+
+
+def _wait(
+    process: subprocess.Popen[bytes], argv: Sequence[str], seconds: float
+) -> tuple[bytes, bytes]:
+    deadline = time.monotonic() + seconds
+    writes = argv[0] == "radosgw-admin" or (argv[0] in _CLIENTS and _MAKE_ROOM.isdisjoint(argv))
+    while True:
+        with suppress(subprocess.TimeoutExpired):
+            return process.communicate(timeout=min(deadline - time.monotonic(), _SLOW_SECONDS))
+        if time.monotonic() >= deadline:
+            raise HostError(f"{shlex.join(argv)}: not finished after {seconds:g} s")
+        if writes and _stays_full() and process.poll() is None:
+            raise HostError(f"{shlex.join(argv)}: {_FULL}")
+
+
+def _stays_full() -> bool:
+    """Return whether an OSD is full, and no data moves that could give it room."""
+    try:
+        status = json.loads(run(["ceph", "status", "--format", "json"], _SLOW_SECONDS))
+    except (HostError, ValueError):
+        return False
+    states = "+".join(pgs["state_name"] for pgs in status["pgmap"].get("pgs_by_state", ()))
+    moves = "backfilling" in states or "recovering" in states
+    return "OSD_FULL" in status["health"]["checks"] and not moves
 
 
 def environment_with(environment: Mapping[str, str]) -> dict[str, str]:

@@ -1,3 +1,4 @@
+import json
 from pathlib import Path
 
 import pytest
@@ -56,3 +57,26 @@ def test_a_missing_program_is_named_with_the_package_that_has_it(
     with pytest.raises(HostError) as caught:
         program.run([name], 5)
     assert str(caught.value).endswith(f": install {package}")
+
+
+@pytest.mark.parametrize(
+    ("check", "state", "expected"),
+    [
+        ("OSD_FULL", "active+clean", True),
+        ("OSD_FULL", "active+remapped+backfill_toofull", True),
+        ("OSD_FULL", "active+remapped+backfilling", False),
+        ("OSD_NEARFULL", "active+clean", False),
+    ],
+)
+def test_only_a_cluster_that_stays_full_ends_the_wait_early(
+    tmp_path, monkeypatch, check, state, expected
+):
+    status = {"health": {"checks": {check: {}}}, "pgmap": {"pgs_by_state": [{"state_name": state}]}}
+    (client := tmp_path / "radosgw-admin").write_text("#!/bin/sh\nexec /bin/sleep 100\n")
+    client.chmod(0o755)
+    run = program.run
+    monkeypatch.setattr(program, "run", lambda *_: json.dumps(status))
+    monkeypatch.setattr(program, "_PATH", str(tmp_path))
+    monkeypatch.setattr(program, "_SLOW_SECONDS", 0.01)
+    with pytest.raises(HostError, match="cluster is full" if expected else "not finished"):
+        run(["radosgw-admin", "user", "info"], 60 if expected else 0.2)
