@@ -16,7 +16,7 @@ from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
-from orchestrator.planning.mgrs import modules
+from orchestrator.planning.mgrs import failed_modules, modules
 from orchestrator.planning.options.records import config_hash
 
 ROLE = MODULE = "nfs"
@@ -90,7 +90,7 @@ def _module_changes(wanted: Objects, facts: Facts) -> Iterator[Change]:
     """Yield the change that turns on the mgr module for `ceph nfs export`, if it is off."""
     known = facts.cluster.mgr_modules if facts.cluster else None
     off = known and MODULE in known.available and MODULE not in (*known.enabled, *known.always_on)
-    if off and not _is_module_forbidden(wanted):
+    if off and not _is_module_forbidden(wanted) and MODULE not in failed_modules.errors(facts):
         reason = f"it manages the exports of a CephNFS{modules.RESTARTING}"
         yield Change(action=Action.ENABLE, subject=f"mgr module {MODULE}", reason=reason)
 
@@ -129,7 +129,9 @@ class _Nfs:
             *exports.to_remove(self._name, child.spec.exports, facts),
             *exports.to_write(child, facts, filesystems),
         )
-        self.exports = () if self._forbidden else self._pending
+        work = f"each export of CephNFS {self._name}"
+        self._unloaded = failed_modules.blocking_reasons(facts, MODULE, work)
+        self.exports = () if self._forbidden or self._unloaded else self._pending
         leaving = [one.id for one in own.surplus]
         ids = {*servers.existing(self._name, facts), *(one.id for one in own.work)}
         self._members = sorted(ids - set(leaving))
@@ -181,6 +183,8 @@ class _Nfs:
             yield from self._placement_problems()
         yield from self.servers.blocked
         yield from exports.without_filesystem(self._child, self._facts, self._filesystems)
+        if self._pending:
+            yield from self._unloaded
         if self._forbidden and self._pending:
             text = f"the exports of CephNFS {self._name} need the mgr module {MODULE}, but "
             yield Reason(code="NfsExportWaits", message=f"{text}spec.mgr.modules turns it off")
