@@ -52,7 +52,8 @@ demo: ## build a Ceph cluster with places for data, on three throw-away hosts (C
 	@grep -qs '"ceph": $(CEPH),' .lab/lab.json || $(MAKE) demo-down
 	python -m lab up --ceph $(CEPH)
 	orchestrator run $(CLUSTER)
-	orchestrator status $(CLUSTER) --wait 60
+	python -m lab try
+	orchestrator status $(CLUSTER)
 	python -m lab ssh ceph-1 ceph -s
 
 demo-kubernetes: ## build a Ceph cluster in the lab's Kubernetes, or in the one of KUBECONFIG

@@ -8,7 +8,7 @@ from typing import Any
 
 import click
 
-from lab import disks, guests, hosts, images, keys, labs, network
+from lab import disks, guests, hosts, images, keys, labs, network, proc, trial
 from lab.kubernetes import binaries, cluster
 from lab.kubernetes.cli import kubernetes
 from lab.proc import LabError
@@ -119,6 +119,15 @@ def start(lab: Lab, host: str) -> None:
 def add_disk(lab: Lab, host: str, size: str | None) -> None:
     """Add an empty disk to a host. The host may be running."""
     print(labs.add_disk(lab, host, size))
+
+
+@command(name="try")
+def try_cluster(lab: Lab) -> None:
+    """Wait until the cluster of examples/demo.yaml has settled, and store data in it."""
+    login = keys.ssh_command(lab, network.address(labs.subnet(lab), lab.hosts()[0]))
+    print("waiting until the new pools have all their placement groups", flush=True)
+    trial.run(lambda script: proc.run([*login, script]), _options(lab, {}).ceph)
+    print("all placement groups are active; client.app has stored an image and read it back")
 
 
 @command(name="remove-images")
