@@ -13,6 +13,7 @@ import pytest
 from tests.applications import use
 from tests.e2e.gateways import PEM, TwoGateways
 from tests.e2e.site import Site, checked
+from tests.waiting import eventually
 
 pytestmark = pytest.mark.usefixtures("built", "manifest")
 
@@ -196,6 +197,27 @@ metadata: {name: theirs, namespace: rook-ceph, annotations: {}}
 spec: {store: objects, displayName: New}
 """
 ADMIN = "radosgw-admin --rgw-realm=objects --rgw-zonegroup=objects --rgw-zone=objects --uid=theirs"
+
+
+def test_a_full_cluster_is_named_and_no_command_hangs(site: Site, manifest: Path) -> None:
+    def set_ratios(*ratios: float, full: bool) -> None:
+        for name, ratio in zip(("nearfull", "backfillfull", "full"), ratios, strict=True):
+            site.ssh("ceph-1", f"ceph osd set-{name}-ratio {ratio}")
+        wanted = {full}
+        eventually(
+            lambda: {"full" in o["state"] for o in site.ceph("osd dump")["osds"]} == wanted, 120
+        )
+
+    try:
+        set_ratios(0.0001, 0.0002, 0.0003, full=True)
+        refused = site.orchestrator("credentials", "CephObjectStoreUser/alice", manifest=manifest)
+        plan = site.orchestrator("plan", manifest=manifest)
+    finally:
+        set_ratios(0.85, 0.9, 0.95, full=False)
+    assert refused.code == 1
+    assert "the cluster is full (OSD_FULL)" in refused.err
+    assert "ClusterFull: no room is left in osd.0 on ceph-" in plan.out
+    assert "restart" not in plan.out
 
 
 @pytest.mark.long

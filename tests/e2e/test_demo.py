@@ -1,0 +1,35 @@
+"""Builds the demo with Debian's Ceph 18, whose mgr can load no module."""
+
+import pytest
+
+from tests.e2e.site import BLOCKED, ROOT, checked, thrown_away
+
+pytestmark = [pytest.mark.long, pytest.mark.timeout(1200)]
+
+MORE = """
+---
+apiVersion: ceph.rook.io/v1
+kind: CephFilesystemSubVolumeGroup
+metadata: {name: team, namespace: rook-ceph}
+spec: {filesystemName: files}
+---
+apiVersion: ceph.rook.io/v1
+kind: CephBlockPool
+metadata: {name: more, namespace: rook-ceph}
+spec: {replicated: {size: 3}}
+"""
+
+
+def test_a_mgr_module_that_cannot_load_holds_up_only_what_needs_it():
+    demo = ROOT / "examples" / "demo.yaml"
+    with thrown_away("demo", ceph="18") as site:
+        first = site.orchestrator("run", manifest=demo)
+        checked(first)
+        assert "subvolumes and their group csi" in first.err
+        site.lab("try")
+
+        (more := site.folder / "more.yaml").write_text(demo.read_text() + MORE)
+        second = site.orchestrator("run", manifest=more)
+        assert second.code == BLOCKED, second.text
+        assert "group team of filesystem files needs the mgr module volumes" in second.err
+        assert "more" in site.ceph("osd pool ls")
