@@ -9,6 +9,8 @@ version_added: 0.2.0
 description:
   - Sends S3 and SNS requests to a gateway of the store. A bucket's other notifications stay.
   - New topics belong to the user C(rgw-admin-ops-user), which is created if it is missing.
+  - The topic of another user is changed or removed only after it was taken over. In Kubernetes,
+    only an entry of the cluster's own namespace can do that, or use O(topics[].take_over).
   - The result has no keys and no URI of an endpoint.
   - If one entry fails, the others are still done. The module then fails and names that entry.
 extends_documentation_fragment:
@@ -252,6 +254,8 @@ class Work:
         store, wanted = self._store(topic), topics.attributes(topic, self._endpoint(topic))
         found = store.topic(topic["name"])
         differing = topics.differences(wanted, found) if found else []
+        if found and not self._is_ours(topic, found):
+            self._begin_takeover(topic, found, differing)
         record = self._claim(TOPIC, topic, exists=bool(found), differing=differing)
         changed = bool(differing) or not found
         if changed and not self._check:
@@ -262,11 +266,42 @@ class Work:
 
     def remove_topic(self, topic: Entry) -> bool:
         found = self._store(topic).topic(topic["name"]) if self._pool(topic) else None
+        if found and self._is_anothers(topic, found):
+            found = None
         if not self._check:
             if found:
                 self._store(topic).remove_topic(found)
             made_objects.delete_record(self._ceph, TOPIC, _record_name(topic))
         return bool(found)
+
+    def _is_of_tenant(self, topic: Entry) -> bool:
+        return bool(self._namespace) and topic["namespace"] != self._namespace
+
+    def _is_ours(self, topic: Entry, existing: Entry) -> bool:
+        recorded = self._record_text(TOPIC, topic).endswith(f"-{self._pool(topic)}")
+        return recorded and not self._is_anothers(topic, existing)
+
+    def _is_anothers(self, topic: Entry, existing: Entry) -> bool:
+        """Ask Ceph first: somebody may have made a topic of this name after we wrote our record."""
+        owner, record = store_events.owner_of(existing), self._record_text(TOPIC, topic)
+        if not owner:
+            return record.startswith(f"{made_objects.NEW}-")
+        taken = record.startswith(made_objects.TAKEN) or topic["take_over"]
+        return owner != store_events.OWNER and (self._is_of_tenant(topic) or not taken)
+
+    def _begin_takeover(self, topic: Entry, existing: Entry, differing: Sequence[str]) -> None:
+        """Drop a record that is not about this topic. Refuse what only an admin may allow."""
+        if not self._check:
+            made_objects.delete_record(self._ceph, TOPIC, _record_name(topic))
+        if not self._is_of_tenant(topic):
+            return
+        if store_events.owner_of(existing) not in {"", store_events.OWNER}:
+            raise HostError("another user of the store has this name. Choose another name")
+        if differing:
+            raise HostError(
+                "it exists already with other settings, and was not created here. "
+                "Make the manifest agree, or choose another name"
+            )
 
     def write_notification(self, entry: Entry) -> bool:
         if (entry["store"], entry["topic"]) in self._failed_topics:
@@ -313,8 +348,11 @@ class Work:
         return bool(store and store.topic(entry["topic"]) and store.bucket_owner(entry["bucket"]))
 
     def _is_recorded(self, entry: Entry) -> bool:
-        key = f"{made_objects.PREFIX}{NOTIFICATION}/{_record_name(entry)}"
-        return entry["record"] in str(config_keys.get(self._ceph, key) or "")
+        return entry["record"] in self._record_text(NOTIFICATION, entry)
+
+    def _record_text(self, kind: str, entry: Entry) -> str:
+        key = f"{made_objects.PREFIX}{kind}/{_record_name(entry)}"
+        return str(config_keys.get(self._ceph, key) or "").strip('"')
 
     def _claim(
         self, kind: str, entry: Entry, *, exists: bool, differing: Sequence[str]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import uuid
 from typing import TYPE_CHECKING, Any
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
@@ -36,7 +37,11 @@ _NEEDS_HTTPS = (
     "Ceph takes a password only over HTTPS. Give the store a gateway.securePort, or set "
     "rgw_allow_notification_secrets_in_cleartext in its gateway.rgwConfig"
 )
-_TRIAL = "ceph-orchestrator-trial"
+
+
+def owner_of(topic: Mapping[str, Any]) -> str:
+    """Return the user who owns a topic. Old releases of Ceph call it `user`, or record none."""
+    return str(topic.get("owner") or topic.get("user") or "")
 
 
 def _require_passwords_over_http(sns: client.Client) -> None:
@@ -45,9 +50,10 @@ def _require_passwords_over_http(sns: client.Client) -> None:
     The check creates a temporary topic with a dummy password. A real password would cross
     the network unencrypted before the gateway could refuse it.
     """
+    name = f"ceph-orchestrator-trial-{uuid.uuid4().hex}"  # a fixed name could be somebody's
     attributes = {"push-endpoint": "http://nobody:nothing@trial.invalid"}
     try:
-        answer = sns.sns("CreateTopic", topics.creation(_TRIAL, attributes))
+        answer = sns.sns("CreateTopic", topics.creation(name, attributes))
     except client.S3Error as error:
         if error.code == "InvalidArgument":
             raise HostError(_NEEDS_HTTPS) from None
@@ -113,11 +119,8 @@ class StoreEvents:
         self._as_user(user).bucket("DELETE", bucket, {"notification": name})
 
     def _as_owner_of(self, topic: Mapping[str, Any] | None) -> client.Client:
-        """Return a client with the keys of the topic's owner. Only the owner may change a topic.
-
-        In older releases of Ceph, the field for the owner is called `user`.
-        """
-        owner = (topic and (topic.get("owner") or topic.get("user"))) or OWNER
+        """Return a client with the keys of the topic's owner. Only the owner may change it."""
+        owner = owner_of(topic or {}) or OWNER
         if owner == OWNER and owner not in self._keys:
             self._keys[owner] = self._keys_of_new_or_existing_owner()
         return self._as_user(owner)

@@ -1,0 +1,55 @@
+"""Whose topics the module changes."""
+
+from unittest.mock import Mock
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.modules import (
+    ceph_bucket_notification as module,
+)
+
+OURS = "rgw-admin-ops-user"
+
+
+@pytest.fixture
+def changes(monkeypatch):
+    """Return a function that tells whether an existing topic is changed, or removed."""
+
+    def run(state, namespace, owner, record, *, take_over=False):
+        records = {"hook": record}
+        monkeypatch.setattr(module.config_keys, "get", lambda *_: records.get("hook"))
+        monkeypatch.setattr(module.made_objects, "write_record", Mock())
+        monkeypatch.setattr(module.made_objects, "delete_record", lambda *_: records.clear())
+        store = Mock(topic=lambda _: {"owner": owner}, arn=lambda _: "arn:aws:sns:s::hook")
+        monkeypatch.setattr(module.store_events, "StoreEvents", lambda *_: store)
+        ceph = Mock(command=lambda _: {"pools": [{"pool_name": "s.rgw.meta", "pool": 7}]})
+        work = module.Work(ceph, {"namespace": "rook-ceph", "secrets": {}}, check=False)
+        topic = {name: option.get("default") for name, option in module._TOPIC.items()}
+        topic |= {"name": "hook", "store": "s", "uri": "http://192.0.2.9"}
+        topic |= {"namespace": namespace, "take_over": take_over, "state": state}
+        work.apply([topic], state, work.write_topic if state == "present" else work.remove_topic)
+        return store.write_topic.called or store.remove_topic.called
+
+    return run
+
+
+@pytest.mark.parametrize("state", ["present", "absent"])
+class TestOwners:
+    @pytest.mark.parametrize("record", ["", "new-7", "abc:s-7", "taken-abc:s-7"])
+    def test_a_tenant_never_changes_the_topic_of_another_user(self, changes, state, record):
+        assert not changes(state, "team", "alice", record, take_over=True)
+
+    @pytest.mark.parametrize("owner", ["alice", ""])
+    def test_a_failed_creation_reserves_no_name(self, changes, state, owner):
+        assert not changes(state, "rook-ceph", owner, "new-7")
+
+    @pytest.mark.parametrize("owner", [OURS, ""])
+    def test_a_tenant_changes_its_own_topic(self, changes, state, owner):
+        assert changes(state, "team", owner, "abc:s-7")
+
+    def test_an_admin_takes_a_topic_over(self, changes, state):
+        assert changes(state, "rook-ceph", "alice", "", take_over=True)
+        assert changes(state, "rook-ceph", "alice", "taken-abc:s-7")
+
+
+def test_the_annotation_of_a_tenant_is_ignored(changes):
+    assert not changes("present", "team", OURS, "", take_over=True)
