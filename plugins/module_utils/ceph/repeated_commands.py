@@ -1,7 +1,7 @@
 """Tells whether a command that failed has had its effect all the same.
 
 librados sends a command again if a mon election or a new mgr cuts off the answer. Most commands
-then succeed a second time. Those in `_PROOFS` are refused, because their work is done already.
+then succeed a second time. Those in this file are refused, because their work is done already.
 For each of them, a function looks whether the wanted state is there.
 """
 
@@ -27,6 +27,9 @@ def is_done(ask: Ask, prefix: str, given: Given, error_number: int) -> bool:
     """
     if prefix in _REMOVALS:
         return error_number == errno.ENOENT
+    if prefix == "fs snapshot mirror remove":
+        # Ceph lists the directory until a mirror daemon lets go of it, and says EINVAL meanwhile.
+        return error_number == (errno.EINVAL if _is_mirrored(ask, given) else errno.ENOENT)
     return prefix in _PROOFS and _PROOFS[prefix](ask, given)
 
 
@@ -35,24 +38,14 @@ def _is_tiebreaker(ask: Ask, mon: str) -> bool:
     return bool(monmap["stretch_mode"] and monmap["tiebreaker_mon"] == mon)
 
 
-def _filesystem(ask: Ask, given: Given) -> Given:
-    by_name = {entry["mdsmap"]["fs_name"]: entry for entry in ask("fs dump")["filesystems"]}
-    return dict(by_name.get(given["fs_name"], {}))
-
-
 def _has_data_pool(ask: Ask, given: Given) -> bool:
     pools = {entry["name"]: entry["data_pools"] for entry in ask("fs ls")}
     return given["pool"] in pools.get(given["fs_name"], ())
 
 
-def _lacks_peer(ask: Ask, given: Given) -> bool:
-    return given["peer_uuid"] not in _filesystem(ask, given).get("mirror_info", {}).get("peers", {})
-
-
 def _is_mirrored(ask: Ask, given: Given) -> bool:
     place = {"fs_name": given["fs_name"], "path": given["path"]}
-    directory = ask("fs snapshot mirror dirmap", target="mgr", **place)
-    return directory is not None and directory["state"] != "unmapping"
+    return ask("fs snapshot mirror dirmap", target="mgr", **place) is not None
 
 
 def _schedules(ask: Ask, given: Given) -> list[Given]:
@@ -84,8 +77,6 @@ _PROOFS: Mapping[str, Callable[[Ask, Given], bool]] = {
     "mon set_new_tiebreaker": lambda ask, given: _is_tiebreaker(ask, given["name"]),
     "fs add_data_pool": _has_data_pool,
     "fs snapshot mirror add": _is_mirrored,
-    "fs snapshot mirror remove": lambda ask, given: not _is_mirrored(ask, given),
-    "fs snapshot mirror peer_remove": _lacks_peer,
     "fs snap-schedule add": _has_schedule,
     "fs snap-schedule remove": lambda ask, given: not _has_schedule(ask, given),
     "fs snap-schedule retention add": _has_retention,

@@ -1,5 +1,8 @@
 """Test how rules are added to the text of a CRUSH map."""
 
+from pathlib import Path
+from unittest.mock import Mock
+
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import crush_text
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
@@ -42,3 +45,14 @@ def test_a_rule_gets_a_free_number_and_the_rest_stays(sizes):
 def test_words_that_could_be_more_than_a_step_are_refused(words):
     with pytest.raises(HostError, match="cannot stand in a CRUSH rule"):
         crush_text.with_rule(MAP.format(sizes=""), "fast", [words])
+
+
+def test_a_refused_map_is_no_failure_if_ceph_has_the_rule(monkeypatch):
+    def client(*rules):
+        too_old = crush_text.CephError(1, "prior_version 1 != crush version 3")
+        return Mock(command=Mock(side_effect=[{"crush_version": 1}, too_old, rules]))
+
+    monkeypatch.setattr(crush_text, "program", Mock(run=lambda argv, _: Path(argv[-1]).touch()))
+    crush_text.add_rule(client("new"), "new", ["emit"])
+    with pytest.raises(crush_text.CephError, match="prior_version"):
+        crush_text.add_rule(client("other"), "new", ["emit"])
