@@ -70,6 +70,17 @@ def test_a_new_disk_gets_the_id_of_the_one_that_it_replaces(site: Site) -> None:
     assert verdict(site, "ceph-2", "a")["code"] == "RemovedOsd"
 
 
+def test_a_drain_that_would_overfill_a_host_is_refused(site: Site) -> None:
+    site.ssh("ceph-1", "rados -p witness bench 300 write -b 1M --max-objects 150 --no-cleanup")
+    eventually(lambda: site.ceph("df")["stats"]["total_used_raw_ratio"] > 0.016, 120, pause=2)
+    site.ssh("ceph-1", "ceph osd set-backfillfull-ratio 0.02")
+    try:
+        refused = ask(site, f"osd drain {osd_on(site, 'ceph-2')} --check")
+    finally:
+        site.ssh("ceph-1", "ceph osd set-backfillfull-ratio 0.9; rados -p witness cleanup")
+    assert (refused.code, "the other OSDs in host ceph-" in refused.err) == (3, True), refused.text
+
+
 @pytest.mark.long
 def test_maintenance_is_for_one_host_and_ends_when_it_is_back(site: Site) -> None:
     wait_until_clean(site)
@@ -159,7 +170,7 @@ def test_a_dead_disk_whose_copies_have_no_other_place_needs_force(site: Site) ->
     site.ssh("ceph-1", "ceph osd pool set witness size 3")
     osd = break_disk(site, "ceph-3", "a")
     refused = ask(site, f"osd replace {osd} --yes")
-    assert (refused.code, "--force" in refused.err) == (3, True), refused.text
+    assert (refused.code, "--force is the normal way" in refused.err) == (3, True), refused.text
     checked(ask(site, f"osd replace {osd} --force --yes --wait"))
     assert site.ceph("osd", "ls-tree", "ceph-3") == [osd]
     wait_until_clean(site)

@@ -170,6 +170,8 @@ def run_queries(
             errors.append(error.message)
             if error.errno in _LOST:
                 until = 0.0
+    if USAGE not in answers and "df" in answers:  # unknown room must not look like empty pools
+        answers[USAGE] = osd_usage.query(client, answers["df"], {"available": False})
     return answers
 
 
