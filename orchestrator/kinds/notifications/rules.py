@@ -13,7 +13,6 @@ from orchestrator.kinds.notifications.spec import NotificationSpec
 from orchestrator.kinds.notifications.topic_spec import TopicSpec
 from orchestrator.model.manifest.problems import Finding
 from orchestrator.model.manifest.rule import Rule
-from orchestrator.model.objects import Child
 
 _SCHEMES = {"amqp": ("amqp", "amqps"), "http": ("http", "https"), "kafka": ("kafka",)}
 _METADATA = re.compile(r"x-amz-[^A-Z]+")
@@ -59,14 +58,6 @@ def _check_secret_names(spec: TopicSpec) -> Iterator[Finding]:
         if not logins.is_secret_name(source.name):
             path = ("endpoint", "kafka", f"{part}SecretRef", "name")
             yield Finding(path, "must be the name of a Secret", "write that name", source.name)
-
-
-def check_topic_name(topic: Child[TopicSpec]) -> Iterator[Finding]:
-    if not re.fullmatch("[A-Za-z0-9_-]+", topic.key.name):
-        remedy = "use letters, digits and -"
-        yield Finding(
-            ("metadata", "name"), "is refused by Ceph for a topic", remedy, topic.key.name
-        )
 
 
 def _check_repeated_filters(spec: NotificationSpec) -> Iterator[Finding]:
