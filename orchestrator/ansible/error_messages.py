@@ -83,6 +83,9 @@ def _parse_failure_message(path: str, stderr: str, lines_of: Lines) -> str:
     reason = _relevant_plugin_error(path, stderr)
     if not reason:
         return f"{path}: holds no inventory; remedy: write one, or give another path with -i"
+    if path.lower().endswith(_YAML) and not path.endswith(_YAML):
+        cause = "Ansible reads a file as YAML only if its ending is in lower case"
+        return f"{path}: {cause}; remedy: let its name end in .{path.rpartition('.')[2].lower()}"
     if not path.endswith(_YAML) and "".join(lines_of(path)[:1]).startswith("\N{BYTE ORDER MARK}"):
         return f"{path}:1: begins with a byte order mark; remedy: save it as UTF-8 without BOM"
     lines = (one["line"] for one in _ORIGIN.finditer(stderr) if one["path"] == path)

@@ -118,3 +118,10 @@ def test_an_ini_file_with_a_byte_order_mark_is_named_as_such() -> None:
 def test_broken_yaml_without_a_path_points_to_the_files_of_variables() -> None:
     text = error_messages.inventory_error_message("[ERROR]: YAML parsing failed: Tabs are invalid.")
     assert "group_vars or host_vars" in text
+
+
+def test_an_ending_in_upper_case_is_named_as_the_cause():
+    assert error_messages.inventory_error_message(INI.replace("hosts", "hosts.YML")) == (
+        "/i/hosts.YML: Ansible reads a file as YAML only if its ending is in lower case; "
+        "remedy: let its name end in .yml"
+    )
