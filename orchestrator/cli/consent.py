@@ -11,15 +11,17 @@ from pathlib import Path
 
 import click
 
-from orchestrator.cli import ending
+from orchestrator.cli import ending, texts
+from orchestrator.cli.options import Target
 from orchestrator.console import plans
 from orchestrator.model.plan import Change, Plan, Reason
 from orchestrator.reconcile import Result, World
 
 
-def has_terminal(*, piped_manifest: bool = False) -> bool:
+def has_terminal(target: Target) -> bool:
     """Return whether somebody can be asked. With `-f -`, standard input cannot tell."""
-    return sys.stdin.isatty() or (piped_manifest and sys.stderr.isatty())
+    piped = target.manifest is not None and texts.STANDARD_INPUT in target.manifest.paths
+    return sys.stdin.isatty() or (piped and sys.stderr.isatty())
 
 
 def run_and_ask(world: World, run: Callable[[], Result]) -> Result:

@@ -14,7 +14,7 @@ from typing import Any, NoReturn
 import click
 
 from orchestrator import app, reconcile
-from orchestrator.cli import ending, options, reading, stations
+from orchestrator.cli import consent, ending, options, reading, stations
 from orchestrator.console import documents, plans
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Plan, RetirementStep
@@ -197,6 +197,8 @@ class _Session:
         The cluster is busy while the operator or another run works on it. Our request, such as an
         OSD drain, is already stored in the mons. So that other process will carry it out.
         """
+        if sys.stdin.isatty():  # the user has confirmed the request, and not fewer copies
+            self.station.world.review = consent.hold_steps
         try:
             with self._view.showing():
                 return self.station.run(patience_seconds=0, lock_seconds=self._call.lock_seconds)

@@ -6,7 +6,7 @@ from typing import NoReturn
 import click
 
 from orchestrator import app
-from orchestrator.cli import ending, options, reading, stations, watch
+from orchestrator.cli import consent, ending, options, reading, stations, watch
 from orchestrator.console import differences, documents, plans, progress
 from orchestrator.reconcile import Result
 
@@ -17,6 +17,7 @@ from orchestrator.reconcile import Result
 @options.patience_option
 @options.lock_option
 @click.option("--check", is_flag=True, help="Run in Ansible's check mode and change nothing.")
+@click.option("-y", "--yes", is_flag=True, help="Do not ask before a pool goes down to one copy.")
 @click.option(
     "--watch",
     "watching",
@@ -39,6 +40,7 @@ def run(  # noqa: PLR0913 - one for each option
     lock_seconds: float,
     *,
     check: bool,
+    yes: bool,
     watching: bool,
     interval: float,
 ) -> NoReturn:
@@ -46,10 +48,16 @@ def run(  # noqa: PLR0913 - one for each option
     if check and watching:
         raise click.UsageError("--check and --watch cannot be used together")
     view = reading.progress_view(output)
+    asks = not yes and consent.has_terminal(target)
 
     def bring(station: app.Workstation) -> Result:
-        with view.showing():
-            result = station.run(patience_seconds=patience, lock_seconds=lock_seconds)
+        def once() -> Result:
+            with view.showing():
+                return station.run(patience_seconds=patience, lock_seconds=lock_seconds)
+
+        if asks and watching:
+            station.world.review = consent.hold_steps
+        result = consent.run_and_ask(station.world, once) if asks and not watching else once()
         if output == "json":
             click.echo(documents.dumps_line("result", documents.result_document(result)))
         return result

@@ -79,4 +79,10 @@ def stored(*pools, root="default", **view):
         "made": {},
         "df": {"pools": {}},
     }
-    return replace(facts.healthy(), cluster=facts.view(pools=pools, **{**usual, **view}))
+    hosts = {
+        name: replace(host, binaries=(*host.binaries, "ceph-mds", "radosgw", "radosgw-admin"))
+        for name, host in facts.healthy().hosts.items()
+    }
+    return replace(
+        facts.healthy(), hosts=hosts, cluster=facts.view(pools=pools, **{**usual, **view})
+    )

@@ -1,9 +1,11 @@
 """Other objects in the CephCluster's file are read, checked and named in the plan."""
 
 import json
+import sys
 
 import pytest
 
+from orchestrator.cli import consent, stations, watch
 from tests.fakes.commands import MANIFEST
 
 POOL = """\
@@ -112,3 +114,48 @@ def test_a_user_and_its_keyring_are_made_beside_a_pool_in_one_run(orchestrator, 
     result = orchestrator("plan", "-f", "F", "-i", "I")
     assert (result.exit_code, "app" in result.stdout) == (0, False)
     assert fake.machines.runs.count("objects.yml") == 1
+
+
+RUN = ("run", "-f", "F", "-i", "I")
+WARNING = "warning: with the new size of pool replicapool, any failed disk loses data for good"
+
+
+@pytest.fixture
+def filled(orchestrator, beside, fake):
+    """Return a pool with data and three copies, whose manifest now asks for one."""
+    beside(POOL)
+    assert orchestrator(*RUN).exit_code == 0
+    fake.machines.pools["replicapool"]["stored"] = 4096
+    beside(POOL.replace("size: 3", "size: 1"))
+    return fake.machines.pools["replicapool"]
+
+
+def test_without_a_terminal_one_copy_is_told_everywhere_and_applied(orchestrator, filled):
+    assert WARNING in orchestrator("plan", *RUN[1:]).stdout
+    done = orchestrator(*RUN)
+    assert (done.exit_code, filled["size"], WARNING in done.stdout) == (0, 1, True)
+    assert "replicapool: any failed disk loses data" in orchestrator("status", "-o", "json").stdout
+
+
+@pytest.mark.parametrize(
+    ("typed", "options", "ending"),
+    [("yes\n", (), (0, 1)), ("y\n", (), (3, 3)), ("", (), (3, 3)), ("", ("--yes",), (0, 1))],
+)
+def test_at_a_terminal_one_copy_needs_a_yes(
+    orchestrator, filled, monkeypatch, *, typed, options, ending
+):
+    monkeypatch.setattr(consent, "has_terminal", lambda _target: True)
+    monkeypatch.setattr(consent, "_read_answer", lambda: typed)
+    done = orchestrator(*RUN, *options)
+    assert (done.exit_code, filled["size"]) == ending
+    assert WARNING in done.output
+
+
+def test_a_watch_at_a_terminal_neither_asks_nor_applies_it(orchestrator, filled, monkeypatch):
+    def watch_once(target, view, run, **_options):
+        sys.exit(run(stations.build_workstation(target, view)).plan.blocked[0].code)
+
+    monkeypatch.setattr(consent, "has_terminal", lambda _target: True)
+    monkeypatch.setattr(watch, "watch", watch_once)
+    assert orchestrator(*RUN, "--watch").output.endswith("OneCopyNotConfirmed\n")
+    assert filled["size"] == 3
