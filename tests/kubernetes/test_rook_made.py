@@ -24,6 +24,7 @@ APPS = [f"rook-ceph-{kind}" for kind in ("mon", "mgr", "osd", "mds", "rgw", "cra
 KINDS = f"app in ({','.join(APPS)})"
 RECORD = f"{rook.OURS}record"
 SECRETS = ("rook-ceph-mon", "rook-ceph-mons-keyring", "rook-ceph-admin-keyring", "rook-ceph-config")
+DRIVER = "csi-rbdplugin-provisioner"
 NOTES = ("ceph-orchestrator-devices", "rook-ceph-detect-version")
 
 
@@ -38,6 +39,7 @@ def rooks(built: Site, before: dict[str, Any]) -> None:
     served.apply_filesystem_and_store(built)
     served.until_ready(built, *served.SERVED)
     before["fsid"] = built.ceph("status")["fsid"]
+    add_driver_of_old_rook(built)
     follow_guide(built, STOP_ROOK)
     rewrite(built, before["fsid"])
     for name in built.names("deployments", KINDS):
@@ -50,6 +52,20 @@ def rooks(built: Site, before: dict[str, Any]) -> None:
     until(lambda: all(records(built)), 600, "every Deployment is noted as kept")
     until(lambda: converged(built), 300, "the operator found nothing left to do")
     follow_guide(built, AWAIT_TAKE_OVER)
+
+
+def add_driver_of_old_rook(site: Site) -> None:
+    """Up to Rook 1.17, the Deployment of the operator owns the CSI drivers."""
+    uid = site.get("deployment/rook-ceph-operator")["metadata"]["uid"]
+    owner = {
+        "apiVersion": "apps/v1",
+        "kind": "Deployment",
+        "name": "rook-ceph-operator",
+        "uid": uid,
+    }
+    patch = json.dumps({"metadata": {"ownerReferences": [owner]}})
+    site.kubectl("create", "deployment", DRIVER, "--image", "none", "--replicas", "0")
+    site.kubectl("patch", "deployment", DRIVER, "--patch", patch)
 
 
 def follow_guide(site: Site, block: Block) -> None:
@@ -141,6 +157,11 @@ def test_it_is_recognised_and_no_pod_starts_again(built: Site, before: dict[str,
     status = built.get("cephcluster/rook-ceph")["status"]
     assert (status["ceph"]["fsid"], status["phase"]) == (before["fsid"], "Ready")
     assert built.ceph("status")["fsid"] == before["fsid"]
+
+
+def test_the_drivers_of_an_old_rook_stay(built: Site) -> None:
+    assert "ownerReferences" not in built.get(f"deployment/{DRIVER}")["metadata"]
+    built.kubectl("delete", "deployment", DRIVER)
 
 
 def records(site: Site) -> list[str]:
