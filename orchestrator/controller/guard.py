@@ -35,7 +35,9 @@ class ClusterAnsible(Ansible, Protocol):
         This starts no Job, so it may run at the same time as a reconcile pass.
         """
 
-    def beside(self, variables: Variables, canceled: Callable[[], bool]) -> Outcome:
+    def beside(
+        self, variables: Variables, canceled: Callable[[], bool], *, check: bool = False
+    ) -> Outcome:
         """Run a playbook that needs no disks. It may run at the same time as a reconcile pass.
 
         The outcome has no reports about hosts.
@@ -113,11 +115,11 @@ class Beside:
         seen = self.inner.glance(self.rights.canceled)
         return answers.build_facts(self.inner.members(), seen)
 
-    def apply(self, variables: Variables) -> Outcome:
+    def apply(self, variables: Variables, *, check: bool = False) -> Outcome:
         """Run a playbook that needs no disks. Raises CanceledError if the run was cancelled."""
         self.rights.check()
         self.sure()
-        outcome = self.inner.beside(variables, self.rights.canceled)
+        outcome = self.inner.beside(variables, self.rights.canceled, check=check)
         self.told(outcome)
         self.rights.check()
         return outcome

@@ -23,7 +23,7 @@ from orchestrator.model.manifest import SpecError, parse_object
 from orchestrator.model.names import Fsid, ObjectKey
 from orchestrator.model.objects import Objects
 from orchestrator.model.outcome import Failure
-from orchestrator.model.plan import ObjectStep, Plan
+from orchestrator.model.plan import ObjectPlan, ObjectStep, Plan
 from orchestrator.model.spec import CephCluster
 from orchestrator.planning import stretch
 from orchestrator.planning.keys import members
@@ -184,6 +184,7 @@ class ObjectPasses:
         )
         if facts.cluster is None or (valid and stretch.holds_resources(cluster.spec, facts)):
             return WAITING_SECONDS
+        free = [one for one in free if self._may_go(managed, cluster, one, facts)]
         failures: tuple[Failure, ...] = ()
         step = _plan_step(wanted, free, facts)
         if step:
@@ -196,6 +197,7 @@ class ObjectPasses:
             wanted = replace(wanted, children=tuple(one.child for one in valid))
             upgraded = before and before != facts.upgrade
             if not failures and (upgraded or _is_new_work(_plan_step(wanted, free, facts), step)):
+                self._release_removed(free, facts)
                 return NEXT_PART_SECONDS  # the work that is due now is new, and has not failed
         settled, profiles = _up_to_date_keys(valid, wanted, facts), self._profiles(valid)
         phases = {
@@ -216,6 +218,43 @@ class ObjectPasses:
         polls = (one.kind.poll_seconds(one.child) or RESYNC_SECONDS for one in (*valid, *free))
         again = min(polls, default=RESYNC_SECONDS)
         return again if phases <= {Phase.READY} and gone == [True] * deleted else None
+
+    def _may_go(
+        self, managed: ManagedCluster, cluster: CephCluster, resource: Found, facts: Facts
+    ) -> bool:
+        """Run the checks of a deleted resource, and warn of what it will leave in Ceph.
+
+        The checks get a run of their own, so that its result says something about this resource.
+        """
+        remove = resource.kind.remove
+        plan = remove(resource.child, facts) if remove else ObjectPlan()
+        if plan.checks:
+            known = _where_to_run(cluster, facts)
+            if known.admin_host is None:
+                return False
+            step = ObjectStep(
+                changes=(),
+                fsid=known.fsid,
+                mons=known.mons,
+                admin_host=known.admin_host,
+                roles=plan.checks,
+            )
+            outcome = managed.beside.apply(
+                variables.for_step(step, facts, step.fsid or Fsid("")), check=True
+            )
+            if not outcome.ok:
+                text = "; ".join(dict.fromkeys(failure.message for failure in outcome.failures))
+                self._write_status(resource, states.held_state(resource.kind, text))
+                return False
+        for notice in plan.notices:
+            self.tell(resource.raw, WARNING, notice.code, notice.message)
+        return True
+
+    def _release_removed(self, resources: Sequence[Found], facts: Facts) -> None:
+        """Release them now: a later pass could not tell them from what was never ours."""
+        for resource in resources:
+            if states.state_after_removal(resource.kind, resource.child, facts, ()) is None:
+                self._release_if_removed(resource, facts, ())
 
     def _with_fresh_context(
         self, cluster: CephCluster, *groups: Sequence[Found]
@@ -380,19 +419,20 @@ def _up_to_date_keys(valid: Sequence[Found], wanted: Objects, facts: Facts) -> f
 
 
 def _plan_step(wanted: Objects, to_remove: Sequence[Found], facts: Facts) -> ObjectStep | None:
-    """Plan all work on child resources as one step. Return None if there is nothing to do.
+    """Plan all work on child resources as one step. Return None if there is nothing to do."""
+    known = _where_to_run(wanted.cluster, facts)
+    removals = [one.kind.remove(one.child, facts) for one in to_remove if one.kind.remove]
+    return beside.merge_into_step([*beside.plan_each_kind(wanted, facts), *removals], known)
 
-    The Ceph commands run on the admin host from the CephCluster's plan. If that plan has no
-    admin host, they run on the first node.
-    """
-    found = planning.plan(wanted.cluster.spec, facts)
-    known = Plan(
+
+def _where_to_run(cluster: CephCluster, facts: Facts) -> Plan:
+    """Ceph commands run on the admin host of the CephCluster's plan, or else on the first node."""
+    found = planning.plan(cluster.spec, facts)
+    return Plan(
         fsid=facts.cluster.fsid if facts.cluster else None,
         mons=found.mons,
         admin_host=found.admin_host or next(iter(facts.hosts), None),
     )
-    removals = [one.kind.remove(one.child, facts) for one in to_remove if one.kind.remove]
-    return beside.merge_into_step([*beside.plan_each_kind(wanted, facts), *removals], known)
 
 
 def is_ceph_usable(cluster_status: Mapping[str, Any]) -> bool:

@@ -141,6 +141,11 @@ def state_after_removal(
         if found.changes
         else _join_messages(found.blocked)
     )
+    return held_state(kind, text)
+
+
+def held_state(kind: Kind, text: str) -> State:
+    """Return the state of a deleted resource that cannot go yet. `text` says why."""
     reason = f"{kind.contents}NotEmpty" if kind.contents else "ObjectHasDependents"
     held = (f"{kind.contents}{DEPENDENTS}", True, reason, text)
     return State(phase=Phase.DELETING, message=text, held=(held,) if NOT_EMPTY in text else ())

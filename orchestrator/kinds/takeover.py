@@ -5,7 +5,7 @@ the takeover with an annotation. We record each takeover, so later edits of the 
 annotation.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from typing import Any
 
 from orchestrator.model.facts import Cluster
@@ -90,10 +90,15 @@ def refuse_if_different(
     return (Reason(code="TakeoverRefused", message=text),) if found else ()
 
 
-def skip_deletion_plan(cluster: Cluster, reason_if_unknown: Reason) -> ObjectPlan:
-    """Return a plan that deletes nothing, because we do not own the resource.
+def leave_in_ceph(
+    subject: str, *, revoke: str = "", checks: Mapping[str, Mapping[str, Any]] | None = None
+) -> ObjectPlan:
+    """Return the plan for a deleted resource that we do not own: it deletes nothing, and says so.
 
-    Our records in the mons say which resources we own. If these records could not be read,
-    the plan is marked as blocked, with the reason `reason_if_unknown`.
+    - `revoke`: for a user, the command that makes its keys useless
+    - `checks`: for a resource whose daemons or ClientProfile go with it in Kubernetes, the roles
+      that fail while clients have data in it
     """
-    return ObjectPlan(blocked=(reason_if_unknown,) if cluster.made is None else ())
+    text = f"{subject} is not managed here, so it is not deleted. If Ceph has it, it stays"
+    text += f", and its keys stay valid. To revoke them, run `{revoke}`" if revoke else ""
+    return ObjectPlan(notices=(Reason(code="LeftInCeph", message=text),), checks=checks or {})

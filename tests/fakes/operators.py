@@ -71,11 +71,13 @@ class Scripted:
         del canceled
         return self.machines.observe()
 
-    def beside(self, variables: Variables, canceled: Callable[[], bool]) -> Outcome:
+    def beside(
+        self, variables: Variables, canceled: Callable[[], bool], *, check: bool = False
+    ) -> Outcome:
         del canceled
         lock = {"lock_hosts": [], "lock_owner": "", "lock_id": "", "lock_seconds": 0}
         extra = {**variables.extra, **lock, "lock_release_hosts": ["all"]}
-        return self.machines.apply(replace(variables, extra=extra))
+        return self.machines.apply(replace(variables, extra=extra), check=check)
 
     def use_secrets(self, names: frozenset[str]) -> None:
         del names

@@ -200,10 +200,12 @@ class ClusterRunner:
         answer = self._query_cluster(found, NO_RESTARTS, canceled)
         return reports.build_outcome(found, answer, self._disks.notes())
 
-    def beside(self, variables: Variables, canceled: Callable[[], bool]) -> Outcome:
+    def beside(
+        self, variables: Variables, canceled: Callable[[], bool], *, check: bool = False
+    ) -> Outcome:
         """Run a playbook that needs no disks. Another playbook may run at the same time."""
         try:
-            return self._run_playbook(variables, {}, silent_callbacks(canceled))
+            return self._run_playbook(variables, {}, silent_callbacks(canceled), check=check)
         except OSError as error:
             return replace(
                 reports.failed_outcome(variables.playbook, str(error)), canceled=canceled()

@@ -25,7 +25,9 @@ def plan(child: Child[ClientSpec], facts: Facts) -> ObjectPlan:
     keyrings = dict(_keyrings(entity, facts))
     there = next((one for one in facts.cluster.auth if one.entity == entity), None)
     if facts.in_kubernetes and there and not planning.is_managed(there, facts.cluster):
-        return takeover.skip_deletion_plan(facts.cluster, planning.UNKNOWN)
+        if facts.cluster.made is None:
+            return ObjectPlan(blocked=(planning.UNKNOWN,))
+        return takeover.leave_in_ceph(f"user {entity}", revoke=f"ceph auth rm {entity}")
     if not there and not keyrings:
         return ObjectPlan()
     return ObjectPlan(

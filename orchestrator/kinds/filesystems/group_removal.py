@@ -21,8 +21,6 @@ def plan(child: Child[GroupSpec], facts: Facts) -> ObjectPlan:
     cluster = facts.cluster
     if cluster is None or cluster.made is None or cluster.filesystems is None:
         return ObjectPlan(blocked=(groups.UNKNOWN,))
-    if groups.record_key(child) not in groups.stored_records(cluster):
-        return ObjectPlan()
     if held := groups.module_obstacles(child, facts):
         return ObjectPlan(blocked=held)
     name, filesystem = groups.group_name(child), child.spec.filesystem_name
@@ -33,9 +31,12 @@ def plan(child: Child[GroupSpec], facts: Facts) -> ObjectPlan:
         reason=f"it goes with its quota; a group with subvolumes stays{hint}",
     )
     entry = {"name": name, "filesystem": filesystem, **({"hint": hint} if hint else {})}
-    return ObjectPlan(
-        changes=(change,), roles={"subvolume_groups": {"subvolume_groups_removed": [entry]}}
-    )
+    roles = {"subvolume_groups": {"subvolume_groups_removed": [entry]}}
+    if groups.record_key(child) in groups.stored_records(cluster):
+        return ObjectPlan(changes=(change,), roles=roles)
+    if any(existing.name == filesystem for existing in cluster.filesystems):
+        return takeover.leave_in_ceph(change.subject, checks=roles)
+    return ObjectPlan()
 
 
 def qualified_name(child: Child[GroupSpec]) -> str:

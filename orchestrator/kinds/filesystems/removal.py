@@ -16,7 +16,7 @@ from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, DaemonType, Facts, Filesystem
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
-from orchestrator.model.plan import Action, Change, ObjectPlan
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 
 ROLE, VARIABLE = "filesystems", "filesystems_removed"
 _POOL, _FILESYSTEM = "pool ", "filesystem "
@@ -43,7 +43,7 @@ def plan(child: Child[FilesystemSpec], facts: Facts) -> ObjectPlan:
     data = () if stays else tuple(_storage_to_delete(child, facts, cluster))
     there = known.filesystems(cluster).get(name)
     if facts.in_kubernetes and there and not planning.is_managed(there, cluster):
-        return takeover.skip_deletion_plan(cluster, planning.UNKNOWN)
+        return _leave_in_ceph(there, facts, cluster)
     entry: dict[str, Any] = {
         "name": name if data or there else "",
         "preserve": stays,
@@ -65,6 +65,18 @@ def plan(child: Child[FilesystemSpec], facts: Facts) -> ObjectPlan:
         if changes
         else {},
     )
+
+
+def _leave_in_ceph(filesystem: Filesystem, facts: Facts, cluster: Cluster) -> ObjectPlan:
+    """Kubernetes deletes Rook's MDS with the resource, so subvolumes hold it all the same."""
+    name = filesystem.name
+    if cluster.made is None:
+        return ObjectPlan(blocked=(planning.UNKNOWN,))
+    if filesystem.ranks and not filesystem.active and _mds_leftovers(name, facts, cluster)["mds"]:
+        text = f"filesystem {name} has no active MDS, which could tell whether it has subvolumes"
+        return ObjectPlan(blocked=(Reason(code="FilesystemWaits", message=text, transient=True),))
+    checks = {ROLE: {VARIABLE: [{"name": name, "preserve": True}]}}
+    return takeover.leave_in_ceph(f"{_FILESYSTEM}{name}", checks=checks)
 
 
 def _reason(subject: str, child: Child[FilesystemSpec], cluster: Cluster) -> str:

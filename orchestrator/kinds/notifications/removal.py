@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from typing import Any
 
+from orchestrator.kinds import takeover
 from orchestrator.kinds.notifications import records, topics, work
 from orchestrator.kinds.notifications.records import NOTIFICATION, TOPIC
 from orchestrator.kinds.notifications.spec import NotificationSpec
@@ -25,7 +26,7 @@ def plan_topic(topic: topics.Topic, facts: Facts) -> ObjectPlan:
         return ObjectPlan(blocked=(records.UNKNOWN,))
     found = topics.recorded(topic, facts)
     if found is None:
-        return ObjectPlan()
+        return takeover.leave_in_ceph(f"topic {topic.key.name}")
     users = (
         work.removal(one, _NO_EVENTS, facts)
         for one in records.read(NOTIFICATION, facts)

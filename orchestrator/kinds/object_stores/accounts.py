@@ -178,7 +178,8 @@ def plan_removal(account: Account, facts: Facts) -> ObjectPlan:
     if cluster is None or cluster.made is None or cluster.pools is None:
         return ObjectPlan(blocked=(UNKNOWN,))
     if qualified_name(account) not in records(cluster):
-        return ObjectPlan()
+        revoke = "radosgw-admin user suspend --uid USER"
+        return takeover.leave_in_ceph(_subject(account), revoke=revoke)
     number, user = ids(account, facts)
     entry = {"name": account.key.name, "store": store, "id": number, "root_user": user}
     entry |= found_gateways.realm_input(store, facts)

@@ -20,6 +20,7 @@ from orchestrator.kinds.object_stores.gateways import Gateways
 from orchestrator.kinds.object_stores.pod_gateways import PodGateways
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.zone_pools import DATA, pool_names
+from orchestrator.kinds.pools import crush_roots
 from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.pools.planning import WantedPool
 from orchestrator.kinds.sites import ROOT
@@ -125,7 +126,9 @@ class _Store:
             replace(pool, take_over=takeover.is_allowed(child))
             for pool in (_adopted_pools(own, self.spec, facts) if self.adopted else own)
         ]
-        self.stored = pools.plan_pools(self.wanted_pools, facts.cluster)
+        self.stored = pools.plan_pools(
+            self.wanted_pools, facts.cluster, crush_roots.of_cluster(wanted)
+        )
         self._pods = facts.in_kubernetes
         self.gateways: Gateways | PodGateways = (
             PodGateways(child=child, facts=facts, site=self.site)

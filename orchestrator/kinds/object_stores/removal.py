@@ -34,7 +34,9 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts) -> ObjectPlan:
         )
         return _removal(child, {"pools": [], **site.as_input}, cluster) if left else ObjectPlan()
     if sites.kind_with_name(child.key.name, cluster):
-        return ObjectPlan()  # the realm, zone and pools of this name belong to other resources
+        # The realm, zone and pools of this name belong to other resources.
+        serves = _has_leftovers(child.key.name, [], cluster)
+        return _leave_in_ceph(child, cluster) if serves else ObjectPlan()
     return _with_own_zone(child, cluster)
 
 
@@ -43,13 +45,24 @@ def _with_own_zone(child: Child[ObjectStoreSpec], cluster: Cluster) -> ObjectPla
     described = planning.manifest_pool_names(store, spec)
     there = any(pool.name in described for pool in cluster.pools or ())
     if there and not owners.managed_pools(planning.KIND, store, cluster):
-        return takeover.skip_deletion_plan(cluster, UNKNOWN)
+        return _leave_in_ceph(child, cluster)
     pools = [] if spec.preserve_pools_on_delete else _pools_to_delete(store, described, cluster)
     if not _has_leftovers(store, pools, cluster):
         return ObjectPlan()
     if spec.zone.name or shares_pools(spec):
         return ObjectPlan(blocked=(_unsupported_store_reason(store),))
     return _removal(child, {"pools": pools}, cluster)
+
+
+def _leave_in_ceph(child: Child[ObjectStoreSpec], cluster: Cluster) -> ObjectPlan:
+    """Kubernetes deletes Rook's gateways with the resource, so buckets hold it all the same."""
+    store, spec = child.key.name, child.spec
+    if cluster.made is None:
+        return ObjectPlan(blocked=(UNKNOWN,))
+    if (spec.zone.name or shares_pools(spec)) and _has_leftovers(store, [], cluster):
+        return ObjectPlan(blocked=(_unsupported_store_reason(store),))
+    checks = {planning.ROLE: {"object_stores_removed": [{"name": store}]}}
+    return takeover.leave_in_ceph(f"object store {store}", checks=checks)
 
 
 def _removal(child: Child[ObjectStoreSpec], what: dict[str, Any], cluster: Cluster) -> ObjectPlan:

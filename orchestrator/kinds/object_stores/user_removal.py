@@ -1,5 +1,6 @@
 """Plans the removal of the RGW user of a deleted CephObjectStoreUser."""
 
+import shlex
 from collections.abc import Iterator
 
 from orchestrator.kinds import takeover
@@ -14,18 +15,21 @@ from orchestrator.model.plan import Action, Change, ObjectPlan
 def plan(child: Child[ObjectStoreUserSpec], facts: Facts) -> ObjectPlan:
     """Return the plan that removes the user from the object store.
 
-    The Ansible role refuses to remove a user who has buckets. The plan is empty if the store no
+    The Ansible role refuses to remove a user who has buckets. Nothing changes if the store no
     longer exists.
     """
     cluster = facts.cluster
     if cluster is None or cluster.made is None or cluster.pools is None:
         return ObjectPlan(blocked=(users.UNKNOWN,))
-    if users.record_key(child) not in users.stored_records(cluster):
-        return ObjectPlan()
     name, store = child.key.name, child.spec.store
+    subject = f"user {name} of object store {store}"
+    if users.record_key(child) not in users.stored_records(cluster):
+        zone = found_gateways.realm_input(store, facts).get("zone", store)
+        revoke = f"radosgw-admin user suspend --uid {name} --rgw-zone {shlex.quote(zone)}"
+        return takeover.leave_in_ceph(subject, revoke=revoke)
     change = Change(
         action=Action.REMOVE,
-        subject=f"user {name} of object store {store}",
+        subject=subject,
         reason="applications with its keys lose their access",
     )
     entry = {"name": name, "store": store, **found_gateways.realm_input(store, facts)}

@@ -63,8 +63,10 @@ def plan_removal(child: Child[NamespaceSpec], facts: Facts) -> ObjectPlan:
     if cluster is None or None in (cluster.made, cluster.pools):
         return ObjectPlan(blocked=(UNKNOWN,))
     pool, name = place = pool_and_namespace(child)
-    if not _is_named(child) or place not in _managed_namespaces(cluster, unfinished=True):
+    if not _is_named(child):
         return ObjectPlan()
+    if place not in _managed_namespaces(cluster, unfinished=True):
+        return _leave_in_ceph(pool, name, cluster)
     subject, reason = _subject(pool, name), "one with images stays"
     emptied = {"emptied": True} if is_forced(child, facts) else {}
     return ObjectPlan(
@@ -74,6 +76,14 @@ def plan_removal(child: Child[NamespaceSpec], facts: Facts) -> ObjectPlan:
             **after_deletion(mirroring.namespace_target(child), facts),
         },
     )
+
+
+def _leave_in_ceph(pool: str, name: str, cluster: Cluster) -> ObjectPlan:
+    existing = known.pools(cluster).get(pool)
+    if existing is None or existing.erasure_coded:  # such a pool has no namespaces of images
+        return ObjectPlan()
+    checks = {ROLE: {"rados_namespaces_removed": [{"pool": pool, "name": name}]}}
+    return takeover.leave_in_ceph(_subject(pool, name), checks=checks)
 
 
 def pool_and_namespace(child: Child[NamespaceSpec]) -> tuple[str, str]:

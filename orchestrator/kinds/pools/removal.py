@@ -44,7 +44,9 @@ def plan(child: Child[BlockPoolSpec], facts: Facts) -> ObjectPlan:
         and there
         and not owners.managed_pools(planning.KIND, name, facts.cluster)
     ):
-        return takeover.skip_deletion_plan(facts.cluster, planning.UNKNOWN)
+        if facts.cluster.made is None:
+            return ObjectPlan(blocked=(planning.UNKNOWN,))
+        return takeover.leave_in_ceph(f"pool {name}")
     change = Change(
         action=Action.REMOVE,
         subject=f"pool {name}",

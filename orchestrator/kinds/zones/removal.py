@@ -7,7 +7,7 @@ role also refuses to delete the pools of the last zone while that zone has bucke
 from collections.abc import Iterator
 from typing import Any
 
-from orchestrator.kinds import sites
+from orchestrator.kinds import sites, takeover
 from orchestrator.kinds.object_stores import shared_pools, zone_obstacles, zone_pools
 from orchestrator.kinds.pools import owners, removal
 from orchestrator.kinds.sites import GROUP, REALM, ZONE
@@ -22,15 +22,16 @@ from orchestrator.model.plan import Action, Change, ObjectPlan
 def plan(child: Child[Any], facts: Facts) -> ObjectPlan:
     """Return the plan that removes a zone, a zone group or a realm.
 
-    We remove only resources that we manage, according to our records in the mons. For any
-    other resource, the plan is empty.
+    We remove only resources that we manage, according to our records in the mons. Any other
+    resource stays.
     """
     kind, name, cluster = child.key.kind, child.key.name, facts.cluster
     if cluster is None or cluster.made is None or cluster.pools is None:
         return ObjectPlan(blocked=(zone_obstacles.UNKNOWN,))
     record = sites.records(kind, cluster).get(name)
+    subject = f"{zone_obstacles.NOUNS[kind]} {name}"
     if record is None:
-        return ObjectPlan()
+        return takeover.leave_in_ceph(subject)
     names = (*record.words[1:3], name)
     entry: dict[str, Any] = dict(zip(("realm", "zonegroup", "zone"), names, strict=False))
     reason = "other clusters keep it"
@@ -39,7 +40,6 @@ def plan(child: Child[Any], facts: Facts) -> ObjectPlan:
         reason = (
             removal.data_loss_message(pools, cluster) if pools else "its pools stay with their data"
         )
-    subject = f"{zone_obstacles.NOUNS[kind]} {name}"
     change = Change(action=Action.REMOVE, subject=subject, reason=reason)
     return ObjectPlan(changes=(change,), roles={ROLE: {"zones_removed": [entry]}})
 

@@ -50,6 +50,10 @@ class Machines(Ceph):
                 Failure(host=variables.targets[0], task="Keep the pools", message=text)
                 for name, text in self.inside.items()
                 if name in variables.extra.get("pools_removed", ())
+                or any(
+                    name == part["name"]
+                    for part in variables.extra.get("rados_namespaces_removed", ())
+                )
             )
             names = [str(name) for name in variables.hosts]
             return self._outcome(variables.playbook, names, inside)

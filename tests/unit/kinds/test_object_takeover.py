@@ -9,6 +9,7 @@ import pytest
 
 from orchestrator.kinds import leaving
 from orchestrator.kinds.object_stores import users
+from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
 from orchestrator.kinds.pools.spec import BlockPoolSpec
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.names import ObjectKey
@@ -148,3 +149,35 @@ def test_without_its_list_of_buckets_a_store_keeps_the_data_of_others():
     plan = deleted(stores.child("objects", stores.SMALLEST), seen(found, df={"pools": {data: 7}}))
     gone = plan.roles["object_stores"]["object_stores_removed"][0]["pools"]
     assert (data in gone, "objects.rgw.otp" in gone) == (False, True)
+
+
+@pytest.mark.parametrize(
+    ("child", "found", "checks"),
+    [
+        (pool(**TWO), POOL, {}),
+        (
+            files.child(),
+            FILES,
+            {"filesystems": {"filesystems_removed": [{"name": "files", "preserve": True}]}},
+        ),
+        (
+            stores.child("objects", stores.SMALLEST),
+            STORE,
+            {"object_stores": {"object_stores_removed": [{"name": "objects"}]}},
+        ),
+    ],
+    ids=["pool", "filesystem", "store"],
+)
+def test_what_was_not_taken_over_is_checked_and_left_with_a_word(child, found, checks):
+    plan = deleted(child, found)
+    assert (plan.roles, plan.checks) == ({}, checks)
+    assert [notice.code for notice in plan.notices] == ["LeftInCeph"]
+
+
+def test_the_keys_of_a_user_that_was_not_taken_over_are_said_to_stay_valid():
+    key = ObjectKey("CephObjectStoreUser", "rook-ceph", "alice")
+    (notice,) = deleted(Child(key=key, spec=ObjectStoreUserSpec(store="objects")), STORE).notices
+    assert notice.message.endswith(
+        "its keys stay valid. To revoke them, run "
+        "`radosgw-admin user suspend --uid alice --rgw-zone objects`"
+    )
