@@ -5,7 +5,6 @@ these records. It avoids `rbd namespace list`, because that command must read fr
 """
 
 from collections.abc import Iterator
-from dataclasses import replace
 
 from orchestrator.kinds import known, takeover
 from orchestrator.kinds.mirroring.changes import after_deletion, join
@@ -15,6 +14,7 @@ from orchestrator.kinds.pools.removal import is_forced
 from orchestrator.kinds.pools.spec import BlockPoolSpec
 from orchestrator.model import client_profiles
 from orchestrator.model.client_profiles import ClientProfile
+from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
@@ -37,7 +37,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     if facts.cluster and None in (facts.cluster.made, facts.cluster.pools):
         return ObjectPlan(blocked=(UNKNOWN,))
     blocked = {child.key: tuple(_blocking_reasons(child, wanted, facts)) for child in children}
-    there = _managed_namespaces(facts.cluster) if facts.cluster else frozenset()
+    there = _finished_namespaces(facts.cluster)
     due = {
         pool_and_namespace(child): child
         for child in children
@@ -121,6 +121,11 @@ def _is_named(child: Child[NamespaceSpec]) -> bool:
     return child.spec.name != client_profiles.IMPLICIT
 
 
+@derived
+def _finished_namespaces(cluster: Cluster | None) -> frozenset[tuple[str, str]]:
+    return _managed_namespaces(cluster) if cluster else frozenset()
+
+
 def _managed_namespaces(
     cluster: Cluster, *, unfinished: bool = False
 ) -> frozenset[tuple[str, str]]:
@@ -164,7 +169,7 @@ def _blocking_reasons(
 
 def _is_pool_blocked(parent: Child[BlockPoolSpec], wanted: Objects, facts: Facts) -> bool:
     """Return whether something blocks the creation of the RADOS namespace's pool."""
-    return bool(planning.plan_without_mirroring(replace(wanted, children=(parent,)), facts).blocked)
+    return bool(planning.plan_without_mirroring(wanted.only((parent,)), facts).blocked)
 
 
 def _subject(pool: str, name: str) -> str:
