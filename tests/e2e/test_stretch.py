@@ -67,7 +67,7 @@ def test_only_one_host_of_a_site_goes_into_maintenance(stretched: Site) -> None:
     wait_until_clean(stretched)
     checked(ask(stretched, "host maintenance ceph-3"))
     second = ask(stretched, "host maintenance ceph-4")
-    checked(ask(stretched, "host return ceph-3"))
+    checked(ask(stretched, "host return ceph-3 --yes"))
     assert second.code == 3, second.text
     assert "without a copy in each site" in second.err
 
