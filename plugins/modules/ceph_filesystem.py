@@ -40,6 +40,12 @@ options:
         description: How many MDS are active.
         type: int
         default: 1
+      confirm_max_mds:
+        description:
+          - Whether to change the number of active MDS even while an MDS has a health warning.
+            Without it, Ceph 20 refuses that.
+        type: bool
+        default: false
       standby_replay:
         description: Whether standbys follow the active MDS, so that they can take over at once.
         type: bool
@@ -134,6 +140,7 @@ _FILESYSTEM: dict[str, dict[str, Any]] = {
     "metadata_pool": {"type": "str", "default": ""},
     "data_pools": {"type": "list", "elements": "str", "default": []},
     "max_mds": {"type": "int", "default": 1},
+    "confirm_max_mds": {"type": "bool", "default": False},
     "standby_replay": {"type": "bool", "default": False},
     "standbys_wanted": {"type": "int", "default": 1},
     "taken_over": {"type": "bool", "default": False},

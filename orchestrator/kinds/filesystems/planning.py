@@ -21,6 +21,8 @@ from orchestrator.model.facts import Cluster, Facts, Filesystem
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.planning.upgrades import health_checks
+from orchestrator.planning.upgrades.mds_ranks import RankChange
 
 KIND = "CephFilesystem"
 APPLICATION = "cephfs"
@@ -124,6 +126,13 @@ class _Judged:
         self.renamed = Renamed(self.name, self.pools, self.found, facts.cluster)
         self.stored = self._pool_plan(facts.cluster)
         self.mds = _mds(child, wanted, facts, self.found)
+        self.ranks = RankChange(
+            filesystem=self.name,
+            present=self.found.max_mds if self.found else 1,
+            wanted=1 if self.mds.is_upgrade else self.spec.metadata_server.active_count,
+            cluster=facts.cluster,
+            accepted=self.mds.is_upgrade and health_checks.are_accepted(wanted.cluster.spec),
+        )
         self._refused = () if takeover.is_allowed(child) else self._takeover_refusal()
         self.in_pods = facts.in_kubernetes
         self.work = tuple(self.mds.work())
@@ -183,6 +192,7 @@ class _Judged:
     def _blocking_reasons(self) -> Iterator[Reason]:
         yield from self._refused
         yield from self.renamed.blocked
+        yield from self.ranks.blocking_reasons()
         active = self.spec.metadata_server.active_count
         placed = len(self.mds.wanted) - self.mds.lacking
         if self.found is None and not self.spec.data_pools:
@@ -249,6 +259,8 @@ class _Judged:
             "standby_replay": server.active_standby,
             "standbys_wanted": standbys,
             **(SINGLE_MDS if self.mds.is_upgrade else {}),
+            **({"max_mds": self.ranks.present} if self.ranks.waits else {}),
+            **({"confirm_max_mds": True} if self.ranks.confirmed else {}),
             **({"taken_over": True} if self.found and not self.is_ours else {}),
         }
 
@@ -265,12 +277,13 @@ class _Judged:
             found and several and any(one.change.action is Action.UPGRADE for one in self.work)
         ):
             return {}
-        return {**self.entry, "data_pools": list(found.data_pools)}
+        return {**self.entry, **SINGLE_MDS, "data_pools": list(found.data_pools)}
 
     @property
     def notices(self) -> Iterator[Reason]:
         yield from self.stored.notices
         yield from self.mds.notices()
+        yield from () if self.held else self.ranks.notices()
         yield from _metadata_pool_notices(self.name, self.pools, self.found)
 
 

@@ -17,6 +17,9 @@ OF_CLUSTER = frozenset(
 OF_FILESYSTEMS = frozenset({"FS_DEGRADED", "FS_WITH_FAILED_MDS", "MDS_ALL_DOWN", "MDS_DAMAGE"})
 """The health checks that stop only the upgrade of MDS daemons."""
 
+_OF_MDS_MAP = frozenset({"MDS_ALL_DOWN", "MDS_INSUFFICIENT_STANDBY", "MDS_UP_LESS_THAN_MAX"})
+"""The checks named `MDS_*` that the mons derive from the map. All others come from an MDS."""
+
 REMEDY = "repair that, accept it with `ceph health mute CODE`, or set spec.skipUpgradeChecks"
 
 
@@ -37,12 +40,23 @@ def checks_blocking_restart(spec: CephClusterSpec, cluster: Cluster, kind: Daemo
 
     Each item has the check's code and Ceph's summary, such as `MON_DOWN (1/3 mons down)`.
     """
-    if spec.skip_upgrade_checks or spec.continue_upgrade_after_checks_even_if_not_healthy:
+    if are_accepted(spec):
         return []
     if not _health(cluster):
         return ["nothing about its health"]
     codes = OF_CLUSTER | OF_FILESYSTEMS if kind is DaemonType.MDS else OF_CLUSTER
     return [text for code, _, text in _unmuted(cluster) if code in codes]
+
+
+def are_accepted(spec: CephClusterSpec) -> bool:
+    """Return whether the manifest lets a running upgrade go on despite all health checks."""
+    return spec.skip_upgrade_checks or spec.continue_upgrade_after_checks_even_if_not_healthy
+
+
+def mds_warnings(cluster: Cluster) -> list[str]:
+    """Describe the unmuted checks that MDS daemons report, such as MDS_CLIENT_RECALL."""
+    checks = _unmuted(cluster)
+    return [text for code, _, text in checks if code.startswith("MDS_") and code not in _OF_MDS_MAP]
 
 
 def error_codes(cluster: Cluster) -> set[str]:

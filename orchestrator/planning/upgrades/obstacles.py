@@ -6,7 +6,7 @@ from orchestrator.model import wording
 from orchestrator.model.facts import Cluster, DaemonType
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.upgrade import ORDER, PAUSE_ANNOTATION, PAUSE_INTENT, Obstacle, Part
-from orchestrator.planning.upgrades import health_checks
+from orchestrator.planning.upgrades import health_checks, mds_ranks
 
 
 def pause_obstacles(
@@ -47,6 +47,7 @@ def safety_obstacles(
     for check in health_checks.checks_blocking_restart(spec, cluster, part.type):
         text = f"the upgrade waits while Ceph reports {check}; {health_checks.REMEDY}"
         yield Obstacle(code="UpgradeUnhealthy", message=text)
+    yield from mds_ranks.upgrade_obstacles(spec, cluster, part)
     if part.absent:
         daemons = wording.pluralize(part.absent, f"{part.type} daemon")
         text = f"the upgrade waits until Ceph lists {daemons} again, with the new version"

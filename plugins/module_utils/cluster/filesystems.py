@@ -59,7 +59,8 @@ def commands(wanted: Filesystem, existing: Filesystem | None) -> Iterator[Comman
         if pool not in there:
             yield Command("fs add_data_pool", {"fs_name": name, "pool": pool})
     for variable, value in _settings_to_change(wanted, existing or {}):
-        yield Command("fs set", {"fs_name": name, "var": variable, "val": value})
+        sure = _SURE if variable == "max_mds" and wanted.get("confirm_max_mds") else {}
+        yield Command("fs set", {"fs_name": name, "var": variable, "val": value, **sure})
 
 
 def _settings_to_change(wanted: Filesystem, existing: Filesystem) -> Iterator[tuple[str, str]]:

@@ -1,0 +1,67 @@
+"""The table of what is known about versions of Ceph, for hosts and Kubernetes alike.
+
+Bring it up to date with each release of Ceph, from its release notes.
+"""
+
+from dataclasses import dataclass
+
+from orchestrator.planning.upgrades.releases import Version
+
+NEWEST = 20
+"""The newest supported release. A newer one needs `spec.cephVersion.allowUnsupported`."""
+
+OLDEST_IN_PODS: Version = (18, 2, 0)
+
+
+@dataclass(frozen=True, slots=True)
+class Fault:
+    """A bug that is in the versions from `first` on, and is gone in `fixed`."""
+
+    first: Version
+    fixed: Version
+    effect: str
+
+    def __contains__(self, version: Version | None) -> bool:
+        return version is not None and self.first <= version < self.fixed
+
+
+@dataclass(frozen=True, slots=True)
+class Since:
+    """A change of behaviour. `firsts` has the first version with it in each release.
+
+    All later releases have it too.
+    """
+
+    firsts: tuple[Version, ...]
+
+    def __contains__(self, version: Version | None) -> bool:
+        return version is not None and (
+            version >= max(self.firsts)
+            or any(version[0] == first[0] and version >= first for first in self.firsts)
+        )
+
+
+BAD_VERSIONS = (
+    Fault((17, 2, 8), (17, 2, 9), "has a critical bug in BlueStore"),
+    Fault((18, 2, 5), (18, 2, 7), "has a critical bug in BlueStore"),
+    Fault((19, 2, 1), (19, 2, 2), "can lose the data of an S3 object that is copied onto itself"),
+)
+"""The faults that only another version cures."""
+
+BAD_JUMPS = {
+    (16, 18): "OSDs of 16 claim a feature of 18, so Ceph can call the upgrade finished too early",
+}
+"""The upgrades from one release to another that Ceph allows, but advises against."""
+
+# The faults that the plan avoids with a setting.
+ELASTIC_SHARED_BLOBS = Fault((19, 2, 0), (19, 2, 4), "can lose data of erasure-coded pools")
+READ_AFFINITY = Fault((20, 2, 0), (20, 2, 1), "filesystems can lose data")
+
+KEY_TYPES = Since(((19, 2, 6), (20, 2, 4)))
+"""Cephx has the key type aes256k, and reports HEALTH_ERR for daemons with older keys."""
+
+STRICT_SIGNATURES = Since(((19, 2, 6), (20, 2, 4)))
+"""Gateways reject the signatures that older gateways of other zones send."""
+
+GUARDED_MAX_MDS = Since(((20, 0, 0),))
+"""The mons change `max_mds` only with a confirmation while any MDS has a warning."""

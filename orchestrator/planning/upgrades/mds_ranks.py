@@ -1,0 +1,79 @@
+"""Decides whether the number of active MDS may change while an MDS has a health warning.
+
+Ceph then wants a confirmation, even if the warning is muted or belongs to another filesystem.
+More ranks are always confirmed: after an upgrade, the single MDS may warn just because it is alone.
+Fewer ranks put more load on an MDS that may be in trouble, so the user must accept the warning.
+"""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+from orchestrator.model.facts import Cluster, DaemonType
+from orchestrator.model.plan import Reason
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.upgrade import Obstacle, Part
+from orchestrator.planning.upgrades import health_checks, known_versions, releases
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RankChange:
+    """The present and the wanted `max_mds` of a filesystem.
+
+    `accepted` is true if the manifest accepts all warnings.
+    """
+
+    filesystem: str
+    present: int
+    wanted: int
+    cluster: Cluster | None
+    accepted: bool = False
+
+    @property
+    def waits(self) -> bool:
+        if self.wanted >= self.present or not self._warnings:
+            return False
+        mons = releases.count_daemons_by_version(self.cluster, DaemonType.MON)
+        return any(version in known_versions.GUARDED_MAX_MDS for version in mons)
+
+    @property
+    def confirmed(self) -> bool:
+        return self.wanted != self.present and not self.waits
+
+    def blocking_reasons(self) -> Iterator[Reason]:
+        if self.waits:
+            text = (
+                f"filesystem {self.filesystem} does not go {self._description}; repair that, or "
+                "accept it with `ceph health mute CODE`"
+            )
+            yield Reason(code="MdsUnhealthy", message=text, transient=True)
+
+    def notices(self) -> Iterator[Reason]:
+        if self.confirmed and self._warnings:
+            text = f"filesystem {self.filesystem} goes {self._description}; moving metadata "
+            yield Reason(code="MdsUnhealthy", message=f"{text}between ranks adds load for a while")
+
+    @property
+    def _warnings(self) -> list[str]:
+        if self.accepted or self.cluster is None:
+            return []
+        return health_checks.mds_warnings(self.cluster)
+
+    @property
+    def _description(self) -> str:
+        warnings = ", ".join(self._warnings)
+        return f"from {self.present} to {self.wanted} active MDS while Ceph reports {warnings}"
+
+
+def upgrade_obstacles(spec: CephClusterSpec, cluster: Cluster, part: Part) -> Iterator[Obstacle]:
+    """Hold the MDS back while a filesystem may not go down to the one rank of an upgrade."""
+    for filesystem in cluster.filesystems or ():
+        if any(f"mds.{name}" in part.waiting for name in filesystem.active):
+            change = RankChange(
+                filesystem=filesystem.name,
+                present=filesystem.max_mds,
+                wanted=1,
+                cluster=cluster,
+                accepted=health_checks.are_accepted(spec),
+            )
+            for reason in change.blocking_reasons():
+                yield Obstacle(code=reason.code, message=f"the upgrade waits: {reason.message}")

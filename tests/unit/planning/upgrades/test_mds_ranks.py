@@ -1,0 +1,87 @@
+"""Test changes of `max_mds` beside a warning of an MDS, from the plan to Ceph's command."""
+
+from dataclasses import replace
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import filesystems
+
+from orchestrator.kinds.filesystems import planning
+from orchestrator.model.objects import Objects
+from orchestrator.planning.upgrades import turns
+from tests.fakes import clusters
+from tests.unit.kinds.filesystems import test_filesystem_planning as files
+from tests.unit.planning.upgrades import test_turns
+from tests.unit.planning.upgrades.test_turns import CORE, after, codes, health, upgraded, with_mds
+
+cluster = test_turns.cluster
+WARNING, MUTED = health("MDS_CLIENT_RECALL"), health("MDS_CLIENT_RECALL", muted=True)
+
+
+def sent(plan, present, role="filesystems", variable="filesystems_wanted"):
+    """Return the value and the confirmation of each `fs set max_mds`."""
+    return [
+        (command.arguments["val"], command.arguments.get("yes_i_really_mean_it"))
+        for entry in plan.roles.get(role, {}).get(variable, ())
+        for command in filesystems.commands(entry, {**entry, "max_mds": present})
+        if command.arguments["var"] == "max_mds"
+    ]
+
+
+def edited(present, wanted, status, version="20.2.4"):
+    seen = files.served(
+        *files.BOTH,
+        files.mds("c", "files-c"),
+        filesystems=(replace(files.FILES, max_mds=present, ranks=present),),
+        versions={"mon": {f"ceph version {version}": 3}},
+        status=status,
+    )
+    return files.planned(seen, metadataServer={"activeCount": wanted, "activeStandby": True})
+
+
+def test_more_ranks_are_confirmed_with_a_note():
+    plan = edited(1, 2, WARNING)
+    assert sent(plan, 1) == [("2", True)]
+    assert "MdsUnhealthy" in [note.code for note in plan.notices]
+
+
+def test_fewer_ranks_wait_and_no_mds_is_removed():
+    plan = edited(2, 1, WARNING)
+    assert (plan.changes, codes(plan)) == ((), ["MdsUnhealthy"])
+    assert "2 to 1 active MDS while Ceph reports MDS_CLIENT_RECALL (why)" in plan.blocked[0].message
+
+
+@pytest.mark.parametrize(
+    ("status", "version"),
+    [(MUTED, "20.2.4"), (health("MDS_UP_LESS_THAN_MAX"), "20.2.4"), (WARNING, "18.2.7")],
+)
+def test_fewer_ranks_are_confirmed_if_nothing_objects(status, version):
+    assert sent(edited(2, 1, status, version), 2) == [("1", True)]
+
+
+def upgrading(seen, ranks, status, **fields):
+    wanted = Objects(cluster=clusters.cluster(**fields), children=(files.child(),))
+    seen = after(with_mds(seen, max_mds=ranks, ranks=ranks), *CORE, status=status)
+    seen = turns.mark_daemons_for_upgrade(wanted.cluster.spec, seen)
+    return [obstacle.code for obstacle in seen.upgrade.obstacles], planning.plan(wanted, seen)
+
+
+def test_an_upgrade_waits_before_it_reduces_the_ranks(cluster):
+    obstacles, plan = upgrading(cluster, 2, WARNING)
+    assert (obstacles, plan.changes) == (["MdsUnhealthy"], ())
+
+
+def test_an_upgrade_with_one_rank_goes_on(cluster):
+    assert upgraded(upgrading(cluster, 1, WARNING)[1].changes)
+
+
+@pytest.mark.parametrize(
+    ("status", "fields"),
+    [
+        (MUTED, {}),
+        (WARNING, {"skipUpgradeChecks": True}),
+        (WARNING, {"continueUpgradeAfterChecksEvenIfNotHealthy": True}),
+    ],
+)
+def test_an_upgrade_confirms_what_the_user_has_accepted(cluster, status, fields):
+    obstacles, plan = upgrading(cluster, 2, status, **fields)
+    assert (obstacles, sent(plan, 2, "mds", "mds_alone")) == ([], [("1", True)])
