@@ -93,7 +93,7 @@ def plan(
     found = stretch.add_to_plan(spec, found, usable)
     found = retirement_plan.add_to_plan(spec, found, usable)
     found = upgrade_restarts.mark_plain_restarts(found, usable)
-    found = upgrade_reasons.add_to_plan(found, usable)
+    found = upgrade_reasons.add_to_plan(spec, found, usable)
     found = first_step.prepend_adoption_step(found, usable)
     others = (reason for reason in found.blocked if reason.host not in known)
     return replace(found, blocked=(*excluded, *others), notices=(*noted, *found.notices))

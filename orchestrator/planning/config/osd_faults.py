@@ -13,11 +13,11 @@ from orchestrator.model.plan import ConfigSetting
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import mon_release
 from orchestrator.planning.options.option_names import option_key
+from orchestrator.planning.upgrades.known_versions import ELASTIC_SHARED_BLOBS as FAULT
 from orchestrator.planning.upgrades.releases import parse_version
 
 OPTION = "bluestore_elastic_shared_blobs"
-REASON = "OSDs that Ceph 19.2.0 to 19.2.3 makes with it can lose data of erasure-coded pools"
-_FIRST, _MENDED = (19, 2, 0), (19, 2, 4)
+REASON = f"OSDs that Ceph 19.2.0 to 19.2.3 makes with it {FAULT.effect}"
 
 
 def workaround_settings(context: Context) -> Iterator[ConfigSetting]:
@@ -27,16 +27,15 @@ def workaround_settings(context: Context) -> Iterator[ConfigSetting]:
     19.2.3). If somebody has already set the option, nothing is yielded.
     """
     # The versions are checked first, because it takes long to decide about all disks of a fleet.
-    faulty = (name for name, host in context.facts.hosts.items() if _is_faulty(host.ceph_version))
+    faulty = (
+        name
+        for name, host in context.facts.hosts.items()
+        if parse_version(host.ceph_version) in FAULT
+    )
     concerned = any(one.wanted for name in faulty for one in context.survey.decisions.get(name, ()))
     mons = mon_release.oldest_version(context)
-    if concerned and mons and mons >= _FIRST and not _is_set_by_others(context):
+    if concerned and mons and mons >= FAULT.first and not _is_set_by_others(context):
         yield ConfigSetting(section="osd", name=OPTION, value="false", owned=False)
-
-
-def _is_faulty(ceph_version: str) -> bool:
-    version = parse_version(ceph_version)
-    return version is not None and _FIRST <= version < _MENDED
 
 
 def _is_set_by_others(context: Context) -> bool:

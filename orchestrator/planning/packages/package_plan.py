@@ -12,7 +12,7 @@ from orchestrator.planning.hosts import cluster_hosts
 from orchestrator.planning.identity import foreign_hosts
 from orchestrator.planning.packages import demands, needs, version_notices
 from orchestrator.planning.packages.demands import Demand
-from orchestrator.planning.upgrades import host_target, releases, upgrade_refusals
+from orchestrator.planning.upgrades import host_target, known_versions, releases, upgrade_refusals
 from orchestrator.planning.upgrades.host_target import Tag
 from orchestrator.planning.upgrades.releases import Version
 
@@ -228,7 +228,7 @@ def _release(tag: Tag) -> str:
     """
     if releases.parse_version(_dotted(tag)):
         return _dotted(tag)
-    return releases.NAMES.get(tag[0] if tag else max(releases.NAMES), "")
+    return releases.NAMES.get(tag[0] if tag else known_versions.NEWEST, "")
 
 
 def _dotted(tag: Tag) -> str:

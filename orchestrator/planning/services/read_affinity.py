@@ -10,15 +10,15 @@ from typing import Any
 from orchestrator.model.facts import Cluster, Host
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
-
-UNSAFE = "20.2.0"
+from orchestrator.planning.upgrades.known_versions import READ_AFFINITY as FAULT
+from orchestrator.planning.upgrades.releases import format_version, parse_version
 
 
 def remove_if_unsafe(cluster: Mapping[str, Any], version: str) -> dict[str, Any]:
     """Return a copy of the CephCluster manifest. On Ceph 20.2.0, leave out `csi.readAffinity`."""
     spec = cluster.get("spec") or {}
     csi = spec.get("csi") or {}
-    if version != UNSAFE or "readAffinity" not in csi:
+    if parse_version(version) not in FAULT or "readAffinity" not in csi:
         return {**cluster}
     others = {name: value for name, value in csi.items() if name != "readAffinity"}
     return {**cluster, "spec": {**spec, "csi": others}}
@@ -27,16 +27,16 @@ def remove_if_unsafe(cluster: Mapping[str, Any], version: str) -> dict[str, Any]
 def is_unsafe(cluster: Cluster) -> bool:
     """Return whether any daemon runs Ceph 20.2.0, where read affinity can cause data loss."""
     running = (text for versions in cluster.versions.values() for text in versions)
-    return any(text.startswith(f"ceph version {UNSAFE} ") for text in running)
+    return any(parse_version(text) in FAULT for text in running)
 
 
 def notices(spec: CephClusterSpec, hosts: Iterable[Host]) -> Iterator[Reason]:
     """Report that `spec.csi.readAffinity` is ignored, because the image has Ceph 20.2.0."""
     if spec.csi.read_affinity.enabled and any(
-        host.pods and host.ceph_version == UNSAFE for host in hosts
+        host.pods and parse_version(host.ceph_version) in FAULT for host in hosts
     ):
         text = (
-            f"spec.csi.readAffinity is left out, because filesystems can lose data with it in Ceph "
-            f"{UNSAFE}; use a newer image in spec.cephVersion"
+            f"spec.csi.readAffinity is left out, because {FAULT.effect} with it in Ceph "
+            f"{format_version(FAULT.first)}; use a newer image in spec.cephVersion"
         )
         yield Reason(code="ReadAffinityUnsafe", message=text)

@@ -15,7 +15,7 @@ from collections.abc import Iterable
 from orchestrator.model.facts import Facts, Host
 from orchestrator.model.packages import Policy
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning.upgrades import releases
+from orchestrator.planning.upgrades import known_versions, releases
 from orchestrator.planning.upgrades.releases import Version
 
 Tag = tuple[int, ...]
@@ -50,11 +50,15 @@ def newest_offered(asked: Tag, hosts: Iterable[Host]) -> Version | None:
     """Choose a Ceph version from the hosts' package repositories, or None if none fits.
 
     The version must match the tag `asked`, such as `v20`. We prefer the version that is available
-    on the largest number of hosts. In a tie, the newest wins.
+    on the largest number of hosts. In a tie, the newest supported one wins.
     """
     answers = (host.packages.offers for host in hosts if host.packages.offers)
     found = [one for offers in answers for one in matching(asked, versions(offers.versions))]
-    return max(set(found), key=lambda one: (found.count(one), one), default=None)
+    return max(
+        set(found),
+        key=lambda one: (found.count(one), one[0] <= known_versions.NEWEST, one),
+        default=None,
+    )
 
 
 def upgrade_version(spec: CephClusterSpec, facts: Facts) -> Version | None:

@@ -7,39 +7,64 @@ only if the manifest asks for it.
 
 from collections.abc import Iterator
 
+from orchestrator.model import key_generations, wording
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.plan import Reason
-from orchestrator.planning.upgrades import health_checks, releases
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.planning.upgrades import health_checks, known_versions, releases
 
-REMEDIES = {
-    "AUTH_INSECURE_SERVICE_KEY_TYPE": (
-        "in spec.security.cephx.daemon set keyType: aes256k and keyRotationPolicy: KeyGeneration, "
-        "raise keyGeneration (2 at first), and apply the manifest"
-    ),
-    "AUTH_INSECURE_SERVICE_TICKETS": "run `ceph mon set auth_service_cipher aes256k`",
-}
+KEYS, TICKETS = "AUTH_INSECURE_SERVICE_KEY_TYPE", "AUTH_INSECURE_SERVICE_TICKETS"
+SECURE = "aes256k"
+SHOWN = 8
 
 
-def notices(facts: Facts) -> Iterator[Reason]:
-    """Report Ceph's health errors about the old key type, and how to fix them.
+def notices(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
+    """Report Ceph's health errors about the old key type, and the steps that are left to end them.
 
     The notice already appears during an upgrade that will cause these errors.
     """
     cluster, upgrade = facts.cluster, facts.upgrade
     if cluster is None:
         return
-    coming = upgrade is not None and _brings_key_types(cluster, upgrade.target)
-    codes = [one for one in REMEDIES if coming or one in health_checks.error_codes(cluster)]
-    if codes:
+    target = releases.parse_version(upgrade.target) if upgrade else None
+    coming = not cluster.ciphers and target in known_versions.KEY_TYPES
+    errors = {KEYS, TICKETS} if coming else health_checks.error_codes(cluster)
+    steps = {}
+    # Ceph updates the check only some seconds after the last rotation, so the keys decide.
+    if KEYS in errors and (coming or not cluster.auth or _old_keys(cluster)):
+        steps[KEYS] = _rotation_step(spec, facts, _old_keys(cluster))
+    if TICKETS in errors:
+        steps[TICKETS] = f"run `ceph mon set auth_service_cipher {SECURE}`"
+    if steps:
         text = (
             f"Ceph {'will report' if coming else 'reports'} HEALTH_ERR for the old type of keys "
-            f"({', '.join(codes)}), but clients keep working; "
-            f"{'after the upgrade, ' if upgrade else ''}"
-            f"{'; then '.join(REMEDIES[one] for one in codes)}"
+            f"({', '.join(steps)}), but clients keep working; "
+            f"{'after the upgrade, ' if upgrade else ''}{'; then '.join(steps.values())}"
         )
         yield Reason(code="KeysInsecure", message=text)
 
 
-def _brings_key_types(cluster: Cluster, target: str) -> bool:
-    version = releases.parse_version(target) or (0, 0, 0)
-    return not cluster.ciphers and (version >= (20, 2, 4) or (19, 2, 6) <= version < (20, 0, 0))
+def _old_keys(cluster: Cluster) -> list[str]:
+    """Name the daemons with an old key. For a client, Ceph only warns."""
+    daemons = (user for user in cluster.auth if not user.entity.startswith("client."))
+    return [user.entity for user in daemons if user.key_type != SECURE]
+
+
+def _rotation_step(spec: CephClusterSpec, facts: Facts, old_keys: list[str]) -> str:
+    ours = {daemon.name for host in facts.hosts.values() for daemon in host.daemons}
+    all_seen = all(host.reachable for host in facts.hosts.values())
+    if old_keys and all_seen and not {"mon.", *ours} & set(old_keys):
+        return (
+            f"replace the keys of {wording.join_limited(old_keys, SHOWN)} yourself, as no host has "
+            "these daemons; if they are gone for good, remove the keys with `ceph auth rm`"
+        )
+    policy = spec.security.cephx.daemon
+    reached = key_generations.generation(key_generations.group_status(facts, "osd"))  # the last
+    missing = {
+        f"keyType: {SECURE}": policy.key_type != SECURE,
+        "keyRotationPolicy: KeyGeneration": policy.key_rotation_policy != "KeyGeneration",
+        f"keyGeneration: {reached + 1}": policy.key_generation <= reached,
+    }
+    if fields := ", ".join(field for field, is_missing in missing.items() if is_missing):
+        return f"in spec.security.cephx.daemon set {fields}, and apply the manifest"
+    return "let the rotation that the manifest asks for finish"

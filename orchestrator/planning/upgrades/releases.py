@@ -8,7 +8,15 @@ from orchestrator.model.facts import Cluster, DaemonType
 
 Version = tuple[int, int, int]
 
-NAMES = {15: "octopus", 16: "pacific", 17: "quincy", 18: "reef", 19: "squid", 20: "tentacle"}
+NAMES = {
+    15: "octopus",
+    16: "pacific",
+    17: "quincy",
+    18: "reef",
+    19: "squid",
+    20: "tentacle",
+    21: "umbrella",
+}
 ALWAYS_UPGRADED = (DaemonType.MON, DaemonType.MGR, DaemonType.OSD, DaemonType.MDS, DaemonType.RGW)
 """The daemon types that we always upgrade, even if somebody else set up the daemons.
 

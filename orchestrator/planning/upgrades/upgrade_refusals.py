@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterator
 from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning.upgrades import health_checks, parts, releases, target
+from orchestrator.planning.upgrades import health_checks, known_versions, parts, releases, target
 from orchestrator.planning.upgrades.releases import Version, format_release, format_version
 
 LONGEST_JUMP = 2
@@ -28,8 +28,9 @@ def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
         if found is None and not begun:
             running.discard(wanted)  # a gateway may be ahead of the mons
             found = (
-                _refuse_too_large_jump(min(running), wanted)
-                or _refuse_if_previous_unfinished(cluster, running, wanted)
+                _refuse_if_previous_unfinished(cluster, running, wanted)
+                or _refuse_too_large_jump(min(running), wanted)
+                or _refuse_unsupported(spec, max(running), wanted)
                 or _refuse_if_unmanaged_daemons(spec, facts, max(running), wanted)
                 or (
                     _refuse_if_unhealthy(spec, cluster, running, wanted)
@@ -65,10 +66,10 @@ def _refuse_downgrade(newest: Version, wanted: Version) -> Reason | None:
 
 
 def _refuse_too_large_jump(oldest: Version, wanted: Version) -> Reason | None:
-    stops = range(oldest[0] + LONGEST_JUMP, wanted[0], LONGEST_JUMP)
-    if not stops:
+    if wanted[0] - oldest[0] <= LONGEST_JUMP:
         return None
-    path = " -> ".join(map(str, (oldest[0], *stops, wanted[0])))
+    stops = list(_advised_path(oldest[0], wanted[0]))
+    path = " -> ".join(map(str, (oldest[0], *stops)))
     text = (
         "Ceph does not support an upgrade from "
         f"{format_version(oldest)} to {format_release(wanted[0])}; first "
@@ -76,6 +77,26 @@ def _refuse_too_large_jump(oldest: Version, wanted: Version) -> Reason | None:
         f"in spec.cephVersion.image (the path is {path})"
     )
     return Reason(code="UpgradeTooFar", message=text)
+
+
+def _advised_path(release: int, wanted: int) -> Iterator[int]:
+    """Yield the releases to upgrade to, one after the other."""
+    while release < wanted:
+        farthest = min(release + LONGEST_JUMP, wanted)
+        release = release + 1 if (release, farthest) in known_versions.BAD_JUMPS else farthest
+        yield release
+
+
+def _refuse_unsupported(spec: CephClusterSpec, newest: Version, wanted: Version) -> Reason | None:
+    """Refuse a release whose upgrade may need steps that we do not know. There is no way back."""
+    if wanted[0] <= max(newest[0], known_versions.NEWEST) or spec.ceph_version.allow_unsupported:
+        return None
+    text = (
+        f"spec.cephVersion.image names Ceph {format_release(wanted[0])}, and "
+        f"{format_release(known_versions.NEWEST)} is the newest that is supported; name an older "
+        "one, or set spec.cephVersion.allowUnsupported"
+    )
+    return Reason(code="UpgradeRefused", message=text)
 
 
 def _refuse_if_previous_unfinished(
@@ -87,7 +108,7 @@ def _refuse_if_previous_unfinished(
         return None
     if oldest[0] < newest[0]:
         why = f"some daemons still run {format_version(oldest)}"
-    elif wanted[0] - required > LONGEST_JUMP:
+    elif required < oldest[0] and wanted[0] - required > LONGEST_JUMP:
         why = f"require-osd-release is still {cluster.required_osd_release}"
     else:
         return None

@@ -8,13 +8,13 @@ If the manifest changes the key type or raises `keyGeneration`, a new user is cr
 Mounted volumes keep using the old user.
 """
 
-import re
 from collections.abc import Collection, Iterable, Iterator
 
 from orchestrator.model import key_generations
 from orchestrator.model.facts import AuthEntity, Cluster, Facts, Host
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.planning.upgrades import known_versions, releases
 
 NAME = "csi"
 AES, AES256K = "aes", "aes256k"
@@ -227,5 +227,4 @@ def _can_have_csi_drivers(host: Host) -> bool:
 
 
 def _supports_key_types(version: str) -> bool:
-    numbers = tuple(int(one) for one in re.findall(r"\d+", version)[:3])
-    return numbers >= (20, 2, 4) or (19, 2, 6) <= numbers < (20,)
+    return releases.parse_version(version) in known_versions.KEY_TYPES

@@ -91,7 +91,9 @@ def test_the_tag_names_the_version(image: str, tag: tuple[int, ...]) -> None:
     assert host_target.image_tag(fake.spec(cephVersion={"image": image})) == tag
 
 
-@pytest.mark.parametrize(("tag", "release"), [("", "tentacle"), ("v18", "reef"), ("v18.2.7", OLD)])
+@pytest.mark.parametrize(
+    ("tag", "release"), [("", "tentacle"), ("v18", "reef"), ("v21", "umbrella"), ("v18.2.7", OLD)]
+)
 def test_the_repositories_of_empty_hosts_are_asked_first(tag: str, release: str) -> None:
     found = plan(Facts(hosts=fake.hosts(*map(empty, ALL))), tag)
 
@@ -303,3 +305,16 @@ def test_ceph_is_installed_even_if_no_repository_has_ganesha() -> None:
     assert {name: order.others for name, order in found.orders.items()} == {"store-a": ()}
     assert "ganesha.nfsd" not in found.afterwards["store-a"].binaries
     assert [one.host for one in found.blocked if "nfs-ganesha-ceph" in one.message] == list(ALL)
+
+
+def test_without_a_tag_a_supported_release_is_preferred() -> None:
+    found = plan(Facts(hosts=fake.hosts(*(empty(one, NEW, "21.2.0") for one in ALL))))
+
+    assert installs(found) == dict.fromkeys(ALL, NEW)
+
+
+def test_a_bad_version_is_named_before_it_is_installed() -> None:
+    found = plan(Facts(hosts=fake.hosts(*(empty(one, "19.2.1") for one in ALL))), "v19")
+
+    assert installs(found) == dict.fromkeys(ALL, "19.2.1")
+    assert "copied onto itself; use 19.2.2 or later" in told(found)["VersionNotAdvised"]

@@ -85,7 +85,7 @@ def test_a_downgrade_is_always_refused(skip):
 @pytest.mark.parametrize(
     ("versions", "required", "words"),
     [
-        (["16.2.15"], "pacific", "of 18 (reef) in spec.cephVersion.image (the path is 16 -> 18 ->"),
+        (["16.2.15"], "pacific", "(the path is 16 -> 17 -> 19 -> 20)"),
         (["15.2.17"], "octopus", "15 -> 17 -> 19 -> 20"),
         (["16.2.15", "18.2.7"], "pacific", "first name an image of 18 (reef)"),
         (["18.2.7", "19.2.3"], "reef", "still run 18.2.7; first name an image of 19 (squid)"),

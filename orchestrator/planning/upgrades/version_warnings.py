@@ -1,0 +1,50 @@
+"""Warns of versions and upgrades that can work, but that Ceph's release notes advise against."""
+
+from collections.abc import Iterator
+
+from orchestrator.model.facts import Facts
+from orchestrator.model.plan import Reason
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.upgrade import Upgrade
+from orchestrator.planning.upgrades import host_target, known_versions, releases
+from orchestrator.planning.upgrades.releases import Version, format_release, format_version
+
+
+def notices(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
+    texts = [text for version in sorted(_versions(facts)) for text in _of_version(spec, version)]
+    if facts.upgrade:
+        texts += _of_jump(facts.upgrade)
+    return (Reason(code="VersionNotAdvised", message=text) for text in texts)
+
+
+def _versions(facts: Facts) -> set[Version]:
+    """Return the versions that the cluster runs once the plan is carried out."""
+    if facts.upgrade:
+        return host_target.versions([facts.upgrade.target])
+    running = set(releases.count_daemons_by_version(facts.cluster, "overall"))
+    return running or host_target.versions(host.ceph_version for host in facts.hosts.values())
+
+
+def _of_version(spec: CephClusterSpec, version: Version) -> Iterator[str]:
+    name = f"Ceph {format_version(version)}"
+    for fault in known_versions.BAD_VERSIONS:
+        if version in fault:
+            yield f"{name} {fault.effect}; use {format_version(fault.fixed)} or later"
+    if version[0] > known_versions.NEWEST and not spec.ceph_version.allow_unsupported:
+        yield (
+            f"{name} is newer than {format_release(known_versions.NEWEST)}, the newest release "
+            "that is supported; to accept that, set spec.cephVersion.allowUnsupported"
+        )
+
+
+def _of_jump(upgrade: Upgrade) -> Iterator[str]:
+    """Warn of a jump only while another path can still be taken."""
+    source = min(host_target.versions(upgrade.sources), default=None)
+    target = releases.parse_version(upgrade.target)
+    if source is None or target is None or any(part.upgraded for part in upgrade.parts):
+        return
+    if why := known_versions.BAD_JUMPS.get((source[0], target[0])):
+        yield (
+            f"Ceph advises against an upgrade from {source[0]} straight to {target[0]}: {why}; "
+            f"if you can, take {format_release(source[0] + 1)} first"
+        )

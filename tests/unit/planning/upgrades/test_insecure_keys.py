@@ -1,0 +1,45 @@
+"""Test that the note about old keys names only the steps that are left."""
+
+import pytest
+
+from orchestrator import planning
+from orchestrator.model.facts import AuthEntity
+from tests.fakes import facts
+from tests.unit.planning.upgrades.test_turns import health
+
+CODES = ("AUTH_INSECURE_SERVICE_KEY_TYPE", "AUTH_INSECURE_SERVICE_TICKETS")
+ASKED = {"keyType": "aes256k", "keyRotationPolicy": "KeyGeneration", "keyGeneration": 2}
+COMMAND = "run `ceph mon set auth_service_cipher aes256k`"
+
+
+def steps(old_key, policy, generation):
+    types = {"osd.0": "aes256k", old_key: "aes"}
+    view = facts.view(
+        status=health(*CODES, severity="HEALTH_ERR"),
+        ciphers=("aes", "aes256k"),
+        auth=tuple(AuthEntity(entity=name, caps={}, key_type=types[name]) for name in types),
+        intents={"keys/osd": {"keyGeneration": generation}},
+    )
+    spec = facts.spec(security={"cephx": {"daemon": policy}})
+    plan = planning.plan(spec, facts.changed(facts.healthy(), cluster=view))
+    (note,) = (note.message for note in plan.notices if note.code == "KeysInsecure")
+    return note.partition("keep working; ")[2]
+
+
+def test_after_the_rotation_only_the_command_is_left_although_the_health_lags():
+    assert steps("client.app", ASKED, 2) == COMMAND
+
+
+@pytest.mark.parametrize(
+    ("old_key", "policy", "generation", "words"),
+    [
+        ("osd.1", {}, 1, "keyType: aes256k, keyRotationPolicy: KeyGeneration, keyGeneration: 2,"),
+        ("osd.1", ASKED, 1, "let the rotation that the manifest asks for finish"),
+        ("mon.", ASKED, 2, "daemon set keyGeneration: 3, and"),
+        ("mds.gone", ASKED, 2, "replace the keys of mds.gone yourself"),
+    ],
+)
+def test_an_old_key_gets_the_step_that_replaces_it(old_key, policy, generation, words):
+    first, last = steps(old_key, policy, generation).split("; then ")
+    assert words in first
+    assert last == COMMAND

@@ -1,0 +1,76 @@
+"""Test that hosts and pods get the same refusals and notes from the table of versions."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator import planning
+from orchestrator.model.packages import Policy
+from orchestrator.planning.upgrades import known_versions, turns
+from tests.fakes import facts
+
+
+@pytest.fixture(params=["hosts", "pods"])
+def planned(request):
+    def plan(old, new, **fields):
+        hosts = (
+            replace(
+                host,
+                pods=request.param == "pods",
+                ceph_version=new,
+                package_policy=Policy.MANAGED,
+                daemons=tuple(replace(daemon, version=old) for daemon in host.daemons),
+            )
+            for host in facts.healthy().hosts.values()
+        )
+        view = facts.view(
+            versions={section: {f"ceph version {old}": 3} for section in ("mon", "overall")},
+            status={"health": {"status": "HEALTH_OK"}},
+            intents={},
+        )
+        spec = facts.spec(cephVersion={"image": f"ceph:v{new}", **fields})
+        seen = facts.changed(facts.healthy(), *hosts, cluster=view)
+        return planning.plan(spec, turns.mark_daemons_for_upgrade(spec, seen))
+
+    return plan
+
+
+def advice(plan):
+    return "".join(note.message for note in plan.notices if note.code == "VersionNotAdvised")
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "words"),
+    [
+        ("18.2.4", "18.2.5", "Ceph 18.2.5 has a critical bug in BlueStore; use 18.2.7 or later"),
+        ("18.2.6", "18.2.6", "Ceph 18.2.6 has a critical bug"),
+        ("18.2.7", "19.2.1", "Ceph 19.2.1 can lose the data of an S3 object"),
+        ("16.2.15", "18.2.7", "take 17 (quincy) first"),
+        ("21.2.0", "21.2.1", "newer than 20 (tentacle)"),
+    ],
+)
+def test_what_is_unwise_gets_a_note_and_goes_on(planned, old, new, words):
+    plan = planned(old, new)
+    assert words in advice(plan)
+    assert not [reason for reason in plan.blocked if reason.code.startswith("Upgrade")]
+
+
+def test_leaving_a_bad_version_gets_no_note(planned):
+    assert advice(planned("18.2.6", "18.2.7")) == ""
+
+
+@pytest.mark.parametrize("new", ["21.2.0", "22.0.0"])
+def test_an_upgrade_beyond_the_newest_release_needs_words(planned, new):
+    refused, allowed = planned("20.2.4", new), planned("20.2.4", new, allowUnsupported=True)
+    assert refused.steps == ()
+    assert "set spec.cephVersion.allowUnsupported" in refused.blocked[0].message
+    assert (allowed.upgrade.target, advice(allowed)) == (new, "")
+
+
+def test_a_backport_counts_only_in_its_own_release():
+    versions = [(18, 2, 8), (19, 2, 5), (19, 2, 6), (20, 2, 3), (20, 2, 4), (21, 2, 0), None]
+    assert [version for version in versions if version in known_versions.KEY_TYPES] == [
+        (19, 2, 6),
+        (20, 2, 4),
+        (21, 2, 0),
+    ]
