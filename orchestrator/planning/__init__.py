@@ -294,6 +294,7 @@ def _add_remaining_steps(mon_plan: Plan, context: Context, facts: Facts) -> Plan
 
 
 def _notices(context: Context, after_mgr_steps: Context, facts: Facts) -> Iterator[Reason]:
+    yield from full_ratios.notices(facts.cluster)
     yield from takeover.notices(context, facts)
     yield from mgrs.notices(context)
     yield from config.notices(context)
