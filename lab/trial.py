@@ -1,4 +1,4 @@
-"""Ends the demo: waits until its cluster has settled, and stores an image as an application would."""
+"""Ends the demo: waits until its cluster has settled, and stores an image in it."""
 
 import json
 import time

@@ -17,6 +17,7 @@ from orchestrator.model.facts import Cluster, DaemonType, Facts, Filesystem
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.planning.mgrs import failed_modules
 
 ROLE, VARIABLE = "filesystems", "filesystems_removed"
 _POOL, _FILESYSTEM = "pool ", "filesystem "
@@ -42,6 +43,9 @@ def plan(child: Child[FilesystemSpec], facts: Facts) -> ObjectPlan:
     stays = asked or not spec.data_pools
     data = () if stays else tuple(_storage_to_delete(child, facts, cluster))
     there = known.filesystems(cluster).get(name)
+    work = f"the search for subvolumes before filesystem {name} is deleted"
+    if there and there.active and (held := failed_modules.blocking_reasons(facts, "volumes", work)):
+        return ObjectPlan(blocked=held)
     if facts.in_kubernetes and there and not planning.is_managed(there, cluster):
         return _leave_in_ceph(there, facts, cluster)
     entry: dict[str, Any] = {

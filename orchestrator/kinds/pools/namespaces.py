@@ -10,7 +10,7 @@ from orchestrator.kinds import known, takeover
 from orchestrator.kinds.mirroring.changes import after_deletion, join
 from orchestrator.kinds.pools import mirroring, planning
 from orchestrator.kinds.pools.namespace_spec import NamespaceSpec
-from orchestrator.kinds.pools.removal import is_forced
+from orchestrator.kinds.pools.removal import force_obstacles, is_forced
 from orchestrator.kinds.pools.spec import BlockPoolSpec
 from orchestrator.model import client_profiles
 from orchestrator.model.client_profiles import ClientProfile
@@ -68,6 +68,8 @@ def plan_removal(child: Child[NamespaceSpec], facts: Facts) -> ObjectPlan:
     if place not in _managed_namespaces(cluster, unfinished=True):
         return _leave_in_ceph(pool, name, cluster)
     subject, reason = _subject(pool, name), "one with images stays"
+    if held := force_obstacles(child, facts):
+        return ObjectPlan(blocked=held)
     emptied = {"emptied": True} if is_forced(child, facts) else {}
     return ObjectPlan(
         changes=(Change(action=Action.REMOVE, subject=subject, reason=reason),),

@@ -15,7 +15,8 @@ from orchestrator.model import wording
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
-from orchestrator.model.plan import Action, Change, ObjectPlan
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.planning.mgrs import failed_modules
 
 VARIABLE = "pools_removed"
 FORCED = "rook.io/force-deletion"
@@ -52,11 +53,19 @@ def plan(child: Child[BlockPoolSpec], facts: Facts) -> ObjectPlan:
         subject=f"pool {name}",
         reason=data_loss_message([name], facts.cluster),
     )
+    if held := force_obstacles(child, facts):
+        return ObjectPlan(blocked=held)
     emptied = {"pools_emptied": [name]} if is_forced(child, facts) else {}
     after = after_deletion(mirroring.pool_target(child), facts)
     return ObjectPlan(
         changes=(change,), roles={planning.ROLE: {VARIABLE: [name], **emptied}, **after}
     )
+
+
+def force_obstacles(child: Child[Any], facts: Facts) -> tuple[Reason, ...]:
+    if not is_forced(child, facts):
+        return ()
+    return failed_modules.blocking_reasons(facts, "rbd_support", f"{FORCED} of {child.key}")
 
 
 def is_forced(child: Child[Any], facts: Facts) -> bool:
