@@ -18,7 +18,7 @@ from tests.packaging.conftest import BIN, BOOKS, call
 pytestmark = [pytest.mark.packaging, pytest.mark.timeout(600)]
 
 SUITE = "forky"
-LIMITS = ("--ulimit", "nofile=1024:1024", "--ulimit", "nproc=1024:1024")
+LIMITS = ("--ulimit", "nofile=1024:1024", "--ulimit", "nproc=1024:1024", "--timeout", "280")
 GROUPING = """
 - hosts: all
   gather_facts: false
@@ -113,7 +113,7 @@ def test_the_launcher_runs_the_newest_and_each_patched_release(
         mounts = (collections, here.parent)
         ansible = installed(f"ansible-core=={release}.*", mounts, tmp_path_factory)
     (play := here.with_name("grouping.yml")).write_text(GROUPING)
-    launch = ("timeout", "200", "python3", "-P", launcher.__file__, "/root/cache", collections)
+    launch = ("python3", "-P", launcher.__file__, "/root/cache", collections)
     playbook = (*launch, ansible.core / "bin" / "ansible-playbook")
     env = settings(collections)
     out = ansible(*playbook, "-i", "a,b,c,d,e,f,", "-c", "local", "--forks", "2", play, **env)
