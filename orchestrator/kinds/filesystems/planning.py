@@ -6,7 +6,7 @@ One run creates the pools, then the MDS daemons, and then the filesystem itself.
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from orchestrator.kinds import takeover
+from orchestrator.kinds import known, takeover
 from orchestrator.kinds.filesystems import mirroring
 from orchestrator.kinds.filesystems.mds import Daemons, Work
 from orchestrator.kinds.filesystems.mds_pods import PodDaemons
@@ -86,9 +86,8 @@ def was_created_by_others(name: str, cluster: Cluster | None) -> bool:
     if cluster is None:
         return False
     own = {pool.name for pool in owners.created_pools(KIND, name, cluster)}
-    return any(
-        one.name == name and one.metadata_pool not in own for one in cluster.filesystems or ()
-    )
+    filesystem = known.filesystems(cluster).get(name)
+    return filesystem is not None and filesystem.metadata_pool not in own
 
 
 def _mds(
@@ -120,8 +119,7 @@ class _Judged:
     def __init__(self, child: Child[FilesystemSpec], wanted: Objects, facts: Facts) -> None:
         self.name, self.spec = child.key.name, child.spec
         self.pools = wanted_pools(self.name, self.spec, take_over=takeover.is_allowed(child))
-        there = facts.cluster.filesystems or () if facts.cluster else ()
-        self.found = next((one for one in there if one.name == self.name), None)
+        self.found = known.filesystems(facts.cluster).get(self.name)
         self.is_ours = bool(self.found and facts.cluster and is_managed(self.found, facts.cluster))
         self.renamed = Renamed(self.name, self.pools, self.found, facts.cluster)
         self.stored = self._pool_plan(facts.cluster)
