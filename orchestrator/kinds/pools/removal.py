@@ -53,6 +53,11 @@ def plan(child: Child[BlockPoolSpec], facts: Facts) -> ObjectPlan:
         subject=f"pool {name}",
         reason=data_loss_message([name], facts.cluster),
     )
+    return _deletion(child, facts, change)
+
+
+def _deletion(child: Child[BlockPoolSpec], facts: Facts, change: Change) -> ObjectPlan:
+    name = planning.pool_name(child)
     if held := force_obstacles(child, facts):
         return ObjectPlan(blocked=held)
     emptied = {"pools_emptied": [name]} if is_forced(child, facts) else {}
