@@ -130,7 +130,8 @@ spec:
                     crushRoot:
                       type: string
                       nullable: true
-                      description: The CRUSH root whose OSDs hold the pool. The default is default.
+                      description: The CRUSH root whose OSDs hold the pool. A new pool gets that of the
+                        cluster by default.
                     deviceClass:
                       type: string
                       nullable: true
@@ -1399,7 +1400,8 @@ spec:
                     crushRoot:
                       type: string
                       nullable: true
-                      description: The CRUSH root whose OSDs hold the pool. The default is default.
+                      description: The CRUSH root whose OSDs hold the pool. A new pool gets that of the
+                        cluster by default.
                     deviceClass:
                       type: string
                       nullable: true

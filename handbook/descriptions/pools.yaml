@@ -6,7 +6,7 @@ kinds.pools.spec.BlockPoolSpec:
 kinds.pools.spec.PoolSpec:
   application: The application that Ceph records for the pool, such as `rbd`.
   compressionMode: When OSDs compress the pool's data. `parameters.compression_mode` wins over it.
-  crushRoot: The CRUSH root whose OSDs hold the pool.
+  crushRoot: The CRUSH root whose OSDs hold the pool. A new pool gets that of the cluster by default.
   deviceClass: Uses only OSDs of this class, such as `ssd`.
   enableCrushUpdates: Lets an existing replicated pool get another CRUSH rule if the manifest asks for one. Data moves
     then.

@@ -7,6 +7,7 @@ from typing import Any, TypeVar
 
 from orchestrator.kinds.daemon_sets import order
 from orchestrator.kinds.mirroring import changes as mirroring
+from orchestrator.kinds.pools import crush_roots
 from orchestrator.kinds.pools.placement_groups import Budget
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.facts import Facts
@@ -26,7 +27,8 @@ def plan(wanted: Objects, facts: Facts, cluster: Plan) -> Plan:
     """
     if stretch.holds_resources(wanted.cluster.spec, facts):
         return cluster  # the cluster's plan reports that the resources wait
-    found = plan_each_kind(wanted, facts)
+    rule = crush_roots.plan_cephs_rule(crush_roots.of_cluster(wanted), facts.cluster)
+    found = [rule, *plan_each_kind(wanted, facts)]
     work = merge_into_step(found, cluster)
     blocked = (*cluster.blocked, *chain.from_iterable(one.blocked for one in found))
     return replace(

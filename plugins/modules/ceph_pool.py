@@ -20,6 +20,10 @@ options:
     type: list
     elements: str
     default: []
+  rule_roots:
+    description: Existing CRUSH rules, each with the root that it must take. Their pools move there.
+    type: dict
+    default: {}
   emptied:
     description:
       - Names of pools in O(removed) whose images are deleted first, although clients may use them.
@@ -252,6 +256,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             for pool in wanted
         }
         failures = list(_add_crush_rules(client, due, done, check=module.check_mode))
+        failures += _set_roots(client, module.params["rule_roots"], done, check=module.check_mode)
         failures += _send_commands(client, due, done, check=module.check_mode)
         if not module.check_mode:
             failures += _start_emptying_pools(client, set(module.params["emptied"]) & found.keys())
@@ -291,6 +296,24 @@ def _add_crush_rules(
         except (CephError, HostError) as error:
             pending_commands[pool] = []
             yield f"pool {pool}: {error}"
+
+
+def _set_roots(
+    client: CephClient, roots: Mapping[str, str], command_log: list[str], *, check: bool
+) -> Iterator[str]:
+    """Give CRUSH rules other roots. Yield a message for each failure."""
+    rules = pools.rules(client.command("osd crush rule dump")) if roots else []
+    present = {rule["name"]: rule["root"] for rule in rules}
+    for name, root in roots.items():
+        if name not in present:
+            yield f"CRUSH rule {name}: it does not exist"
+        elif present[name] != root:
+            try:
+                if not check:
+                    crush_text.set_root(client, name, root)
+                command_log.append(f"CRUSH rule {name}: take {root}")
+            except (CephError, HostError) as error:
+                yield f"CRUSH rule {name}: {error}"
 
 
 def _start_emptying_pools(client: CephClient, names: Iterable[str]) -> Iterator[str]:
@@ -387,6 +410,7 @@ def main() -> None:
         argument_spec={
             **cluster.ARGUMENTS,
             "removed": {"type": "list", "elements": "str", "default": []},
+            "rule_roots": {"type": "dict", "default": {}},
             "emptied": {"type": "list", "elements": "str", "default": []},
             "pools": {"type": "list", "elements": "dict", "default": [], "options": _POOL},
         },

@@ -165,7 +165,7 @@ class PoolSpec(Section):
 
     application: str = ""
     compression_mode: Literal["none", "passive", "aggressive", "force", ""] = ""
-    crush_root: Annotated[str, _empty_means("default")] = "default"
+    crush_root: str = ""
     device_class: str = ""
     enable_crush_updates: bool = False
     enable_rbd_stats: bool = Field(default=False, alias="enableRBDStats")

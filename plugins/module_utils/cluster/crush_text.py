@@ -1,6 +1,6 @@
-"""Adds CRUSH rules that no Ceph command can create, by editing the CRUSH map.
+"""Adds and changes CRUSH rules where Ceph has no command for it, by editing the CRUSH map.
 
-The code decompiles the map, adds the rule, compiles the map and uploads it. Ceph refuses the upload
+The code decompiles the map, edits the rule, compiles it and uploads it. Ceph refuses the upload
 if somebody else has changed the map in the meantime.
 """
 
@@ -20,7 +20,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.mana
 )
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Callable, Sequence
 
     from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
         CephClient,
@@ -39,11 +39,7 @@ def with_rule(text: str, name: str, steps: Sequence[str]) -> str:
     In Ceph 16 and older, rules also have `min_size` and `max_size`. We add these two fields if the
     existing rules have them.
     """
-    for words in (name, *steps):
-        if not _WORDS.fullmatch(words):
-            raise HostError(
-                f"{words!r} cannot stand in a CRUSH rule: use letters, digits and . _ -"
-            )
+    _check_words(name, *steps)
     body, end, rest = text.partition(_END)
     rules = body[body.find("# rules") :]
     number = 1 + max((int(one) for one in _ID.findall(rules)), default=-1)
@@ -53,14 +49,47 @@ def with_rule(text: str, name: str, steps: Sequence[str]) -> str:
     return f"{body.rstrip()}\nrule {name} {{\n{rule}}}\n\n{end}{rest}"
 
 
+def _check_words(*parts: str) -> None:
+    for words in parts:
+        if not _WORDS.fullmatch(words):
+            raise HostError(
+                f"{words!r} cannot stand in a CRUSH rule: use letters, digits and . _ -"
+            )
+
+
+def with_root(text: str, name: str, root: str) -> str:
+    """Let a rule in the text of a CRUSH map take another root. It keeps its id and its pools."""
+    _check_words(root)
+    before, heading, rest = text.partition(f"\nrule {name} {{")
+    rule, brace, after = rest.partition("}")
+    rule = re.sub(r"step take \S+", f"step take {root}", rule)
+    return f"{before}{heading}{rule}{brace}{after}"
+
+
 def add_rule(client: CephClient, name: str, steps: Sequence[str]) -> None:
+    _edit_map(
+        client,
+        lambda text: with_rule(text, name, steps),
+        lambda: name in client.command("osd crush rule ls"),
+    )
+
+
+def set_root(client: CephClient, name: str, root: str) -> None:
+    def is_done() -> bool:
+        steps = client.command("osd crush rule dump", name=name)["steps"]
+        return any(step.get("item_name") == root for step in steps)
+
+    _edit_map(client, lambda text: with_root(text, name, root), is_done)
+
+
+def _edit_map(client: CephClient, edit: Callable[[str], str], is_done: Callable[[], bool]) -> None:
     program.require([PROGRAM])
     version = int(client.command("osd dump")["crush_version"])
     with tempfile.TemporaryDirectory() as folder:
         old, text, new = (str(Path(folder) / one) for one in ("old", "text", "new"))
         program.run(["ceph", "osd", "getcrushmap", "-o", old], _SECONDS)
         program.run([PROGRAM, "-d", old, "-o", text], _SECONDS)
-        changed = with_rule(Path(text).read_text("utf-8"), name, steps)
+        changed = edit(Path(text).read_text("utf-8"))
         Path(text).write_text(changed, "utf-8")
         program.run([PROGRAM, "-c", text, "-o", new], _SECONDS)
         compiled = Path(new).read_bytes()
@@ -68,5 +97,5 @@ def add_rule(client: CephClient, name: str, steps: Sequence[str]) -> None:
         client.command("osd setcrushmap", inbuf=compiled, prior_version=version)
     except CephError as error:
         # If librados has sent the map twice, the version is too old the second time.
-        if not error.refused or name not in client.command("osd crush rule ls"):
+        if not error.refused or not is_done():
             raise

@@ -7,3 +7,6 @@ pools_removed: []
 
 # Those of them whose images are deleted first, although clients may use them.
 pools_emptied: []
+
+# Existing CRUSH rules, each with the root that it must take.
+pools_rule_roots: {}

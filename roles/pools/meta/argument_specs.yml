@@ -21,6 +21,10 @@ argument_specs:
         type: list
         elements: str
         default: []
+      pools_rule_roots:
+        description: Existing CRUSH rules, each with the root that it must take. Their pools move there.
+        type: dict
+        default: {}
       pools_emptied:
         description: Names of pools in I(pools_removed) whose images are deleted first, although clients may use them.
         type: list

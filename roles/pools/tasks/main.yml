@@ -5,7 +5,8 @@
     pools: "{{ pools_wanted }}"
     removed: "{{ pools_removed }}"
     emptied: "{{ pools_emptied }}"
+    rule_roots: "{{ pools_rule_roots }}"
   delegate_to: "{{ ceph_admin_host | default((groups['mons'] | default([inventory_hostname]))[0]) }}"
   run_once: true
-  when: (pools_wanted + pools_removed) | length > 0
+  when: (pools_wanted + pools_removed) | length > 0 or pools_rule_roots | length > 0
   tags: pools_run

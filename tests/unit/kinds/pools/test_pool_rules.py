@@ -42,7 +42,7 @@ def test_what_is_left_out_has_rooks_defaults():
     spec = pool.spec
 
     assert str(pool.key) == "CephBlockPool default/images"
-    assert (spec.failure_domain, spec.crush_root, spec.device_class) == ("host", "default", "")
+    assert (spec.failure_domain, spec.crush_root, spec.device_class) == ("host", "", "")
     assert (spec.is_replicated, spec.is_erasure_coded) == (True, False)
     assert spec.replicated.sub_failure_domain == "host"
     assert spec.status_check.mirror.interval == "60s"
@@ -58,7 +58,7 @@ def test_empty_values_as_rook_stores_them_are_defaults():
 
     assert told(spec) == []
     (pool,) = read(spec).children
-    assert (pool.spec.failure_domain, pool.spec.crush_root) == ("host", "default")
+    assert (pool.spec.failure_domain, pool.spec.crush_root) == ("host", "")
 
 
 CODED = "erasureCoded: {dataChunks: 2, codingChunks: 1}"
