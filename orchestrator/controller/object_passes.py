@@ -188,6 +188,7 @@ class ObjectPasses:
         failures: tuple[Failure, ...] = ()
         step = _plan_step(wanted, free, facts)
         if step:
+            self._warn_of_risks(managed, step)
             fsid, before = step.fsid or Fsid(""), facts.upgrade
             failures = managed.beside.apply(variables.for_step(step, facts, fsid)).failures
             facts = turns.mark_daemons_for_upgrade(
@@ -249,6 +250,12 @@ class ObjectPasses:
         for notice in plan.notices:
             self.tell(resource.raw, WARNING, notice.code, notice.message)
         return True
+
+    def _warn_of_risks(self, managed: ManagedCluster, step: ObjectStep) -> None:
+        key = managed.key
+        text = "; ".join(change.warning for change in step.changes if change.risk)
+        if text and (raw := self.objects.connection.get(CEPH_CLUSTER, key.namespace, key.name)):
+            self.tell(raw, WARNING, "LessSafe", text)
 
     def _release_removed(self, resources: Sequence[Found], facts: Facts) -> None:
         """Release them now: a later pass could not tell them from what was never ours."""

@@ -129,3 +129,37 @@ def test_a_deleted_pool_goes_from_ceph_and_then_its_object(built: Site) -> None:
     assert built.runner().machines.pools == {}
     assert built.ready()
     assert "Deleting" in [one[1] for one in built.events("images")]
+
+
+def test_images_hold_a_namespace_that_was_never_taken_over(built: Site) -> None:
+    machines = built.runner().machines
+    machines.keep_pool({"name": "rooks", "size": 2, "application": "rbd", "owner": ""})
+    machines.inside["blue"] = "namespace blue of pool rooks: it is not empty: images: disk"
+    apply(built, "rooks", replicated={"size": 3})
+    eventually(lambda: is_in(built, "rooks", "Failure"))
+    meta = {"name": "blue", "namespace": built.namespace}
+    body = {"apiVersion": TENANT.api_version, "kind": TENANT.name, "metadata": meta}
+    body["metadata"] = {**meta, "finalizers": ["cephblockpoolradosnamespace.ceph.rook.io"]}
+    refused = {"mode": "image", "snapshotSchedules": [{"startTime": "14:00:00"}]}
+    built.connection.create(
+        TENANT, {**body, "spec": {"blockPoolName": "rooks", "mirroring": refused}}
+    )
+    eventually(lambda: tenant(built))
+
+    built.connection.delete(TENANT, built.namespace, "blue")
+    eventually(lambda: "images: disk" in str(tenant(built)))
+    machines.inside.clear()
+    eventually(lambda: not tenant(built))
+    assert "objects.yml" not in machines.runs
+    assert ("Warning", "LeftInCeph") in [event[:2] for event in built.events("blue")]
+
+
+def test_less_safety_gets_a_warning_and_a_condition(built: Site) -> None:
+    pools = built.runner().machines.pools
+    own = {"name": "images", "size": 3, "application": "rbd", "owner": "CephBlockPool=images"}
+    built.runner().machines.keep_pool(own)
+    pools["images"]["stored"] = 4096
+    apply(built, "images", replicated={"size": 1})
+    eventually(lambda: is_in(built, "images", "Ready"))
+    assert status(built, "images")["conditions"][-1]["reason"] == "OneFailureCanLoseData"
+    assert ("Warning", "LessSafe") in [event[:2] for event in built.events()]
