@@ -12,6 +12,7 @@ from typing import Any
 
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Difference
+from orchestrator.model.wording import pluralize
 
 
 def secret_changes_summary(host: HostName, count: int) -> Difference:
@@ -19,7 +20,7 @@ def secret_changes_summary(host: HostName, count: int) -> Difference:
 
     The content of these changes is not shown.
     """
-    text = f"{count} more changes, whose content is secret\n"
+    text = f"{pluralize(count, 'more change')}, whose content is secret\n"
     return Difference(host=host, task="", subject="keys and secrets", before="", after=text)
 
 

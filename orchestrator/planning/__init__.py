@@ -44,7 +44,12 @@ from orchestrator.planning.placement import host_choice
 from orchestrator.planning.retirement import in_service, retirement_plan
 from orchestrator.planning.services import host_services, read_affinity
 from orchestrator.planning.upgrades import upgrade_reasons, upgrade_refusals
-from orchestrator.planning.users import bootstrap_users, csi_users, unfinished_creation
+from orchestrator.planning.users import (
+    bootstrap_users,
+    csi_users,
+    leftover_keys,
+    unfinished_creation,
+)
 
 __all__ = ["electing", "explain", "first_mons", "is_whole", "locks", "plan", "survey", "unmatched"]
 
@@ -297,6 +302,7 @@ def _notices(context: Context, after_mgr_steps: Context, facts: Facts) -> Iterat
     yield from full_ratios.notices(facts.cluster)
     yield from takeover.notices(context, facts)
     yield from mgrs.notices(context)
+    yield from leftover_keys.notices(facts)
     yield from config.notices(context)
     yield from resources.notices(context.spec)
     yield from osd_updates.Updates(context=after_mgr_steps).notices

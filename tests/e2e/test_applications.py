@@ -262,9 +262,9 @@ def test_what_left_the_manifest_stays_and_is_not_deleted_while_it_has_data(site:
     before = use.leftovers(partial(site.ssh, "ceph-1"))
     blocked = site.orchestrator("delete", *NAMES, "--yes")
     assert blocked.code == 3
-    assert "it is not empty: 1 images (disk)" in blocked.out
-    assert "1 images in namespace blue (disk)" in blocked.out
-    assert "1 subvolumes in group team-a (home)" in blocked.out
+    assert "it is not empty: 1 image (disk)" in blocked.out
+    assert "1 image in namespace blue (disk)" in blocked.out
+    assert "1 subvolume in group team-a (home)" in blocked.out
     assert "it is not empty: buckets: [photos]" in blocked.out
     assert use.leftovers(partial(site.ssh, "ceph-1")) == before != []
 

@@ -196,7 +196,7 @@ def test_a_deletion_waits_for_what_is_inside(built: Site, shell: use.Shell) -> N
     )
     built.kubectl("delete", "--wait=false", *FILE)
     namespace, blocked = "cephblockpoolradosnamespace/blue", "DeletionIsBlocked"
-    until_blocked(built, namespace, f"RadosNamespace{blocked}", "1 images in namespace blue (disk)")
+    until_blocked(built, namespace, f"RadosNamespace{blocked}", "1 image in namespace blue (disk)")
     until_blocked(built, POOL, blocked, "CephBlockPoolRadosNamespaces: [blue]")
     until_blocked(built, "cephfilesystemsubvolumegroup/team-a", blocked, "subvolumes: home")
     until_blocked(built, "cephobjectstoreuser/alice", blocked, "photos")
@@ -204,7 +204,7 @@ def test_a_deletion_waits_for_what_is_inside(built: Site, shell: use.Shell) -> N
 
     shell("rbd rm images/blue/disk && ceph fs subvolume rm files home team-a")
     built.kubectl("annotate", POOL, "test/emptied=yes")  # the next pass starts now
-    until_blocked(built, POOL, f"Pool{blocked}", "1 images (disk)")
+    until_blocked(built, POOL, f"Pool{blocked}", "1 image (disk)")
     until_blocked(built, "cephfilesystem/files", blocked, "csi (vol-1)")
     assert use.active_mds(shell)
 

@@ -12,6 +12,7 @@ from orchestrator.model.facts import Daemon, DaemonType, Facts, HeldPort, Host
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.kube import Placement
+from orchestrator.model.wording import pluralize
 from orchestrator.planning import firewall
 from orchestrator.planning.daemons.daemon_repair import Repair, needed_repair
 from orchestrator.planning.mons import mon_members
@@ -148,7 +149,9 @@ class HostSet:
         return [placed for placed in self.wanted.present if placed not in self._extra]
 
     def _removals(self) -> Iterator[Work]:
-        surplus = f"{self.wanted.count} wanted, {len(self.wanted.present)} exist"
+        surplus = (
+            f"{self.wanted.count} wanted, {pluralize(len(self.wanted.present), 'exists', 'exist')}"
+        )
         for host, daemon in self._extra:
             if host.reachable:
                 reason = self._eviction(host, daemon) or surplus

@@ -19,6 +19,7 @@ from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.wording import pluralize
 from orchestrator.planning.options import resources
 from orchestrator.planning.options.records import config_hash
 
@@ -49,14 +50,15 @@ def plan_hosts(
         ids=ids,
         present=present,
         describe=partial(_host_entry, kind, child.spec),
-        reason=f"{len(ids)} wanted, {len(present)} exist",
+        reason=f"{len(ids)} wanted, {pluralize(len(present), 'exists', 'exist')}",
         objection=partial(_objection, facts),
     )
     plan = HostSet(wanted=wanted, facts=facts, cluster=cluster, placement=child.spec.placement).plan
     if not plan.lacking:
         return plan
     text = (
-        f"{len(ids)} {kind.about.program} wanted, and {plan.lacking} of them have no host. A host "
+        f"{len(ids)} {kind.about.program} wanted, and "
+        f"{pluralize(plan.lacking, 'of them has', 'of them have')} no host. A host "
         "gets at most one. Add hosts, or ask for fewer daemons"
     )
     lack = Reason(code="MirrorPlacement", message=text)

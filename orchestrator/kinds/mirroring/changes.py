@@ -9,6 +9,7 @@ from orchestrator.kinds.mirroring import peers
 from orchestrator.kinds.mirroring.target import POOL, Target
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.wording import pluralize
 from orchestrator.planning.mgrs import failed_modules
 
 ROLE, VARIABLE = "mirroring", "mirroring_wanted"
@@ -132,7 +133,8 @@ def _interrupts(record: Entry, entry: Entry) -> bool:
 def _images_refusal(target: Target, facts: Facts) -> tuple[Reason, ...]:
     count = target.state(facts).images
     text = (
-        f"the {target.subject} stays as it is: {count} images are mirrored, and the peer would "
+        f"the {target.subject} stays as it is: "
+        f"{pluralize(count, 'image is', 'images are')} mirrored, and the peer would "
         "delete its copies. Keep it on with mode: image, and run `rbd mirror image disable` for "
         "each image first"
     )

@@ -16,6 +16,7 @@ from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.wording import pluralize
 from orchestrator.planning.mgrs import failed_modules, modules
 from orchestrator.planning.options.records import config_hash
 
@@ -166,7 +167,7 @@ class _Nfs:
     def _placement_problems(self) -> Iterator[Reason]:
         server = self._child.spec.server
         text = (
-            f"CephNFS {self._name} wants {server.active} servers, but can place "
+            f"CephNFS {self._name} wants {pluralize(server.active, 'server')}, but can place "
             f"{server.active - self.servers.lacking}. A host can have one server on port "
             f"{server.port}; add hosts, or change spec.server"
         )

@@ -15,6 +15,7 @@ from orchestrator.model.facts import Daemon, DaemonType, Facts, HeldPort, Host
 from orchestrator.model.plan import Reason
 from orchestrator.model.resources import DaemonResources
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.wording import pluralize
 from orchestrator.planning.options import option_values, resources
 from orchestrator.planning.options.records import config_hash
 from orchestrator.planning.placement import host_choice
@@ -68,7 +69,7 @@ class Gateways:
             count=self.count,
             present=self.present,
             describe=self.entry,
-            reason=f"{self.count} wanted, {len(self.present)} exist",
+            reason=f"{self.count} wanted, {pluralize(len(self.present), 'exists', 'exist')}",
         )
         return HostSet(
             wanted=wanted,
@@ -150,9 +151,9 @@ class Gateways:
         if not self.lacking:
             return
         text = (
-            f"object store {self.store}: {self.count} gateways are wanted and "
-            f"{self.count - self.lacking} have a place, at most one on a host; add hosts or lower "
-            "spec.gateway.instances"
+            f"object store {self.store}: {pluralize(self.count, 'gateway is', 'gateways are')} "
+            f"wanted and {pluralize(self.count - self.lacking, 'has', 'have')} a place, "
+            "at most one on a host; add hosts or lower spec.gateway.instances"
         )
         yield Reason(code="GatewayPlacement", message=text)
 

@@ -6,13 +6,14 @@ from collections.abc import Iterator
 from orchestrator.model import durations
 from orchestrator.model.manifest.problems import Finding
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.wording import pluralize
 
 
 def check_zone_count(spec: CephClusterSpec) -> Iterator[Finding]:
     if len(spec.mon.zones) > spec.mon.count:
         yield Finding(
             ("mon", "zones"),
-            f"has {len(spec.mon.zones)} zones for {spec.mon.count} mons",
+            f"has {pluralize(len(spec.mon.zones), 'zone')} for {pluralize(spec.mon.count, 'mon')}",
             "zones must be less than or equal to mon.count",
         )
 

@@ -15,6 +15,7 @@ from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import PlacedMon, Reason
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.wording import pluralize
 from orchestrator.planning.deletion import cluster_parts
 from orchestrator.planning.deletion.cluster_parts import ClusterParts
 from orchestrator.planning.mons import mon_members
@@ -42,7 +43,9 @@ def blocking_reasons(
 
 def _nonempty_pool_reasons(pools: Mapping[str, int]) -> Iterator[Reason]:
     if pools:
-        names = ", ".join(f"{name} ({count} objects)" for name, count in sorted(pools.items()))
+        names = ", ".join(
+            f"{name} ({pluralize(count, 'object')})" for name, count in sorted(pools.items())
+        )
         text = f"pools of the cluster hold data that would be destroyed: {names}; remove them, or "
         yield Reason(code="VolumesExist", message=f"{text}{REMEDY}")
 

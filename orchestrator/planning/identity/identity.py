@@ -15,6 +15,7 @@ from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.inventory_groups import GROUPS
 from orchestrator.model.names import Fsid
 from orchestrator.model.plan import Reason
+from orchestrator.model.wording import pluralize
 from orchestrator.planning.identity import other_clusters
 
 
@@ -149,7 +150,9 @@ def _mismatch(claims: Sequence[Claim]) -> Reason:
 
 
 def format_locations(locations: Sequence[str]) -> str:
-    more = f" and {len(locations) - SHOWN} more places" if len(locations) > SHOWN else ""
+    more = (
+        f" and {pluralize(len(locations) - SHOWN, 'more place')}" if len(locations) > SHOWN else ""
+    )
     return ", ".join(locations[:SHOWN]) + more
 
 

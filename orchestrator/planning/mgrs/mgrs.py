@@ -3,6 +3,7 @@
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 
+from orchestrator.model import retirement
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host, Mgr
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import (
@@ -14,6 +15,7 @@ from orchestrator.model.plan import (
     Reason,
 )
 from orchestrator.model.resources import UNLIMITED, DaemonResources
+from orchestrator.model.wording import pluralize
 from orchestrator.planning import firewall
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons.daemon_repair import (
@@ -181,7 +183,7 @@ def _new_mgrs(context: Context) -> Iterator[Work]:
     leavers = [f"mgr.{name} leaves {place}" for name, (place, _) in evicted_mgrs(context).items()]
     lost = sorted(ids_on_unreachable_hosts(context) - _live_unreachable_mgrs(context.facts))
     losses = [f"Ceph does not hear mgr.{name} any more" for name in lost]
-    exist = ", ".join([f"{len(existing)} exist", *leavers, *losses])
+    exist = ", ".join([f"{pluralize(len(existing), 'exists', 'exist')}", *leavers, *losses])
     for letter, host in zip(letters, places, strict=True):
         yield Work(
             change=Change(
@@ -312,7 +314,7 @@ def notices(context: Context) -> Iterator[Reason]:
 def _shortfall(context: Context) -> Iterator[Reason]:
     places = [work.target.host for work in _new_mgrs(context)]
     lacking = _missing_count(context) - len(places)
-    if lacking <= 0:
+    if lacking <= _off_for_maintenance(context):
         return
     hosts = tuple(context.facts.hosts.values())
     if unlabelled := tuple(host_rules.missing_label_reasons(rules(context).placement, hosts)):
@@ -324,9 +326,19 @@ def _shortfall(context: Context) -> Iterator[Reason]:
             yield Reason(code="MissingPackage", host=host.name, message=text)
     count = context.spec.mgr.count
     rule = ", at most one on a host" if _limit(context) else ""
-    text = f"{count} mgrs are wanted and {count - lacking} have a place{rule}; "
+    text = f"{pluralize(count, 'mgr is', 'mgrs are')} wanted and "
+    text += f"{pluralize(count - lacking, 'has', 'have')} a place{rule}; "
     yield Reason(code="MgrPlacement", message=f"{text}add hosts or lower spec.mgr.count")
     yield from _excluded_host_reasons(context, places)
+
+
+def _off_for_maintenance(context: Context) -> int:
+    """Return how many missing mgrs can be expected back with the hosts in maintenance."""
+    facts = context.facts
+    hosts = (facts.hosts.get(request.host) for request in retirement.maintenances(facts))
+    off = sum(host is not None and not host.reachable for host in hosts)
+    missing = len(ids_on_unreachable_hosts(context) - _live_unreachable_mgrs(facts))
+    return min(missing, off * (_limit(context) or missing))
 
 
 def _excluded_host_reasons(context: Context, places: Sequence[HostName]) -> Iterator[Reason]:

@@ -12,6 +12,7 @@ from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.plan import PlacedMon, Reason
 from orchestrator.model.resources import UNLIMITED, DaemonResources
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.wording import pluralize
 from orchestrator.planning.identity.identity import Fresh, Known
 from orchestrator.planning.mons import (
     mon_faults,
@@ -326,8 +327,8 @@ def _too_few_hosts_reason(spec: CephClusterSpec, possible: int) -> Reason:
     )
     return Reason(
         code="MonPlacement",
-        message=f"cannot start {spec.mon.count} mons on {possible} node(s) when {why}; "
-        "add hosts or lower spec.mon.count",
+        message=f"cannot start {pluralize(spec.mon.count, 'mon')} on {possible} node(s) "
+        f"when {why}; add hosts or lower spec.mon.count",
     )
 
 

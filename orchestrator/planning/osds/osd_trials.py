@@ -14,6 +14,7 @@ from dataclasses import dataclass
 from orchestrator.model.facts import Daemon, DaemonType, Host
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import Reason
+from orchestrator.model.wording import pluralize
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons.daemon_repair import did_not_come_back
 from orchestrator.planning.upgrades import parts
@@ -65,7 +66,11 @@ class Trials:
         if not self.lost:
             return None
         osd, host = self.lost[0]
-        more = f", and {len(self.lost) - 1} more are not either" if len(self.lost) > 1 else ""
+        more = (
+            f", and {pluralize(len(self.lost) - 1, 'more is', 'more are')} not either"
+            if len(self.lost) > 1
+            else ""
+        )
         text = (
             f"osd.{osd} was started with its new description and is not up{more}; "
             f"{len(waiting)} running OSDs are not restarted until it is. {_log_hint(osd, host)}"

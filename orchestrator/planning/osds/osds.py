@@ -380,7 +380,21 @@ def _needs(
             yield Need(osd=osd, change=osd_growth.change(host, daemon), restarts=True)
         elif need and not (need.conf_only and conf_named):
             conf_named = conf_named or need.conf_only
-            yield Need(osd=osd, change=need.change, restarts=restarts)
+            change = _explain_renaming(context, host, daemon, need.change)
+            yield Need(osd=osd, change=change, restarts=restarts)
+
+
+def _explain_renaming(context: Context, host: Host, daemon: Daemon, change: Change) -> Change:
+    """Give the true reason if the OSD was set up while its host had the name of its bucket."""
+    bucket = context.survey.buckets.of(host)
+    if change.action is not Action.UPDATE or bucket == crush_name(str(host.name)):
+        return change
+    kind = context.told_classes.get(OsdId(int(daemon.id)), osd_classes.REST)
+    limits = osd_classes.limits(context, host, kind)
+    if daemon.record != osd_record(context.spec, replace(host, name=HostName(bucket)), limits):
+        return change
+    reason = f"its host was renamed; the CRUSH bucket keeps the name {bucket}, so no data moves"
+    return replace(change, reason=reason)
 
 
 def _activation(context: Context, host: Host, osd: OsdId) -> Need:

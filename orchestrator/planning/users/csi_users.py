@@ -14,6 +14,7 @@ from orchestrator.model import key_generations
 from orchestrator.model.facts import AuthEntity, Cluster, Facts, Host
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.wording import pluralize
 from orchestrator.planning.upgrades import known_versions, releases
 
 NAME = "csi"
@@ -192,7 +193,8 @@ def notices(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
         users = [one.entity for one in cluster.auth if one.key_type in surplus]
         text = (
             f"{ALLOWED} leaves out {surplus[0]}, but the mons still accept such keys, because "
-            f"{len(users)} users have one{': ' if users else ''}{', '.join(users[:3])}; give them "
+            f"{pluralize(len(users), 'user has', 'users have')} one"
+            f"{': ' if users else ''}{', '.join(users[:3])}; give them "
             f"other keys, then run: ceph mon set auth_allowed_ciphers {kept}"
         )
         yield Reason(code="CipherStillAccepted", message=text)

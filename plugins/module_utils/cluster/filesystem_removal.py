@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import pool_removal
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.commands import Command
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.wording import pluralize
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping
@@ -35,7 +36,7 @@ def _describe_subvolumes(group: str, subvolumes: Collection[Mapping[str, Any]]) 
     names = [str(one["name"]) for one in subvolumes]
     more = ["…"] if len(names) > _NAMED else []
     place = f"in group {group}" if group else "outside of groups"
-    return f"{len(names)} subvolumes {place} ({' '.join([*names[:_NAMED], *more])})"
+    return f"{pluralize(len(names), 'subvolume')} {place} ({' '.join([*names[:_NAMED], *more])})"
 
 
 def commands(

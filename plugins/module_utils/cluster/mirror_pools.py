@@ -19,6 +19,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common impo
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.wording import pluralize
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
@@ -133,7 +134,8 @@ class Mirroring:
     def _refuse_if_images_are_mirrored(self) -> None:
         if count := sum(query(self._place, "status")["summary"].get("states", {}).values()):
             raise HostError(
-                f"{count} images are still mirrored, and the peer would delete its copies. Set "
+                f"{pluralize(count, 'image is', 'images are')} still mirrored, "
+                "and the peer would delete its copies. Set "
                 "mode: image, and run `rbd mirror image disable` for each image"
             )
 

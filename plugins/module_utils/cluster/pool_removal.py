@@ -13,6 +13,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mad
     NEW_POOL,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.wording import pluralize
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping
@@ -80,9 +81,9 @@ def describe_remaining_objects(pool: str) -> str:
     lines = program.run(["rados", "--pool", pool, "ls", "--all"], _SECONDS).splitlines()
     listed = [line.split("\t")[1] for line in lines if "\t" in line]
     if others := sum(not one.startswith(_KNOWN) for one in listed):
-        return f"{others} objects that are not part of images"
+        return f"{pluralize(others, 'object that is', 'objects that are')} not part of images"
     count = sum(one.startswith(_DATA) for one in listed)
-    return f"{count} objects of images that are listed in other pools" if count else ""
+    return f"{pluralize(count, 'object')} of images that are listed in other pools" if count else ""
 
 
 def _describe_rbd_contents(pool_arguments: tuple[str, ...]) -> Iterator[str]:
@@ -91,12 +92,13 @@ def _describe_rbd_contents(pool_arguments: tuple[str, ...]) -> Iterator[str]:
     within = f" in namespace {pool_arguments[-1]}" if "--namespace" in pool_arguments else ""
     if images["count"]:
         names = [str(one) for one in rbd("ls", *pool_arguments)]
-        yield f"{images['count']} images{within} ({abbreviate_names(names)})"
+        yield f"{pluralize(images['count'], 'image')}{within} ({abbreviate_names(names)})"
     if trash["count"]:
         names = [str(one["name"]) for one in rbd("trash", "ls", *pool_arguments)]
-        yield f"{trash['count']} images in the trash{within} ({abbreviate_names(names)})"
+        trashed = pluralize(trash["count"], "image")
+        yield f"{trashed} in the trash{within} ({abbreviate_names(names)})"
     if images["snap_count"] + trash["snap_count"]:
-        yield f"{images['snap_count'] + trash['snap_count']} snapshots{within}"
+        yield f"{pluralize(images['snap_count'] + trash['snap_count'], 'snapshot')}{within}"
 
 
 def abbreviate_names(names: list[str]) -> str:

@@ -25,6 +25,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common impo
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.wording import pluralize
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
     blank,
     bluestore_label,
@@ -224,7 +225,11 @@ def _describe_missing_osds(
         )
     made = prepare_orders.osds_on_device(prepare_orders.list_lvm_osds(), record.device, fsid)
     count = len([osd for osd in made if osd.uuid in record.uuids()])
-    return "" if count == plan.count else f"{count} OSDs on it where {plan.count} were wanted"
+    return (
+        ""
+        if count == plan.count
+        else f"{pluralize(count, 'OSD')} on it where {pluralize(plan.count, 'was', 'were')} wanted"
+    )
 
 
 def _has_finished_osd(device: str, fsid: str) -> bool:

@@ -15,6 +15,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common impo
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.wording import pluralize
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import blank, lvm_list
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
     ceph_volume_commands,
@@ -240,7 +241,9 @@ def _refuse_foreign_content(inspection: blank.Look, own_volume_count: int) -> No
         or set(inspection.signatures) - {"LVM2_member"}
     ):
         held = ", ".join((*inspection.children, *inspection.signatures))
-        raise HostError(f"it holds more than this cluster's {own_volume_count} OSDs: {held}")
+        raise HostError(
+            f"it holds more than this cluster's {pluralize(own_volume_count, 'OSD')}: {held}"
+        )
 
 
 def volume_name(device: str) -> str:

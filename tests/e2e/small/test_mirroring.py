@@ -186,7 +186,7 @@ def test_only_our_schedules_leave_and_what_is_lost_comes_back(east: SmallCluster
 def test_mirroring_does_not_end_while_an_image_is_mirrored(west: SmallCluster) -> None:
     done = west.orchestrator("run", documents=[*DAEMONS, _with(POOL)])
 
-    assert (done.code != 0, "1 images are" in " ".join(done.text.split())) == (True, True)
+    assert (done.code != 0, "1 image is" in " ".join(done.text.split())) == (True, True)
     assert _info(west, "vms")["mode"] == "image"
 
 

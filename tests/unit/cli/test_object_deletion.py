@@ -59,7 +59,7 @@ def test_what_is_still_in_the_manifest_is_deleted_and_told_to_come_back(pool):
 
 
 def test_what_is_inside_is_named_and_blocks_the_deletion(pool, fake):
-    fake.machines.inside["replicapool"] = "pool replicapool: it is not empty: 1 images (disk)"
+    fake.machines.inside["replicapool"] = "pool replicapool: it is not empty: 1 image (disk)"
 
     result = pool("delete", NAME, "-f", "F", "-i", "I", "--yes")
 

@@ -81,7 +81,7 @@ def test_a_removed_pool_is_gone_and_one_with_images_is_named():
     pool = Pool(id=7, name="images", rule="images")
     assert states.state_after_removal(BLOCK_POOL, child("images"), room(crush_rules=()), ()) is None
 
-    text = "pool images: is not empty: 1 images (disk)"
+    text = "pool images: is not empty: 1 image (disk)"
     found = states.state_after_removal(BLOCK_POOL, child("images"), room(pool), failed(text))
     assert found
     assert found.held == (("PoolDeletionIsBlocked", True, "PoolNotEmpty", text),)

@@ -229,7 +229,7 @@ REFUSED = [
     ),
     (
         "  mon: {count: 1, zones: [{name: a}, {name: b}]}\n",
-        "spec.mon.zones: has 2 zones for 1 mons",
+        "spec.mon.zones: has 2 zones for 1 mon",
     ),
     (
         "  mon: {stretchCluster: {zones: [{name: a}]}}\n",

@@ -113,7 +113,7 @@ def test_a_mgr_that_ceph_lost_with_its_host_is_replaced_under_another_name():
     view = facts.view(mgr=Mgr(available=True, active="a"), auth=KEYS)
     seen = facts.changed(facts.healthy(), facts.silent("store-b"), cluster=view)
 
-    reason = "2 wanted, 1 exist, Ceph does not hear mgr.b any more"
+    reason = "2 wanted, 1 exists, Ceph does not hear mgr.b any more"
     assert lines(seen) == [[f"create mgr.c on store-c: {reason}"]]
 
 
@@ -145,7 +145,7 @@ def test_a_name_with_a_key_in_ceph_is_not_given_to_a_second_mgr():
     view = facts.view(mgr=Mgr(available=True, active="a"), auth=KEYS)
     seen = replace(facts.healthy(), hosts=hosts, cluster=view)
 
-    assert lines(seen) == [["create mgr.c on store-c: 2 wanted, 1 exist"]]
+    assert lines(seen) == [["create mgr.c on store-c: 2 wanted, 1 exists"]]
 
 
 def test_the_name_of_a_mgr_that_was_just_removed_is_free_though_ceph_still_lists_it():
@@ -153,7 +153,7 @@ def test_the_name_of_a_mgr_that_was_just_removed_is_free_though_ceph_still_lists
     listed = Mgr(available=True, active="a", standbys=("b",))
     seen = replace(facts.healthy(), hosts=hosts, cluster=facts.view(mgr=listed, auth=KEYS[:1]))
 
-    assert lines(seen) == [["create mgr.b on store-c: 2 wanted, 1 exist"]]
+    assert lines(seen) == [["create mgr.b on store-c: 2 wanted, 1 exists"]]
 
 
 def test_stopped_mgrs_are_started_in_one_step_with_the_modules():
@@ -193,7 +193,7 @@ def test_a_leftover_unit_name_is_not_a_mgr():
     lost = {"data": False, "keyring": False, "record": "", "active": "inactive"}
     seen = facts.with_daemon(facts.healthy(), "store-b", DaemonType.MGR, **lost)
 
-    assert lines(seen) == [["create mgr.b on store-b: 2 wanted, 1 exist"]]
+    assert lines(seen) == [["create mgr.b on store-b: 2 wanted, 1 exists"]]
 
 
 @pytest.mark.parametrize(
@@ -280,7 +280,7 @@ def test_a_mgr_without_another_host_stays_and_each_host_is_explained():
     found = tainted(tainted(facts.healthy(), "store-b"), "store-c", "gpu:NoSchedule")
 
     assert lines(found) == []
-    text = "2 mgrs are wanted and 1 have a place, at most one on a host; "
+    text = "2 mgrs are wanted and 1 has a place, at most one on a host; "
     b = "no new mgr goes to store-b: nothing tolerates its taint db:NoExecute"
     c = "no new mgr goes to store-c: nothing tolerates its taint gpu:NoSchedule"
     assert notices(found) == [

@@ -112,7 +112,7 @@ def test_a_type_that_the_manifest_leaves_out_stays_accepted_with_a_notice():
     assert notice.code == "CipherStillAccepted"
     assert notice.message == (
         "spec.security.cephx.allowedCiphers leaves out aes, but the mons still accept such keys, "
-        "because 1 users have one: client.x; give them other keys, then run: ceph mon set "
+        "because 1 user has one: client.x; give them other keys, then run: ceph mon set "
         "auth_allowed_ciphers aes256k"
     )
     assert list(csi_users.notices(facts.spec(**listed), facts.healthy())) == []

@@ -176,6 +176,6 @@ def test_a_filesystem_that_is_to_stay_is_only_asked_for_its_subvolumes(run, ceph
     stays = {"name": "files", "preserve": True}
     assert run(ceph_filesystem, removed=[stays])["commands"] == []
     holding("csi-vol-1")
-    assert "it is not empty: 1 subvolumes" in run(ceph_filesystem, removed=[stays])["msg"]
+    assert "it is not empty: 1 subvolume" in run(ceph_filesystem, removed=[stays])["msg"]
     ceph.answers["fs dump"] = {"filesystems": [fs_map(info={})]}  # nobody is served any more
     assert run(ceph_filesystem, removed=[stays])["changed"] is False

@@ -88,7 +88,7 @@ def test_nothing_is_turned_off_without_a_record(run, rbd):
 def test_mirrored_images_keep_the_mirroring_and_its_peer(run, rbd, records, entry):
     records[f"mirroring/{IMAGES}"], rbd.states = OURS, {"replaying": 1}
     result = run(ceph_mirroring, mirrored=[{"name": IMAGES, **entry}])
-    assert result["msg"].startswith("mirroring of pool images: 1 images are still mirrored")
+    assert result["msg"].startswith("mirroring of pool images: 1 image is still mirrored")
     assert (rbd.changes, records) == ([], {f"mirroring/{IMAGES}": OURS})
 
 

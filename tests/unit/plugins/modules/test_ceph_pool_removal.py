@@ -76,7 +76,7 @@ def test_what_is_left_in_a_pool_is_named_and_nothing_is_deleted(run, ceph, answe
     }
     result = run(ceph_pool, removed=["images", "chunks"])
     assert result["msg"] == (
-        "pool images: it is not empty: 1 images in namespace blue (disk), 1 images in the trash in "
+        "pool images: it is not empty: 1 image in namespace blue (disk), 1 image in the trash in "
         "namespace blue (old), 2 snapshots in namespace blue; "
         "pool chunks: it is not empty: 2 objects of images that are listed in other pools"
     )
@@ -86,7 +86,7 @@ def test_what_is_left_in_a_pool_is_named_and_nothing_is_deleted(run, ceph, answe
 def test_objects_of_other_applications_keep_their_pool(run, ceph, answers):
     answers["images"] = ["csi.volumes.default", "photos.of.s3"]
     result = run(ceph_pool, removed=["images"])
-    assert result["msg"] == ("pool images: it is not empty: 1 objects that are not part of images")
+    assert result["msg"] == ("pool images: it is not empty: 1 object that is not part of images")
     assert sent(ceph) == []
 
 

@@ -66,7 +66,7 @@ def test_one_without_its_pool_is_named_and_the_others_are_made(run, rbd):
 def test_a_namespace_with_images_stays(run, rbd, kept):
     rbd.names, rbd.images, kept["images/team-a"] = ["team-a"], 1, "7"
     result = run(ceph_rados_namespace, removed=[TEAM])
-    text = "it is not empty: 1 images in namespace team-a (disk)"
+    text = "it is not empty: 1 image in namespace team-a (disk)"
     assert result["msg"] == f"namespace team-a of pool images: {text}"
     assert (rbd.changes, kept) == ([], {"images/team-a": "7"})
 

@@ -162,9 +162,7 @@ def test_a_missing_osd_is_a_failure_as_in_rook(
     assert len(host.settled) == 1
 
 
-@pytest.mark.parametrize(
-    ("count", "words"), [(2, ""), (1, "left 1 OSDs on it where 2 were wanted")]
-)
+@pytest.mark.parametrize(("count", "words"), [(2, ""), (1, "left 1 OSD on it where 2 were wanted")])
 def test_with_lvm_all_wanted_osds_must_be_found(
     host: Host, monkeypatch: pytest.MonkeyPatch, count: int, words: str
 ) -> None:

@@ -171,7 +171,7 @@ def test_a_data_disk_with_other_volumes_is_refused(host: Host) -> None:
         host.plan({"path": "/dev/sdb", "osds_per_device": 2})
     host.add("/dev/sdb", children=("dm-2", "dm-3"), signatures=("LVM2_member",))
     host.osd(1, "/dev/sdb")
-    with pytest.raises(HostError, match="holds more than this cluster's 1 OSDs"):
+    with pytest.raises(HostError, match="holds more than this cluster's 1 OSD"):
         host.plan({"path": "/dev/sdb", "osds_per_device": 2})
 
 

@@ -1,0 +1,30 @@
+"""Names the keys of mgrs and gateways that no host has any more, as after a reinstallation.
+
+Their successors get new names. The old keys are not deleted: a host that is missing from the
+inventory may still use them.
+"""
+
+from collections.abc import Iterator
+
+from orchestrator.model.facts import DaemonType, Facts
+from orchestrator.model.plan import Reason
+from orchestrator.planning.placement import host_choice
+
+
+def notices(facts: Facts) -> Iterator[Reason]:
+    cluster = facts.cluster
+    if cluster is None or any(host.pods or not host.reachable for host in facts.hosts.values()):
+        return
+    kinds = (DaemonType.MGR, DaemonType.RGW)
+    in_use = {kind.about.entity(daemon.id) for kind in kinds for _, daemon in facts.daemons(kind)}
+    families = {entity.rpartition(".")[0] for entity in in_use}
+    in_use |= {f"mgr.{name}" for name in (cluster.mgr.active, *cluster.mgr.standbys)}
+    for user in cluster.auth:
+        family, _, letters = user.entity.rpartition(".")
+        named_by_us = letters.isalpha() and len(letters) <= host_choice.LONGEST_ID
+        if family in families and named_by_us and user.entity not in in_use:
+            text = (
+                f"the key {user.entity} is still valid, but no host of the inventory has its "
+                f"daemon. If that is gone for good, run `ceph auth rm {user.entity}`"
+            )
+            yield Reason(code="LeftoverKey", message=text)

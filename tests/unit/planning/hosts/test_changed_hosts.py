@@ -1,0 +1,47 @@
+"""What the plan says about a host that was reinstalled, renamed, or is off for maintenance."""
+
+from dataclasses import replace
+
+from orchestrator.model.facts import AuthEntity, DaemonType
+from orchestrator.planning.mgrs import mgrs
+from orchestrator.planning.osds import osds
+from orchestrator.planning.retirement import host_requests
+from orchestrator.planning.users import leftover_keys
+from tests.fakes import facts
+from tests.fakes.osds import lines
+from tests.fakes.retirement import cluster, in_ceph
+
+
+def with_keys(seen, *entities):
+    return in_ceph(seen, auth=tuple(AuthEntity(entity=name, caps={}) for name in entities))
+
+
+def test_keys_without_a_daemon_are_named_if_all_hosts_answer():
+    gateway = facts.host("store-d", daemons=(facts.daemon(DaemonType.RGW, "s3.b"),))
+    keys = ("mgr.a", "mgr.x", "client.rgw.s3.a", "client.rgw.s3.b", "client.rgw.theirs.a")
+    seen = with_keys(facts.changed(facts.healthy(), gateway), *keys)
+    assert [note.message.split("`")[1] for note in leftover_keys.notices(seen)] == [
+        "ceph auth rm mgr.x",
+        "ceph auth rm client.rgw.s3.a",
+    ]
+    assert list(leftover_keys.notices(facts.changed(seen, facts.silent("store-c")))) == []
+
+
+def test_a_mgr_that_is_off_for_maintenance_needs_no_new_host():
+    def codes(seen, count):
+        seen = facts.changed(with_keys(seen, "mgr.a", "mgr.b", "mgr.c"), facts.silent("store-c"))
+        return [note.code for note in mgrs.notices(facts.context(seen, mgr={"count": count}))]
+
+    announced = host_requests.maintenance(cluster(), "store-c").predict_facts(cluster())
+    assert "MgrPlacement" in codes(cluster(), 3)
+    assert "MgrPlacement" not in codes(announced, 3)
+    assert "MgrPlacement" in codes(announced, 4)
+
+
+def test_a_renamed_host_keeps_its_bucket_and_the_plan_says_so():
+    seen = facts.healthy()
+    record = osds.osd_record(facts.spec(), facts.host("old"))
+    first, *others = seen.cluster.osds
+    seen = in_ceph(seen, osds=(replace(first, host="old"), *others))
+    seen = facts.with_daemon(seen, "store-a", DaemonType.OSD, record=record)
+    assert "its host was renamed; the CRUSH bucket keeps the name old" in str(lines(seen))
