@@ -62,6 +62,7 @@ nav:
       - Encrypted OSDs on claims: encryption.md
       - Disks: storage.md
       - Upgrades: upgrades.md
+      - Pools and their safety: pools.md
       - Filesystems: filesystems.md
       - NFS: nfs.md
       - Adopt and release a cluster: adoption.md

@@ -36,7 +36,7 @@ metadata:
   name: images
   namespace: rook-ceph
 spec:
-  replicated: {size: 3}
+  replicated: {size: 3, requireSafeReplicaSize: true}
 ---
 # Files that many clients use at the same time.
 apiVersion: ceph.rook.io/v1
@@ -46,10 +46,10 @@ metadata:
   namespace: rook-ceph
 spec:
   metadataPool:
-    replicated: {size: 3}
+    replicated: {size: 3, requireSafeReplicaSize: true}
   dataPools:
     - name: data
-      replicated: {size: 3}
+      replicated: {size: 3, requireSafeReplicaSize: true}
   metadataServer:
     activeCount: 1
     activeStandby: true
@@ -62,9 +62,9 @@ metadata:
   namespace: rook-ceph
 spec:
   metadataPool:
-    replicated: {size: 3}
+    replicated: {size: 3, requireSafeReplicaSize: true}
   dataPool:
-    replicated: {size: 3}
+    replicated: {size: 3, requireSafeReplicaSize: true}
   gateway:
     port: 80
     instances: 1

@@ -9,6 +9,7 @@ from tests.e2e.site import Done, Site, checked, lab_of, remove, thrown_away
 
 RELEASES = ("20", "16")
 LONG_ON_16 = (
+    "test_pool_safety.py",
     "test_applications.py",
     "test_passwords.py",
     "test_an_empty_workstation_picks_the_cluster_up",
