@@ -3,12 +3,13 @@
 One run creates the pools, then the MDS daemons, and then the filesystem itself.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from typing import Any
 
 from orchestrator.kinds import known, takeover
+from orchestrator.kinds.daemon_sets.wanted import host_variables
 from orchestrator.kinds.filesystems import mirroring
-from orchestrator.kinds.filesystems.mds import Daemons, Work
+from orchestrator.kinds.filesystems.mds import Daemons
 from orchestrator.kinds.filesystems.mds_pods import PodDaemons
 from orchestrator.kinds.filesystems.pool_names import Renamed, refuse_if_reordered
 from orchestrator.kinds.filesystems.spec import FilesystemSpec, NamedPool
@@ -18,7 +19,6 @@ from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.pools.planning import WantedPool
 from orchestrator.model import adoption
 from orchestrator.model.facts import Cluster, Facts, Filesystem
-from orchestrator.model.names import HostName
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 from orchestrator.planning.upgrades import health_checks
@@ -52,10 +52,18 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
             *(change for one in due for change in one.changes),
         ),
         roles=_roles(due),
-        hosts=_host_variables(due),
+        hosts=host_variables(
+            mds_daemons=(work for filesystem in due for work in filesystem.work),
+            mds_removed=(work for filesystem in due for work in filesystem.surplus),
+        ),
+        later=tuple(change for filesystem in due for change in filesystem.mds.plan.later),
         placement_groups=sum(one.stored.placement_groups for one in due),
         blocked=tuple(
-            dict.fromkeys(reason for one in found for reason in (*one.stored.blocked, *one.blocked))
+            dict.fromkeys(
+                reason
+                for one in found
+                for reason in (*one.stored.blocked, *one.blocked, *one.mds.plan.blocked)
+            )
         ),
         notices=tuple(reason for one in found for reason in one.notices),
     )
@@ -90,9 +98,7 @@ def was_created_by_others(name: str, cluster: Cluster | None) -> bool:
     return filesystem is not None and filesystem.metadata_pool not in own
 
 
-def _mds(
-    child: Child[FilesystemSpec], wanted: Objects, facts: Facts, existing: Filesystem | None
-) -> Daemons:
+def _mds(child: Child[FilesystemSpec], wanted: Objects, facts: Facts) -> Daemons:
     cluster = wanted.cluster.spec
     if not facts.in_kubernetes:
         ids = adoption.daemon_ids(child.annotations)
@@ -105,7 +111,6 @@ def _mds(
         cluster=cluster,
         facts=facts,
         child=child,
-        active=existing.active if existing else (),
     )
 
 
@@ -123,7 +128,7 @@ class _Judged:
         self.is_ours = bool(self.found and facts.cluster and is_managed(self.found, facts.cluster))
         self.renamed = Renamed(self.name, self.pools, self.found, facts.cluster)
         self.stored = self._pool_plan(facts.cluster)
-        self.mds = _mds(child, wanted, facts, self.found)
+        self.mds = _mds(child, wanted, facts)
         self.ranks = RankChange(
             filesystem=self.name,
             present=self.found.max_mds if self.found else 1,
@@ -133,9 +138,9 @@ class _Judged:
         )
         self._refused = () if takeover.is_allowed(child) else self._takeover_refusal()
         self.in_pods = facts.in_kubernetes
-        self.work = tuple(self.mds.work())
+        self.work = self.mds.plan.work
         self.held = bool(self.blocked or self.stored.blocked)
-        self.surplus = () if self.held else tuple(self.mds.surplus())
+        self.surplus = () if self.held else self.mds.plan.surplus
         self.settings = tuple(self.mds.differing())
         self.differences = () if self.held else tuple(self._differences())
 
@@ -177,7 +182,7 @@ class _Judged:
 
         This is needed if the run starts MDS pods, or restarts an MDS on a host.
         """
-        return bool(self.work) and (self.in_pods or (self.mds.restarts_one and not self.held))
+        return bool(self.work) and (self.in_pods or (self.mds.plan.restarts and not self.held))
 
     @property
     def blocked(self) -> tuple[Reason, ...]:
@@ -192,7 +197,7 @@ class _Judged:
         yield from self.renamed.blocked
         yield from self.ranks.blocking_reasons()
         active = self.spec.metadata_server.active_count
-        placed = len(self.mds.wanted) - self.mds.lacking
+        placed = len(self.mds.wanted) - self.mds.plan.lacking
         if self.found is None and not self.spec.data_pools:
             text = f"filesystem {self.name} is not there, and its manifest names no dataPools to "
             text += "make it with. Add dataPools"
@@ -373,21 +378,3 @@ def _removal_variables(filesystems: list[_Judged]) -> dict[str, Any]:
     settings = [setting for one in filesystems for setting in one.mds.left_settings(users)]
     found = {"mds_removed_users": users, "mds_removed_settings": settings}
     return {name: value for name, value in found.items() if value}
-
-
-def _host_variables(filesystems: list[_Judged]) -> Mapping[HostName, Mapping[str, Any]]:
-    found: dict[HostName, dict[str, Any]] = {}
-    for one in filesystems:
-        for work in one.work:
-            _add_host_daemon(found, work, "mds_daemons")
-        for work in one.surplus:
-            _add_host_daemon(found, work, "mds_removed")
-    return found
-
-
-def _add_host_daemon(
-    variables_by_host: dict[HostName, dict[str, Any]], work: Work, variable_name: str
-) -> None:
-    variables_by_host.setdefault(work.host, {}).setdefault(variable_name, []).append(
-        dict(work.daemon)
-    )

@@ -74,7 +74,7 @@ def room(*mds, hosts="abc", without="", **view):
 def mds(on, name, **values):
     spec = read(SPEC)
     own = Daemons(name="files", spec=spec, cluster=cluster().spec, facts=facts.healthy())
-    record = own._target(name, HostName("")).record
+    record = own._entry(name)["record"]
     return on, facts.daemon(DaemonType.MDS, name, **{"record": record, **values})
 
 

@@ -11,7 +11,7 @@ ACTIVE = mds("a", "files-a", record="old")
 def test_the_standby_restarts_first_and_alone():
     plan = planned(served(ACTIVE, mds("b", "files-b", record="old")))
     assert lines(plan) == ["update mds.files-b store-b"]
-    assert plan.changes[0].reason == "its description changed; next to restart: mds.files-a"
+    assert [change.subject for change in plan.later] == ["mds.files-a"]
 
 
 def test_the_active_mds_restarts_when_the_standby_is_back():

@@ -27,7 +27,7 @@ def pods(*records, image="20.2.4", **view):
     """
     ids = (f"files-{letter}" for letter in "abc")
     found = [
-        facts.daemon(facts.DaemonType.MDS, name, record=record)
+        facts.daemon(facts.DaemonType.MDS, name, record=record, running_seconds=9.0)
         for name, record in zip(ids, records, strict=False)
     ]
     seen = served(**{"versions": {"mon": {VERSION: 3}, "osd": {VERSION: 3}}, **view})
@@ -67,8 +67,8 @@ def test_a_second_pass_changes_nothing(records):
 
 def test_the_active_mds_restarts_last_and_the_run_waits_for_it():
     plan = planned(pods("old", "old"))
-    assert lines(plan) == ["update mds.files-b", "update mds.files-a"]
-    assert [one["id"] for one in daemons(plan)] == ["files-b", "files-a"]
+    assert lines(plan) == ["update mds.files-b"]
+    assert [change.subject for change in plan.later] == ["mds.files-a"]
     assert list(plan.roles) == ["mds", "filesystems"]
 
 
@@ -96,13 +96,15 @@ def test_a_surplus_mds_leaves_with_its_user(records):
 
 @pytest.mark.parametrize(
     ("running", "expected"),
-    [({"files-a"}, ["start mds.files-b"]), ({"files-a", "files-b"}, ["update mds.files-a"])],
+    [({"files-a"}, []), ({"files-a", "files-b"}, ["update mds.files-a"])],
 )
 def test_a_later_pass_restarts_the_active_mds_only_if_the_standby_is_back(
     records, running, expected
 ):
     found = pods("old", records["b"])
     first, *others = found.hosts.values()
-    own = (replace(one, running_seconds=9.0) if one.id in running else one for one in first.daemons)
+    own = (
+        one if one.id in running else replace(one, running_seconds=-1.0) for one in first.daemons
+    )
     hosts = facts.hosts(replace(first, daemons=tuple(own)), *others)
     assert lines(planned(replace(found, hosts=hosts))) == expected

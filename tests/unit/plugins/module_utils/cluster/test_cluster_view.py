@@ -332,6 +332,7 @@ def test_a_filesystem_has_its_pools_and_the_mds_that_serve_it() -> None:
             "standbys_wanted": 0,
             "ranks": 1,
             "active": ["files-b"],
+            "mds_states": {"files-a": "up:standby-replay", "files-b": "up:active"},
         }
     ]
 

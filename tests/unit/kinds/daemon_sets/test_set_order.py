@@ -1,0 +1,208 @@
+"""The same rules hold for every set of daemons, on hosts and in pods."""
+
+from dataclasses import replace
+from datetime import UTC, datetime
+
+import pytest
+
+from orchestrator import status
+from orchestrator.console import documents, plans
+from orchestrator.kinds import planning
+from orchestrator.kinds.table import CHILDREN
+from orchestrator.model.facts import AuthEntity, DaemonType, Filesystem, HeldPort
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.plan import Plan
+from orchestrator.planning.keys import members
+from tests.fakes import clusters, facts
+from tests.unit.kinds.nfs.test_nfs_planning import fresh, with_host, with_view
+
+POOL = {"replicated": {"size": 3}}
+SPECS = {
+    "mds": (
+        "CephFilesystem",
+        {
+            "metadataPool": POOL,
+            "dataPools": (POOL,),
+            "metadataServer": {"activeCount": 1, "activeStandby": True},
+        },
+    ),
+    "rgw": (
+        "CephObjectStore",
+        {"metadataPool": POOL, "dataPool": POOL, "gateway": {"port": 80, "instances": 2}},
+    ),
+    "nfs": ("CephNFS", {"server": {"active": 2, "port": 80}}),
+    "rbd-mirror": ("CephRBDMirror", {"count": 2}),
+}
+OLD, SILENT = {"record": "old"}, {"not_serving": "no answer"}
+STUCK = {"not_serving": "no port", "stuck": True}
+PAIRS = pytest.mark.parametrize(
+    ("kind", "pods"), [*((kind, False) for kind in SPECS), ("mds", True), ("nfs", True)]
+)
+WITH_PORTS = pytest.mark.parametrize("kind", ["rgw", "nfs"])
+
+
+def planned(kind, seen, **fields):
+    name, spec = SPECS[kind]
+    model = next(row.spec for row in CHILDREN if row.name == name)
+    child = Child(key=ObjectKey(name, "rook-ceph", "s"), spec=model.model_validate(spec | fields))
+    wanted = Objects(cluster=clusters.cluster(), children=(child,))
+    return planning.plan(wanted, seen, Plan(admin_host="store-a"))
+
+
+def running(kind, *states, pods=False):
+    """Return facts with the daemons a and b as a first run makes them, changed by `states`."""
+    seen = fresh(pods=pods, programs=(DaemonType(kind).about.program,))
+    for host, entry, state in zip(
+        seen.hosts.values(), entries(planned(kind, seen)), states, strict=False
+    ):
+        values = {"record": entry["record"], "running_seconds": 9.0, **state}
+        daemon = facts.daemon(DaemonType(kind), entry["id"], **values)
+        seen = with_host(seen, host.name, daemons=(*host.daemons, daemon))
+    return seen
+
+
+def entries(plan):
+    hosts = plan.first.hosts.values() if plan.first else ()
+    return [entry for variables in hosts for listed in variables.values() for entry in listed]
+
+
+def turns(plan):
+    """Return the letters of the daemons that a role gets now, and of those that follow."""
+    now = "".join(entry["id"][-1] for entry in entries(plan))
+    return now, "".join(change.subject[-1] for change in plan.later)
+
+
+def codes(plan):
+    return [reason.code for reason in plan.blocked]
+
+
+@PAIRS
+@pytest.mark.parametrize("due", [OLD, {"version": "20.2.3", "upgrade_to": "20.2.4"}])
+def test_the_next_daemon_is_listed_and_waits_until_the_last_one_serves(kind, pods, due):
+    assert turns(planned(kind, running(kind, due, due, pods=pods))) == ("a", "b")
+    waiting = planned(kind, running(kind, SILENT, due, pods=pods))
+    assert (turns(waiting), codes(waiting)) == (("", "b"), ["NotServing", "RestartWaits"])
+    assert turns(planned(kind, running(kind, {}, due, pods=pods))) == ("b", "")
+
+
+@PAIRS
+def test_daemons_that_may_only_be_busy_restart_first_but_not_together(kind, pods):
+    assert turns(planned(kind, running(kind, OLD, OLD | SILENT, pods=pods))) == ("b", "a")
+    assert turns(planned(kind, running(kind, OLD | SILENT, OLD | SILENT, pods=pods))) == ("a", "b")
+
+
+@PAIRS
+def test_the_last_daemon_that_serves_waits_for_the_end_of_a_maintenance(kind, pods):
+    away = {"left_alone": True, "active": "inactive", "running_seconds": -1.0}
+    plan = planned(kind, running(kind, away, OLD, pods=pods))
+    assert (turns(plan), codes(plan)) == (("", "b"), ["RestartWaits"])
+
+
+@pytest.mark.parametrize("pods", [False, True])
+@pytest.mark.parametrize("kind", SPECS)
+def test_plan_status_and_key_rotation_know_a_daemon_that_does_not_serve(kind, pods):
+    assert codes(planned(kind, running(kind, {}, {}, pods=pods))) == []
+    seen = running(kind, SILENT, {}, pods=pods)
+    plan = planned(kind, seen)
+    condition = status.end_of_pass_condition(plan, None)
+    assert codes(plan) == ["NotServing"]
+    assert "does not serve: no answer" in (condition.lacking or condition.message)
+
+    user = DaemonType(kind).about.entity(seen.hosts["store-a"].daemons[-1].id)
+    cluster = replace(seen.cluster, auth=(AuthEntity(entity=user, caps={}),))
+    obstacles = {
+        member.name: member.obstacle for member in members.in_rotation_order(seen, cluster)
+    }
+    assert obstacles[user] == "it does not serve: no answer"
+
+
+@WITH_PORTS
+@pytest.mark.parametrize("state", [STUCK, STUCK | OLD])
+def test_stuck_daemons_are_repaired_together(kind, state):
+    assert turns(planned(kind, running(kind, state, state))) == ("ab", "")
+
+
+def test_a_lower_count_removes_the_stuck_gateway_and_never_the_last_that_serves():
+    fewer = {"gateway": {"port": 80, "instances": 1}}
+    assert turns(planned("rgw", running("rgw", STUCK, {}), **fewer)) == ("a", "")
+    assert turns(planned("rgw", running("rgw", SILENT, {}), **fewer)) == ("", "b")
+
+
+@pytest.mark.parametrize(
+    ("states", "why"),
+    [({"s-a": "up:replay"}, "its state is up:replay"), ({}, "the mons do not list it")],
+)
+def test_an_mds_counts_only_if_the_mons_show_it_at_work(states, why):
+    filesystem = Filesystem(name="s", mds_states={"s-b": "up:standby", **states})
+    seen = with_view(running("mds", {}, {}, pods=True), filesystems=(filesystem,))
+    assert f"mds.s-a does not serve: {why}" in planned("mds", seen).blocked[-1].message
+
+
+def test_a_mirror_daemon_counts_only_if_it_has_registered():
+    listed = {"rbd-mirror": {"daemons": {"summary": "", "4711": {"metadata": {"id": "a"}}}}}
+    seen = with_view(running("rbd-mirror", {}, {}), status={"servicemap": {"services": listed}})
+    assert [reason.host for reason in planned("rbd-mirror", seen).blocked] == ["store-b"]
+
+
+def test_the_status_names_a_stuck_daemon_while_its_repair_waits_for_a_run():
+    now = datetime(2026, 1, 1, tzinfo=UTC)
+    condition = status.end_of_pass_condition(planned("rgw", running("rgw", STUCK, {})), None)
+    stored = status.build_status(clusters.cluster(), None, condition, {}, now)
+    assert "rgw.s.a runs and does not serve" in str(status.mark_no_active_run(stored, now))
+
+
+def test_a_daemon_whose_resource_left_the_manifest_is_named_too():
+    plan = planning.plan(
+        Objects(cluster=clusters.cluster(), children=()), running("rgw", STUCK), Plan()
+    )
+    assert "rgw.s.a runs and does not serve" in status.end_of_pass_condition(plan, None).lacking
+
+
+RIVALS = pytest.mark.parametrize(
+    "rival",
+    [HeldPort(port=80, program="nginx"), HeldPort(port=80, daemon="rgw.old.a", listens=False)],
+)
+
+
+@WITH_PORTS
+@RIVALS
+def test_a_port_in_use_on_one_host_restarts_no_daemon(kind, rival):
+    plan = planned(kind, with_host(running(kind, OLD, OLD), "store-b", held_ports=(rival,)))
+    assert (turns(plan), codes(plan)) == (("", ""), ["PortInUse"])
+
+
+@WITH_PORTS
+@RIVALS
+def test_new_daemons_go_where_their_port_is_free(kind, rival):
+    plan = planned(kind, with_host(running(kind), "store-a", held_ports=(rival,)))
+    assert list(plan.first.hosts) == ["store-b", "store-c"]
+
+
+def test_a_port_on_another_address_is_no_conflict():
+    proxy = HeldPort(port=80, address="192.0.2.9", program="haproxy")
+    gateway = {"port": 80, "rgwConfig": {"rgw_frontends": "beast endpoint=127.0.0.1:80"}}
+    plan = planned(
+        "rgw", with_host(running("rgw"), "store-a", held_ports=(proxy,)), gateway=gateway
+    )
+    assert list(plan.first.hosts) == ["store-a"]
+
+
+def test_a_port_that_two_gateways_would_race_for_gets_a_note():
+    held = (HeldPort(port=80, daemon="rgw.s.a"), HeldPort(port=80, daemon="rgw.x.a", listens=False))
+    plan = planned("rgw", with_host(running("rgw", {}, {}), "store-a", held_ports=held))
+    assert (codes(plan), "PortInUse" in [note.code for note in plan.notices]) == ([], True)
+
+
+def test_the_plan_prints_each_restart_with_its_cause():
+    seen = running("rgw", {}, {})
+    for letter in "ab":
+        held = HeldPort(port=80, daemon=f"rgw.s.{letter}")
+        seen = with_host(seen, f"store-{letter}", held_ports=(held,))
+    plan = planned("rgw", seen, gateway={"port": 81, "instances": 2})
+    assert (
+        "restart rgw.s.a store-a port 81 instead of 80 "
+        "then, each when the daemon before it serves: "
+        "restart rgw.s.b store-b port 81 instead of 80"
+    ) in " ".join(plans.plan_text("demo", plan).split())
+    assert documents.plan_document(plan)["later"][0]["subject"] == "rgw.s.b"
