@@ -10,7 +10,6 @@ This module uses the informer of the kubernetes client, and adds three things:
 If a list request fails, no object counts as deleted.
 """
 
-import json
 import math
 import threading
 import time
@@ -26,7 +25,7 @@ from kubernetes.informer import ADDED, DELETED, ERROR, MODIFIED, SharedInformer
 
 from orchestrator.controller.logs import log
 from orchestrator.controller.object_changes import News, Raw, SeenObjects, View, identity_text
-from orchestrator.stores.kubernetes import pages
+from orchestrator.stores.kubernetes import answers, pages
 from orchestrator.stores.kubernetes.connection import (
     CONNECT_SECONDS,
     FORBIDDEN,
@@ -121,7 +120,7 @@ class Source:
             # Bookmarks keep our resourceVersion current while nothing changes. The server would
             # refuse a version that is too old.
             return asked(allow_watch_bookmarks=True)
-        found = pages.read_all(lambda **piece: json.loads(asked(**piece).data))
+        found = pages.read_all(lambda **piece: answers.decode(asked(**piece).data))
         self.failures = 0
         return _listing(found)
 

@@ -38,7 +38,7 @@ COMPUTED = {
 """The values of the patterns that are no constants, by file and expression."""
 
 IN_POD_TEMPLATES = ("roles/osd/files/ceph_osd_activate.py", rb"^\s*key\s*=\s*(\S+)")
-"""Quadratic in the empty lines of an OSD's own keyring. An edit would change the pod of each OSD."""
+"""Quadratic in the empty lines of an OSD's own keyring. An edit would change each OSD's pod."""
 
 
 def test_no_pattern_of_the_product_is_slow_on_any_text():

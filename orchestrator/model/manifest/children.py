@@ -12,6 +12,7 @@ from typing import Any
 from orchestrator.model import names
 from orchestrator.model.manifest import (
     frame,
+    limits,
     metadata,
     nodes,
     rule,
@@ -201,12 +202,16 @@ def _parse_resource(
 
     Invalid values are left out of the returned resource.
     """
-    kind, raw = one.kind, one.raw
+    kind = one.kind
+    most_values = limits.VALUES_OF_TENANT if kind.cluster_namespace else limits.VALUES_OF_CHILD
+    raw, oversized = limits.cut(one.raw, most_values)
     if kind.spec is None:
         raise AssertionError(f"{kind.name} has no model to read it with")
     meta = validation.check(metadata.Metadata, raw.get("metadata", {}), ("metadata",))
     spec = validation.check(kind.spec, raw.get("spec", {}), ("spec",), kind.name)
     child = _child(one, meta.model, spec.model)
+    if oversized:
+        return child, tuple(oversized), ()
     errors = texts.merge_findings(
         (
             *frame.check_required_fields(

@@ -13,6 +13,7 @@ from orchestrator.model.manifest import (
     documents,
     effects,
     frame,
+    limits,
     metadata,
     misplaced,
     nodes,
@@ -145,6 +146,8 @@ class _Reader:
     platform: Platform
 
     def read(self, raw: Mapping[str, object], earlier: Iterable[Problem]) -> Manifest:
+        if oversized := limits.cut(raw, limits.VALUES_OF_CLUSTER)[1]:
+            raise SpecError((*earlier, *self.place.problems(oversized)))
         meta = validation.check(metadata.Metadata, raw.get("metadata", {}), ("metadata",))
         spec = validation.check(CephClusterSpec, raw.get("spec", {}), ("spec",))
         strange = (*frame.find_unknown_fields(raw, KIND, CephClusterSpec), *spec.unknown)

@@ -26,7 +26,7 @@ from urllib3.exceptions import HTTPError, MaxRetryError
 from yaml import YAMLError
 
 from orchestrator.stores import AccessError, SilentError, StoreError
-from orchestrator.stores.kubernetes import pages
+from orchestrator.stores.kubernetes import answers, pages
 
 Object = dict[str, Any]
 
@@ -209,7 +209,7 @@ class Connection:
         response = getattr(target, verb)(
             serialize=False, _request_timeout=(CONNECT_SECONDS, ANSWER_SECONDS), **arguments
         )
-        answer = json.loads(response.data)
+        answer = answers.decode(response.data)
         return answer if isinstance(answer, dict) else {}
 
 

@@ -1,0 +1,33 @@
+"""Decodes the JSON of an API server, however deep it is.
+
+The server stores thousands of levels in a free field, such as a claim's `additionalConfig`. Python
+reads and writes only some hundreds. So one such object would make the list of its kind unreadable.
+"""
+
+import json
+import re
+from itertools import accumulate
+from typing import Any
+
+DEEPEST = 100
+"""Deeper values are read as empty. The parser refuses their object, because its limit is lower."""
+
+_STRING_OR_BRACKET = re.compile(rb'"[^"\\]*(?:\\.[^"\\]*)*"?|[\[\]{}]', re.DOTALL)
+_STEPS = {b"{": 1, b"[": 1, b"}": -1, b"]": -1}
+
+
+def decode(data: bytes) -> Any:  # noqa: ANN401 - JSON
+    steps = filter(None, map(_STEPS.get, _STRING_OR_BRACKET.findall(data)))
+    return json.loads(_flattened(data) if max(accumulate(steps), default=0) > DEEPEST else data)
+
+
+def _flattened(data: bytes) -> bytes:
+    kept, start, depth = [], 0, 0
+    for token in _STRING_OR_BRACKET.finditer(data):
+        step = _STEPS.get(token[0], 0)
+        depth += step
+        if step > 0 and depth == DEEPEST:
+            kept.append(data[start : token.end()])
+        elif step < 0 and depth == DEEPEST - 1:
+            start = token.start()
+    return b"".join((*kept, data[start:]))
