@@ -9,7 +9,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
-from typing import Protocol
+from typing import Any, Protocol
 
 from orchestrator import planning, status
 from orchestrator.ansible import facts as answers
@@ -472,9 +472,10 @@ def _write_status(
 ) -> None:
     if world.errand:
         return  # the plan says nothing about the rest of the cluster
-    previous = world.statuses.get(cluster.key)
-    now = world.now()
-    summary = status.build_status(cluster, facts, condition, previous, now)
-    since = world.refused.get(cluster.key)
-    noted = refusal.with_refused_since(status.with_devices(summary, devices), since)
-    world.statuses.put(cluster.key, noted)
+    now, since = world.now(), world.refused.get(cluster.key)
+
+    def updated(previous: dict[str, Any]) -> dict[str, Any]:
+        summary = status.build_status(cluster, facts, condition, previous, now)
+        return refusal.with_refused_since(status.with_devices(summary, devices), since)
+
+    world.statuses.change(cluster.key, updated)

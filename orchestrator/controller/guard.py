@@ -138,6 +138,10 @@ class UntilCanceled:
     def get(self, key: ClusterKey) -> dict[str, Any]:
         return self.inner.get(key)
 
+    def change(self, key: ClusterKey, change: Callable[[dict[str, Any]], dict[str, Any]]) -> None:
+        if not self.canceled():
+            self.inner.change(key, change)
+
     def put(self, key: ClusterKey, status: dict[str, Any]) -> None:
         if not self.canceled():
             self.inner.put(key, status)

@@ -4,6 +4,7 @@ The module `files` stores them on the admin's workstation, and `kubernetes` in t
 methods raise StoreError if the store can't be read or written.
 """
 
+from collections.abc import Callable
 from typing import Any, Protocol
 
 from orchestrator.model.facts import StoredIdentity
@@ -45,6 +46,9 @@ class StatusSink(Protocol):
 
     def get(self, key: ClusterKey) -> dict[str, Any]:
         """Return the last status. It is empty if there is none."""
+
+    def change(self, key: ClusterKey, change: Callable[[dict[str, Any]], dict[str, Any]]) -> None:
+        """Make the new status from the present one, and again if somebody else wrote first."""
 
     def put(self, key: ClusterKey, status: dict[str, Any]) -> None:
         """Replace the whole status."""

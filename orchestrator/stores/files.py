@@ -14,7 +14,7 @@ import socket
 import tempfile
 import time
 import uuid
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from pathlib import Path
@@ -99,6 +99,9 @@ class StatusFile:
 
     def get(self, key: ClusterKey) -> dict[str, Any]:
         return _read(self.home.of(key) / "status.json")
+
+    def change(self, key: ClusterKey, change: Callable[[dict[str, Any]], dict[str, Any]]) -> None:
+        self.put(key, change(self.get(key)))
 
     def put(self, key: ClusterKey, status: dict[str, Any]) -> None:
         _write(self.home.of(key) / "status.json", status)

@@ -1,5 +1,6 @@
 """Fake stores that keep their data in memory."""
 
+from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from typing import Any
@@ -30,6 +31,9 @@ class Statuses:
 
     def get(self, key: ClusterKey) -> dict[str, Any]:
         return self.status
+
+    def change(self, key: ClusterKey, change: Callable[[dict[str, Any]], dict[str, Any]]) -> None:
+        self.put(key, change(self.get(key)))
 
     def put(self, key: ClusterKey, status: dict[str, Any]) -> None:
         self.status = status
