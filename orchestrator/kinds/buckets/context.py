@@ -92,6 +92,18 @@ def cluster_namespace(claim: Raw, around: Surroundings) -> str:
     return asked.namespace or asked.provisioner.removesuffix(names.PROVISIONER).rstrip(".")
 
 
+def is_shut_out(claim: Raw, around: Surroundings) -> bool:
+    """Return whether the claim is new, and the operator takes no new claims.
+
+    Only an ObjectBucket proves that a claim was taken: a tenant can write annotations and
+    finalizers. A deleted claim needs no proof, because only what the mons record for it is removed.
+    """
+    if around.settings.serves_claims or text_at(claim, "metadata", "deletionTimestamp"):
+        return False
+    named = _named_object_bucket(claim, around)
+    return not (named and is_bound_to(named, claim))
+
+
 def read(claim: Raw, around: Surroundings) -> Context:
     asked = _storage_class(claim, around)
     if around.platform is Platform.HOSTS:

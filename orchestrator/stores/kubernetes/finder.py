@@ -4,6 +4,8 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 
 from orchestrator.kinds import immutable
+from orchestrator.kinds.buckets import context
+from orchestrator.kinds.buckets import names as bucket_names
 from orchestrator.kinds.table import KINDS
 from orchestrator.model.manifest import children
 from orchestrator.model.manifest.kind import Kind as TableKind
@@ -74,7 +76,9 @@ class Finder:
         if kind.cluster_namespace is None:
             return key_of(raw).namespace
         found = kind.cluster_namespace(immutable.with_original_values(kind, raw), self._around)
-        return found or text_at(raw, "metadata", "annotations", CLUSTER_NAMESPACE)
+        if found or (kind.name == bucket_names.KIND and context.is_shut_out(raw, self._around)):
+            return found
+        return text_at(raw, "metadata", "annotations", CLUSTER_NAMESPACE)
 
     def _prepared(self, kind: TableKind, raw: Object) -> children.Object:
         original = immutable.with_original_values(kind, raw)
