@@ -150,6 +150,7 @@ class Daemon:
     - `drifted`: our configuration files that are missing or were changed
     - `running_seconds`: how long the process has run; -1 if unknown
     - `made_seconds`: the age of the daemon's Deployment; -1 if unknown
+    - `lost_secrets`: the Secrets that should hold its keyrings, and do not
     - `left_alone`: the daemon has Rook's `do-not-reconcile` label, so we must not change it
     - `version`: the Ceph version of the process or the Deployment; empty if unknown
     - `upgrade_to`: the Ceph version that the daemon must get now; set by planning.upgrades.turns
@@ -195,6 +196,7 @@ class Daemon:
     monmap_age: float = -1.0
     unreached: tuple[str, ...] = ()
     left_alone: bool = False
+    lost_secrets: tuple[str, ...] = ()
     version: str = ""
     upgrade_to: str = ""
     held: bool = False
@@ -304,6 +306,7 @@ class Service:
     active: str = ""
     enabled: bool = False
     keyring: bool = False
+    lost_secrets: tuple[str, ...] = ()
     record: str = ""
     drifted: tuple[str, ...] = ()
     notes: Mapping[str, str] = field(default_factory=dict)

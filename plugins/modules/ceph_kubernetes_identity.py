@@ -245,7 +245,7 @@ def _write_identity(parameters: Mapping[str, Any], *, check: bool) -> dict[str, 
     stored = api.get("ConfigMap", kubernetes_identity.ENDPOINTS) or {}
     known = kubernetes_client_conf.read_mon_map(api)
     mons = assign_mon_addresses(cluster, writer, api, parameters["mons"], known)
-    wanted = replace(known, mons=mons)
+    wanted = replace(known, mons=mons, out=())  # only Rook keeps `outOfQuorum` up to date
     endpoints = kubernetes_identity.endpoints_config_map(cluster, wanted)
     if wanted != known or not stored or _lacks_owner_or_label(stored, endpoints):
         writer.kept(endpoints)

@@ -105,6 +105,17 @@ def test_edited_objects_are_restored(built: Site) -> None:
 
 
 @pytest.mark.long
+@pytest.mark.parametrize("kept", [1, 0], ids=["one mon", "no mon"])
+def test_a_stale_map_of_mons_is_mended(built: Site, kept: int) -> None:
+    before, data = pods(built), built.get(ENDPOINTS)["data"]
+    stale = {"data": ",".join(data["data"].split(",")[:kept]), "outOfQuorum": "b"}
+    patch(built, ENDPOINTS, data=stale)
+    until(lambda: built.get(ENDPOINTS)["data"] == data, SECONDS, "the map is as it was")
+    assert pods(built) == before
+    built.healthy()
+
+
+@pytest.mark.long
 def test_a_lost_map_of_mons_is_made_again(built: Site) -> None:
     before, data = pods(built), built.get(ENDPOINTS)["data"]
     patch(built, ENDPOINTS, metadata={"finalizers": None})

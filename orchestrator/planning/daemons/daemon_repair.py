@@ -11,6 +11,8 @@ from orchestrator.model.plan import Action, Change, PlacedMon
 from orchestrator.planning.network import addresses
 
 CONF = "/etc/ceph/ceph.conf"
+CONF_SECRET = "Secret rook-ceph-config"  # noqa: S105 - a name
+"""Tells pods where the mons are, as ceph.conf does on a host."""
 NOT_SET_UP = "it was not set up by this manifest yet"
 Listed = tuple[str, str, int]
 """One address of a mon: the messenger (v1 or v2), the IP and the port."""
@@ -59,7 +61,7 @@ def needed_repair(  # noqa: PLR0913 - all that a daemon is compared with
     if found is None:
         return None
     action, reason = found
-    subject = daemon.name if own else CONF
+    subject = daemon.name if own else (CONF_SECRET if host.pods else CONF)
     # A daemon that is taken over only gets files, so all of them can get them in one step.
     taken = reason == NOT_SET_UP and (host.adoption.recorded or host.conf.ours == "nothing")
     return Repair(
@@ -80,10 +82,10 @@ def merge_ceph_conf_changes(changes: Sequence[Change]) -> Iterator[Change]:
     """
     reasons: dict[HostName | None, dict[str, None]] = {}
     for change in changes:
-        if change.subject == CONF:
+        if change.subject in {CONF, CONF_SECRET}:
             reasons.setdefault(change.host, {})[change.reason] = None
     for change in changes:
-        if change.subject != CONF:
+        if change.subject not in {CONF, CONF_SECRET}:
             yield change
         elif found := reasons.pop(change.host, None):
             yield replace(change, reason="; ".join(found))
@@ -122,9 +124,13 @@ def _unit_fault(daemon: Daemon) -> tuple[Action, str] | None:
     return None
 
 
+def missing_keyring(lost_secrets: Sequence[str]) -> str:
+    return "; ".join(f"Secret {name}: missing" for name in lost_secrets) or "its keyring is missing"
+
+
 def _file_fault(daemon: Daemon, record: str) -> tuple[Action, str] | None:
     if not daemon.keyring:
-        return Action.REPAIR, "its keyring is missing"
+        return Action.REPAIR, missing_keyring(daemon.lost_secrets)
     if daemon.drifted:
         return Action.REPAIR, "; ".join(daemon.drifted)
     if not daemon.record:

@@ -10,6 +10,7 @@ be reachable.
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 
+from orchestrator.model import mon_objects
 from orchestrator.model.consent import DESPITE
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.inventory_groups import GROUPS
@@ -106,6 +107,11 @@ STORED = "the stored identity"
 QUORUM = "the mons in quorum"
 SHOWN = 3
 
+_IDENTITY_LOST = Reason(
+    code="ClusterStateUnknown",
+    message=f"the Secret {mon_objects.SECRET} is missing, or has no fsid. Restore it; its keys are "
+    "also in the Secret rook-ceph-mons-keyring. The daemons go on, and nothing was changed",
+)
 NO_MEMBER = (
     ". If this host is no part of the cluster, put the cluster's hosts into groups mons, mgrs, osds"
 )
@@ -159,6 +165,9 @@ def format_locations(locations: Sequence[str]) -> str:
 def _unreadable_mon_reasons(facts: Facts) -> Iterator[Reason]:
     for host, mon in facts.daemons(DaemonType.MON):
         if mon.data and not mon.fsid:
+            if mon_objects.SECRET in mon.lost_secrets:
+                yield _IDENTITY_LOST
+                return
             cause = mon.problem.removeprefix(f"{mon.name}: ")
             yield Reason(
                 code="ClusterStateUnknown",

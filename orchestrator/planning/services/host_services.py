@@ -24,6 +24,7 @@ from orchestrator.model.plan import (
 )
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.context import Context
+from orchestrator.planning.daemons.daemon_repair import missing_keyring
 from orchestrator.planning.options import quantities, resources
 from orchestrator.planning.options.records import config_hash
 from orchestrator.planning.osds import drains
@@ -302,7 +303,7 @@ def _setup_action(service: Service, desired: WantedService) -> tuple[Action, str
 
 def _difference(service: Service, desired: WantedService) -> tuple[Action, str] | None:
     if desired.name in WITH_KEYRING and not service.keyring:
-        return Action.REPAIR, "its keyring is missing"
+        return Action.REPAIR, missing_keyring(service.lost_secrets)
     if desired.settings.get("users") and not service.keyring:
         return Action.REPAIR, "a Secret of its users is missing"
     if service.drifted:

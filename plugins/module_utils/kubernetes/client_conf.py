@@ -107,7 +107,10 @@ def load_and_write_conf(
         found = kubernetes_identity.with_credentials(found, given)
     mons = read_mon_map(api)
     namespace = str(((stored or {}).get("metadata") or {}).get("namespace") or "")
-    hosts = kubernetes_identity.mon_host(mons)
+    # The ConfigMap may be stale, such as one from a backup. Only Ceph's answer can mend it.
+    listed = {mon.address for name, mon in mons.mons.items() if name not in mons.out}
+    others = (mon.addrs for mon in deployed_mons(api).mons.values() if mon.address not in listed)
+    hosts = ",".join(filter(None, (kubernetes_identity.mon_host(mons), *others)))
     write(found.fsid, hosts, found.user, found.user_key, namespace)
     return found, mons
 
@@ -120,4 +123,8 @@ def read_mon_map(api: Api | Stored) -> kubernetes_identity.MonMap:
     stored = api.get("ConfigMap", kubernetes_identity.ENDPOINTS)
     if stored is not None:
         return kubernetes_identity.parse_mon_map(stored.get("data"))
+    return deployed_mons(api)
+
+
+def deployed_mons(api: Api | Stored) -> kubernetes_identity.MonMap:
     return kubernetes_identity.recover_mon_map(api.list("Deployment", "app=rook-ceph-mon"))

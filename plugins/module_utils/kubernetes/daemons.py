@@ -280,11 +280,12 @@ def _daemon_report(snapshot: Known, kind: str, deployment: Mapping[str, Any]) ->
     settings = notes.get(kubernetes_cluster.SETTINGS)
     wanted = kubernetes_pod.settings_hash(snapshot.cluster, kind, held=str(settings or ""))
     outdated = settings is not None and settings != wanted
-    alone = snapshot.has_alone(kind, name)
+    alone, lost = snapshot.has_alone(kind, name), _lost_keyrings(snapshot, kind, name)
     found = {
         **_empty_report(kind, name),
         "data": True,
-        "keyring": _has_keyrings(snapshot, kind, name),
+        "keyring": not lost,
+        **({"lost_secrets": lost} if lost else {}),
         "active": "active",
         "enabled": True,
         "record": kubernetes_cluster.record(deployment),
@@ -348,6 +349,7 @@ def _mon_report(report: Object, snapshot: Known) -> Object:
     return {
         **report,
         "fsid": snapshot.identity.fsid,
+        **({} if snapshot.identity.fsid else {"lost_secrets": [kubernetes_identity.MON]}),
         "mon_state": _mon_state(
             snapshot, str(report["id"]), runs=report.get("running_seconds", -1) >= 0
         ),
@@ -495,10 +497,10 @@ def _edit_messages(deployment: Mapping[str, Any], edited_paths: list[str]) -> li
     )
 
 
-def _has_keyrings(snapshot: Known, kind: str, name: str) -> bool:
+def _lost_keyrings(snapshot: Known, kind: str, name: str) -> list[str]:
     shared = [kubernetes_mon.KEYRING, kubernetes_identity.ADMIN_KEYRING] if kind == "mon" else []
     own = daemon_types.by_name(kind).secret(name)
-    return all(one in snapshot.keyrings for one in (*shared, *([own] if own else [])))
+    return sorted({*shared, own} - {""} - snapshot.keyrings)
 
 
 def _shared_object_drift(snapshot: Known, kind: str, name: str) -> list[str]:
@@ -522,7 +524,8 @@ def _shared_object_drift(snapshot: Known, kind: str, name: str) -> list[str]:
     wrong = kubernetes_drift.describe_missing_or_edited(
         kubernetes_cluster.BUDGET, names, snapshot.budgets
     )
-    return [*found, *wrong, *_missing_config_maps(snapshot, kind)]
+    stale = _stale_endpoints(snapshot) if kind == "mon" else []
+    return [*found, *wrong, *stale, *_missing_config_maps(snapshot, kind)]
 
 
 def required_config_maps(deployments: Sequence[Mapping[str, Any]]) -> list[str]:
@@ -568,6 +571,28 @@ def _lowest_daemon_id(snapshot: Known, kind: str) -> str:
     there = {id_of(one) for one in snapshot.daemons if kind_of(one) == kind}
     ids = [one for one in there if not snapshot.has_alone(kind, one)]
     return min(ids, key=lambda one: (len(one), one), default="")
+
+
+def _stale_endpoints(snapshot: Known) -> list[str]:
+    """Compare the ConfigMap from which clients take the mons' addresses with Ceph's monmap.
+
+    A mon that is just being added or removed is no fault: its own step writes the ConfigMap.
+    """
+    if not snapshot.quorum:
+        return []
+    listed = snapshot.mons
+    deployed = {id_of(one) for one in snapshot.deployments if kind_of(one) == "mon"}
+    members = {member["name"]: _ip_address(member["addrs"]) for member in snapshot.members}
+    usable = {name: mon.address for name, mon in listed.mons.items() if name not in listed.out}
+    serving = deployed & members.keys() & set(snapshot.quorum)
+    wrong = {name for name in serving if usable.get(name) != members[name]}
+    wrong |= {
+        name
+        for name in listed.mons.keys() - members.keys() - deployed - set(listed.external)
+        if letters.place(name) <= listed.highest
+    }
+    names = ", ".join(f"mon.{name}" for name in sorted(wrong))
+    return [f"ConfigMap {kubernetes_identity.ENDPOINTS} is wrong about {names}"] if wrong else []
 
 
 def _missing_config_maps(snapshot: Known, kind: str) -> list[str]:

@@ -246,13 +246,15 @@ def report_for_node(
         known = kubernetes_cluster.record(made) and not kubernetes_cluster.has_do_not_reconcile(
             made
         )
-        yield kubernetes_report.service_facts(
+        secret = kubernetes_identity.keyring_name(USERS[name])
+        report = kubernetes_report.service_facts(
             name,
             made,
             _drift_messages(cluster, name, node, live) if known else [],
             installed=programs is None or f"ceph-{name}" in programs,
-            keyring=kubernetes_identity.keyring_name(USERS[name]) in keyrings,
+            keyring=secret in keyrings,
         )
+        yield {**report, "lost_secrets": [secret]} if made and secret not in keyrings else report
 
 
 def _drift_messages(

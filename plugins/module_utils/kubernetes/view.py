@@ -321,7 +321,8 @@ def _query_cluster(
     api: kubernetes_api.Api | kubernetes_client_conf.Stored, parameters: Mapping[str, Any]
 ) -> tuple[kubernetes_identity.Identity, kubernetes_identity.MonMap, Asked]:
     identity, found = kubernetes_client_conf.load_and_write_conf(api)
-    if not (identity.fsid and identity.user_key and found.mons):
+    has_mons = found.mons or kubernetes_client_conf.deployed_mons(api).mons
+    if not (identity.fsid and identity.user_key and has_mons):
         return identity, found, Asked()
     waiting = cluster_view.Waiting(
         parameters.get("restarting_osds") or (),

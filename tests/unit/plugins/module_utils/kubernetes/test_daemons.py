@@ -573,3 +573,38 @@ def test_the_daemons_of_an_object_are_reported_once_with_what_they_share():
     assert (found["type"], found["id"], found["record"]) == ("mds", "files-a", "r1")
     assert found["drifted"] == ["PodDisruptionBudget rook-ceph-mds-files: missing"]
     assert only(kubernetes_daemons.list_on_node(whole, "node-1", first=True))["drifted"] == []
+
+
+@pytest.mark.parametrize(
+    ("listed", "wrong"),
+    [
+        ({"data": "a=10.96.0.1:6789"}, []),
+        ({"data": "a=10.96.0.1:6789,e=10.96.0.5:6789"}, []),  # it is being added
+        ({"data": "a=10.96.0.1:6789,b=10.96.0.2:6789"}, ["mon.b"]),
+        ({"data": "a=10.96.0.9:6789"}, ["mon.a"]),
+        ({"data": "a=10.96.0.1:6789", "outOfQuorum": "a"}, ["mon.a"]),
+        ({"data": ""}, ["mon.a"]),
+    ],
+)
+def test_stale_endpoints_are_reported(listed, wrong):
+    seen = known(
+        deployments=[mon("a", "node-1")],
+        mons=kubernetes_identity.parse_mon_map({"maxMonId": "3", **listed}),
+        members=({"name": "a", "addrs": ["v2:10.96.0.1:3300"]},),
+        quorum=("a",),
+    )
+    (report,) = kubernetes_daemons.list_on_node(seen, "node-1", first=False)
+    assert [text.split()[-1] for text in report["drifted"] if "endpoints" in text] == wrong
+
+
+@pytest.mark.parametrize(
+    ("loss", "secret"),
+    [
+        ({"keyrings": KEYRINGS - {kubernetes_mon.KEYRING}}, "rook-ceph-mons-keyring"),
+        ({"identity": kubernetes_identity.Identity()}, "rook-ceph-mon"),
+    ],
+)
+def test_a_lost_secret_is_named(loss, secret):
+    seen = known(deployments=[mon("a", "node-1")], **loss)
+    (report,) = kubernetes_daemons.list_on_node(seen, "node-1", first=False)
+    assert report["lost_secrets"] == [secret]
