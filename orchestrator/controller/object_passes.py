@@ -4,12 +4,13 @@ This pass never waits for the pass over the CephCluster itself, which may take h
 restart. An error of a resource is reported only in the status of that resource.
 """
 
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from orchestrator import planning
 from orchestrator.ansible import variables
+from orchestrator.controller.logs import log
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.object_changes import cluster_view
 from orchestrator.controller.passes import Tell
@@ -28,7 +29,7 @@ from orchestrator.model.spec import CephCluster
 from orchestrator.planning import stretch
 from orchestrator.planning.keys import members
 from orchestrator.planning.upgrades import turns
-from orchestrator.stores import StoreError
+from orchestrator.stores import SilentError, StoreError
 from orchestrator.stores.kubernetes import client_profiles, objects
 from orchestrator.stores.kubernetes.client_profiles import LEAVING, UNSERVED
 from orchestrator.stores.kubernetes.clusters import key_of, uid_of
@@ -38,6 +39,9 @@ from orchestrator.stores.kubernetes.objects import Found
 
 WAITING_SECONDS = 10.0
 """The retry interval for child resources while the CephCluster is not ready, as in Rook."""
+
+UNWRITTEN_SECONDS = 30.0
+"""The retry interval after the API server has refused a write to one resource."""
 
 NEXT_PART_SECONDS = 1.0
 """The pause between two stages of an upgrade, such as the MDS stage and the gateway stage."""
@@ -79,6 +83,7 @@ class ObjectPasses:
 
     objects: objects.Objects
     tell: Tell
+    unwritten: set[ObjectKey] = field(default_factory=set)
 
     def run(self, managed: ManagedCluster) -> float | None:
         """Reconcile the child resources once.
@@ -86,6 +91,11 @@ class ObjectPasses:
         Returns the seconds until the next reconcile pass, or None after a failure. Raises
         CanceledError, StoreError or OSError. Any other exception is a bug.
         """
+        this_pass = replace(self, unwritten=set())
+        again = this_pass._run(managed)  # noqa: SLF001 - a copy of itself
+        return min(again, UNWRITTEN_SECONDS) if again and this_pass.unwritten else again
+
+    def _run(self, managed: ManagedCluster) -> float | None:
         raw = self.objects.connection.get(CEPH_CLUSTER, managed.key.namespace, managed.key.name)
         if raw is None or uid_of(raw) != managed.uid or cluster_view(raw).skipped:
             return RESYNC_SECONDS
@@ -118,7 +128,7 @@ class ObjectPasses:
             if not (told or one.kind.cluster_namespace) or cluster_view(one.raw).skipped:
                 continue
             if one.deleting:
-                self.objects.release(one)
+                self._release(one)
             elif not told:
                 self._write_status(one, NOT_EXTERNAL)
             elif self._validate(one) and self._add_finalizer(one):
@@ -143,7 +153,7 @@ class ObjectPasses:
         leaving = [one for one in leaving if not self._release_if_shared(one, every)]
         if cluster.deleting and cluster.spec.cleanup_policy.confirmation:
             for one in leaving:  # all data of the cluster will be destroyed
-                self.objects.release(one)
+                self._release(one)
         elif (staying or leaving) and usable:
             free = [one for one in leaving if not self._check_dependents(one, every)]
             return self._apply_and_remove(managed, cluster, staying, free, len(leaving))
@@ -291,7 +301,7 @@ class ObjectPasses:
             for other in all_resources
         )
         if shared:
-            self.objects.release(resource)
+            self._release(resource)
         return shared
 
     def _check_dependents(self, resource: Found, every: Sequence[Found]) -> bool:
@@ -320,7 +330,7 @@ class ObjectPasses:
         another pass.
         """
         needed = resource.kind.remove and resource.kind.has_finalizer
-        held = self.objects.hold(resource) if needed else True
+        held = self._try_write(resource, self.objects.hold) if needed else True
         if held and not resource.phase:
             self._write_status(resource, BEGUN)
         return held
@@ -370,15 +380,33 @@ class ObjectPasses:
         if state:
             self._write_status(resource, state)
         else:
-            self.objects.release(resource)
+            self._release(resource)
         return state is None
+
+    def _release(self, resource: Found) -> None:
+        self._try_write(resource, self.objects.release)
+
+    def _try_write(self, resource: Found, write: Callable[[Found], bool | None]) -> bool:
+        """Return the result of a write, or False if it fails. The other resources go on.
+
+        An object may be too large for etcd, or a policy in its namespace may forbid the write.
+        """
+        try:
+            return bool(write(resource))
+        except StoreError as error:
+            if isinstance(error, SilentError):  # this ends the pass if the whole server is away
+                self.objects.connection.list(CEPH_CLUSTER, resource.cluster_namespace)
+            self.unwritten.add(resource.child.key)
+            log.warning("an object could not be written", why=str(error))
+            self.tell(resource.raw, WARNING, "ReconcileFailed", str(error))
+            return False
 
     def _write_status(self, resource: Found, state: State) -> None:
         """Write the status of a child resource.
 
         If the status has changed, write an Event too.
         """
-        if not self.objects.put(resource, state):
+        if not self._try_write(resource, lambda found: self.objects.put(found, state)):
             return
         name = f'{resource.kind.name} "{key_of(resource.raw)}"'
         if state.phase is Phase.READY:

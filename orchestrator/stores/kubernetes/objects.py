@@ -17,6 +17,7 @@ from orchestrator.model.manifest.kind import Kind as TableKind
 from orchestrator.model.objects import Child
 from orchestrator.model.operator_settings import OperatorSettings
 from orchestrator.model.spec import CephCluster
+from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes import claims
 from orchestrator.stores.kubernetes.client_profiles import ClientProfiles
 from orchestrator.stores.kubernetes.clusters import (
@@ -179,11 +180,17 @@ class Objects:
         """
         if self.connection.list(CEPH_CLUSTER, namespace):
             return
+        failures: list[StoreError] = []
         for kind in CHILDREN:
             if kind.is_kept_in_kubernetes and kind.remove:
                 with suppress(*((ForbiddenError,) if kind.cluster_namespace else ())):
                     for raw in filter(is_being_deleted, self._list_objects(kind, namespace)):
-                        self._release_object(kind, raw)
+                        try:
+                            self._release_object(kind, raw)
+                        except StoreError as error:
+                            failures.append(error)
+        if failures:
+            raise failures[0]
 
     def awaited_namespaces(self, kind: TableKind) -> frozenset[str]:
         """Return the namespaces of the CephClusters that must clean up objects of this kind.

@@ -1,0 +1,100 @@
+"""What one tenant writes holds up nobody else, on a real API server."""
+
+import json
+from collections.abc import Iterator
+from typing import Any
+
+import pytest
+
+from lab.kubernetes import kubectl
+from orchestrator import status
+from orchestrator.kinds.table import CHILDREN
+from orchestrator.model.operator_settings import OperatorSettings
+from orchestrator.stores import StoreError
+from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, Kind
+from orchestrator.stores.kubernetes.finder import CLUSTER_NAMESPACE, Finder
+from tests.integration.apiserver import test_pools as pools
+from tests.integration.apiserver.site import Site
+from tests.waiting import eventually
+
+CLAIM = Kind("objectbucket.io/v1alpha1", "ObjectBucketClaim")
+WEBHOOKS = Kind("admissionregistration.k8s.io/v1", "ValidatingWebhookConfiguration")
+built = pools.built
+
+
+def claim(site: Site, name: str, **spec: Any) -> dict[str, Any]:
+    noted = {CLUSTER_NAMESPACE: site.namespace}
+    meta = {"name": name, "namespace": site.namespace, "annotations": noted}
+    return {"apiVersion": CLAIM.api_version, "kind": CLAIM.name, "metadata": meta, "spec": spec}
+
+
+@pytest.fixture
+def frozen(site: Site) -> Iterator[None]:
+    """Make the pool `frozen`. Its updates fail, because the Service of a webhook is missing."""
+    rule = {"apiGroups": ["*"], "apiVersions": ["*"], "resources": ["*/*"]}
+    webhook = {
+        "name": "frozen.example.com",
+        "admissionReviewVersions": ["v1"],
+        "sideEffects": "None",
+        "clientConfig": {"service": {"namespace": site.namespace, "name": "missing"}},
+        "objectSelector": {"matchLabels": {"frozen": "yes"}},
+        "rules": [{**rule, "operations": ["UPDATE"]}],
+    }
+    pools.apply(site, "frozen", replicated={"size": 3})
+
+    def is_refused() -> bool:
+        labels = {"metadata": {"labels": {"frozen": "yes"}}}
+        try:
+            return not site.connection.patch(pools.POOL, site.namespace, "frozen", labels)
+        except StoreError:
+            return True
+
+    assert not is_refused()
+    site.connection.create(WEBHOOKS, {"metadata": {"name": "frozen"}, "webhooks": [webhook]})
+    eventually(is_refused)
+    yield
+    site.connection.delete(WEBHOOKS, "", "frozen")
+
+
+def test_an_object_that_cannot_be_written_holds_up_no_other(frozen, built):
+    pools.apply(built, "good", replicated={"size": 3})
+    eventually(lambda: pools.is_in(built, "good", "Ready"))
+    assert list(built.runner().machines.pools) == ["good"]
+    assert "cannot write CephBlockPool" in built.events("frozen")[0][2]
+
+
+def test_oversized_claims_are_refused_and_hold_up_no_pool(built, control_plane, tmp_path):
+    built.connection.create(CLAIM, claim(built, "long", generateBucketName="{" * 1_000_000))
+    deep = json.dumps(claim(built, "deep", additionalConfig={"a": "NESTED"}))
+    (tmp_path / "deep.json").write_text(deep.replace('"NESTED"', '{"a":' * 1100 + "1" + "}" * 1100))
+    kubectl.run(control_plane.kubeconfig, "create", "--filename", str(tmp_path / "deep.json"))
+    pools.apply(built, "good", replicated={"size": 3})
+    eventually(lambda: pools.is_in(built, "good", "Ready"))
+    for name, words in (("long", "has 1,000,000 characters"), ("deep", "more than 32 levels")):
+        assert words in str(built.connection.get(CLAIM, built.namespace, name)["status"])
+        built.connection.delete(CLAIM, built.namespace, name)
+
+
+def test_an_annotation_does_not_get_a_claim_past_the_switch(site):
+    site.connection.create(CLAIM, claim(site, "new", storageClassName="buckets"))
+    (kind,) = (kind for kind in CHILDREN if kind.name == CLAIM.name)
+    closed = OperatorSettings(serves_claims=False)
+    assert Finder(site.connection, site.namespace).objects(kind)
+    assert Finder(site.connection, site.namespace, closed).objects(kind) == []
+    site.connection.delete(CLAIM, site.namespace, "new")
+
+
+def test_a_status_write_keeps_what_another_wrote_meanwhile(site, monkeypatch):
+    build, theirs = status.build_status, [{"storage": {"deprecatedOSDs": {"other": [7]}}}]
+
+    def overtaken(*arguments):
+        if theirs:
+            whole = site.get() | {"status": site.status() | theirs.pop()}
+            site.connection.replace(CEPH_CLUSTER, whole, subresource="status")
+        return build(*arguments)
+
+    monkeypatch.setattr(status, "build_status", overtaken)
+    site.apply()
+    with site.managed():
+        eventually(site.ready)
+    assert site.status()["storage"]["deprecatedOSDs"] == {"other": [7]}
