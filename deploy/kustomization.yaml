@@ -28,5 +28,6 @@ resources:
   - rbac/tenants.yaml
   - rbac/operator.yaml
   - rbac/daemons.yaml
+  - rbac/cosi.yaml
   - operator.yaml
   - discover.yaml

@@ -106,7 +106,7 @@ metadata:
   name: rook-discover
   namespace: rook-ceph
 rules:
-  # A rule cannot limit a pod to the ConfigMap of its own node.
+  # A rule cannot limit a pod to the ConfigMap of its own node; ../admission.yaml narrows it.
   - apiGroups: [""]
     resources: [configmaps]
     verbs: [get, create, update]
@@ -132,52 +132,3 @@ metadata:
   name: rook-ceph-nvmeof
   namespace: rook-ceph
 automountServiceAccountToken: false
----
-# For the COSI driver. Only the pod of a CephCOSIDriver uses this account.
-apiVersion: v1
-kind: ServiceAccount
-metadata:
-  name: objectstorage-provisioner
-  namespace: rook-ceph
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRole
-metadata:
-  name: objectstorage-provisioner-role
-rules:
-  # The driver makes the buckets and the access that these objects ask for.
-  - apiGroups: [objectstorage.k8s.io]
-    resources:
-      - bucketaccessclasses
-      - bucketaccessclasses/status
-      - bucketaccesses
-      - bucketaccesses/status
-      - bucketclaims
-      - bucketclaims/status
-      - buckets
-      - buckets/status
-    verbs: [get, list, watch, create, update, delete]
-  # Only one of its pods works at a time.
-  - apiGroups: [coordination.k8s.io]
-    resources: [leases]
-    verbs: [get, list, watch, create, update, delete]
-  # It reads the keys of its own user, and writes those of applications into their namespaces.
-  - apiGroups: [""]
-    resources: [secrets, events]
-    verbs: [get, create, update, delete]
-  - apiGroups: [events.k8s.io]
-    resources: [events]
-    verbs: [create, update, patch]
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRoleBinding
-metadata:
-  name: objectstorage-provisioner-role-binding
-roleRef:
-  apiGroup: rbac.authorization.k8s.io
-  kind: ClusterRole
-  name: objectstorage-provisioner-role
-subjects:
-  - kind: ServiceAccount
-    name: objectstorage-provisioner
-    namespace: rook-ceph

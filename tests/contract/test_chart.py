@@ -43,7 +43,7 @@ def operator(values: Mapping[str, Any]) -> dict[str, Any]:
 def test_it_renders_the_same_objects():
     wanted = plain()
     crds = {name: wanted.pop(name) for name in tuple(wanted) if name[0] == CRD}
-    assert rendered() == wanted
+    assert rendered({"serveCOSI": True}) == wanted
     assert objects(given["data"] for given in helm.Chart.load(str(CHART)).crds) == crds
     assert {name for _, name in crds} == {kind.crd for kind in DEFINED}
 
@@ -123,3 +123,18 @@ def test_the_discovery_of_disks_is_not_privileged():
     (host,) = (one for one in pod["volumes"] if "hostPath" in one)
     (mount,) = (one for one in container["volumeMounts"] if one["name"] == host["name"])
     assert mount["readOnly"] is True
+
+
+def test_without_tenants_and_cosi_no_account_has_the_secrets_of_other_namespaces():
+    made = rendered({"serveTenants": False})
+    rules = [
+        rule for key, role in made.items() if key[0] == "ClusterRole" for rule in role["rules"]
+    ]
+    assert rules
+    assert not any("secrets" in rule["resources"] for rule in rules)
+
+
+def test_the_admission_policy_is_for_the_release_s_namespace():
+    made = rendered({"admissionPolicy": True}, "storage")
+    matched = made["ValidatingAdmissionPolicy", "rook-ceph-daemons"]["spec"]["matchConstraints"]
+    assert list(matched["namespaceSelector"]["matchLabels"].values()) == ["storage"]

@@ -9,6 +9,7 @@ from tests.contract.paths import ROOT
 
 LINKS = {
     ".config/molecule/config.yml": "molecule/shared/base.yml",
+    "deploy/helm/ceph-orchestrator/admission.yaml": "deploy/admission.yaml",
     "deploy/helm/ceph-orchestrator/crds": "deploy/crds",
     "deploy/helm/ceph-orchestrator/rbac": "deploy/rbac",
     "tests/kubernetes/manifests/toolbox.yaml": "examples/toolbox.yaml",

@@ -2,9 +2,12 @@
 
 from pathlib import Path
 
+import pytest
+
 from lab.kubernetes import kubectl
 from lab.kubernetes.plane import ControlPlane
-from orchestrator.stores.kubernetes.connection import Connection, connect
+from orchestrator.stores import StoreError
+from orchestrator.stores.kubernetes.connection import CONFIG_MAP, SECRET, Connection, Kind, connect
 from tests.contract.paths import ROOT
 from tests.integration.apiserver.site import Site
 from tests.waiting import eventually
@@ -32,3 +35,41 @@ def test_the_operators_account_makes_tells_and_deletes_a_cluster(
         eventually(lambda: not admin.get())
 
         assert site.passes("error") == 0
+
+
+def test_the_admission_policy_keeps_daemons_to_their_own_objects(
+    connection, control_plane, tmp_path
+):
+    policy = Kind("admissionregistration.k8s.io/v1", "ValidatingAdmissionPolicy")
+    if policy not in connection.served(policy.api_version):
+        pytest.skip("admission policies need Kubernetes 1.30")
+    Site(connection, "rook-ceph", tmp_path).begin()
+    for name in ("rbac", "admission.yaml"):
+        kubectl.run(control_plane.kubeconfig, "apply", "--filename", str(ROOT / "deploy" / name))
+    pod = {"serviceAccountName": "rook-ceph-default", "containers": [{"name": "a", "image": "a"}]}
+
+    def may_change(account, kind, name, image="a"):
+        own = connect(control_plane.user(f"system:serviceaccount:rook-ceph:{account}", ()))
+        spec = {"spec": pod} if kind.name == "Pod" else {}
+        body = connection.create(
+            kind, {"metadata": {"name": name, "namespace": "rook-ceph"}} | spec
+        )
+        body["metadata"]["labels"] = {"changed": "yes"}
+        if spec:
+            body["spec"]["containers"][0]["image"] = image
+        try:
+            return bool(own.replace(kind, body))
+        except StoreError as error:
+            if policy.name not in str(error):
+                raise
+            return False
+        finally:
+            connection.delete(kind, "rook-ceph", name)
+
+    eventually(lambda: not may_change("rook-discover", CONFIG_MAP, "rook-ceph-osd-env-override"))
+    assert may_change("rook-discover", CONFIG_MAP, "local-device-node-1")
+    assert may_change("rook-ceph-osd", SECRET, "rook-ceph-osd-encryption-key-set-0")
+    assert not may_change("rook-ceph-osd", SECRET, "rook-ceph-admin-keyring")
+    assert may_change("rook-ceph-mgr", Kind("v1", "Pod"), "rook-ceph-mgr-a-1")
+    assert not may_change("rook-ceph-mgr", Kind("v1", "Pod"), "rook-ceph-mgr-b-1", image="b")
+    assert not may_change("rook-ceph-mgr", Kind("v1", "Pod"), "rook-ceph-osd-0-1")
