@@ -28,6 +28,12 @@ RECEIVER, CERTIFICATE = "pod/event-receiver", "certificate-of-buckets"
 TENANT = ("--namespace", "default")
 ZONE = [f"--rgw-{part}=buckets" for part in ("realm", "zonegroup", "zone")]
 OURS = ("cephbt/hook", "cephbt/stream", "cephbn/changes", "cephbn/pictures")
+CREATE_TOPIC = """
+import sys, boto3, botocore.config
+direct = botocore.config.Config(proxies={})
+sns = boto3.client("sns", "buckets", endpoint_url=sys.argv[1], config=direct)
+sns.create_topic(Name=sys.argv[2])
+"""
 
 Put = Callable[[str], list[str]]
 
@@ -76,16 +82,21 @@ def put(built: Site, lab: Cluster) -> Put:
     """
 
     def put_and_look(key: str) -> list[str]:
-        secret = built.get("secret/uploads", *TENANT)["data"]
-        keys = {name: base64.b64decode(value).decode() for name, value in secret.items()}
-        url = f"http://{built.get('service/rook-ceph-rgw-buckets')['spec']['clusterIP']}:8081"
-        pid = podman.run("inspect", "--format", "{{.State.Pid}}", lab.lab.container(lab.nodes[0]))
-        inside = ("nsenter", "--target", pid.strip(), "--net", sys.executable, put_object.__file__)
-        subprocess.run([*inside, url, bucket(built), key], check=True, env=os.environ | keys)
+        as_application(built, lab, [put_object.__file__], bucket(built), key)
         found = eventually(lambda: received(built, key), 30, pause=0.5)
         return sorted(found)
 
     return put_and_look
+
+
+def as_application(site: Site, lab: Cluster, program: list[str], *arguments: str) -> None:
+    """Run a Python program with the claim's keys. Its first argument is the gateway's URL."""
+    secret = site.get("secret/uploads", *TENANT)["data"]
+    keys = {name: base64.b64decode(value).decode() for name, value in secret.items()}
+    url = f"http://{site.get('service/rook-ceph-rgw-buckets')['spec']['clusterIP']}:8081"
+    pid = podman.run("inspect", "--format", "{{.State.Pid}}", lab.lab.container(lab.nodes[0]))
+    inside = ("nsenter", "--target", pid.strip(), "--net", sys.executable, *program)
+    subprocess.run([*inside, url, *arguments], check=True, env=os.environ | keys)
 
 
 def received(site: Site, key: str) -> list[str]:
@@ -140,3 +151,16 @@ def test_a_deleted_notification_and_a_deleted_topic_leave_ceph(built: Site) -> N
     built.kubectl("delete", "cephbn/changes", "cephbt/stream", *TENANT)
     assert configured(built) == []
     assert [one["name"] for one in admin(built, "topic", "list")] == ["hook"]
+
+
+def test_a_tenant_cannot_change_or_delete_an_applications_topic(built: Site, lab: Cluster) -> None:
+    as_application(built, lab, ["-c", CREATE_TOPIC], "theirs")
+    before = admin(built, "topic", "get", "--topic=theirs")
+    consent = {"ceph-orchestrator/take-over": "yes-change-its-settings"}
+    rival = built.get("cephbt/hook", *TENANT) | {
+        "metadata": {"name": "theirs", "annotations": consent}
+    }
+    built.kubectl("create", "--filename", "-", *TENANT, stdin=json.dumps(rival))
+    eventually(lambda: "another user" in str(built.get("cephbt/theirs", *TENANT)), 120, pause=2)
+    built.kubectl("delete", "cephbt/theirs", *TENANT)
+    assert admin(built, "topic", "get", "--topic=theirs") == before

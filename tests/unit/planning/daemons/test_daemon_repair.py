@@ -6,13 +6,14 @@ import pytest
 
 from orchestrator import planning
 from orchestrator.model.endpoints import Ports
-from orchestrator.model.facts import Conf, DaemonType, Store
+from orchestrator.model.facts import Conf, DaemonType, Facts, Store
 from orchestrator.model.plan import Action, Change
 from orchestrator.planning.daemons.daemon_repair import (
     merge_ceph_conf_changes,
     needed_repair,
     parse_mon_host,
 )
+from orchestrator.planning.identity import identity
 from tests.fakes import facts
 
 FILE = "/etc/ceph/ceph.conf"
@@ -54,6 +55,7 @@ def test_a_mon_that_cannot_start_is_in_no_step_even_if_ceph_conf_is_outdated():
         ),
         ({"keyring": False}, "repair", "its keyring is missing", False),
         ({"drifted": ("/x: missing", "/y: changed")}, "repair", "/x: missing; /y: changed", True),
+        ({"keyring": False, "lost_secrets": ("s",)}, "repair", "Secret s: missing", False),
         ({"record": ""}, "update", "it was not set up by this manifest yet", True),
         ({"record": "old"}, "update", "its description changed", True),
         ({"record": "old", "active": "failed"}, "start", "ceph-mon@a is failed", False),
@@ -229,3 +231,14 @@ def test_a_ceph_conf_with_the_old_messenger_is_outdated_if_mons_only_use_the_new
 
     assert need is not None
     assert need.change.reason == ("it has other ports for the mons 192.0.2.1, 192.0.2.2, 192.0.2.3")
+
+
+def test_pods_lose_secrets_and_not_files():
+    mon = facts.mon("a", record="r")
+    node = facts.host("store-a", conf=Conf(), daemons=(mon,), pods=True)
+    repair = needed_repair(node, mon, record="r", fsid=facts.OURS, mons=facts.MONS)
+    assert repair.change.subject == "Secret rook-ceph-config"
+
+    node = replace(node, daemons=(replace(mon, fsid="", lost_secrets=("rook-ceph-mon",)),))
+    (reason,) = identity.identify(Facts(hosts={node.name: node}), [node]).reasons
+    assert reason.message.startswith("the Secret rook-ceph-mon is missing")
