@@ -53,15 +53,6 @@ class Objects:
         """All resources of the cluster, also those that are not planned now."""
         return self.part_of or self
 
-    @property
-    def peers(self) -> Children:
-        """The resources that have the kind of `children`, and are not planned now."""
-        if self.part_of is None or not self.children:
-            return ()
-        planned = {child.key for child in self.children}
-        alike = self.part_of.of(self.children[0].key.kind)
-        return tuple(child for child in alike if child.key not in planned)
-
     def only(self, children: Sequence[Child[Any]]) -> "Objects":
         """Return the input for planning only these resources, which are of one kind."""
         return Objects(cluster=self.cluster, children=tuple(children), part_of=self.whole)

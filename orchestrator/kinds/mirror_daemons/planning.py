@@ -22,8 +22,8 @@ def plan(kind: DaemonType, wanted: Objects, facts: Facts) -> ObjectPlan:
     A cluster can have only one resource of each kind. Additional resources are refused.
     """
     children = [one for one in wanted.of(KINDS[kind]) if not one.deleting]
-    peers = (one for one in wanted.peers if one.key.kind == KINDS[kind])
-    first = min((one.key.name for one in (*children, *peers)), default="")
+    every = (one for one in wanted.whole.of(KINDS[kind]) if not one.deleting)
+    first = min((one.key.name for one in every), default="")
     refused = tuple(_refusal(one, first) for one in children if one.key.name != first)
     child = next((one for one in children if one.key.name == first), None)
     if child is None:
