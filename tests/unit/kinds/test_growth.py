@@ -1,0 +1,224 @@
+"""Reading and planning take work in proportion to the number of objects, for every kind.
+
+The tests count the lines of Python that run, so the load of the machine does not matter.
+"""
+
+import json
+import sys
+from collections import Counter
+from contextlib import suppress
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.kinds import leaving, planning, states
+from orchestrator.kinds.clients import keyrings
+from orchestrator.kinds.table import CHILDREN
+from orchestrator.model.facts import (
+    AuthEntity,
+    CrushRule,
+    Filesystem,
+    Keyring,
+    Pool,
+    Setting,
+    UserSecret,
+)
+from orchestrator.model.manifest import Platform, SpecError, parse_files
+from orchestrator.model.objects import Objects
+from tests.fakes import facts
+from tests.fakes.commands import MANIFEST
+
+FEW, MANY = 10, 40
+KINDS = {kind.name: kind for kind in CHILDREN}
+POOL = {"replicated": {"size": 3}}
+POOLS = {"metadataPool": POOL, "dataPool": POOL}
+SPECS = {  # NAME stands for the name that one object of each kind has
+    "CephBlockPool": {**POOL, "mirroring": {"enabled": True, "mode": "image"}},
+    "CephBlockPoolRadosNamespace": {"blockPoolName": "NAME", "mirroring": {"mode": "image"}},
+    "CephBucketNotification": {"topic": "NAME"},
+    "CephBucketTopic": {
+        "objectStoreName": "n0",
+        "objectStoreNamespace": "rook-ceph",
+        "endpoint": {"http": {"uri": "http://hook.example"}},
+    },
+    "CephCOSIDriver": {},
+    "CephClient": {"caps": {"mon": "profile rbd"}},
+    "CephFilesystem": {
+        "metadataPool": POOL,
+        "dataPools": [POOL],
+        "metadataServer": {"activeCount": 1},
+    },
+    "CephFilesystemMirror": {},
+    "CephFilesystemSubVolumeGroup": {"filesystemName": "NAME"},
+    "CephNFS": {"server": {"active": 1}},
+    "CephNVMeOFGateway": {"pool": "NAME", "group": "NAME", "instances": 1, "image": "nvmeof:1"},
+    "CephObjectRealm": {},
+    "CephObjectStore": {**POOLS, "gateway": {"port": 80}},
+    "CephObjectStoreAccount": {"store": "n0"},
+    "CephObjectStoreUser": {"store": "n0", "accountRef": {"name": "NAME"}},
+    "CephObjectZone": {**POOLS, "zoneGroup": "site-NAME"},
+    "CephObjectZoneGroup": {"realm": "site-NAME"},
+    "CephRBDMirror": {"count": 1},
+    "ObjectBucketClaim": {"bucketName": "bucket-NAME", "storageClassName": "buckets"},
+}
+OF_SITES = ("CephObjectRealm", "CephObjectZoneGroup", "CephObjectZone")
+STORAGE_CLASS = """
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata: {name: buckets}
+provisioner: rook-ceph.ceph.rook.io/bucket
+parameters: {objectStoreName: n0, objectStoreNamespace: rook-ceph}
+"""
+
+
+def lines_run(work):
+    counts, earlier = Counter(), sys.gettrace()
+
+    def count(frame, _event, _argument):
+        counts[frame.f_code.co_filename, frame.f_code.co_qualname, frame.f_lineno] += 1
+        return count
+
+    sys.settrace(count)
+    try:
+        work()
+    finally:
+        sys.settrace(earlier)
+    return counts
+
+
+def squares(prepare):
+    """Return the lines whose count grows more than twice as fast as the input."""
+    few, many = (lines_run(prepare(number)) for number in (FEW, MANY))
+    return sorted(line for line in many if many[line] > 2 * MANY / FEW * max(few[line], FEW))
+
+
+def files(number, single=()):
+    texts = {"cluster.yaml": MANIFEST, "class.yaml": STORAGE_CLASS}
+    for kind in CHILDREN:
+        metadata = {
+            "name": "site-NAME" if kind.name in OF_SITES else "NAME",
+            "namespace": "rook-ceph",
+            "uid": "0123456789abcdef" if kind.name.endswith("Account") else f"{kind.name}-NAME",
+            "annotations": {keyrings.HOSTS: "store-a"},
+            "labels": {"bucket-notification-NAME": "NAME"},
+        }
+        head = {"apiVersion": kind.api_version, "kind": kind.name, "metadata": metadata}
+        text = json.dumps({**head, "spec": SPECS[kind.name]})
+        numbers = range(1 if kind.name in single else number)
+        texts |= {f"{kind.name}-{n}.json": text.replace("NAME", f"n{n}") for n in numbers}
+    return texts
+
+
+def cluster_with(number):
+    """Return a cluster that has this many objects of each kind, with other settings."""
+    names = [f"n{index}" for index in range(number)]
+    pools = [Pool(id=1, name=".rgw.root")]
+    made = {}
+    for name in names:
+        pools += [
+            Pool(id=1, name=name, rule=name, owner=f"CephBlockPool={name}"),
+            Pool(id=1, name=f"{name}.rgw.meta", owner=f"CephObjectStore={name}"),
+            Pool(id=1, name=f"{name}-metadata", owner=f"CephFilesystem={name}"),
+            Pool(id=1, name=f"{name}-data0", owner=f"CephFilesystem={name}"),
+        ]
+        binding = {"store": "n0", "bucket": f"bucket-{name}", "user": name, "ready": True}
+        made |= {
+            f"CephBlockPoolRadosNamespace/{name}/{name}": "1",
+            f"CephBucketNotification/n0/rook-ceph/{name}/{name}/bucket-{name}": "old-1",
+            f"CephBucketTopic/n0/rook-ceph/{name}": "old:n0-1",
+            f"CephFilesystemSubVolumeGroup/{name}/{name}": "old-0",
+            f"CephObjectRealm/site-{name}": "old-1",
+            f"CephObjectStoreAccount/n0/{name}": "old/RGW1/root-1",
+            f"CephObjectStoreUser/n0/{name}": "old-1",
+            f"CephObjectZone/site-{name}": f"old/site-{name}/site-{name}/old-1",
+            f"CephObjectZoneGroup/site-{name}": f"made/site-{name}-1",
+            f"ObjectBucketClaim/rook-ceph/{name}": json.dumps(
+                {**binding, "storage_class": "buckets"}
+            ),
+        }
+    return facts.view(
+        pools=tuple(pools),
+        made=made,
+        crush_rules=tuple(CrushRule(name=name, failure_domain="osd") for name in names),
+        intents={},
+        filesystems=tuple(
+            Filesystem(name=name, metadata_pool=f"{name}-metadata", data_pools=(f"{name}-data0",))
+            for name in names
+        ),
+        auth=tuple(AuthEntity(entity=f"client.{name}", caps={}) for name in ("admin", *names)),
+        config=(Setting(section="global", name="mon_max_pg_per_osd", value="1000000"),),
+    )
+
+
+def facts_with(number, *, pods):
+    own = {
+        "pods": pods,
+        "binaries": (*facts.PROGRAMS, "radosgw", "radosgw-admin", "ceph-mds", "ganesha.nfsd"),
+        "keyrings": tuple(Keyring(path=f"/etc/ceph/{index}") for index in range(number)),
+        "user_secrets": tuple(
+            UserSecret(name=f"n{index}", owner=f"CephClient-n{index}") for index in range(number)
+        ),
+    }
+    hosts = (replace(host, **own) for host in facts.healthy().hosts.values())
+    return facts.changed(facts.healthy(), *hosts, cluster=cluster_with(number))
+
+
+def test_reading():
+    def prepare(number):
+        texts = files(number)
+        return lambda: parse_files(texts, source="all", kinds=CHILDREN)
+
+    assert squares(prepare) == []
+
+
+@pytest.mark.parametrize("entry", [{"nmae": "a"}, {"deviceFilter": 1}, {"deviceFilter": "^sd"}])
+def test_reading_a_long_list_with_or_without_mistakes(entry):
+    def read(number):
+        nodes = [{"name": f"n{index}", **entry} for index in range(number)]
+        spec = {"storage": {"nodes": nodes}, **{f"x{index:03}": 1 for index in range(number)}}
+        text = f"{MANIFEST.partition('spec:')[0]}spec: {json.dumps(spec)}"
+        with suppress(SpecError):
+            parse_files({"a": text}, source="a")
+
+    assert squares(lambda number: lambda: read(number)) == []
+
+
+@pytest.mark.parametrize("platform", Platform)
+@pytest.mark.parametrize("exist", [False, True])
+def test_planning(platform, exist):
+    def prepare(number):
+        manifest = parse_files(files(number), source="all", kinds=CHILDREN, platform=platform)
+        wanted = Objects(cluster=manifest.cluster, children=manifest.children)
+        seen = facts_with(number if exist else 0, pods=platform is Platform.KUBERNETES)
+
+        def work():
+            plans = dict(zip(KINDS, planning.plan_each_kind(wanted, seen), strict=True))
+            for kind in ("CephBucketTopic", "CephObjectStoreUser", "ObjectBucketClaim"):
+                assert len(plans[kind].changes) >= number, plans[kind].blocked[:1]
+            leaving.deletable_resources(wanted, seen)
+            for child in wanted.children:
+                states.status_fields(KINDS[child.key.kind], child, seen)
+
+        return work
+
+    assert squares(prepare) == []
+
+
+def test_the_status_of_many_objects_that_are_not_ready():
+    """The operator plans each of them alone. A cluster has few objects with daemons or sites."""
+    single = {*OF_SITES, "CephFilesystem", "CephObjectStore", "CephNFS", "CephNVMeOFGateway"}
+    single |= {"CephCOSIDriver", "CephFilesystemMirror", "CephRBDMirror"}
+
+    def prepare(number):
+        manifest = parse_files(files(number, single), source="all", kinds=CHILDREN)
+        wanted = Objects(cluster=manifest.cluster, children=manifest.children)
+        seen = facts_with(number, pods=True)
+        seen = replace(
+            seen, cluster=replace(seen.cluster, filesystems=seen.cluster.filesystems[:1])
+        )
+        return lambda: [
+            states.compute_after_run(KINDS[child.key.kind], child, wanted, seen, ())
+            for child in wanted.children
+        ]
+
+    assert squares(prepare) == []
