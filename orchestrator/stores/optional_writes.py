@@ -26,6 +26,9 @@ class Statuses:
     def get(self, key: ClusterKey) -> dict[str, Any]:
         return self._known[key] if key in self._known else self.inner.get(key)
 
+    def change(self, key: ClusterKey, change: Callable[[dict[str, Any]], dict[str, Any]]) -> None:
+        self.put(key, change(self.get(key)))
+
     def put(self, key: ClusterKey, status: dict[str, Any]) -> None:
         try:
             self.inner.put(key, status)
