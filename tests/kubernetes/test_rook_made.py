@@ -219,6 +219,23 @@ def test_an_edit_by_hand_is_undone_with_rooks_template(built: Site, before: dict
     assert look(built)["deployments"] == before["deployments"]
 
 
+def test_subvolumes_hold_a_filesystem_that_was_not_taken_over(built: Site) -> None:
+    name, subvolume = "cephfilesystem/files", ("files", "home")
+    built.toolbox("ceph", "fs", "subvolume", "create", *subvolume)
+    differing = json.dumps({"spec": {"metadataPool": {"deviceClass": "none"}}})
+    built.kubectl("patch", name, "--type", "merge", "--patch", differing)
+    until(lambda: "not as the manifest" in str(built.get(name)["status"]), 180, "the pool differs")
+    tag = ("files-metadata", "cephfs", "ceph-orchestrator")
+    built.toolbox("ceph", "osd", "pool", "application", "rm", *tag)
+
+    built.kubectl("delete", name, "--wait=false")
+    until(lambda: "1 subvolume" in str(built.get(name)["status"]), 180, "the deletion is held")
+    assert built.names("deployments", "app=rook-ceph-mds")
+    # With its tag the filesystem is ours again, and the next test can delete it.
+    built.toolbox("ceph", "osd", "pool", "application", "set", *tag, "CephFilesystem=files")
+    built.toolbox("ceph", "fs", "subvolume", "rm", *subvolume)
+
+
 def test_rooks_filesystem_and_store_can_be_deleted(built: Site) -> None:
     served.delete_filesystem_and_store(built)
     selector = "app in (rook-ceph-mds,rook-ceph-rgw)"

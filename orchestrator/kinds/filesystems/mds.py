@@ -190,7 +190,7 @@ class Daemons:
         """Warn about MDS daemons that have no host, share a host, or have no standby."""
         if lacking := self.plan.lacking:
             text = f"filesystem {self.name} wants {len(self.wanted)} MDS, and {lacking} of "
-            text += "them have no place; add hosts, or lower metadataServer.activeCount"
+            text += "them cannot be placed; add hosts, or lower metadataServer.activeCount"
             yield Reason(code="MdsPlacement", message=text)
             yield from self.plan.no_place
         hosts = [host.name for host, _ in self.present.values()]

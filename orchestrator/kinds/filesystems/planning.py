@@ -14,7 +14,7 @@ from orchestrator.kinds.filesystems.mds_pods import PodDaemons
 from orchestrator.kinds.filesystems.pool_names import Renamed, refuse_if_reordered
 from orchestrator.kinds.filesystems.spec import FilesystemSpec, NamedPool
 from orchestrator.kinds.mirroring.changes import join
-from orchestrator.kinds.pools import owners
+from orchestrator.kinds.pools import crush_roots, owners
 from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.pools.planning import WantedPool
 from orchestrator.model import adoption
@@ -127,7 +127,7 @@ class _Judged:
         self.found = known.filesystems(facts.cluster).get(self.name)
         self.is_ours = bool(self.found and facts.cluster and is_managed(self.found, facts.cluster))
         self.renamed = Renamed(self.name, self.pools, self.found, facts.cluster)
-        self.stored = self._pool_plan(facts.cluster)
+        self.stored = self._pool_plan(facts.cluster, crush_roots.of_cluster(wanted))
         self.mds = _mds(child, wanted, facts)
         self.ranks = RankChange(
             filesystem=self.name,
@@ -144,15 +144,15 @@ class _Judged:
         self.settings = tuple(self.mds.differing())
         self.differences = () if self.held else tuple(self._differences())
 
-    def _pool_plan(self, cluster: Cluster | None) -> ObjectPlan:
+    def _pool_plan(self, cluster: Cluster | None, root: str) -> ObjectPlan:
         moved = (
-            refuse_if_reordered(self.pools[1:], self.found, cluster)
+            refuse_if_reordered(self.pools[1:], self.found, cluster, root)
             if self.found and cluster
             else ()
         )
         if moved:
             return ObjectPlan(blocked=self.renamed.blocked or moved)
-        return pools.plan_pools(self.renamed.made(self.pools), cluster)
+        return pools.plan_pools(self.renamed.made(self.pools), cluster, root)
 
     def _takeover_refusal(self) -> tuple[Reason, ...]:
         """Return why we cannot take over an existing filesystem. Empty if it matches the manifest.
@@ -285,6 +285,7 @@ class _Judged:
     @property
     def notices(self) -> Iterator[Reason]:
         yield from self.stored.notices
+        yield from self.renamed.notices
         yield from self.mds.notices()
         yield from () if self.held else self.ranks.notices()
         yield from _metadata_pool_notices(self.name, self.pools, self.found)
@@ -298,7 +299,7 @@ def _metadata_pool_notices(
             f"filesystem {name} keeps its metadata in the "
             f"pool {existing.metadata_pool}, and not in "
         )
-        text += f"{wanted[0].name}: that of an existing filesystem never changes"
+        text += f"{wanted[0].name}: Ceph cannot move it to another pool"
         yield Reason(code="FilesystemDiffers", message=text)
 
 

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 
 from orchestrator.kinds import known
 from orchestrator.kinds.filesystems.spec import NamedPool
-from orchestrator.kinds.pools import crush_roots, owners
+from orchestrator.kinds.pools import owners
 from orchestrator.kinds.pools.planning import WantedPool, differences, resolve
 from orchestrator.model.facts import Cluster, Filesystem
 from orchestrator.model.plan import Reason
@@ -89,7 +89,7 @@ def refuse_if_reordered(
     wanted: Sequence[WantedPool],
     filesystem: Filesystem,
     cluster: Cluster,
-    root: str = crush_roots.DEFAULT,
+    root: str,
 ) -> tuple[Reason, ...]:
     """Return an error if the user seems to have reordered unnamed entries of `dataPools`.
 

@@ -97,9 +97,7 @@ def _wanted_pool(child: Child[BlockPoolSpec], cluster: Cluster | None) -> Wanted
     )
 
 
-def plan_pools(
-    wanted: list[WantedPool], cluster: Cluster | None, root: str = crush_roots.DEFAULT
-) -> ObjectPlan:
+def plan_pools(wanted: list[WantedPool], cluster: Cluster | None, root: str) -> ObjectPlan:
     """Plan the given pools. They may be block pools, or belong to a filesystem or object store.
 
     If `cluster` is None, the cluster is new, and all pools must be created. `root` is the

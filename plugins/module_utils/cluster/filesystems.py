@@ -8,6 +8,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.commands import Command
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.wording import pluralize
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
@@ -94,5 +95,7 @@ def not_ready_reason(wanted: Filesystem, existing: Filesystem | None) -> str:
         return "it is not there"
     active, ranks, most = len(existing["active"]), int(existing["ranks"]), int(wanted["max_mds"])
     if ranks > most:
-        return f"{ranks - most} MDS still give up their part"
+        return (
+            f"{pluralize(ranks - most, 'MDS still gives up its', 'MDS still give up their')} part"
+        )
     return "" if active >= most else f"{active} of {most} MDS are active"

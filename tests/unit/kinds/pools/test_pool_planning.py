@@ -289,4 +289,4 @@ def test_placement_groups_are_counted_with_their_copies(spec, there, refused):
 def test_new_pools_count_together(each, made):
     spec = BlockPoolSpec.model_validate({"replicated": {"size": 3}, "parameters": {"pg_num": each}})
     wanted = [planning.WantedPool(name=f"p{at}", application="rbd", spec=spec) for at in range(50)]
-    assert len(planning.plan_pools(wanted, room().cluster).changes) == made
+    assert len(planning.plan_pools(wanted, room().cluster, "default").changes) == made

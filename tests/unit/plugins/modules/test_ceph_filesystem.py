@@ -84,7 +84,7 @@ def test_what_differs_is_set(run, ceph):
     ("values", "why"),
     [
         ({"info": {}}, "0 of 1 MDS are active"),
-        ({"in": [0, 1]}, "1 MDS still give up their part"),
+        ({"in": [0, 1]}, "1 MDS still gives up its part"),
     ],
     ids=["nobody", "too-many"],
 )

@@ -1,0 +1,53 @@
+"""New pools follow the CRUSH root of the cluster, and no pool moves because of it."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.kinds import planning
+from orchestrator.kinds.pools import crush_roots
+from tests.fakes.pools import IMAGES, OWNERS, RULE, described, stored
+
+
+def roots(wanted, facts):
+    plans = planning.plan_each_kind(wanted, facts)
+    assert [reason for plan in plans for reason in plan.blocked] == []
+    variables = (plan.roles.get("pools", {}) for plan in plans)
+    return {pool["root"] for given in variables for pool in given.get("pools_wanted", ())}
+
+
+@pytest.mark.parametrize("kind", OWNERS)
+def test_new_pools_get_the_root_of_the_cluster(kind):
+    assert roots(described(kind, {}, root="fast"), stored(root="fast")) == {"fast"}
+
+
+def test_they_stay_with_hosts_that_never_went_there():
+    assert roots(described("CephBlockPool", {}, root="fast"), stored()) == {"default"}
+
+
+def test_a_pool_of_rook_in_that_root_is_taken_over():
+    facts = stored(
+        replace(IMAGES, owner=""), root="fast", crush_rules=(replace(RULE, root="fast"),)
+    )
+    assert roots(described("CephBlockPool", {}, root="fast"), facts) == {"fast"}
+
+
+@pytest.mark.parametrize(("own", "moves_to"), [("", set()), ("fast", {"fast"})])
+def test_a_pool_moves_only_if_it_names_the_root_itself(own, moves_to):
+    wanted = described("CephBlockPool", {"enableCrushUpdates": True, "crushRoot": own}, root="fast")
+    assert roots(wanted, stored(IMAGES, root="fast")) == moves_to
+
+
+@pytest.mark.parametrize(
+    ("hosts_in", "size", "roles"),
+    [
+        ("fast", 0, {"pools": {"pools_rule_roots": {"replicated_rule": "fast"}}}),
+        ("fast", 1, {}),
+        ("default", 0, {}),
+    ],
+)
+def test_cephs_own_rule_follows_if_no_data_moves(hosts_in, size, roles):
+    rule = replace(RULE, name="replicated_rule")
+    pool = replace(IMAGES, name=".mgr", rule=rule.name, stored=size)
+    facts = stored(pool, root=hosts_in, crush_rules=(rule,))
+    assert crush_roots.plan_cephs_rule("fast", facts.cluster).roles == roles

@@ -1,0 +1,161 @@
+"""A change that lowers the safety of a pool with data says what can then be lost."""
+
+from dataclasses import replace
+from datetime import UTC, datetime
+
+import pytest
+
+from orchestrator.kinds import planning, states
+from orchestrator.kinds.table import CHILDREN
+from orchestrator.model import redundancy
+from orchestrator.model.facts import CrushRule, Filesystem, Setting
+from orchestrator.model.manifest import SpecError
+from tests.fakes.pools import IMAGES, OWNERS, RULE, described, stored
+
+RULES = (
+    RULE,
+    CrushRule(name="by-osd", root="default", failure_domain="osd"),
+    CrushRule(name="by-rack", root="default", failure_domain="rack"),
+    CrushRule(name="by-shelf", root="default", failure_domain="shelf"),
+)
+ONE_COPY = "any failed disk loses data for good (now it takes 3)"
+TWO_COPIES = "2 failed disks can lose data (now it takes 3)"
+ONE_HOST = "one host may hold more of each object: 1 failed host can lose data (now it takes 3)"
+TWO_HOSTS = "one host may hold more of each object: 2 failed hosts can lose data (now it takes 3)"
+WRITES = "it takes writes with only 1 copy, which 1 failed disk can lose"
+MOVES = {"enableCrushUpdates": True}
+HYBRID = {"primaryDeviceClass": "hdd", "secondaryDeviceClass": "hdd"}
+PAIRS = {"size": 4, "replicasPerFailureDomain": 2, "subFailureDomain": "osd"}
+
+
+def changes(spec, pool=IMAGES, kind="CephBlockPool", **view):
+    plans = planning.plan_each_kind(described(kind, spec), stored(pool, crush_rules=RULES, **view))
+    return [change for plan in plans for change in plan.changes]
+
+
+def risks(*arguments, **view):
+    return [change.risk for change in changes(*arguments, **view) if change.risk]
+
+
+@pytest.mark.parametrize(
+    ("spec", "risk"),
+    [
+        ({"replicated": {"size": 2}}, f"{TWO_COPIES}, and {WRITES}"),
+        ({"parameters": {"size": "2"}}, f"{TWO_COPIES}, and {WRITES}"),
+        ({"parameters": {"min_size": "1"}}, WRITES),
+        (
+            {"parameters": {"min_size": "3"}},
+            "any disk that fails or restarts stops reads and writes",
+        ),
+        ({"failureDomain": "osd", **MOVES}, ONE_HOST),
+        ({"parameters": {"crush_rule": "by-osd"}}, ONE_HOST),
+        ({"replicated": {"size": 3, "hybridStorage": HYBRID}, **MOVES}, TWO_HOSTS),
+        ({"replicated": PAIRS, **MOVES}, TWO_HOSTS),
+        (
+            {"parameters": {"nodeep-scrub": "true"}},
+            "damaged copies go unnoticed without deep scrubs",
+        ),
+        ({"parameters": {"csum_type": "none"}}, "damaged data can reach clients without checksums"),
+    ],
+)
+def test_less_safety_is_told_and_not_asked_about(spec, risk):
+    assert risks(spec) == [risk]
+    assert not any(change.needs_consent for change in changes(spec))
+
+
+@pytest.mark.parametrize("kind", OWNERS)
+def test_one_copy_needs_consent_in_each_kind_with_pools(kind):
+    pool = replace(IMAGES, name=OWNERS[kind], owner=f"{kind}=images")
+    (change,) = (c for c in changes({"replicated": {"size": 1}}, pool, kind) if c.needs_consent)
+    assert change.warning == f"with the new size of pool {pool.name}, {ONE_COPY}"
+    assert change.reason == "1 copy instead of 3; about 2.0 KiB become free"
+
+
+@pytest.mark.parametrize(
+    "spec",
+    [
+        {"replicated": {"size": 4}},
+        {"deviceClass": "hdd", **MOVES},
+        {"parameters": {"crush_rule": "by-rack"}},
+    ],
+)
+def test_other_changes_have_no_warning(spec):
+    assert [change.risk for change in changes(spec)] == [""]
+
+
+def test_a_pool_is_empty_only_if_ceph_says_so():
+    spec, empty = {"replicated": {"size": 1}}, replace(IMAGES, stored=0)
+    assert risks(spec, empty) == []
+    assert risks(spec, empty, df={}) == [ONE_COPY]
+    assert risks(spec, empty, df={"pools": {"images": 11}}) == [ONE_COPY]
+
+
+def test_the_widest_domain_that_is_given_up_is_named():
+    assert risks(MOVES, replace(IMAGES, rule="by-rack")) == [ONE_HOST.replace("host", "rack")]
+    assert "cannot be compared" in risks(MOVES, replace(IMAGES, rule="by-shelf"))[0]
+
+
+def test_min_size_follows_the_option_of_the_mons():
+    option = Setting(section="global", name="osd_pool_default_min_size", value="1")
+    assert risks({"replicated": {"size": 4}}, config=(option,)) == [WRITES]
+
+
+def test_chunks_without_a_spare_one():
+    pool = replace(IMAGES, erasure_coded=True, size=6, data_chunks=4, min_size=5)
+    spec = {"replicated": {"size": 0}, "erasureCoded": {"dataChunks": 4, "codingChunks": 2}}
+    assert risks({**spec, "parameters": {"min_size": "4"}}, pool) == [
+        "it takes writes with only 4 chunks, which 1 failed disk can lose"
+    ]
+
+
+def test_parameters_and_fields_do_not_undo_each_other():
+    spec = {"parameters": {"size": "2", "crush_rule": "by-osd"}, **MOVES}
+    assert changes(spec, replace(IMAGES, size=2, rule="by-osd")) == []
+
+
+@pytest.mark.parametrize("size", ["1", "01", "two", ""])
+def test_a_parameter_is_no_way_to_one_copy(size):
+    with pytest.raises(SpecError, match=r"parameters.*must be a number from 2 to 10"):
+        changes({"parameters": {"size": size}})
+
+
+def test_the_status_names_weak_pools_first():
+    pools = (
+        IMAGES,
+        replace(IMAGES, name="near", rule="by-osd"),
+        replace(IMAGES, name="empty", size=1, stored=0),
+    )
+    assert redundancy.condition(pools, stored(crush_rules=RULES).cluster)[1:] == (
+        False,
+        "OneFailureCanLoseData",
+        "near: 1 failed host can lose data; images: 3 failed hosts can lose data",
+    )
+
+
+def test_a_resource_has_the_condition_while_its_pool_has_data():
+    kind = next(kind for kind in CHILDREN if kind.name == "CephBlockPool")
+    (child,), status, seen = described(kind.name, {}).children, {}, []
+    for pool in (IMAGES, replace(IMAGES, size=1, min_size=1), replace(IMAGES, stored=0)):
+        state = states.ready_state(kind, child, stored(pool))
+        status = states.build_status(state, status, 1, datetime.now(UTC))
+        seen.append([c["status"] for c in status["conditions"] if c["type"] == "Redundant"])
+    assert seen == [["True"], ["False"], []]
+
+
+@pytest.mark.parametrize(
+    ("attached", "way_out"),
+    [
+        (("images-data", "images-old"), "`ceph fs rm_data_pool images images-old`"),
+        (("images-old", "images-data"), "can never detach the first data pool"),
+    ],
+)
+def test_a_pool_that_left_data_pools_gets_a_note(attached, way_out):
+    names = ("images-metadata", *attached)
+    pools = (replace(IMAGES, name=name, owner="CephFilesystem=images") for name in names)
+    filesystem = Filesystem(name="images", metadata_pool=names[0], data_pools=attached)
+    (plan,) = planning.plan_each_kind(
+        described("CephFilesystem", {}), stored(*pools, filesystems=(filesystem,))
+    )
+    (note,) = (note for note in plan.notices if note.code == "DataPoolNotInManifest")
+    assert note.message.startswith("pool images-old is no longer in the dataPools")
+    assert way_out in note.message
