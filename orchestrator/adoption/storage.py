@@ -66,4 +66,5 @@ def _name(host: Host, volume: str, disks: Sequence[str]) -> str:
     """
     if not disks or not logical_volumes.is_generated(volume):
         return volume
-    return next((disk.stable_path for disk in host.devices if disk.path == disks[0]), disks[0])
+    below = (disk for disk in host.devices if disk.path == disks[0])
+    return next(map(logical_volumes.lasting_name, below), disks[0])

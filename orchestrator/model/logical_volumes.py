@@ -1,6 +1,11 @@
-"""Tells the logical volumes that exist for one OSD from those that an admin made."""
+"""Knows which logical volumes, and which names of devices, outlast the wipe of an OSD."""
 
 import re
+
+from orchestrator.model.facts import Device
+
+PV_LINK = "/dev/disk/by-id/lvm-pv-uuid-"
+"""A device has such a link only while it belongs to LVM."""
 
 _GENERATED = re.compile(r"/dev/ceph-[^/]{1,127}/osd-[a-z-]{2,9}-[0-9a-f-]{36}")
 
@@ -11,3 +16,11 @@ def is_generated(volume: str) -> bool:
     A wipe deletes such a volume. It only empties an admin's volume, which a new OSD can then use.
     """
     return bool(_GENERATED.fullmatch(volume))
+
+
+def lasting_name(disk: Device) -> str:
+    """Return a name for the manifest that the device keeps when its last volume is deleted."""
+    if not disk.stable_path.startswith(PV_LINK):
+        return disk.stable_path
+    folders = ("/dev/disk/by-partuuid/", "/dev/disk/by-path/")
+    return min((link for link in disk.links if link.startswith(folders)), default=disk.path)

@@ -7,6 +7,7 @@ gets the old id.
 from collections.abc import Sequence
 from dataclasses import replace
 
+from orchestrator.model import logical_volumes
 from orchestrator.model.decisions import Decision, State
 from orchestrator.model.facts import Cluster, Device, Host
 from orchestrator.model.retirement import DESTROYED, OsdGoal, OsdRequest
@@ -91,7 +92,11 @@ def identities(devices: Sequence[Device]) -> dict[str, str]:
     dm-crypt devices, and the logical volumes that ceph-volume creates for OSD data.
     """
     lasting = (one for one in devices if one.type != "crypt" and "osd--block--" not in one.path)
-    return {one.stable_path: serial(one) for one in lasting}
+    return {_path_after_wipe(disk): serial(disk) for disk in lasting}
+
+
+def _path_after_wipe(disk: Device) -> str:
+    return disk.path if disk.stable_path.startswith(logical_volumes.PV_LINK) else disk.stable_path
 
 
 def serial(disk: Device) -> str:
@@ -137,6 +142,7 @@ def _is_disk_of(request: OsdRequest, decision: Decision) -> bool:
     serial number alone is not enough, because all partitions of a disk have the same one.
     """
     known = request.disks.get(decision.disk.stable_path)
+    known = request.disks.get(_path_after_wipe(decision.disk), known)
     return request.host == decision.host and known in {"", serial(decision.disk)}
 
 

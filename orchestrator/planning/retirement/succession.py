@@ -88,6 +88,8 @@ class Successor:
                 yield f"it waits for its {key} {name}, which is missing or cannot be read"
         for disk, asked in self._selected_data:
             if self.request.zap:
+                if asked.name.startswith(logical_volumes.PV_LINK):
+                    yield f"the wipe deletes the link {asked.name}; name {_name(disk)} instead"
                 for _, why in request_refusals(disk, self.host, asked):
                     yield f"it cannot use {_name(disk)} again: {why}"
             elif disk.type in metadata.PARTS and asked.name:
@@ -101,6 +103,8 @@ class Successor:
                 f"{key} {name} is divided into volumes or partitions of your own. Name {own} as "
                 f"{key} in the entry of this OSD in `devices`"
             )
+        if name.startswith(logical_volumes.PV_LINK) and not disk.children:
+            yield f"the wipe deletes the link {name}. Name {_name(disk)} as {key}"
         for _, why in metadata.device_problems(key, disk, settings, tree, self.survey.fsid):
             yield f"{why}. Name another {key} in the manifest"
         if disk.type in metadata.PARTS and settings.osds_per_device > 1:
@@ -158,7 +162,9 @@ def _is_generated(disk: Device) -> bool:
 def _name(disk: Device) -> str:
     """Return the name that an admin knows. For a logical volume, that is /dev/GROUP/NAME."""
     links = (link for link in disk.links if link.split("/")[2] not in {"block", "disk", "mapper"})
-    return next(links, disk.stable_path) if disk.type == "lvm" else disk.stable_path
+    return (
+        next(links, disk.stable_path) if disk.type == "lvm" else logical_volumes.lasting_name(disk)
+    )
 
 
 def _blank(disk: Device) -> Device:

@@ -4,8 +4,10 @@ from dataclasses import replace
 
 import pytest
 
+from orchestrator.adoption import storage
 from orchestrator.model.facts import LvmOsd, OsdLabel
 from orchestrator.model.retirement import OsdGoal
+from orchestrator.planning.disks import retired_disks
 from orchestrator.planning.retirement import host_requests, osd_requests, succession
 from orchestrator.planning.retirement.proposal import RefusedError
 from tests.fakes import facts
@@ -58,6 +60,20 @@ def test_a_partition_and_the_room_of_a_generated_volume_are_used_again():
 def test_what_no_new_disk_would_mend_is_refused(given, why):
     with pytest.raises(RefusedError, match=why):
         notes(with_database(GENERATED), **given)
+
+
+def test_a_link_that_the_wipe_deletes_is_not_relied_on():
+    link, lasting = "/dev/disk/by-id/lvm-pv-uuid-a", "/dev/disk/by-partuuid/b"
+    host = with_database(GENERATED).hosts["store-c"]
+    data, fast, *others = host.devices
+    fast = replace(fast, by_id=link, links=(link, lasting))
+    osd = replace(host.osds_lvm[0], db_devices=(fast.path,))
+    found = with_host(cluster(), devices=(data, fast, *others), osds_lvm=(osd,))
+    with pytest.raises(RefusedError, match=f"Name {lasting} as metadataDevice"):
+        notes(found, metadataDevice=link)
+    (adopted,) = storage.build_storage(found, found.cluster)["nodes"][2]["devices"]
+    assert adopted["config"]["metadataDevice"] == lasting
+    assert list(retired_disks.identities([fast])) == ["/dev/sdc"]
 
 
 def test_what_can_end_well_gets_a_note():

@@ -236,3 +236,9 @@ def test_volumes_that_cannot_be_listed_are_an_error(monkeypatch: pytest.MonkeyPa
     monkeypatch.setattr(lvm_list, "list_osds", ask)
     with pytest.raises(HostError, match="it broke"):
         prepare_orders.list_lvm_osds()
+
+
+@pytest.mark.parametrize(("megabytes", "size"), [(512, 0), (4096, 2 << 30)])
+def test_a_partition_below_the_default_size_of_a_wal_is_used_whole(megabytes, size):
+    partition = prepare_orders.blank.Look("/dev/sdc1", type="part", size=megabytes << 20)
+    assert prepare_orders._size({}, "wal", partition) == size
