@@ -58,5 +58,5 @@ def test_the_new_osd_gets_the_same_devices_and_the_old_one_no_longer_starts_at_b
     for volume in ("/dev/data-vg/data-lv1", DATABASE):
         assert volumes.kinds(host, volume) == ["lvm", "crypt"]
     wal = host.ssh("ceph-1", "lsblk --inverse -no TYPE /var/lib/ceph/osd/ceph-1/block.wal")
-    assert wal.split()[:3] == ["crypt", "lvm", "part"]
+    assert set(wal.split()) == {"crypt", "lvm", "part", "disk"}
     assert host.ssh("ceph-1", f"rados --pool {clusters.POOL} get proof -").strip() == "kept"
