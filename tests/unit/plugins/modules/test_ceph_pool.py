@@ -182,3 +182,9 @@ def test_a_creation_is_recorded_first_and_finished_by_the_next_run(run, ceph):
 def test_a_pool_of_others_is_only_ever_noted_as_taken_over(run, ceph):
     assert not run(ceph_pool, pools=[{**IMAGES, "owner": "CephBlockPool=images"}])["changed"]
     assert run(ceph_pool, pools=[{**IMAGES, "owner": "CephBlockPool=images=taken"}])["changed"]
+
+
+def test_min_size_is_set_again_after_a_new_size_has_reset_it(run, ceph):
+    ceph.answers["osd dump"] = {"pools": [{**REPLICATED, "size": 3, "min_size": 2}]}
+    run(ceph_pool, pools=[{**IMAGES, "size": 2, "parameters": {"min_size": "2"}}])
+    assert [given["var"] for _, given in sent(ceph) if "var" in given] == ["size", "min_size"]
