@@ -75,4 +75,5 @@ def installation(order: Order) -> dict[str, Any]:
 
 def query(order: Order) -> dict[str, Any]:
     others = {"others": list(order.others)} if order.others else {}
-    return {"facts_package_query": {"names": list(order.names), "release": order.release, **others}}
+    asked = {"names": list(order.names), "release": order.release, "resolve": order.tag}
+    return {"facts_package_query": {**asked, **others}}

@@ -21,12 +21,16 @@ class Offers:
     - `others`: the newest version of each non-Ceph package, such as NFS-Ganesha
     - `installed`: the full version of each installed package, for Ceph and non-Ceph packages
     - `error`: why a repository could not be read
+    - `named_failed`: that repository is the one in `ceph_package_repository`, so nothing is offered
+    - `conflicts`: for each version whose installation failed in a dry run, the reason
     """
 
     versions: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     others: Mapping[str, str] = field(default_factory=dict)
     installed: Mapping[str, str] = field(default_factory=dict)
     error: str = ""
+    named_failed: bool = False
+    conflicts: Mapping[str, str] = field(default_factory=dict)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -52,9 +56,11 @@ class Order:
     - `release`: a Ceph version or release name; it only selects the package repository
     - `version`: the exact package version; empty until the repositories have been queried
     - `others`: non-Ceph packages, which have their own version numbers
+    - `tag`: how the version must begin, such as `20`; a query tries these versions in a dry run
     """
 
     names: tuple[str, ...]
     release: str
     version: str = ""
     others: tuple[str, ...] = ()
+    tag: str = ""

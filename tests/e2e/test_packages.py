@@ -6,6 +6,7 @@ Their scripts restart a daemon, as Ceph's do. test_upgrades.py installs the real
 import json
 from collections.abc import Iterator
 from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -15,6 +16,7 @@ pytestmark = pytest.mark.long
 
 FUNCTIONS = Path(__file__).with_name("tiny_packages.sh").read_text()
 DEBS = "dpkg-query --show --showformat='${db:Status-Abbrev}${Version},' ceph-common ceph-mon"
+OWN_SOURCE = "/etc/apt/sources.list.d/own.list"
 PROCESSES = "systemctl show --value --property MainPID ceph-mon@a other"
 
 
@@ -39,6 +41,32 @@ def install(site: Site, version: str, *words: str, repository: object = "/srv/de
     return site.playbook("packages.yml", "--extra-vars", json.dumps(variables), *words)
 
 
+def offers(site: Site, repository: object) -> Any:
+    query = {"names": ["ceph-mon"], "release": "", "resolve": ""}
+    arguments = json.dumps({"package_query": query, "package_repository": repository})
+    module = "ceph_orchestrator.ceph.ceph_host_info"
+    answer = checked(site.ansible("ansible", "ceph-1", "-b", "-o", "-m", module, "-a", arguments))
+    return json.loads(answer[answer.index("{") :])["host"]["packages"]["offers"]
+
+
+@pytest.mark.parametrize(
+    ("repository", "code", "cause"),
+    [("/srv/debs", "PackageConflict", "libssl99"), ("/srv/gone", "RepositoryFailed", "/srv/gone")],
+)
+def test_the_plan_knows_what_would_fail(host: Site, repository: str, code: str, cause: str) -> None:
+    variables = host.folder / "group_vars" / "all.yml"
+    variables.parent.mkdir(exist_ok=True)
+    variables.write_text(json.dumps({"ceph_package_repository": repository}))
+    manifest = host.changed_manifest(
+        "squid", cephVersion={"image": "ceph:v19"}, mon={"count": 1}, dashboard={"enabled": False}
+    )
+
+    plan = json.loads(host.orchestrator("plan", "-o", "json", manifest=manifest).out)
+
+    assert plan["steps"] == []
+    assert cause in {reason["code"]: reason["message"] for reason in plan["blocked"]}[code]
+
+
 def test_the_named_version_is_installed_and_not_the_newest(host: Site) -> None:
     checked(install(host, "18.2.1"))
 
@@ -59,6 +87,25 @@ def test_the_named_version_is_installed_and_not_the_newest(host: Site) -> None:
 )
 def test_nothing_is_installed(host: Site, version: str, words: list[str], told: str) -> None:
     assert told in install(host, version, *words).text
+    assert shell(host, DEBS) == "ii 18.2.1-1,ii 18.2.1-1,"
+
+
+def test_a_dry_run_finds_holds_and_removals(host: Site) -> None:
+    assert set(offers(host, "/srv/debs")["conflicts"]) == {"16.2.1", "19.2.3", "20.2.1"}
+    shell(host, "apt-mark hold ceph-common")
+    conflicts = offers(host, "/srv/debs")["conflicts"]
+    shell(host, "apt-mark unhold ceph-common")
+
+    assert "Held packages" in conflicts["18.2.2"]
+    assert "apt would remove iproute2" in conflicts["20.2.1"]
+
+
+def test_the_hosts_repository_does_not_stand_in_for_the_named_one(host: Site) -> None:
+    shell(host, f"echo 'deb [trusted=yes] file:///srv/debs ./' > {OWN_SOURCE}")
+    refused = install(host, "18.2.2", repository="/srv/gone")
+    shell(host, f"rm {OWN_SOURCE}")
+
+    assert "/srv/gone" in refused.text
     assert shell(host, DEBS) == "ii 18.2.1-1,ii 18.2.1-1,"
 
 
@@ -86,6 +133,18 @@ def test_a_mirror_needs_the_right_key(host: Site) -> None:
     assert shell(host, DEBS) == "ii 18.2.3-1,ii 18.2.3-1,"
 
 
+def test_the_host_may_list_the_named_repository_with_its_own_key(host: Site) -> None:
+    url = "http://127.0.0.1:8000"
+    shell(host, f"echo 'deb [signed-by=/srv/right.asc] {url}/ ./' > {OWN_SOURCE}")
+
+    checked(
+        install(host, "18.2.2", repository={"url": url, "suite": "./", "key": "/srv/right.asc"})
+    )
+
+    assert shell(host, DEBS) == "ii 18.2.2-1,ii 18.2.2-1,"
+    shell(host, f"rm {OWN_SOURCE}")
+
+
 def test_dnf_installs_and_upgrades_without_a_restart(host: Site) -> None:
     shell(host, "from_debian dnf rpm createrepo-c; make_rpms; mv /usr/bin/apt-get /root")
     before = shell(host, PROCESSES)
@@ -97,3 +156,12 @@ def test_dnf_installs_and_upgrades_without_a_restart(host: Site) -> None:
 
     assert shell(host, PROCESSES) == before
     assert "changed=0" in checked(install(host, "18.2.2", repository="/srv/rpms"))
+
+
+def test_dnf_finds_a_missing_dependency_and_a_failed_repository(host: Site) -> None:
+    conflicts = offers(host, "/srv/rpms")["conflicts"]
+
+    assert list(conflicts) == ["19.2.3"]
+    assert "libssl99" in conflicts["19.2.3"]
+    assert shell(host, "rpm -qa --queryformat '%{EVR},'") == "2:18.2.2-1," * 2
+    assert offers(host, "/srv/gone")["named_failed"]

@@ -142,7 +142,10 @@ def test_empty_hosts_become_a_cluster(hosts: Site) -> None:
 
 @pytest.mark.parametrize(
     ("release", "told"),
-    [(20, "the path is 16 -> 18 -> 20"), (18, "ceph-2: no repository has Ceph 18 (found: 16.2.")],
+    [
+        (20, "the path is 16 -> 17 -> 19 -> 20"),
+        (18, "ceph-2: no repository has Ceph 18 (found: 16.2."),
+    ],
 )
 def test_an_impossible_upgrade_is_refused(hosts: Site, release: int, told: str) -> None:
     plan = hosts.orchestrator("plan", manifest=ask_for(hosts, release))
@@ -218,7 +221,9 @@ def test_the_advice_about_old_keys_ends_their_errors(hosts: Site) -> None:
     cluster["spec"]["security"] = {"cephx": {"daemon": daemon}}
     hosts.manifest.write_text(yaml.safe_dump_all([cluster, *others]))
 
-    checked(run(hosts))
+    rotated = run(hosts)
+    checked(rotated)
+    assert f"keep working; run `{command}`" in " ".join(rotated.err.split())
     hosts.ssh("ceph-1", command)
 
     health = partial(hosts.ceph, "health", "detail")

@@ -40,6 +40,9 @@ make_debs() {
     make_deb ceph-common $version "Section: admin"
     make_deb ceph-mon $version "Depends: ceph-common (= $version-1)"
   done
+  for name in ceph-common ceph-mon ceph-mgr ceph-osd ceph-volume; do
+    make_deb $name 19.2.3 "Depends: libssl99"
+  done
   make_deb ceph-mon 20.2.1 "Conflicts: iproute2"
 }
 
@@ -61,7 +64,7 @@ serve_signed_debs() {
 }
 
 make_rpms() {
-  for version in 18.2.1 18.2.2 18.2.3; do
+  for version in 18.2.1 18.2.2 18.2.3 19.2.3; do
     cat > /tmp/ceph.spec << END
 Name: ceph
 Epoch: 2
@@ -78,7 +81,7 @@ Provides: /bin/sh
 %files common
 %package mon
 Summary: tiny
-Requires: ceph-common = 2:$version-1
+Requires: ceph-common = 2:$version-1 $([ $version != 19.2.3 ] || echo libssl99)
 %description mon
 %files mon
 %post mon

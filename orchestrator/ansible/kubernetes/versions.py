@@ -11,12 +11,9 @@ from typing import Any
 
 from orchestrator.ansible.kubernetes.api import Api, Object
 from orchestrator.model import ownership
+from orchestrator.planning.upgrades.known_versions import NEWEST, OLDEST_IN_PODS
 
 NAME = "rook-ceph-detect-version"
-OLDEST = (18, 2, 0)
-NEWEST = 20
-"""The newest supported release of Ceph. Newer ones need `cephVersion.allowUnsupported`."""
-
 SECONDS = 900.0
 PAUSE_SECONDS = 0.2
 PROGRAMS = ("ceph-crash", "ceph-exporter")
@@ -73,8 +70,8 @@ def image_error(version_output: str, image: str, *, allow_unsupported: bool) -> 
         )
     version = tuple(int(part) for part in found.groups())
     text = ".".join(map(str, version))
-    if version < OLDEST:
-        oldest = ".".join(map(str, OLDEST))
+    if version < OLDEST_IN_PODS:
+        oldest = ".".join(map(str, OLDEST_IN_PODS))
         return (
             f"the image {image} holds Ceph {text}, and {oldest} is the oldest that is supported; "
             "name a newer one in spec.cephVersion.image"

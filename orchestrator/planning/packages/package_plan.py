@@ -77,7 +77,7 @@ class PackagePlan:
 def plan_packages(wanted: Objects, seen: Facts) -> PackagePlan:
     """Plan the installation of Ceph's packages on the hosts.
 
-    An upgrade begins only if all hosts can get the new version.
+    An upgrade begins only if all hosts can install the new version, with its dependencies.
     """
     spec = wanted.cluster.spec
     facts, _ = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(seen))
@@ -98,12 +98,14 @@ def plan_packages(wanted: Objects, seen: Facts) -> PackagePlan:
         plan,
         afterwards={**_too_old_for_a_mon(facts), **plan.afterwards},
         blocked=(*plan.blocked, *behind, *map(_ganesha_unavailable, incomplete)),
-        notices=notices,
+        notices=(*notices, *plan.notices),
         stops_upgrade=plan.stops_upgrade or bool(behind),
     )
 
 
 def _others_not_offered(demand: Demand) -> list[str]:
+    if _offers(demand.host).named_failed:
+        return []  # unknown, and that failure is the reason to report
     names = needs.other_packages(demand.host, demand.programs)
     return [name for name in names if name not in _offers(demand.host).others]
 
@@ -182,12 +184,12 @@ def _from_offers(found: Sequence[Demand], asked: Tag, *, begun: bool) -> Package
     hosts = [one.host for one in found]
     best = {tag: host_target.newest_offered(tag, hosts) for tag in {one.tag for one in found}}
     orders = [(one, _order(one, asked, best[one.tag])) for one in found]
-    refused = [(one, order) for one, order in orders if _not_offered(one.host, order)]
+    refused = [(one, order) for one, order in orders if not _is_possible(one.host, order)]
     stopped = not begun and any(one.upgrades for one, _ in refused)
     now = [
         (one, order)
         for one, order in orders
-        if one.due and not _not_offered(one.host, order) and not (stopped and one.upgrades)
+        if one.due and _is_possible(one.host, order) and not (stopped and one.upgrades)
     ]
     unfit = (one.host for one, _ in refused if not one.host.daemons and _changes_version(one))
     return PackagePlan(
@@ -199,6 +201,9 @@ def _from_offers(found: Sequence[Demand], asked: Tag, *, begun: bool) -> Package
         }
         | {host.name: replace(host, binaries=()) for host in unfit},
         blocked=tuple(_unavailable(one, order, asked) for one, order in refused),
+        notices=tuple(
+            _unread_repository(demand.host) for demand, _ in now if _offers(demand.host).error
+        ),
         stops_upgrade=stopped,
     )
 
@@ -209,11 +214,12 @@ def _changes_version(demand: Demand) -> bool:
 
 def _order(demand: Demand, asked: Tag, version: Version | None) -> Order:
     resumed = demand.host.packages.unfinished and asked[:1] == demand.tag[:1]
-    release = _release(asked if demand.upgrades or resumed else demand.tag)
+    tag = asked if demand.upgrades or resumed else demand.tag
     order = Order(
         names=needs.packages(demand.host, demand.programs),
         others=needs.other_packages(demand.host, demand.programs),
-        release=release,
+        release=_release(tag),
+        tag=_dotted(tag),
     )
     if version is None:
         return order
@@ -244,6 +250,10 @@ def _not_offered(host: Host, order: Order) -> list[str]:
     return [name for name in order.names if name not in offered]
 
 
+def _is_possible(host: Host, order: Order) -> bool:
+    return not _not_offered(host, order) and order.version not in _offers(host).conflicts
+
+
 def _changes(host: Host, order: Order) -> list[Change]:
     offers = _offers(host)
     changes = []
@@ -261,8 +271,26 @@ def _changes(host: Host, order: Order) -> list[Change]:
     return changes or [Change(action=Action.REPAIR, subject="packages", host=host.name, reason=why)]
 
 
+def _unread_repository(host: Host) -> Reason:
+    text = f"the packages were chosen without a repository that failed: {_offers(host).error}"
+    return Reason(code="RepositoryFailed", host=host.name, message=text)
+
+
 def _unavailable(demand: Demand, order: Order, asked: Tag) -> Reason:
     host, offers = demand.host, _offers(demand.host)
+    if offers.named_failed:
+        text = (
+            f"ceph_package_repository cannot be used ({offers.error}); try again, name one that "
+            "has packages for this distribution, or remove it to use only the host's repositories"
+        )
+        return Reason(code="RepositoryFailed", host=host.name, message=text)
+    if not _not_offered(host, order):
+        hint = "; Ceph's RPMs need EPEL and CRB" if host.packages.manager == "dnf" else ""
+        text = (
+            f"Ceph {order.version} cannot be installed ({offers.conflicts[order.version]}); "
+            f"solve that on the host, or name another version in spec.cephVersion.image{hint}"
+        )
+        return Reason(code="PackageConflict", host=host.name, message=text)
     version = order.version or _dotted(asked if demand.upgrades else demand.tag)
     names = f"{', '.join(_not_offered(host, order))} of " if version in offers.versions else ""
     error = f"; {offers.error}" if offers.error else ""

@@ -22,14 +22,12 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common impo
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.packages import repository
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.packages import repository
-
 ETC = Path("/etc/apt")
-OS_RELEASE = "/etc/os-release"
 _PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 _ENVIRONMENT = {
     "DEBIAN_FRONTEND": "noninteractive",
@@ -70,30 +68,60 @@ class Apt:
     def refresh(self) -> str:
         """Run `apt-get update`. Return the error text, or "" on success.
 
-        If one repository fails, the other repositories can still be used.
+        If one of the host's repositories fails, the others can still be used. If the named one
+        fails, raise RepositoryError: the host would silently get its distribution's Ceph.
         """
         (self._cache / "lists" / "partial").mkdir(parents=True, exist_ok=True)
-        self._write("sources.list", self._source())
+        self._write("sources.list", "")
         self._write("preferences", "")
+        if self._named:
+            source = self._source(self._named)
+            self._read_alone(source)
+            if not self._host_lists_named():  # apt refuses one repository with two keys
+                self._write("sources.list", source)
+        return self._update()
+
+    def _update(self, *options: str) -> str:
         try:
-            self._apt("apt-get", "update", "--option=APT::Update::Error-Mode=any")
+            self._apt("apt-get", "update", "--option=APT::Update::Error-Mode=any", *options)
         except program.ProgramError as error:
             return _errors(error)
         return ""
+
+    def _read_alone(self, source: str) -> None:
+        """Fetch the index of one repository, so that an error can only be its own."""
+        (self._cache / "named.list").write_text(source)
+        if error := self._update(*self._only_named, "--no-list-cleanup"):
+            raise repository.RepositoryError(error)
+
+    def _host_lists_named(self) -> bool:
+        """Return whether the host's own sources have the named repository, with whatever key."""
+        form = "--format=$(REPO_URI) $(RELEASE) $(COMPONENT)"
+        listing = ("apt-get", "indextargets", "--no-release-info", form, "Created-By: Packages")
+        ours = self._apt(*listing, *self._only_named).splitlines()
+        return set(ours) <= set(self._apt(*listing).splitlines())
+
+    @property
+    def _only_named(self) -> tuple[str, str]:
+        path = self._cache / "named.list"
+        return f"--option=Dir::Etc::SourceList={path}", "--option=Dir::Etc::SourceParts=/dev/null"
 
     def offered(self, names: Sequence[str]) -> list[tuple[str, str]]:
         """List (name, version) for each available version of the packages, newest first."""
         rows = (line.split("|") for line in self._apt("apt-cache", "madison", *names).splitlines())
         return [(row[0].strip(), row[1].strip()) for row in rows if row[-1].endswith("Packages")]
 
-    def download(self, wanted: Mapping[str, str]) -> None:
-        """Download the given packages and their dependencies, without installing them.
+    def resolve(self, wanted: Mapping[str, str]) -> None:
+        """Simulate the installation, and raise HostError if it is not possible.
 
-        First simulate the installation. Raise HostError if it would remove a manually installed
-        package. Removing a library is allowed.
+        It must not remove a manually installed package. Removing a library is allowed.
         """
         self._pin(wanted)
         self._refuse_removals(self._install(wanted, "--simulate"))
+
+    def download(self, wanted: Mapping[str, str]) -> None:
+        """Download the given packages and their dependencies, without installing them."""
+        self.resolve(wanted)
         self._install(wanted, "--download-only")
 
     def install(self, wanted: Mapping[str, str]) -> None:
@@ -143,10 +171,7 @@ class Apt:
                 f"apt-get install: {program.last_output_lines(error.output)}"
             ) from error
 
-    def _source(self) -> str:
-        named = self._named
-        if named is None:
-            return ""
+    def _source(self, named: repository.Repository) -> str:
         trust = "[trusted=yes] " if named.trusted else ""
         if named.key:
             trust = f"[signed-by={self._fetch_key(named.key)}] "
@@ -163,7 +188,9 @@ class Apt:
                 ["/usr/lib/apt/apt-helper", "download-file", source, str(path)], self._seconds
             )
         except program.ProgramError as error:
-            raise HostError(f"the key {url} cannot be read: {_errors(error)}") from error
+            raise repository.RepositoryError(
+                f"the key {url} cannot be read: {_errors(error)}"
+            ) from error
         path.chmod(0o644)
         armored = b"-----BEGIN PGP" in path.read_bytes()
         return path.replace(path.with_suffix(".asc" if armored else ".gpg"))
@@ -214,10 +241,7 @@ def _path_without_restarts(folder: str) -> str:
 
 
 def _codename() -> str:
-    found = re.search(r'^VERSION_CODENAME="?([\w-]+)', managed_file.read(OS_RELEASE), re.MULTILINE)
-    if found is None:
-        raise HostError(f"{OS_RELEASE} has no VERSION_CODENAME; give the repository a suite")
-    return found[1]
+    return repository.os_release("VERSION_CODENAME", "give the repository a suite")
 
 
 def _errors(error: program.ProgramError) -> str:

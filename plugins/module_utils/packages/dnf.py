@@ -9,12 +9,12 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common impo
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.packages import repository
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.packages import repository
-
+_NAMED = "ceph-orchestrator"
 _NO_RESTARTS = {"SYSTEMD_OFFLINE": "1"}
 """Environment variables that keep systemctl from starting or stopping units.
 
@@ -44,8 +44,13 @@ class Dnf:
         """Refresh the repository metadata and return "".
 
         Raise HostError if a repository fails, because dnf then cannot use the other repositories
-        either.
+        either. For the named repository, it is a RepositoryError.
         """
+        if self._named:
+            try:
+                self._dnf("makecache", "--refresh", f"--repo={_NAMED}-*")
+            except HostError as error:
+                raise repository.RepositoryError(str(error)) from error
         self._dnf("makecache", "--refresh")
         return ""
 
@@ -54,6 +59,15 @@ class Dnf:
         listed = self._dnf("repoquery", "--queryformat", "%{name} %{evr}\n", *names)
         rows = re.findall(r"^(\S+) (\d\S*)$", listed, re.MULTILINE)
         return sorted(rows, key=lambda row: [*map(int, re.findall(r"\d+", row[1]))], reverse=True)
+
+    def resolve(self, wanted: Mapping[str, str]) -> None:
+        """Raise HostError if the dependencies cannot be resolved. Nothing is downloaded."""
+        try:
+            self._dnf("install", "--assumeno", *_specs(wanted))
+        except HostError as error:
+            # dnf has no dry run, and the same exit code for a declined and an impossible one.
+            if "Operation aborted" not in str(error):
+                raise
 
     def download(self, wanted: Mapping[str, str]) -> None:
         self._dnf("install", "--downloadonly", *_specs(wanted))
@@ -75,7 +89,8 @@ class Dnf:
             )
 
     def _dnf(self, verb: str, *words: str) -> str:
-        command = ["dnf", "--assumeyes", "--quiet", "--setopt=install_weak_deps=False"]
+        answer = () if "--assumeno" in words else ("--assumeyes",)
+        command = ["dnf", *answer, "--quiet", "--setopt=install_weak_deps=False"]
         try:
             return program.run(
                 [*command, *self._sources(), verb, *words], self._seconds, _NO_RESTARTS
@@ -89,7 +104,7 @@ class Dnf:
             return
         urls = {named.url.replace("{arch}", arch) for arch in ("$basearch", "noarch")}
         for number, url in enumerate(sorted(urls)):
-            name = f"ceph-orchestrator-{number}"
+            name = f"{_NAMED}-{number}"
             yield f"--repofrompath={name},{url}"
             yield f"--setopt={name}.skip_if_unavailable=False"
             yield f"--setopt={name}.gpgcheck={bool(named.key) or not named.trusted}"

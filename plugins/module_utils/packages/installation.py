@@ -70,7 +70,8 @@ def manager_name() -> str:
 def offers(query: Mapping[str, Any], source: object) -> dict[str, Any]:
     """Return the available and installed versions of Ceph's packages, and any error text.
 
-    This refreshes the repository metadata.
+    This refreshes the repository metadata. If the query has `resolve`, such as `20` or "" for all,
+    the installation of each version that begins so is tried in a dry run.
     """
     try:
         with locked_package_manager(source, query["release"], _QUERY_SECONDS) as manager:
@@ -78,10 +79,49 @@ def offers(query: Mapping[str, Any], source: object) -> dict[str, Any]:
             versions = _versions(manager, query["names"], installed)
             names = query.get("others") or ()
             others, present = _newest(manager, names), manager.installed_of(names)
+            tried = [version for version in versions if _is_to_resolve(version, query)]
+            lacking = {name: full for name, full in others.items() if name not in present}
+            conflicts = {
+                version: _conflict(manager, query["names"], version, versions[version], lacking)
+                for version in tried
+            }
+    except repository.RepositoryError as failure:
+        return {"versions": {}, "installed": {}, "error": str(failure), "named_failed": True}
     except (HostError, OSError) as failure:
         return {"versions": {}, "installed": {}, "error": str(failure)}
     more = {"others": {**others, **present}} if names else {}
-    return {"versions": versions, "installed": {**installed, **present}, "error": error, **more}
+    return {
+        "versions": versions,
+        "installed": {**installed, **present},
+        "error": error,
+        "conflicts": {version: why for version, why in conflicts.items() if why},
+        **more,
+    }
+
+
+def _is_to_resolve(version: str, query: Mapping[str, Any]) -> bool:
+    # After an interruption, no dry run succeeds until the repair.
+    if "resolve" not in query or _unfinished():
+        return False
+    return not query["resolve"] or f"{version}.".startswith(f"{query['resolve']}.")
+
+
+def _conflict(
+    manager: apt.Apt | dnf.Dnf,
+    names: Sequence[str],
+    version: str,
+    offered: Mapping[str, str],
+    others: Mapping[str, str],
+) -> str:
+    """Return why the offered packages of this version cannot be installed, or ""."""
+    installed = manager.installed()
+    try:
+        _refuse_older_release(installed, version)
+        known = [name for name in names if name in offered]
+        manager.resolve({**_packages_to_install(manager, known, version, installed), **others})
+    except HostError as error:
+        return " ".join(str(error).split())
+    return ""
 
 
 def _newest(manager: apt.Apt | dnf.Dnf, names: Sequence[str]) -> dict[str, str]:
@@ -149,8 +189,10 @@ def ensure(
     if current and not interrupted and not lacking:
         return {"changed": False, "packages": before}
     _refuse_older_release(before, version)
-    wanted = _packages_to_install(manager, names, version, before)
+    wanted = _packages_to_install(manager, names, version, before, manager.refresh())
     wanted |= _others_to_install(manager, lacking)  # last: apt pins Ceph to the first version
+    if check and not interrupted:
+        manager.resolve(wanted)
     if not check:
         unused = sorted({*_record().get("new_units", ()), *(_unknown_units() if lacking else ())})
         if interrupted:
@@ -175,16 +217,19 @@ def _refuse_older_release(installed: Mapping[str, str], version: str) -> None:
 
 
 def _packages_to_install(
-    manager: apt.Apt | dnf.Dnf, names: Sequence[str], version: str, installed: Mapping[str, str]
+    manager: apt.Apt | dnf.Dnf,
+    names: Sequence[str],
+    version: str,
+    installed: Mapping[str, str],
+    refresh_error: str = "",
 ) -> dict[str, str]:
-    error = manager.refresh()
     versions = _versions(manager, names, installed)
     offered = versions.get(version, {})
     lacking = [name for name in names if name not in offered]
     if lacking:
         raise HostError(
             f"no repository has {', '.join(lacking)} of Ceph {version} (versions found: "
-            f"{', '.join(versions) or 'none'}). {error}".strip()
+            f"{', '.join(versions) or 'none'}). {refresh_error}".strip()
         )
     builds = {offered[name] for name in names}
     if len(builds) > 1:  # the installed build has left the repositories

@@ -6,16 +6,22 @@ import re
 from dataclasses import dataclass, fields, replace
 from typing import Any
 
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
 )
 
 UPSTREAM = {
     "apt": "https://download.ceph.com/debian-{release}",
-    "dnf": "https://download.ceph.com/rpm-{release}/el$releasever/{arch}",
+    "dnf": "https://download.ceph.com/rpm-{release}/el{major}/{arch}",
 }
 UPSTREAM_KEY = "https://download.ceph.com/keys/release.asc"
+OS_RELEASE = "/etc/os-release"
 _PLACE = re.compile(r"(https?://[^\s/@]+|file://)(/\S*)?")
+
+
+class RepositoryError(HostError):
+    """The repository that the inventory names cannot be used."""
 
 
 @dataclass(frozen=True)
@@ -54,10 +60,20 @@ def parse(given: object, manager: str, release: str) -> Repository | None:
     if "{release}" in str(found.url) and not release:
         raise HostError("the repository's URL depends on the release, and no release is named")
     url, key = _url(str(found.url).replace("{release}", release)), found.key and _url(found.key)
+    if "{major}" in url:  # dnf's $releasever is 9.4 on a host that is locked to that minor release
+        version = os_release("VERSION_ID", "write the repository's URL in full")
+        url = url.replace("{major}", version.partition(".")[0])
     if key.startswith("http:"):
         raise HostError(f"anybody could replace the key {key} on its way; use https or a file")
     trusted = values.get("trusted", url.startswith("file:") and not key)
     return replace(found, url=url, key=key, trusted=trusted is True)
+
+
+def os_release(field: str, remedy: str) -> str:
+    value = re.search(rf'^{field}="?([\w.-]+)', managed_file.read(OS_RELEASE), re.MULTILINE)
+    if value is None:
+        raise RepositoryError(f"{OS_RELEASE} has no {field}; {remedy}")
+    return value[1]
 
 
 def _url(place: str) -> str:

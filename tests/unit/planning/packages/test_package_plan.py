@@ -318,3 +318,37 @@ def test_a_bad_version_is_named_before_it_is_installed() -> None:
 
     assert installs(found) == dict.fromkeys(ALL, "19.2.1")
     assert "copied onto itself; use 19.2.2 or later" in told(found)["VersionNotAdvised"]
+
+
+def answering(**values: Any) -> Packages:
+    packages = apt(NEW, ours=True)
+    return replace(packages, offers=replace(packages.offers, **values))
+
+
+@pytest.mark.parametrize(
+    ("answer", "code"),
+    [
+        ({"conflicts": {NEW: "the cause"}}, "PackageConflict"),
+        ({"versions": {}, "error": "the cause", "named_failed": True}, "RepositoryFailed"),
+    ],
+)
+def test_no_mon_is_upgraded_if_a_host_with_only_osds_could_not_follow(answer, code) -> None:
+    osds = (fake.daemon(DaemonType.OSD, "7", version=OLD, record="r"),)
+    last = fake.host("store-d", ceph_version=OLD, packages=answering(**answer), daemons=osds)
+    found = plan(fake.changed(running(apt(NEW, ours=True)), last), "v20")
+
+    assert (installs(found), found.upgrade) == ({}, None)
+    assert "(the cause)" in told(found)[code]
+
+
+def test_all_hosts_are_asked_for_a_dry_run_of_the_tag() -> None:
+    queries = plan(running(apt(ours=True)), "v20").package_queries
+
+    assert {name: order.tag for name, order in queries.items()} == dict.fromkeys(ALL, "20")
+
+
+def test_a_failed_repository_of_the_host_is_named_and_stops_nothing() -> None:
+    found = plan(running(answering(error="404")), "v20")
+
+    assert installs(found) == dict.fromkeys(ALL, NEW)
+    assert told(found)["RepositoryFailed"].endswith("404")

@@ -21,9 +21,13 @@ def test_only_a_folder_is_trusted_without_words(given: object, url: str, *, trus
 
 
 @pytest.mark.parametrize(
-    ("manager", "path"), [("apt", "/debian-18.2.7"), ("dnf", "/rpm-18.2.7/el$releasever/{arch}")]
+    ("manager", "path"), [("apt", "/debian-18.2.7"), ("dnf", "/rpm-18.2.7/el9/{arch}")]
 )
-def test_upstream_has_a_signed_repository_for_each_version(manager: str, path: str) -> None:
+def test_upstream_has_a_signed_repository_for_each_version(
+    manager: str, path: str, tmp_path, monkeypatch
+) -> None:
+    (tmp_path / "os-release").write_text('ID="rhel"\nVERSION_ID="9.4"\n')
+    monkeypatch.setattr(repository, "OS_RELEASE", str(tmp_path / "os-release"))
     found = repository.parse("upstream", manager, "18.2.7")
 
     assert found.url.endswith(path)
