@@ -17,7 +17,7 @@ from orchestrator.ansible import locking, variables
 from orchestrator.ansible.facts import Member
 from orchestrator.ansible.variables import Variables
 from orchestrator.condition_times import Condition
-from orchestrator.kinds import leaving
+from orchestrator.kinds import leaving, upgrading
 from orchestrator.kinds import planning as beside
 from orchestrator.model import consent, mon_outages, refusal
 from orchestrator.model.decisions import Decision
@@ -33,7 +33,7 @@ from orchestrator.planning.adoption import release as giving_back
 from orchestrator.planning.packages import package_plan
 from orchestrator.planning.retirement import in_service
 from orchestrator.planning.skipped_steps import Work
-from orchestrator.planning.upgrades import turns, upgrade_reasons
+from orchestrator.planning.upgrades import upgrade_reasons
 from orchestrator.stores import IdentityStore, SpecSource, StatusSink
 
 
@@ -188,7 +188,8 @@ def compute_plan(
 
 def _plan(cluster: CephCluster, world: World, facts: Facts) -> Plan:
     usable = answers.mark_failed_hosts(facts, world.failed_hosts)
-    usable = turns.mark_daemons_for_upgrade(cluster.spec, usable, cluster.annotations)
+    children = () if cluster.deleting else world.children(cluster)
+    usable = upgrading.mark_daemons(Objects(cluster=cluster, children=children), usable)
     despite = consent.tolerated_fsids(cluster.annotations)
     packages = _packages(cluster, world, usable)
     usable = packages.predict_facts(usable)

@@ -16,7 +16,7 @@ from orchestrator.controller.object_changes import cluster_view
 from orchestrator.controller.passes import Tell
 from orchestrator.controller.verdict import RESYNC_SECONDS
 from orchestrator.kinds import planning as beside
-from orchestrator.kinds import states
+from orchestrator.kinds import states, upgrading
 from orchestrator.kinds.states import Phase, State
 from orchestrator.model import key_generations
 from orchestrator.model.facts import Facts
@@ -28,7 +28,6 @@ from orchestrator.model.plan import ObjectPlan, ObjectStep, Plan
 from orchestrator.model.spec import CephCluster
 from orchestrator.planning import stretch
 from orchestrator.planning.keys import members
-from orchestrator.planning.upgrades import turns
 from orchestrator.stores import SilentError, StoreError
 from orchestrator.stores.kubernetes import client_profiles, objects
 from orchestrator.stores.kubernetes.client_profiles import LEAVING, UNSERVED
@@ -189,9 +188,7 @@ class ObjectPasses:
                 self._write_status(one, states.deleting_state(one.kind, one.child))
         wanted = Objects(cluster=cluster, children=tuple(one.child for one in valid))
         managed.beside.inner.use_secrets(beside.secret_names(wanted.children))
-        facts = turns.mark_daemons_for_upgrade(
-            cluster.spec, managed.beside.facts(), cluster.annotations
-        )
+        facts = upgrading.mark_daemons(wanted, managed.beside.facts())
         if facts.cluster is None or (valid and stretch.holds_resources(cluster.spec, facts)):
             return WAITING_SECONDS
         free = [one for one in free if self._may_go(managed, cluster, one, facts)]
@@ -201,9 +198,7 @@ class ObjectPasses:
             self._warn_of_risks(managed, step)
             fsid, before = step.fsid or Fsid(""), facts.upgrade
             failures = managed.beside.apply(variables.for_step(step, facts, fsid)).failures
-            facts = turns.mark_daemons_for_upgrade(
-                cluster.spec, managed.beside.facts(), cluster.annotations
-            )
+            facts = upgrading.mark_daemons(wanted, managed.beside.facts())
             valid, free = self._with_fresh_context(cluster, valid, free)
             wanted = replace(wanted, children=tuple(one.child for one in valid))
             upgraded = before and before != facts.upgrade

@@ -772,6 +772,8 @@ class Cluster:
       keys have the form "topic/name". None if unknown.
     - `made`: our records of the resources that we created, such as RGW users. The mons cannot list
       such resources. Maps kind and name to a hash of the settings. None if unknown.
+    - `gateways_with_peers`: the zone of each gateway whose realm has further zones; None if
+      unknown. Ceph is asked only near the end of an upgrade.
     - `mirroring`: the state of everything that we mirror, by names such as `pool/images`
     """
 
@@ -803,6 +805,7 @@ class Cluster:
     locks: tuple[Lock, ...] = ()
     intents: Mapping[str, Mapping[str, Any]] | None = None
     made: Mapping[str, str] | None = None
+    gateways_with_peers: Mapping[str, str] | None = None
     mirroring: Mapping[str, Mirrored] = field(default_factory=dict)
     status: Mapping[str, Any] = field(default_factory=dict)
     versions: Mapping[str, Any] = field(default_factory=dict)

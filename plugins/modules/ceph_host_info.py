@@ -67,7 +67,8 @@ options:
     description:
       - With the keys C(names) and C(release), the repositories are asked for the versions of these
         packages. That takes seconds, and writes a cache. The key C(others) names packages that are
-        not a part of Ceph.
+        not a part of Ceph. With C(resolve), such as V(20), the installation of each version that
+        begins so is tried in a dry run.
     type: dict
     default: {}
   package_repository:
@@ -497,6 +498,7 @@ cluster:
     made: {CephObjectStoreUser/objects/alice: 41f484b412b23624}
     safe_to_destroy: [7]
     mirroring: {}
+    gateways_with_peers: null
     request_states: {host/store-a: {objection: "", lacks_noout: false, restarted: false}}
     osd_usage: {"0": {size: 960193626112, used: 412316860416}}
     grown_osds: [{id: 0, weight: 0.4366, size: 0.8732}]

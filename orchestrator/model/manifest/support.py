@@ -45,6 +45,7 @@ ACTED_ON = frozenset(
     {
         "cephConfig.*.*",
         "cephConfigFromSecret.*.*",
+        "cephVersion.allowUnsupported",
         "cephVersion.image",
         "cleanupPolicy.allowUninstallWithVolumes",
         "cleanupPolicy.confirmation",
@@ -141,7 +142,6 @@ ACTED_ON = frozenset(
 _IN_PODS = frozenset(
     {
         *(f"annotations.{kind}.*" for kind in (*_PODS, *_BESIDE, *_JOBS)),
-        "cephVersion.allowUnsupported",
         "cephVersion.imagePullPolicy",
         "csi.cephfs.fuseMountOptions",
         "csi.cephfs.kernelMountOptions",

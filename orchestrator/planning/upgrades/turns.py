@@ -5,25 +5,29 @@ The planner of each daemon type then restarts the marked daemons with its usual 
 must keep their quorum, and OSDs must pass `ceph osd ok-to-stop`.
 """
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import replace
 from types import MappingProxyType
 
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.upgrade import ORDER, Part, Upgrade
-from orchestrator.planning.upgrades import obstacles, parts, releases, target
+from orchestrator.planning.upgrades import multisite, obstacles, parts, releases, target
 from orchestrator.planning.upgrades.releases import Version
 
 CORE = (DaemonType.MON, DaemonType.MGR, DaemonType.OSD)
 
 
 def mark_daemons_for_upgrade(
-    spec: CephClusterSpec, facts: Facts, annotations: Mapping[str, str] = MappingProxyType({})
+    spec: CephClusterSpec,
+    facts: Facts,
+    annotations: Mapping[str, str] = MappingProxyType({}),
+    lenient_zones: Collection[str] = (),
 ) -> Facts:
     """Return the facts with `Facts.upgrade`, `Daemon.upgrade_to` and `Daemon.held` filled in.
 
-    Facts that need no upgrade are returned unchanged.
+    Facts that need no upgrade are returned unchanged. `lenient_zones` are the zones whose
+    manifests accept the signatures of older gateways.
     """
     cluster, wanted = facts.cluster, target.desired_version(spec, facts)
     if wanted is None and facts.in_kubernetes:
@@ -38,6 +42,7 @@ def mark_daemons_for_upgrade(
     if spec.skip_upgrade_checks:
         found = [replace(part, absent=0) for part in found]
     current = next(part for part in found if part.left or part.absent)
+    of_gateways = multisite.obstacles(spec, cluster, wanted, lenient_zones)
     upgrade = Upgrade(
         sources=tuple(map(releases.format_version, sorted(set(_versions(facts)) - {wanted}))),
         target=releases.format_version(wanted),
@@ -46,6 +51,7 @@ def mark_daemons_for_upgrade(
         obstacles=(
             *obstacles.pause_obstacles(annotations, cluster, current.type),
             *obstacles.safety_obstacles(spec, cluster, current, begun=bool(found[0].upgraded)),
+            *(of_gateways if current.type is DaemonType.RGW else ()),
         ),
         osd_release=_osd_release(cluster, wanted),
     )

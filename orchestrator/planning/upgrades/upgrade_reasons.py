@@ -8,14 +8,24 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Plan, Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.upgrade import Upgrade
-from orchestrator.planning.upgrades import insecure_keys, parts, releases, version_warnings
+from orchestrator.planning.upgrades import (
+    insecure_keys,
+    multisite,
+    parts,
+    releases,
+    version_warnings,
+)
 
 SHOWN = 8
 
 
 def add_to_plan(spec: CephClusterSpec, plan: Plan, facts: Facts) -> Plan:
     """Return the plan with the upgrade's progress, its obstacles, and notices about versions."""
-    notices = (*version_warnings.notices(spec, facts), *insecure_keys.notices(spec, facts))
+    notices = (
+        *version_warnings.notices(spec, facts),
+        *multisite.notices(facts),
+        *insecure_keys.notices(spec, facts),
+    )
     plan = replace(plan, notices=(*plan.notices, *notices))
     if facts.upgrade is None:
         return plan

@@ -36,6 +36,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     retirement_checks,
     spare_osds,
     stoppable,
+    zone_peers,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import own_mon
 
@@ -65,6 +66,7 @@ GROWN = "grown osds"
 USAGE = "osd usage"
 MADE = "made objects"
 INTENTS = "intents"
+PEERS = "zone peers"
 MIRRORING = "mirroring"
 OWNED = f"config-key get {owned.KEY}"
 _REFUSED = (errno.EACCES, errno.EPERM, errno.ENOENT)
@@ -159,6 +161,7 @@ def run_queries(
     if grown:
         questions[GROWN] = lambda: grown_osds.query(client, answers.get("mgr dump"))
     questions[MIRRORING] = lambda: mirror_view.query(client, answers, timeout)
+    questions[PEERS] = lambda: zone_peers.query(client, answers.get("versions"), timeout)
     questions[USAGE] = lambda: osd_usage.query(client, answers.get("df"), answers.get("mgr dump"))
     for command, question in questions.items():
         if time.monotonic() > until:
@@ -439,6 +442,7 @@ _SECTIONS: Mapping[str, tuple[tuple[str, ...], Any]] = {
     "auth": (("auth ls",), describe_users),
     "locks": ((_LOCKS,), lock_holders),
     "intents": ((INTENTS,), intents.parse),
+    "gateways_with_peers": ((PEERS,), pass_through),
     "mirroring": ((MIRRORING,), pass_through),
     "made": ((MADE,), made_objects.parse_records),
 }

@@ -1,0 +1,95 @@
+"""Keeps the sync between zones working in an upgrade to gateways with strict signatures.
+
+These gateways reject what older gateways of other zones send, unless `rgw_sigv4_insecure` is set.
+That option turns a security fix off, and only the user knows when the last site is upgraded. So we
+neither set nor remove it.
+"""
+
+from collections.abc import Collection, Iterator
+
+from orchestrator.model.facts import Cluster, DaemonType, Facts
+from orchestrator.model.plan import Reason
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.upgrade import Obstacle
+from orchestrator.planning.options import option_values
+from orchestrator.planning.upgrades import releases
+from orchestrator.planning.upgrades.known_versions import STRICT_SIGNATURES
+from orchestrator.planning.upgrades.releases import Version
+
+OPTION = "rgw_sigv4_insecure"
+_REMEDY = (
+    f"run `ceph config set client.rgw {OPTION} true --force`, or set that option in the store's "
+    "gateway.rgwConfig"
+)
+
+
+def obstacles(
+    spec: CephClusterSpec, cluster: Cluster, target: Version, lenient_zones: Collection[str]
+) -> Iterator[Obstacle]:
+    """Hold the gateways back while one with peers would start without the option.
+
+    The gateways of `lenient_zones` get it from their manifests when they restart.
+    """
+    if spec.skip_upgrade_checks or not _becomes_strict(cluster, target):
+        return
+    if cluster.gateways_with_peers is None:
+        if not _is_stored_for("client.rgw", cluster):
+            text = "the gateways wait until `radosgw-admin period get` tells whether their zones "
+            yield Obstacle(code="UpgradeWaits", message=f"{text}have peers; or {_REMEDY}")
+        return
+    strict_zones = {
+        zone
+        for gateway, zone in cluster.gateways_with_peers.items()
+        if zone not in lenient_zones and not _is_stored_for(f"client.rgw.{gateway}", cluster)
+    }
+    for zone in sorted(strict_zones):
+        text = (
+            f"no gateway is upgraded, because with Ceph {releases.format_version(target)} the zone "
+            f"{zone} would reject the requests of its older peers; {_REMEDY}"
+        )
+        yield Obstacle(code="MultisiteSignatures", message=text, transient=False)
+
+
+def notices(facts: Facts) -> Iterator[Reason]:
+    """Announce the option before the gateways have their turn, and remind of it afterwards."""
+    cluster, upgrade = facts.cluster, facts.upgrade
+    if cluster is None:
+        return
+    if upgrade is None:
+        running = releases.count_daemons_by_version(cluster, DaemonType.RGW)
+        if any(version in STRICT_SIGNATURES for version in running) and _is_in_use(facts, cluster):
+            text = f"{OPTION} turns off the fix for CVE-2026-54330; remove it when all sites of "
+            yield Reason(code="MultisiteSignatures", message=f"{text}the realm are upgraded")
+    elif (
+        _becomes_strict(cluster, releases.parse_version(upgrade.target))
+        and cluster.gateways_with_peers is None
+        and not _is_in_use(facts, cluster)
+    ):
+        text = (
+            f"gateways of Ceph {upgrade.target} reject the requests of older zones; only if a zone "
+            f"syncs with others, {_REMEDY}"
+        )
+        yield Reason(code="MultisiteSignatures", message=text)
+
+
+def is_on(value: str) -> bool:
+    return option_values.are_equivalent("true", value)
+
+
+def _becomes_strict(cluster: Cluster, target: Version | None) -> bool:
+    running = releases.count_daemons_by_version(cluster, DaemonType.RGW)
+    return target in STRICT_SIGNATURES and any(old not in STRICT_SIGNATURES for old in running)
+
+
+def _is_stored_for(entity: str, cluster: Cluster) -> bool:
+    """Look the option up as the mons do: the longest start of the name wins, and `global` last."""
+    stored = {setting.who: setting.value for setting in cluster.config if setting.name == OPTION}
+    sections = (section for section in stored if f"{entity}.".startswith(f"{section}."))
+    return is_on(stored.get(max(sections, key=len, default="global"), "false"))
+
+
+def _is_in_use(facts: Facts, cluster: Cluster) -> bool:
+    values = [setting.value for setting in cluster.config if setting.name == OPTION]
+    for host in facts.hosts.values():
+        values += [own[OPTION].value for own in host.running_options.values() if OPTION in own]
+    return any(map(is_on, values))

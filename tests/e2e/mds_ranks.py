@@ -1,0 +1,37 @@
+"""Changes the number of active MDS of the filesystem `files` while Ceph warns of an MDS."""
+
+from pathlib import Path
+
+import yaml
+
+from tests.e2e.site import Done, Site, checked
+from tests.waiting import eventually
+
+
+def change_beside_a_warning(site: Site, manifest: Path) -> None:
+    def ask(verb: str, active_count: int) -> Done:
+        documents = [document for document in yaml.safe_load_all(manifest.read_text()) if document]
+        (files,) = (document for document in documents if document["kind"] == "CephFilesystem")
+        files["spec"]["metadataServer"]["activeCount"] = active_count
+        edited = site.folder / "ranks.yaml"
+        edited.write_text(yaml.safe_dump_all(documents))
+        return site.orchestrator(verb, manifest=edited)
+
+    def ranks() -> list[int]:
+        return list(site.ceph("fs", "get", "files")["mdsmap"]["in"])
+
+    site.ssh("ceph-1", "ceph config set mds mds_inject_health_dummy true")
+    try:
+        eventually(lambda: site.ceph("health")["checks"], good=lambda codes: "MDS_DUMMY" in codes)
+        assert "EPERM" in site.ssh("ceph-1", "ceph fs set files max_mds 2 2>&1 || true")
+        checked(ask("run", 2))
+        assert ranks() == [0, 1]
+
+        assert "not go from 2 to 1 active MDS while Ceph reports MDS_DUMMY" in ask("plan", 1).out
+        site.ssh("ceph-1", "ceph health mute MDS_DUMMY --sticky")
+        checked(ask("run", 1))
+        assert ranks() == [0]
+    finally:
+        site.ssh(
+            "ceph-1", "ceph config rm mds mds_inject_health_dummy; ceph health unmute MDS_DUMMY"
+        )

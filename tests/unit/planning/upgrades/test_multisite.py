@@ -1,0 +1,67 @@
+"""Test that an upgrade to strict signatures does not cut a zone off from its peers."""
+
+import json
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.kinds import upgrading
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.model.facts import DaemonType, Setting
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Child, Objects
+from tests.fakes import clusters, facts
+from tests.unit.planning.upgrades import test_turns
+from tests.unit.planning.upgrades.test_turns import CORE, after, planned, upgraded
+
+cluster = test_turns.cluster
+OPTION, CODE = "rgw_sigv4_insecure", "MultisiteSignatures"
+PEERS = {"s.a": "paris"}
+
+
+@pytest.fixture
+def site(cluster):
+    host, gateway = cluster.hosts["store-a"], facts.daemon(DaemonType.RGW, "s.a", record="r")
+    return facts.changed(cluster, replace(host, daemons=(*host.daemons, gateway)))
+
+
+def stored(values):
+    return tuple(Setting(section=who, name=OPTION, value=value) for who, value in values.items())
+
+
+@pytest.mark.parametrize(
+    ("peers", "in_mons", "in_manifest", "obstacles"),
+    [
+        (PEERS, {}, {}, [CODE]),
+        (PEERS, {"client.rgw.other": "true"}, {}, [CODE]),
+        (PEERS, {"global": "true", "client.rgw.s": "false"}, {}, [CODE]),
+        (PEERS, {"client.rgw": "true"}, {}, []),
+        (PEERS, {}, {OPTION: "true"}, []),
+        ({}, {}, {}, []),
+        (None, {}, {}, ["UpgradeWaits"]),
+        (None, {"global": "true"}, {}, []),
+    ],
+)
+def test_a_gateway_with_peers_waits_for_the_option(site, peers, in_mons, in_manifest, obstacles):
+    fields = {"zone": {"name": "paris"}, "gateway": {"port": 80, "rgwConfig": in_manifest}}
+    spec = ObjectStoreSpec.model_validate_json(json.dumps(fields))
+    store = Child(key=ObjectKey("CephObjectStore", "rook-ceph", "s"), spec=spec)
+    seen = after(site, *CORE, gateways_with_peers=peers, config=stored(in_mons))
+
+    marked = upgrading.mark_daemons(Objects(cluster=clusters.cluster(), children=(store,)), seen)
+
+    assert [obstacle.code for obstacle in marked.upgrade.obstacles] == obstacles
+    assert [gateway.held for _, gateway in marked.daemons(DaemonType.RGW)] == [bool(obstacles)]
+
+
+def test_the_option_is_announced_before_and_recalled_afterwards(site):
+    def note(plan):
+        return "".join(reason.message for reason in plan.notices if reason.code == CODE)
+
+    first = planned(after(site))
+    assert upgraded(first.changes)
+    assert f"ceph config set client.rgw {OPTION} true" in note(first)
+    assert "remove it" in note(
+        planned(after(site, *CORE, "rgw", config=stored({"client": "true"})))
+    )
+    assert note(planned(after(site, *CORE, "rgw"))) == ""
