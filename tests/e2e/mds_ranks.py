@@ -7,6 +7,8 @@ import yaml
 from tests.e2e.site import Done, Site, checked
 from tests.waiting import eventually
 
+WARNING = "MDS_CACHE_OVERSIZED"
+
 
 def change_beside_a_warning(site: Site, manifest: Path) -> None:
     def ask(verb: str, active_count: int) -> Done:
@@ -20,18 +22,18 @@ def change_beside_a_warning(site: Site, manifest: Path) -> None:
     def ranks() -> list[int]:
         return list(site.ceph("fs", "get", "files")["mdsmap"]["in"])
 
-    site.ssh("ceph-1", "ceph config set mds mds_inject_health_dummy true")
+    site.ssh("ceph-1", "ceph config set mds mds_health_cache_threshold 0")
     try:
-        eventually(lambda: site.ceph("health")["checks"], good=lambda codes: "MDS_DUMMY" in codes)
+        eventually(lambda: site.ceph("health")["checks"], good=lambda codes: WARNING in codes)
         assert "EPERM" in site.ssh("ceph-1", "ceph fs set files max_mds 2 2>&1 || true")
         checked(ask("run", 2))
         assert ranks() == [0, 1]
 
-        assert "not go from 2 to 1 active MDS while Ceph reports MDS_DUMMY" in ask("plan", 1).out
-        site.ssh("ceph-1", "ceph health mute MDS_DUMMY --sticky")
+        assert f"not go from 2 to 1 active MDS while Ceph reports {WARNING}" in ask("plan", 1).out
+        site.ssh("ceph-1", f"ceph health mute {WARNING} --sticky")
         checked(ask("run", 1))
         assert ranks() == [0]
     finally:
         site.ssh(
-            "ceph-1", "ceph config rm mds mds_inject_health_dummy; ceph health unmute MDS_DUMMY"
+            "ceph-1", f"ceph config rm mds mds_health_cache_threshold; ceph health unmute {WARNING}"
         )

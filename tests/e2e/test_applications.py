@@ -11,6 +11,7 @@ from shlex import quote
 import pytest
 
 from tests.applications import use
+from tests.e2e import mds_ranks
 from tests.e2e.gateways import PEM, TwoGateways
 from tests.e2e.site import Site, checked
 from tests.waiting import eventually
@@ -107,6 +108,10 @@ def test_no_file_is_lost_when_the_mds_is_killed(site: Site) -> None:
 
     count = use.write_files_while_the_mds_dies(partial(site.ssh, "ceph-1"), kill)
     use.files(partial(site.ssh, "ceph-2"), "read", count)
+
+
+def test_the_active_count_changes_beside_a_warning_of_an_mds(site: Site, manifest: Path) -> None:
+    mds_ranks.change_beside_a_warning(site, manifest)
 
 
 def test_no_object_is_lost_when_the_gateway_is_killed(site: Site, s3: use.S3) -> None:

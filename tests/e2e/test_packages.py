@@ -56,7 +56,9 @@ def offers(site: Site, repository: object) -> Any:
 def test_the_plan_knows_what_would_fail(host: Site, repository: str, code: str, cause: str) -> None:
     variables = host.folder / "group_vars" / "all.yml"
     variables.parent.mkdir(exist_ok=True)
-    variables.write_text(json.dumps({"ceph_package_repository": repository}))
+    variables.write_text(
+        json.dumps({"ceph_packages": "managed", "ceph_package_repository": repository})
+    )
     manifest = host.changed_manifest(
         "squid", cephVersion={"image": "ceph:v19"}, mon={"count": 1}, dashboard={"enabled": False}
     )
@@ -64,7 +66,8 @@ def test_the_plan_knows_what_would_fail(host: Site, repository: str, code: str, 
     plan = json.loads(host.orchestrator("plan", "-o", "json", manifest=manifest).out)
 
     assert plan["steps"] == []
-    assert cause in {reason["code"]: reason["message"] for reason in plan["blocked"]}[code]
+    reasons = {reason["code"]: reason["message"] for reason in plan["blocked"]}
+    assert cause in reasons.get(code, ""), json.dumps(reasons)
 
 
 def test_the_named_version_is_installed_and_not_the_newest(host: Site) -> None:

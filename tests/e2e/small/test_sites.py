@@ -12,6 +12,7 @@ from typing import Any
 
 import pytest
 import yaml
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import zone_peers
 
 from tests import guides
 from tests.applications import sites
@@ -108,6 +109,12 @@ def test_both_zones_know_each_other_and_a_second_run_has_nothing_to_do(
     assert paris.endpoints() == berlin.endpoints() == {"paris": [paris.url], "berlin": [berlin.url]}
     for zone in (paris, berlin):
         assert checked(zone.ask("plan")).strip() == f"rook-ceph/{zone.cluster.name}: nothing to do"
+
+
+def test_an_upgrade_would_find_the_gateways_with_peers(paris: Zone, berlin: Zone) -> None:
+    for zone in (paris, berlin):
+        answers = [zone.admin("period get")], zone.cluster.ceph("service", "dump")
+        assert set(zone_peers.gateways_with_peers(*answers).values()) == {zone.name}
 
 
 def test_users_and_objects_arrive_on_the_other_side(
