@@ -111,6 +111,7 @@ import time
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import failed_modules
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephError,
     read_until,
@@ -278,7 +279,8 @@ def _wait_and_add_csi_group(client: CephClient, wanted: Mapping[str, Any], deadl
         if time.monotonic() > deadline:
             raise CephError(errno.ETIMEDOUT, why)
         time.sleep(_PAUSE_SECONDS)
-    client.command(_GROUP, target="mgr", vol_name=name, group_name="csi")
+    if "volumes" not in failed_modules.in_map(client.command("mgr dump")):  # only CSI needs it
+        client.command(_GROUP, target="mgr", vol_name=name, group_name="csi")
 
 
 def main() -> None:

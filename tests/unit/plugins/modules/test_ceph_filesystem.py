@@ -31,6 +31,7 @@ def dumps(ceph):
     ceph.answers["osd dump"] = {"pools": pools}
     ceph.answers["fs dump"] = {"filesystems": [fs_map(standby_count_wanted=1)]}
     ceph.answers["fs subvolumegroup create"] = ""
+    ceph.answers["mgr dump"] = {}
 
 
 def sent(ceph):
@@ -179,3 +180,9 @@ def test_a_filesystem_that_is_to_stay_is_only_asked_for_its_subvolumes(run, ceph
     assert "it is not empty: 1 subvolume" in run(ceph_filesystem, removed=[stays])["msg"]
     ceph.answers["fs dump"] = {"filesystems": [fs_map(info={})]}  # nobody is served any more
     assert run(ceph_filesystem, removed=[stays])["changed"] is False
+
+
+def test_a_filesystem_is_made_although_the_mgr_cannot_load_volumes(run, ceph):
+    ceph.answers["mgr dump"] = {"available_modules": [{"name": "volumes", "can_run": False}]}
+    run(ceph_filesystem, filesystems=[FILES])
+    assert "fs subvolumegroup create" not in dict(ceph.sent)
