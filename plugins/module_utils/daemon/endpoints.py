@@ -12,6 +12,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common impo
     managed_file,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import ceph_conf
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import listeners
 
 TYPES = ("rgw", "nfs")
 FRONTENDS = "rgw_frontends"
@@ -50,7 +51,7 @@ def of_frontends(frontends: str) -> list[Endpoint]:
             if name.endswith("endpoint") and not port.isdecimal():
                 address, port = value, "443" if tls else "80"
             if re.fullmatch(r"[0-9]{1,5}", port):
-                endpoints.append(Endpoint(int(port), plain_address(address), tls))
+                endpoints.append(Endpoint(int(port), listeners.plain_address(address), tls))
     return endpoints
 
 
@@ -65,12 +66,6 @@ def missing_files(frontends: str) -> list[str]:
         and "$" not in path
         and not Path(path).exists()
     ]
-
-
-def plain_address(address: str) -> str:
-    """Return an IP without brackets, or "" for one that stands for all addresses."""
-    bare = address.strip("[]").lower()
-    return bare if bare.strip("0.:") else ""
 
 
 def _settings(frontends: str) -> list[tuple[str, str]]:

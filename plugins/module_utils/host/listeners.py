@@ -11,7 +11,6 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import endpoints
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator
@@ -54,7 +53,7 @@ def collect() -> list[dict[str, Any]]:
 def held_ports() -> list[HeldPort]:
     """List all ports on which something listens."""
     every = _listening(range(1 << 16))
-    return sorted({replace(held, address=endpoints.plain_address(held.address)) for held in every})
+    return sorted({replace(held, address=plain_address(held.address)) for held in every})
 
 
 def _listening(ports: Collection[int]) -> Iterator[HeldPort]:
@@ -106,3 +105,9 @@ def _links(folder: Path) -> Iterator[str]:
 def _daemon_name(process: Path) -> str:
     groups = (process / "cgroup").read_text("utf-8", "replace").replace("/", " ").split()
     return ".".join(next(filter(None, map(daemon_types.parse_unit_name, groups)), ()))
+
+
+def plain_address(address: str) -> str:
+    """Return an IP without brackets, or "" for one that stands for all addresses."""
+    bare = address.strip("[]").lower()
+    return bare if bare.strip("0.:") else ""
