@@ -1,5 +1,7 @@
 """Reads the ports in `rgw_frontends`, as `module_utils/daemon/endpoints.py` does on the hosts."""
 
+import contextlib
+import ipaddress
 import re
 from typing import NamedTuple
 
@@ -30,4 +32,6 @@ def _endpoint(name: str, value: str) -> Endpoint | None:
     if name.endswith("endpoint") and not port.isdecimal():
         address, port = value, "443" if tls else "80"
     address = address.strip("[]").lower() if address.strip("[]0.:") else ""
+    with contextlib.suppress(ValueError):  # hosts report an IP in its shortest form
+        address = str(ipaddress.ip_address(address))
     return Endpoint(int(port), address, tls) if re.fullmatch(r"[0-9]{1,5}", port) else None

@@ -10,10 +10,15 @@ import time
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    daemon_types,
+    managed_file,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import ceph_conf
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
     endpoints,
     probes,
@@ -65,24 +70,45 @@ def judge(process: Process, listening: Sequence[HeldPort]) -> Verdict:
     # A mirror daemon knows `objecter_requests` only after it has got the mons' configuration.
     answer = _ask(process, prefix="status" if process.type == "mds" else "objecter_requests")
     if not answer:
-        # An admin may have moved the socket. Then only Ceph's maps can tell.
-        moved = process.seconds > START_SECONDS and not running_options.sockets(process.name)
-        return Verdict("" if moved else "it does not answer on its admin socket")
+        return Verdict(
+            "" if _has_moved_socket(process) else "it does not answer on its admin socket"
+        )
     state = answer.get("state")
     return Verdict("" if state in (None, *_MDS_STATES) else f"its state is {state}")
 
 
+def may_listen(process: Process, listening: Sequence[HeldPort]) -> bool:
+    """Return whether the daemon has a port, or one of its ports has an owner that is unknown."""
+    if any(held.daemon == process.name for held in listening):
+        return True
+    unowned = {held.port for held in listening if not held.program}
+    return any(endpoint.port in unowned for endpoint in _endpoints(process))
+
+
+def _has_moved_socket(process: Process) -> bool:
+    """Return whether an admin has moved the admin socket. Then only Ceph's maps can tell."""
+    if running_options.sockets(process.name):
+        return False
+    entity = daemon_types.by_name(process.type).entity(process.id)
+    sections = ceph_conf.parse(managed_file.read(cluster.CONF))
+    return process.seconds > START_SECONDS or any(
+        sections.get(name, {}).keys() & {"admin_socket", "run_dir"}
+        for name in ("global", entity.partition(".")[0], entity)
+    )
+
+
 def _judge_ports(process: Process, listening: Sequence[HeldPort]) -> Verdict:
     wanted = _endpoints(process)
-    if not wanted and not any(held.daemon == process.name for held in listening):
-        return Verdict("it listens on no port", stuck=_has_given_up(process))
-    for endpoint in wanted:
+    own = [held for held in listening if held.daemon == process.name]
+    if not wanted and not own:
+        return Verdict("it listens on no port", stuck=_has_given_up(process, own))
+    for endpoint in (_as_bound(endpoint, own) for endpoint in wanted):
         holders = [held for held in listening if endpoint.overlaps(held.port, held.address)]
         # If the owner of a socket cannot be read, the answer decides.
-        if not any(held.daemon == process.name or not held.program for held in holders):
+        if not any(held in own or not held.program for held in holders):
             other = f", which {holders[0].daemon or holders[0].program} uses" if holders else ""
             why = f"it does not listen on port {endpoint.port}{other}"
-            return Verdict(why, stuck=_has_given_up(process))
+            return Verdict(why, stuck=_has_given_up(process, own))
         if problem := _probe(process, endpoint):
             return Verdict(problem)
     return Verdict()
@@ -97,6 +123,13 @@ def _endpoints(process: Process) -> list[endpoints.Endpoint]:
     return endpoints.configured(process.type, process.id, process.data_dir)
 
 
+def _as_bound(endpoint: endpoints.Endpoint, own: Sequence[HeldPort]) -> endpoints.Endpoint:
+    """Prefer the kernel's address: the configuration may have a host name, or a scope of IPv6."""
+    bound = [held.address for held in own if held.port == endpoint.port]
+    differs = bound and endpoint.address not in bound
+    return endpoint._replace(address=bound[0]) if differs else endpoint
+
+
 def _probe(process: Process, endpoint: endpoints.Endpoint) -> str:
     def ask(address: str) -> str:
         if process.type == "nfs":
@@ -108,9 +141,12 @@ def _probe(process: Process, endpoint: endpoints.Endpoint) -> str:
     return "" if only_ipv6 else problem
 
 
-def _has_given_up(process: Process) -> bool:
-    """Return whether the daemon will never open its port. The journal only shortens the wait."""
-    if process.seconds > START_SECONDS:
+def _has_given_up(process: Process, own: Sequence[HeldPort]) -> bool:
+    """Return whether the daemon will never open its port. `own` has the ports that it has opened.
+
+    A gateway on another port may have clients there, so its age alone proves nothing.
+    """
+    if process.seconds > START_SECONDS and not (own and process.type == "rgw"):
         return True
     unit = daemon_types.by_name(process.type).unit(process.id)
     return _FRONTEND_FAILED in systemctl.journal_tail(

@@ -47,9 +47,10 @@ def stuck_units(daemons: Sequence[Daemon], units: Mapping[str, systemctl.Unit]) 
 def kill_if_unused(daemons: Sequence[Daemon]) -> None:
     """Kill the gateways that listen nowhere. They have no client, and they ignore SIGTERM."""
     gateways = [daemon for daemon in daemons if daemon.type == "rgw"]
-    listening = {held.daemon for held in listeners.held_ports()} if gateways else set()
+    listening = listeners.held_ports() if gateways else []
     for gateway in gateways:
-        if gateway.name not in listening:
+        process = serving.Process(gateway.type, gateway.id, gateway.data_dir, seconds=0)
+        if not serving.may_listen(process, listening):
             with contextlib.suppress(HostError):  # it has no process
                 systemctl.run("kill", [gateway.unit], "--signal=KILL")
                 systemctl.run("stop", [gateway.unit])

@@ -108,6 +108,8 @@ def _daemon_name(process: Path) -> str:
 
 
 def plain_address(address: str) -> str:
-    """Return an IP without brackets, or "" for one that stands for all addresses."""
+    """Return an IP in its shortest form, or "" for one that stands for all addresses."""
     bare = address.strip("[]").lower()
+    with contextlib.suppress(ValueError):  # civetweb takes host names too
+        bare = str(ipaddress.ip_address(bare))
     return bare if bare.strip("0.:") else ""

@@ -3,12 +3,14 @@
 import socket
 import threading
 from contextlib import contextmanager
+from types import SimpleNamespace
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
     endpoints,
     probes,
     serving,
+    serving_setup,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host.listeners import HeldPort
 
@@ -71,12 +73,61 @@ def test_the_port_of_another_gateway_does_not_count(monkeypatch, seconds, journa
         ("beast endpoint=0.0.0.0:81, beast endpoint=[::]:82", [(81, "", False), (82, "", False)]),
         ("beast endpoint=192.0.2.1", [(80, "192.0.2.1", False)]),
         ("beast ssl_endpoint=[2001:db8::1]", [(443, "2001:db8::1", True)]),
+        ("beast endpoint=[2001:0DB8:0:0::01]:81", [(81, "2001:db8::1", False)]),
         ("civetweb port=192.0.2.1:80+443s", [(80, "192.0.2.1", False), (443, "", True)]),
         ("beast so_reuseport=1 port=http", []),
     ],
 )
 def test_host_and_planner_read_the_same_ports(text, expected):
     assert endpoints.of_frontends(text) == frontends.endpoints(text) == expected
+
+
+@pytest.fixture
+def conf(monkeypatch, tmp_path):
+    """The ceph.conf of a host on which no admin socket is in the usual folder."""
+    monkeypatch.setattr(serving.running_options, "SOCKETS", tmp_path)
+    monkeypatch.setattr(endpoints.cluster, "CONF", str(tmp_path / "ceph.conf"))
+    return tmp_path / "ceph.conf"
+
+
+def test_an_edit_for_the_next_start_does_not_make_a_gateway_stuck(monkeypatch, conf):
+    monkeypatch.setattr(serving.systemctl, "journal_tail", lambda *_, **__: "")
+    conf.write_text("[client.rgw.a]\nrgw frontends = beast port=81\n")
+    own = HeldPort(80, "", "radosgw", "rgw.a")
+    verdict = serving.judge(serving.Process("rgw", "a", "", 9000), [own])
+    assert verdict == serving.Verdict("it does not listen on port 81", stuck=False)
+
+
+def test_a_gateway_is_asked_at_the_address_that_it_has_bound(conf):
+    with answering(b"HTTP/1.1 200 OK\r\nx-amz-request-id: tx1\r\n\r\n") as (address, port):
+        conf.write_text(f"[client.rgw.a]\nrgw frontends = civetweb port=localhost:{port}\n")
+        own = HeldPort(port, address, "radosgw", "rgw.a")
+        assert serving.judge(serving.Process("rgw", "a", "", 9000), [own]) == serving.Verdict()
+
+
+@pytest.mark.parametrize(
+    ("kind", "section", "awaited"),
+    [
+        ("mds", "global", False),
+        ("mds", "mds.a", False),
+        ("mds", "client", True),
+        ("rbd-mirror", "client", False),
+    ],
+)
+def test_an_admin_socket_that_was_moved_is_not_awaited(conf, kind, section, awaited):
+    conf.write_text(f"[{section}]\nadmin socket = /run/ceph/guests/$name.asok\n")
+    assert bool(serving.judge(serving.Process(kind, "a", "", 5), []).why) is awaited
+
+
+@pytest.mark.parametrize(("program", "commands"), [("", []), ("nginx", ["kill", "stop"])])
+def test_a_gateway_that_may_own_its_port_is_not_killed(monkeypatch, conf, program, commands):
+    conf.write_text("[client.rgw.a]\nrgw frontends = beast port=80\n")
+    ran, listening = [], [HeldPort(80, "", program), HeldPort(2049)]
+    monkeypatch.setattr(serving_setup.listeners, "held_ports", lambda: listening)
+    monkeypatch.setattr(serving.systemctl, "run", lambda command, *_: ran.append(command))
+    gateway = SimpleNamespace(type="rgw", id="a", name="rgw.a", unit="unit", data_dir="")
+    serving_setup.kill_if_unused([gateway])
+    assert ran == commands
 
 
 def test_only_plain_paths_of_certificates_are_looked_for(tmp_path):
