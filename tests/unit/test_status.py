@@ -371,3 +371,16 @@ def test_a_manifest_that_is_not_understood_is_not_up_to_date():
         "ManifestInvalid",
         "spec.mon.count: -1",
     )
+
+
+def test_a_full_osd_is_named_with_its_host_and_the_ways_out():
+    seen = facts.healthy()
+    check = {"severity": "HEALTH_ERR", "summary": {"message": "1 full osd(s)"}}
+    health = {"status": "HEALTH_ERR", "checks": {"OSD_FULL": check}}
+    osds = tuple(replace(osd, full=osd.id == 1, host="store-b") for osd in seen.cluster.osds)
+    seen = replace(seen, cluster=replace(seen.cluster, osds=osds, status={"health": health}))
+
+    assert summary(seen)["ceph"]["details"]["OSD_FULL"]["message"] == (
+        "1 full osd(s): no room is left in osd.1 on store-b, so the pools there take no writes. "
+        "Add disks, delete data, or raise spec.storage.fullRatio a little to gain time"
+    )

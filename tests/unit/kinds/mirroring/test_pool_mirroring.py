@@ -225,3 +225,13 @@ def test_the_status_says_why_ceph_did_not_answer():
 def test_bad_values_are_refused(section):
     with pytest.raises(ValidationError):
         pool({**ON, **section})
+
+
+def test_only_mirroring_with_schedules_needs_the_mgr_module_rbd_support():
+    seen = known()
+    modules = replace(seen.cluster.mgr_modules, failed={"rbd_support": "no yaml"})
+    seen = replace(seen, cluster=replace(seen.cluster, mgr_modules=modules))
+
+    assert codes(planned(seen, pool(ON))) == []
+    hourly = pool({**ON, "snapshotSchedules": [{"interval": "1h"}]})
+    assert codes(planned(seen, hourly)) == ["MgrModuleFailed"]

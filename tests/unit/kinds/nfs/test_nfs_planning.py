@@ -239,3 +239,11 @@ def test_a_user_without_a_server_is_removed_only_if_we_made_it(made, expected):
     found = with_view(found, auth=auth, made={**found.cluster.made, **made})
 
     assert len(planned(found).changes) == expected
+
+
+def test_only_the_exports_wait_for_a_mgr_module_that_cannot_load():
+    modules = replace(fresh().cluster.mgr_modules, available=("nfs",), failed={"nfs": "no yaml"})
+    plan = planned(with_view(fresh(), mgr_modules=modules))
+
+    assert codes(plan.blocked) == ["MgrModuleFailed"]
+    assert set(plan.roles["nfs"]) == {"nfs_create_pool", "nfs_clusters"}
