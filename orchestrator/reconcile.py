@@ -21,12 +21,21 @@ from orchestrator.kinds import leaving, upgrading
 from orchestrator.kinds import planning as beside
 from orchestrator.model import consent, mon_outages, refusal
 from orchestrator.model.decisions import Decision
-from orchestrator.model.facts import Facts, Lock, Restarts
+from orchestrator.model.facts import Facts, Lock, Restarts, StoredIdentity
 from orchestrator.model.names import ClusterKey, Fsid, HostName
 from orchestrator.model.objects import Children, Objects
 from orchestrator.model.outcome import Failure, Outcome
 from orchestrator.model.owner import Owner
-from orchestrator.model.plan import CreationStep, MonStep, OsdStep, PackageStep, Plan, Reason, Step
+from orchestrator.model.plan import (
+    CleanupStep,
+    CreationStep,
+    MonStep,
+    OsdStep,
+    PackageStep,
+    Plan,
+    Reason,
+    Step,
+)
 from orchestrator.model.spec import CephCluster
 from orchestrator.planning import skipped_steps
 from orchestrator.planning.adoption import release as giving_back
@@ -81,6 +90,7 @@ class World:
     - `failed_hosts`: hosts that are skipped in this run because a task failed there
     - `given_up`: changes that are not tried again in this run, and why
     - `refused`: when Ceph began to refuse all OSD restarts
+    - `wiped`: the cluster that this run has begun to wipe. Afterwards the hosts no longer name it.
     - `errand`: a special task that replaces the normal plan: deleting single resources, or
       undoing an adoption. No status is written for such a task.
     - `locks`: the Ansible variables for releasing the cluster lock, while we hold that lock
@@ -105,6 +115,7 @@ class World:
     restarts: dict[ClusterKey, Restarts] = field(default_factory=dict)
     refused: dict[ClusterKey, datetime | None] = field(default_factory=dict)
     locks: dict[ClusterKey, Variables] = field(default_factory=dict)
+    wiped: StoredIdentity | None = None
     errand: ObjectDeletion | Release | None = None
 
 
@@ -188,6 +199,8 @@ def compute_plan(
 
 def _plan(cluster: CephCluster, world: World, facts: Facts) -> Plan:
     usable = answers.mark_failed_hosts(facts, world.failed_hosts)
+    if cluster.deleting and usable.identity is None:
+        usable = replace(usable, identity=world.wiped)
     children = () if cluster.deleting else world.children(cluster)
     usable = upgrading.mark_daemons(Objects(cluster=cluster, children=children), usable)
     despite = consent.tolerated_fsids(cluster.annotations)
@@ -352,6 +365,8 @@ def _run_first_step(cluster: CephCluster, world: World, plan: Plan, facts: Facts
     world.on_step(plan, step)
     condition = status.running_step_condition(step, deleting=cluster.deleting)
     _write_status(cluster, world, facts, condition, plan.devices)
+    if isinstance(step, CleanupStep) and step.destroy and step.fsid:
+        world.wiped = StoredIdentity(fsid=step.fsid, established=True)
     found = _first_step_variables(cluster.key, world, plan, facts)
     outcome = world.ansible.apply(found)
     _record_lock_state(cluster.key, world, found, outcome)

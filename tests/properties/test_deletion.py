@@ -106,3 +106,13 @@ def test_the_identity_is_kept_while_a_host_is_silent(silent: int) -> None:
     machines.machines[f"store-{silent}"].reachable = True
     the_world.facts.clear()
     deleted(machines, the_world, [])
+
+
+def test_a_wipe_without_a_stored_identity_ends_beside_the_disk_of_another_cluster() -> None:
+    machines, the_world = made()
+    turned(the_world, deleting=True)
+    deleted(machines, the_world, [])
+    turned(the_world, deleting=True, cleanupPolicy=WORDS)
+    deleted(machines, the_world, [])
+    held = [disk.name for one in machines.machines.values() for disk in one.disks if disk.osd]
+    assert held == ["sdx"]
