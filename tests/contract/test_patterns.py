@@ -31,6 +31,9 @@ COMPUTED = {
             section.replace("*", ".+") for section in pattern_uses.module(CONF_RECORD).WRITTEN
         ]
     },
+    "plugins/module_utils/packages/repository.py": {
+        r"""f'^{field}="?([\\w.-]+)'""": [r'^VERSION_ID="?([\w.-]+)']
+    },
     "roles/osd/files/ceph_osd_grow.py": {
         r"key + b'([^\\0])\\0\\0\\0(\\d+)'": [r"size([^\0])\0\0\0(\d+)"]
     },
