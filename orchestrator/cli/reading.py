@@ -71,7 +71,7 @@ def manifest(
         kinds=kinds,
     )
     if warn:
-        for warning in found.warnings:
+        for warning in (*sources.warnings(), *found.warnings):
             ending.print_to_stderr(f"Warning: {warning}")
     return found
 

@@ -3,14 +3,17 @@
 import glob
 import os
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from contextlib import suppress
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 import click
 
 from orchestrator.cli import texts
+from orchestrator.model import wording
 from orchestrator.watching.fingerprints import VARIABLES
 
+_NAMED = 3
 _ENDINGS = (".yaml", ".yml", ".json")
 _BY_PRODUCTS = (".#", "._")
 """How the names of Emacs' locks and of macOS' attribute files begin. They end like their file."""
@@ -65,6 +68,14 @@ class Sources:
                 yield from [entry] if _is_manifest(entry) else []
             elif self.recursive and not entry.is_symlink():  # a link can lead in a circle
                 yield from self._files_in(entry)
+
+    def warnings(self) -> Iterator[str]:
+        """Name the folders whose manifests are read only with `-R`."""
+        with suppress(click.UsageError):  # a folder that we need not read may be unreadable
+            deeper = set(replace(self, recursive=True).files()) - set(self.files())
+            if folders := sorted({str(file.parent) for file in deeper}):
+                names = wording.join_limited(folders, _NAMED)
+                yield f"the files in {names} are not read; remedy: add -R if they belong here"
 
     def read(self) -> dict[str, str]:
         """Return the text of each file by its name. Raises click.UsageError."""

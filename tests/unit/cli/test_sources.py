@@ -160,3 +160,9 @@ def test_a_watch_follows_files_that_come_change_and_go(built, monkeypatch):
         "c images deep a vms",
         "c deep a vms",
     ]
+
+
+def test_a_folder_that_only_r_would_read_is_named(built):
+    told = "the files in ceph/more are not read; remedy: add -R"
+    assert told in built("plan", "-f", "ceph", "-i", "I").stderr
+    assert told not in built("plan", "-Rf", "ceph", "-i", "I").stderr
