@@ -7,6 +7,7 @@ request has a target (an OSD or a host) and a `goal`, such as drain or remove.
 from dataclasses import dataclass
 
 from orchestrator.model import retirement
+from orchestrator.model.decisions import Decision
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.plan import Action, Plan, RetirementStep
 from orchestrator.model.retirement import HostGoal, OsdGoal, Request
@@ -87,8 +88,16 @@ def _is_at_rest(osd: RetiringOsd, plan: Plan) -> bool:
     if request.goal is OsdGoal.DRAIN:
         return not osd.is_moving
     if osd.awaits_disk:
-        return not any(one.wanted and request.id in one.wanted.osd_ids for one in plan.devices)
+        return not any(_is_new_disk(decision, request) for decision in plan.devices)
     return request.done and not (request.needs_wipe and osd.host)
+
+
+def _is_new_disk(decision: Decision, request: retirement.OsdRequest) -> bool:
+    """Return whether the disk gets the new OSD, or only its metadata device prevents that."""
+    if decision.wanted:
+        return request.id in decision.wanted.osd_ids
+    is_blocked = decision.mistaken and decision.code.startswith("Metadata")
+    return is_blocked and decision.host == request.host
 
 
 def _work(action: Action, verb: str, request: Request) -> Work:

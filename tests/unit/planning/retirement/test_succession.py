@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from orchestrator import planning
 from orchestrator.adoption import storage
 from orchestrator.model.facts import LvmOsd, OsdLabel
 from orchestrator.model.retirement import OsdGoal
@@ -11,7 +12,7 @@ from orchestrator.planning.disks import retired_disks
 from orchestrator.planning.retirement import host_requests, osd_requests, succession
 from orchestrator.planning.retirement.proposal import RefusedError
 from tests.fakes import facts
-from tests.fakes.retirement import asked, changes, cluster, with_host, with_osd
+from tests.fakes.retirement import SPEC, asked, changes, cluster, destroyed, with_host, with_osd
 
 OWN, GENERATED = "/dev/db-vg1/db-lv1", f"/dev/ceph-1/osd-db-{facts.uuid(2)}"
 LABEL = OsdLabel(id=-1, uuid=facts.uuid(2), fsid="")
@@ -91,3 +92,14 @@ def test_the_new_osd_keeps_running_although_its_folder_shows_the_old_uuid():
     disk = replace(disk, osd=replace(disk.osd, uuid=facts.uuid(9)))
     found = with_host(with_osd(asked("replace"), uuid=facts.uuid(9)), devices=(disk,))
     assert changes(found) == ["release request for osd.2"]
+
+
+@pytest.mark.parametrize("has_new_disk", [False, True])
+def test_a_replacement_is_not_done_while_its_new_disk_lacks_the_metadata_device(has_new_disk):
+    proposal = osd_requests.retire(cluster(), [2], OsdGoal.REPLACE)
+    found = destroyed(proposal.predict_facts(cluster()))
+    found = with_host(found, devices=(facts.disk("sdb"),) if has_new_disk else ())
+    storage = {**SPEC["storage"], "config": {"metadataDevice": "sdz"}}
+    plan = planning.plan(facts.spec(storage=storage), found)
+    assert ("MetadataDeviceMissing" in {reason.code for reason in plan.blocked}) is has_new_disk
+    assert proposal.is_carried_out(plan, found) is not has_new_disk
