@@ -156,13 +156,14 @@ def _is_spare(mds: Daemon, facts: Facts, cluster: Cluster) -> bool:
     The first rule that applies decides:
 
     1. If some rank lacks an active MDS, only a stopped MDS may be removed.
-    2. The same holds if too few running MDS daemons would remain to fill all ranks.
+    2. The same holds if too few serving MDS daemons would remain to fill all ranks.
     3. Otherwise the MDS may be removed if it is not active, or if a standby can take over.
     """
     if cluster.filesystems is None or any(len(f.active) < f.ranks for f in cluster.filesystems):
         return not mds.running
-    others = sum(one.running for _, one in facts.daemons(DaemonType.MDS) if one is not mds)
-    if others < sum(one.ranks for one in cluster.filesystems):
+    others = (daemon for _, daemon in facts.daemons(DaemonType.MDS) if daemon is not mds)
+    serving = sum(daemon.running and not daemon.not_serving for daemon in others)
+    if serving < sum(one.ranks for one in cluster.filesystems):
         return not mds.running  # Ceph may still list a standby that was just removed
     fsmap = cluster.status.get("fsmap") or {}
     ranks = [

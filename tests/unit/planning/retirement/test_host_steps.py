@@ -159,3 +159,16 @@ def test_unknown_requests_hold_what_a_request_could_forbid(unknown, found, held)
 def test_a_stopped_daemon_is_started_although_a_request_is_not_understood():
     found = with_daemon(DaemonType.OSD, active="inactive")
     assert changes(in_ceph(found, **UNKNOWN[1])) == ["start osd.0"]
+
+
+@pytest.mark.parametrize(("not_serving", "leaves"), [("", True), ("it hangs", False)])
+def test_an_mds_that_does_not_serve_is_no_standby(not_serving, leaves):
+    found = in_ceph(
+        with_host(four_hosts(), daemons=(facts.mon("c"), facts.daemon(DaemonType.MDS, "f-a"))),
+        filesystems=(Filesystem(name="f", ranks=1, active=("f-a",)),),
+        status={"fsmap": {"up:standby": 1}},
+    )
+    host = found.hosts["store-a"]
+    standby = replace(facts.daemon(DaemonType.MDS, "f-b"), not_serving=not_serving)
+    found = facts.changed(found, replace(host, daemons=(*host.daemons, standby)))
+    assert ("remove mds.f-a" in changes(after(host_requests.drain, found))) is leaves
