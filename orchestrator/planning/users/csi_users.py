@@ -8,7 +8,7 @@ If the manifest changes the key type or raises `keyGeneration`, a new user is cr
 Mounted volumes keep using the old user.
 """
 
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 
 from orchestrator.model import key_generations
 from orchestrator.model.facts import AuthEntity, Cluster, Facts, Host
@@ -153,7 +153,7 @@ def _key_type_reason(spec: CephClusterSpec, cluster: Cluster) -> str:
     if wrong:
         return (
             f"{FIELD} is {key_type(spec)}, and "
-            f"{_describe_users(wrong)} {wrong[0].key_type}: new users "
+            f"{_describe_users(wrong)}: new users "
             "with the wanted type are created, and the old ones stay for mounted volumes"
         )
     listed = spec.security.cephx.allowed_ciphers or ()
@@ -172,10 +172,14 @@ def _users_with_wrong_key(spec: CephClusterSpec, cluster: Cluster) -> list[AuthE
     return [one for one in _users(cluster) if asked and one.key_type not in {"", asked}]
 
 
-def _describe_users(users: Collection[AuthEntity]) -> str:
-    first = next(iter(users)).entity
-    more = f" and {len(users) - 1} more have keys" if len(users) > 1 else " has a key"
-    return f"{first}{more} of the type"
+def _describe_users(users: Sequence[AuthEntity]) -> str:
+    """Say which users have the same key type as the first."""
+    kind = users[0].key_type
+    first, *others = (user.entity for user in users if user.key_type == kind)
+    if not others:
+        return f"{first} has a key of the type {kind}"
+    rest = others[0] if len(others) == 1 else f"{len(others)} more"
+    return f"{first} and {rest} have keys of the type {kind}"
 
 
 def notices(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:

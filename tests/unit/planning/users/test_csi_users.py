@@ -190,3 +190,13 @@ def test_a_rotation_that_was_cut_off_before_the_secrets_goes_on_and_spares_the_n
     ((_, settings),) = work(seen(users("aes", ".3"), BOTH), **rotated(2, keepPriorKeyCountMax=0))
 
     assert "retired" not in settings
+
+
+@pytest.mark.parametrize(
+    ("second_type", "text"),
+    [("aes256k", "and client.csi-rbd-node have keys"), ("none", "has a key")],
+)
+def test_only_users_with_the_named_key_type_are_listed(second_type, text):
+    auth = (users("aes256k")[0], users(second_type)[1], *users("aes")[2:])
+    ((reason, _),) = work(seen(auth), **ASKED)
+    assert f"client.csi-rbd-provisioner {text} of the type aes256k" in reason
