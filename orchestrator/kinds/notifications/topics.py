@@ -41,6 +41,8 @@ def _plan_topic(
     obstacles = [*_store_obstacles(topic, usable, wanted, facts), *_rivals(topic, wanted, facts)]
     entry = {**after.module_input(facts, wanted), **_settings(topic, facts)}
     purpose = f"events go to {_public_address(topic.spec)}"
+    if facts.in_kubernetes and topic.key.namespace != wanted.cluster.key.namespace:
+        topic = replace(topic, annotations={})  # a tenant cannot allow a takeover
     return obstacles or [work.writing(topic, before, after, entry, purpose)]
 
 

@@ -7,6 +7,7 @@ from dataclasses import replace
 import pytest
 import yaml
 
+from orchestrator.kinds import takeover
 from orchestrator.kinds.notifications import planning, removal, topics
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.manifest.support import Platform
@@ -178,3 +179,16 @@ def test_a_wrong_filter_is_refused(documents, filters, words):
     documents["changes"]["spec"]["filter"] = filters
     (problem,) = manifests.refusals(text(documents), kinds=CHILDREN)
     assert words in problem
+
+
+@pytest.mark.parametrize(
+    ("pods", "namespace", "allowed"),
+    [(True, "team", False), (True, "rook-ceph", True), (False, "team", True)],
+)
+def test_the_plan_promises_a_tenant_no_takeover(documents, pods, namespace, allowed):
+    annotations = {takeover.ANNOTATION: takeover.CONSENT}
+    documents["hook"]["metadata"] |= {"namespace": namespace, "annotations": annotations}
+    found = facts({})
+    hosts = {name: replace(host, pods=pods) for name, host in found.hosts.items()}
+    (change,) = topics.plan(wanted(documents), replace(found, hosts=hosts)).changes
+    assert ("taken over and changed" in change.reason) is allowed
