@@ -27,6 +27,9 @@ def is_done(ask: Ask, prefix: str, given: Given, error_number: int) -> bool:
     """
     if prefix in _REMOVALS:
         return error_number == errno.ENOENT
+    if prefix == "fs snapshot mirror add":
+        # Ceph also lists a directory that it is removing, and refuses to add that with EAGAIN.
+        return error_number == errno.EEXIST and _is_mirrored(ask, given)
     if prefix == "fs snapshot mirror remove":
         # Ceph lists the directory until a mirror daemon lets go of it, and says EINVAL meanwhile.
         return error_number == (errno.EINVAL if _is_mirrored(ask, given) else errno.ENOENT)
@@ -76,7 +79,6 @@ _PROOFS: Mapping[str, Callable[[Ask, Given], bool]] = {
     "mon enable_stretch_mode": lambda ask, given: _is_tiebreaker(ask, given["tiebreaker_mon"]),
     "mon set_new_tiebreaker": lambda ask, given: _is_tiebreaker(ask, given["name"]),
     "fs add_data_pool": _has_data_pool,
-    "fs snapshot mirror add": _is_mirrored,
     "fs snap-schedule add": _has_schedule,
     "fs snap-schedule remove": lambda ask, given: not _has_schedule(ask, given),
     "fs snap-schedule retention add": _has_retention,
