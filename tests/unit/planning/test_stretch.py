@@ -126,7 +126,7 @@ def test_otherwise_the_plan_says_what_is_missing(found, words):
 def test_a_pool_gets_two_copies_in_each_site_whatever_its_failure_domain():
     steps = ("take default", "choose firstn 0 type zone", "chooseleaf firstn 2 type osd", "emit")
     rule = CrushRule(name=stretch.RULE, failure_domain="zone", steps=steps)
-    spec = PoolSpec(replicated=Replicated(size=4))
+    spec = PoolSpec(replicated=Replicated(size=4), crush_root="default")
     cluster = facts.view(crush_rules=(rule,), tiebreaker="a")
     assert crush_steps.rule_steps(crush_steps.in_stretch_mode(spec, cluster)) == steps
     assert crush_steps.in_stretch_mode(spec, replace(cluster, tiebreaker="")) is spec
