@@ -45,7 +45,7 @@ options:
       booted_after:
         description:
           - The epoch after which the OSD must have come up. An OSD that has just been stopped may
-            still be up in the map.
+            still be up in the map. The module then also gives its placement groups time to peer.
         type: int
         default: -1
   first_quorum:
@@ -129,7 +129,10 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
     CephError,
     read_until,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    cluster,
+    upgrade_checks,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import readiness
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon.readiness import Look
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import mon_store
@@ -140,6 +143,7 @@ if TYPE_CHECKING:
 
 _NOT_YET = (errno.ETIMEDOUT, errno.ENOENT, errno.ECONNREFUSED)
 _PAUSE = 0.5
+_PEERING_SECONDS = 60.0
 
 
 def observe(client: CephClient, parameters: Mapping[str, Any]) -> Look:
@@ -204,9 +208,23 @@ def _wait(parameters: Mapping[str, Any], seconds: float) -> tuple[Look, float]:
         )
         look.found["fsid"] = read(lambda: cluster.fsid_of(client))
         classes = read(lambda: readiness.device_classes(client)) if look.found["osds"] else {}
+        restarted = [osd["id"] for osd in parameters["osds"] if osd["booted_after"] >= 0]
+        if restarted and not look.missing and left > longer:
+            longer += _wait_for_peering(client, restarted, min(left - longer, _PEERING_SECONDS))
     for osd in look.found["osds"]:
         osd["device_class"] = classes.get(osd["id"], "")
     return look, waited + longer
+
+
+def _wait_for_peering(client: CephClient, osds: list[int], seconds: float) -> float:
+    """An OSD is up before it serves. This fails nothing: the next restart has its own check."""
+    began = time.monotonic()
+    with contextlib.suppress(CephError):  # only a mgr knows placement groups
+        upgrade_checks.ask_for_reports(client, [f"osd.{osd}" for osd in osds])
+        readiness.wait_until_ready(
+            lambda: Look(upgrade_checks.still_peering(client, osds), {}), seconds
+        )
+    return time.monotonic() - began
 
 
 _NOTHING: dict[str, Any] = {"fsid": "", "mons": [], "osds": [], "unknown_osds": []}

@@ -69,6 +69,18 @@ def why_next_osds_wait(client: CephClient, restarted: Sequence[str], osds: Seque
     return str(stoppable.check_until_ok(client, osds, 1, _ASKING_SECONDS, osd_map)[-1]["reason"])
 
 
+def still_peering(client: CephClient, osds: Sequence[int]) -> list[str]:
+    """Return the placement groups that have not finished peering since these OSDs came up."""
+    up_since = pg_copies.boot_epochs(client.command("osd dump"))
+    return [
+        pg["pgid"]
+        for osd in up_since.keys() & osds
+        for pg in stoppable.reports_of(client, osd)
+        if int(pg["reported_epoch"]) < up_since[osd]
+        or {"peering", "activating", "stale"} & set(pg["state"].split("+"))
+    ]
+
+
 def ask_for_reports(client: CephClient, restarted: Sequence[str]) -> None:
     """Make the placement groups of restarted OSDs report their state immediately.
 

@@ -97,3 +97,17 @@ def test_check_mode_without_a_cluster(run, ceph, monkeypatch: pytest.MonkeyPatch
 def test_the_error_for_an_unreachable_cluster_is_cephs(run, ceph) -> None:
     ceph.answers["mon dump"] = CephError(errno.ETIMEDOUT, "the cluster did not answer")
     assert run(ceph_ready_info)["msg"] == "the cluster did not answer"
+
+
+def test_a_restarted_osd_is_awaited_until_its_placement_groups_are_active(run, ceph) -> None:
+    def report(state, epoch):
+        pg = {"pgid": "1.0", "state": state, "reported_epoch": epoch, "acting_primary": 0}
+        return Answer({"pg_ready": True, "pg_stats": [pg]})
+
+    ceph.answers["osd dump"] = {"osds": [{**UP, "up_from": 9}], "flags": ""}
+    ceph.answers["osd tree"] = {"nodes": []}
+    ceph.answers["flush_pg_stats"] = ""
+    old = report("active+clean", 7)
+    ceph.answers["pg ls-by-osd"] = [old, old, report("peering", 9), report("active+degraded", 10)]
+    assert run(ceph_ready_info, osds=[{"id": 0, "booted_after": 5}])["missing"] == []
+    assert [prefix for prefix, _ in ceph.sent].count("pg ls-by-osd") == 4
