@@ -75,6 +75,8 @@ def unapplied(context: Context, *sources: str) -> Iterator[Reason]:
             f"of the manifest's {option_values.display_value(name, wanted)}. The value comes from "
             f"{ORIGINS[running.source]}; once it is gone there, restart the daemons one at a time"
         )
+        if (name, running.source) == ("osd_memory_target", "env"):
+            text += ". Ceph derives this value from the memory of OSDs in spec.resources"
         yield Reason(code="OverruledInDaemon", message=text)
 
 
