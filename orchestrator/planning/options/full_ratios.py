@@ -39,6 +39,8 @@ def ratios_to_set(spec: CephClusterSpec, cluster: Cluster | None) -> dict[str, f
         return asked
     if not cluster.full_ratios or _misordered_pairs(asked, cluster.full_ratios):
         return {}
+    if _would_stop_writes(asked, cluster):
+        return {}
     return {kind: value for kind, value in asked.items() if cluster.full_ratios[kind] != value}
 
 
@@ -67,6 +69,24 @@ def blocking_reasons(spec: CephClusterSpec, cluster: Cluster | None) -> Iterator
             f"{values[higher]:g}, which Ceph calls an error; give both in spec.storage"
         )
         yield Reason(code="RatiosOutOfOrder", message=text)
+    if cluster and _would_stop_writes(ratios_from_spec(spec), cluster):
+        text = (
+            f"spec.storage.fullRatio {spec.storage.full_ratio:g} would stop all writes, because an "
+            f"OSD is {_highest_use(cluster):.1%} full already. Choose a higher ratio, or make room"
+        )
+        yield Reason(code="FullRatioTooLow", message=text)
+
+
+def _would_stop_writes(asked: Ratios, cluster: Cluster) -> bool:
+    ratio = asked.get("full", 1.0)
+    return ratio < cluster.full_ratios.get("full", 0.0) and ratio <= _highest_use(cluster)
+
+
+def _highest_use(cluster: Cluster) -> float:
+    """Return how full the fullest OSD is. Without its own figures, it has at least the average."""
+    shares = [osd.used / osd.size for osd in (cluster.osd_usage or {}).values() if osd.size]
+    average = cluster.df.get("total_used_raw_ratio")
+    return max(shares, default=average if isinstance(average, float) else 0.0)
 
 
 def _misordered_pairs(desired: Ratios, current: Ratios) -> list[tuple[str, str, Ratios]]:

@@ -3,6 +3,7 @@
 import pytest
 
 from orchestrator import planning
+from orchestrator.model.facts import OsdUsage
 from orchestrator.model.plan import ConfigStep, CreationStep, MonStep
 from orchestrator.planning.config import config
 from orchestrator.planning.options import full_ratios
@@ -82,3 +83,20 @@ def test_a_wrong_order_that_others_have_set_is_not_repaired():
         list(full_ratios.blocking_reasons(spec(fullRatio=0.96), facts.view(full_ratios=odd))) == []
     )
     assert differing(now=odd, fullRatio=0.96) == {"full": 0.96}
+
+
+@pytest.mark.parametrize(
+    "use",
+    [
+        {"df": {"total_used_raw_ratio": 0.6}},
+        {"osd_usage": {0: OsdUsage(size=10, used=1), 1: OsdUsage(size=10, used=6)}},
+    ],
+)
+def test_a_full_ratio_below_the_present_use_is_not_set(use):
+    low = spec(nearFullRatio=0.3, backfillFullRatio=0.4, fullRatio=0.5)
+    cluster = facts.view(full_ratios=NOW, **use)
+
+    assert full_ratios.ratios_to_set(low, cluster) == {}
+    (reason,) = full_ratios.blocking_reasons(low, cluster)
+    assert "0.5 would stop all writes, because an OSD is 60.0% full" in reason.message
+    assert full_ratios.ratios_to_set(spec(fullRatio=0.92), cluster) == {"full": 0.92}
