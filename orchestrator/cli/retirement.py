@@ -125,9 +125,13 @@ def store_only(call: Invocation, propose: Propose, last_words: str) -> NoReturn:
     """
     session = _Session(call, propose)
     session.store()
+    warnings = Plan(
+        notices=tuple(note for note in session.plan.notices if note.code == "NoDaemonLeft")
+    )
+    _print_reasons(warnings)
     if call.check:
         sys.exit(ending.PENDING)
-    session.print_result(Result(plan=Plan()))
+    session.print_result(Result(plan=warnings))
     _exit(ending.CONVERGED, last_words)
 
 

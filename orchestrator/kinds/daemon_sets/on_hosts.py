@@ -81,7 +81,7 @@ class HostSet:
         return replace(
             ordered,
             blocked=(*self._port_conflicts.values(), *ordered.blocked),
-            notices=tuple(self._port_notices()),
+            notices=(*self._port_notices(), *self._absence_notices(members, absent)),
             new=self._new,
             lacking=lacking,
             no_place=tuple(self._no_place()) if lacking else (),
@@ -220,6 +220,23 @@ class HostSet:
         closed = () if daemon.id in self.adopted or daemon.left_alone else self._closed_ports(host)
         opening = firewall.open_ports_change(host, daemon.name, closed)
         return replace(member, work=self._work(opening, daemon.id, host)) if opening else member
+
+    def _absence_notices(
+        self, members: Sequence[order.Member], unseen: Sequence[str]
+    ) -> Iterator[Reason]:
+        """Warn if clients depend on hosts that are switched off, or may be at any moment."""
+        if any(member.serves and not member.daemon.left_alone for member in members):
+            return
+        resting = {request.host for request in retirement.maintenances(self.facts)}
+        away = [
+            f"{daemon.name} is on {host.name}, which is in maintenance"
+            for host, daemon in self._kept
+            if host.name in resting
+        ]
+        away += [f"no host that answers has {self.wanted.type}.{name}" for name in unseen]
+        if away:
+            text = f"{self.wanted.owner}: {'; '.join(away)}. No other daemon serves its clients"
+            yield Reason(code="NoDaemonLeft", message=text)
 
     def _repair(self, host: Host, daemon: Daemon) -> Repair | None:
         fsid = self.facts.cluster.fsid if self.facts.cluster else None

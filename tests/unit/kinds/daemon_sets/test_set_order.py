@@ -9,6 +9,7 @@ from orchestrator import status
 from orchestrator.console import documents, plans
 from orchestrator.kinds import planning
 from orchestrator.kinds.table import CHILDREN
+from orchestrator.model import retirement
 from orchestrator.model.facts import AuthEntity, DaemonType, Filesystem, HeldPort
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
@@ -121,6 +122,21 @@ def test_plan_status_and_key_rotation_know_a_daemon_that_does_not_serve(kind, po
 @pytest.mark.parametrize("state", [STUCK, STUCK | OLD])
 def test_stuck_daemons_are_repaired_together(kind, state):
     assert turns(planned(kind, running(kind, state, state))) == ("ab", "")
+
+
+@WITH_PORTS
+@pytest.mark.parametrize("off", [False, True])
+@pytest.mark.parametrize(("other", "warnings"), [({}, 0), ({"active": "inactive"}, 1)])
+def test_the_last_daemon_is_named_if_its_host_is_away(kind, off, other, warnings):
+    seen = running(kind, {"left_alone": True}, other)
+    if off:
+        user = AuthEntity(entity=DaemonType(kind).about.entity("s.a"), caps={})
+        seen = with_view(with_host(seen, "store-a", reachable=False, daemons=()), auth=(user,))
+    else:
+        request = retirement.HostRequest(host="store-a", goal=retirement.HostGoal.MAINTENANCE)
+        seen = retirement.with_requests(seen, [request])
+    notes = [note for note in planned(kind, seen).notices if note.code == "NoDaemonLeft"]
+    assert [f"{kind}.s.a" in note.message for note in notes] == [True] * warnings
 
 
 def test_a_lower_count_removes_the_stuck_gateway_and_never_the_last_that_serves():
