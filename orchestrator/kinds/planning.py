@@ -25,6 +25,8 @@ def plan(wanted: Objects, facts: Facts, cluster: Plan) -> Plan:
     The step is not added if no host can run `ceph` commands. The cluster's plan already reports
     that problem.
     """
+    if facts.cluster is None and cluster.admin_host is None:
+        return cluster  # what exists is unknown, so each resource would get false advice
     if stretch.holds_resources(wanted.cluster.spec, facts):
         return cluster  # the cluster's plan reports that the resources wait
     rule = crush_roots.plan_cephs_rule(crush_roots.of_cluster(wanted), facts.cluster)
