@@ -223,7 +223,7 @@ def test_the_advice_about_old_keys_ends_their_errors(hosts: Site) -> None:
 
     rotated = run(hosts)
     checked(rotated)
-    assert f"keep working; run `{command}`" in " ".join(rotated.err.split())
+    assert f"keep working; run `{command}`" in " ".join(rotated.text.split())
     hosts.ssh("ceph-1", command)
 
     health = partial(hosts.ceph, "health", "detail")
