@@ -10,6 +10,7 @@ from orchestrator.kinds.daemon_sets.wanted import host_variables
 from orchestrator.kinds.object_stores import (
     addresses,
     found_gateways,
+    options,
     secrets,
     unbuilt,
     zone_obstacles,
@@ -202,8 +203,16 @@ class _Store:
         urls = [addresses.of_gateway(host, self.spec) for host in self.gateways.hosts]
         return None if self.gateways.plan.unseen or self.gateways.plan.ports_taken else urls
 
+    def _api_notices(self) -> Iterator[Reason]:
+        apis = options.given_options(self.spec).get("rgw_enable_apis", "")
+        if apis and "s3" not in apis and "swift" not in apis:
+            text = f"object store {self.name} serves neither S3 nor Swift with rgw_enable_apis "
+            text += f"= {apis}, which replaces Ceph's list; add s3 if clients use this store"
+            yield Reason(code="NoObjectApi", message=text)
+
     @property
     def notices(self) -> Iterator[Reason]:
+        yield from self._api_notices()
         yield from self.stored.notices
         yield from unbuilt.ignored_field_notices(self.name, self.spec, pods=self._pods)
         if self.gateways.lacking < self.gateways.count:

@@ -139,6 +139,13 @@ def test_the_last_daemon_is_named_if_its_host_is_away(kind, off, other, warnings
     assert [f"{kind}.s.a" in note.message for note in notes] == [True] * warnings
 
 
+@pytest.mark.parametrize(("apis", "warns"), [("admin", True), ("s3, admin", False)])
+def test_gateways_that_would_serve_no_objects_get_a_note(apis, warns):
+    gateway = {"port": 80, "instances": 2, "rgwConfig": {"rgw_enable_apis": apis}}
+    plan = planned("rgw", running("rgw", {}, {}), gateway=gateway)
+    assert ("NoObjectApi" in [note.code for note in plan.notices]) is warns
+
+
 def test_a_lower_count_removes_the_stuck_gateway_and_never_the_last_that_serves():
     fewer = {"gateway": {"port": 80, "instances": 1}}
     assert turns(planned("rgw", running("rgw", STUCK, {}), **fewer)) == ("a", "")
