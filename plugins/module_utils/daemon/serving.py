@@ -39,6 +39,7 @@ START_SECONDS = 300.0
 
 _MDS_STATES = ("up:active", "up:standby", "up:standby-replay")
 _FRONTEND_FAILED = "failed initializing frontend"
+_RECLAIM_FAILED = "Unable to do reclaim_reset"
 
 
 @dataclass(frozen=True)
@@ -111,6 +112,10 @@ def _judge_ports(process: Process, listening: Sequence[HeldPort]) -> Verdict:
             return Verdict(why, stuck=_has_given_up(process, own))
         if problem := _probe(process, endpoint):
             return Verdict(problem)
+    if process.type == "nfs" and _RECLAIM_FAILED in _journal_of_start(process):
+        # After a power cut, an MDS can refuse to hand over the server's old session. Ganesha then
+        # drops the export and never tries again.
+        return Verdict("it has dropped an export, which an MDS refused at its start", stuck=True)
     return Verdict()
 
 
@@ -148,10 +153,13 @@ def _has_given_up(process: Process, own: Sequence[HeldPort]) -> bool:
     """
     if process.seconds > START_SECONDS and not (own and process.type == "rgw"):
         return True
+    return _FRONTEND_FAILED in _journal_of_start(process)
+
+
+def _journal_of_start(process: Process) -> str:
     unit = daemon_types.by_name(process.type).unit(process.id)
-    return _FRONTEND_FAILED in systemctl.journal_tail(
-        unit, since=time.time() - process.seconds, most=1000
-    )
+    began = time.time() - process.seconds
+    return systemctl.journal_tail(unit, since=began, until=began + START_SECONDS, most=5000)
 
 
 def _ask(process: Process, **command: str) -> dict[str, Any]:

@@ -135,7 +135,9 @@ def has_failed(unit: Unit, initial_state: Unit) -> bool:
     return ended or unit.restarts - initial_state.restarts >= _RESTARTS
 
 
-def journal_tail(unit: str, since: float = 0.0, most: int = _JOURNAL_LINES) -> str:
+def journal_tail(
+    unit: str, since: float = 0.0, most: int = _JOURNAL_LINES, until: float = 0.0
+) -> str:
     """Return the end of the unit's journal, which has the daemon's error message.
 
     Lines before the time `since` are left out, because they are about former settings.
@@ -143,6 +145,7 @@ def journal_tail(unit: str, since: float = 0.0, most: int = _JOURNAL_LINES) -> s
     lines = str(most)
     command = ["journalctl", "--unit", unit, "--lines", lines, "--no-pager", "--output", "cat"]
     command += [f"--since=@{since:.3f}"] if since else []
+    command += [f"--until=@{until:.3f}"] if until else []
     try:
         done = subprocess.run(command, capture_output=True, timeout=_SECONDS, check=False)
     except (OSError, subprocess.TimeoutExpired):
