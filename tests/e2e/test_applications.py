@@ -111,6 +111,8 @@ def test_no_file_is_lost_when_the_mds_is_killed(site: Site) -> None:
 
 
 def test_the_active_count_changes_beside_a_warning_of_an_mds(site: Site, manifest: Path) -> None:
+    if site.ceph_major == "16":
+        pytest.skip("Ceph 16 changes max_mds whatever its MDS report")
     mds_ranks.change_beside_a_warning(site, manifest)
 
 
