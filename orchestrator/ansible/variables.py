@@ -17,6 +17,7 @@ from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.packages import Order
 from orchestrator.model.plan import (
     AbsentStep,
+    Action,
     AdoptionStep,
     ClaimStep,
     CleanupStep,
@@ -244,7 +245,8 @@ def _step_variables(step: PlainStep) -> dict[str, Any]:  # noqa: PLR0911 - one f
             return settings.mgr_variables(step)
         case OsdStep():
             return {
-                "osd_look_first": False,
+                # Without a device to prepare, only that look finds an unfinished preparation.
+                "osd_look_first": any(change.action is Action.REPAIR for change in step.changes),
                 **_restart_consent_variables(step),
                 **osd_query_variables(step.next),
             }

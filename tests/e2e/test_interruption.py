@@ -113,6 +113,20 @@ def test_the_next_runs_complete_an_interrupted_one(
     small.ssh("ceph-1", CLEAN)
 
 
+@pytest.mark.long
+def test_the_record_of_a_cut_after_the_last_disk_is_cleared(small: Site) -> None:
+    wanted = manifest(small, "with", DISKS)
+    checked(small.orchestrator("run", manifest=wanted))
+    dump, left = small.ceph("osd dump"), "/var/lib/ceph-orchestrator/prepare/left"
+    record = {"by_id": DISKS[1], "device": DISKS[1], "size": 6 << 30, "mode": "raw"}
+    small.ssh("ceph-1", f"echo '{json.dumps({**record, 'fsid': dump['fsid']})}' > {left}.json")
+    small.ssh("ceph-1", f"echo osd new {dump['osds'][1]['uuid']} > {left}.out")
+
+    assert "repair unfinished osd" in checked(small.orchestrator("run", manifest=wanted))
+    assert_exactly_the_wanted_osds(small)
+    small.ssh("ceph-1", CLEAN)
+
+
 LOOK = "ceph osd dump -f json; echo; ceph osd tree -f json; echo; ceph auth ls -f json"
 
 
