@@ -9,7 +9,7 @@ from lab.proc import LabError
 
 Shell = Callable[[str], str]
 
-SECONDS = 300
+SECONDS = 900  # Ceph 16 makes pools with 32 PGs, and needs minutes to merge them
 PAUSE_SECONDS = 2
 UNLOADED_MODULES = "MGR_MODULE_DEPENDENCY"
 BROKEN_MGR = 18
