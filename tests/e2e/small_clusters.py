@@ -15,6 +15,7 @@ import yaml
 
 from tests import guides
 from tests.e2e.site import BIN, Done, Site, call, checked, lab_of, thrown_away
+from tests.laws.cases import patched
 
 HOSTS = {"east": "ceph-1", "west": "ceph-2"}
 LAB = "small"
@@ -58,7 +59,10 @@ class SmallCluster:
         self.inventory.write_text(yaml.safe_dump({"all": own}))
 
     def write_manifest(self, documents: Documents = ()) -> Path:
-        """Write the CephCluster and the documents into one file. Pools get a single copy."""
+        """Write the CephCluster and the documents into one file. Pools get a single copy.
+
+        A CephCluster among the documents is a merge patch of the cluster's spec.
+        """
         cluster = yaml.safe_load(self.site.manifest.read_text())
         cluster["metadata"]["name"] = self.name
         spec = cluster["spec"]
@@ -71,9 +75,13 @@ class SmallCluster:
             "osd_pool_default_pg_num": "1",
             "osd_pool_default_size": "1",
         }
+        for document in documents:
+            if document["kind"] == "CephCluster":
+                cluster["spec"] = patched(spec, document["spec"])
+        others = [document for document in documents if document["kind"] != "CephCluster"]
         self.folder.mkdir(exist_ok=True)
         path = self.folder / "cluster.yaml"
-        path.write_text(yaml.safe_dump_all([cluster, *guides.with_single_copies(list(documents))]))
+        path.write_text(yaml.safe_dump_all([cluster, *guides.with_single_copies(others)]))
         return path
 
     def orchestrator(self, verb: str, *words: str, documents: Documents = ()) -> Done:

@@ -1,0 +1,125 @@
+"""What a kind gives to the test of the laws: data, and no steps."""
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any, Protocol, TypeAlias
+
+Document: TypeAlias = dict[str, Any]
+
+
+class Client(Protocol):
+    """Where a client stands: on a host of the cluster, or in the toolbox pod."""
+
+    def sh(self, script: str) -> str:
+        """Run a script with `bash -e` and the admin's key. It may write only to /tmp."""
+
+    def address(self, service: str) -> str:
+        """Return the address of this Service in Kubernetes, or that of the host."""
+
+    def python(self, program: str) -> str:
+        """Run a Python program that can import boto3 and reach each `address`."""
+
+    def credentials(self, name: str, secret: str) -> dict[str, str]:
+        """Return the variables of `orchestrator credentials KIND/NAME -o env`.
+
+        In Kubernetes, return the data of the Secret, and of a ConfigMap with the same name.
+        """
+
+
+Action: TypeAlias = str | Callable[[Client], Any]
+"""A script for `Client.sh`, whose stripped output is the result, or a function."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Case:
+    """`only` is "hosts" or "kubernetes". A `short` case is part of `make test`, on hosts."""
+
+    only: str = ""
+    short: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class Edit(Case):
+    """A good edit, as a merge patch of the spec. `sees` is what the client then sees, if new."""
+
+    spec: Document
+    sees: Any = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class Mistake(Case):
+    """An edit that is refused with the words `says`.
+
+    `stops` says why nobody can know it without stopping the only daemon. Then the client may
+    lose its service until the edit is undone.
+    """
+
+    spec: Document
+    says: str
+    stops: str = ""
+
+
+@dataclass(frozen=True, kw_only=True)
+class ByHand(Case):
+    """Somebody changes or removes a thing in Ceph. The next plan has the words `says`.
+
+    - `loses_data`: the thing comes back new and empty
+    - `thorough`: it is read in turns, so only `--thorough` is sure to see it
+    """
+
+    do: Action
+    says: str
+    loses_data: bool = False
+    thorough: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class Row:
+    """All cases of one kind.
+
+    - `manifest`: the object. That of a CephCluster is a merge patch of the lab's.
+    - `needs`: other objects, in the order of creation. The next row keeps those that it shares.
+    - `fill`: stores data in the new object. `empty` removes it, so that the object can go.
+    - `use`: what a real client does. Its result is `sees`; an error means that it isn't served.
+    - `shape`: what Ceph holds of the object, without ids, keys and times
+    - `daemons`: the types that serve it: mon, mgr, osd, mds, rgw, nfs, rbd-mirror, fs-mirror
+    - `lacks`: why there are no "edits", "mistakes", "by_hand" or "daemons"
+    - `only`, `short`: as for a case; `short` is about the restart
+    """
+
+    manifest: Document
+    needs: Sequence[Document] = ()
+    fill: Action = ""
+    empty: Action = ""
+    use: Action
+    sees: Any
+    shape: Action
+    daemons: Sequence[str] = ()
+    edits: Mapping[str, Edit] = field(default_factory=dict)
+    mistakes: Mapping[str, Mistake] = field(default_factory=dict)
+    by_hand: Mapping[str, ByHand] = field(default_factory=dict)
+    lacks: Mapping[str, str] = field(default_factory=dict)
+    only: str = ""
+    short: bool = False
+
+    @property
+    def kind(self) -> str:
+        return str(self.manifest["kind"])
+
+
+def document(kind: str, name: str, /, **spec: Any) -> Document:
+    metadata = {"name": name, "namespace": "rook-ceph"}
+    return {"apiVersion": "ceph.rook.io/v1", "kind": kind, "metadata": metadata, "spec": spec}
+
+
+def name_of(manifest: Document) -> str:
+    return f"{manifest['kind']}/{manifest['metadata']['name']}"
+
+
+def patched(value: Any, patch: Any) -> Any:
+    """Apply a JSON merge patch (RFC 7386): None removes a field, and a list replaces a list."""
+    if not isinstance(patch, dict):
+        return patch
+    before = value if isinstance(value, dict) else {}
+    after = before | {name: patched(before.get(name), part) for name, part in patch.items()}
+    return {name: part for name, part in after.items() if part is not None}

@@ -1,0 +1,90 @@
+"""The laws' admin and client for a cluster on hosts."""
+
+import json
+import shlex
+import sys
+from collections.abc import Sequence
+
+from tests.applications.buckets import variables
+from tests.e2e.site import Done, call, checked
+from tests.e2e.small_clusters import SmallCluster
+from tests.laws.cases import Document, name_of
+
+INVALID, CHANGES_PENDING = 2, 10
+UNITS = {"rgw": "ceph-radosgw", "fs-mirror": "cephfs-mirror"}
+
+
+class Hosts:
+    """See `Platform` and `Client`."""
+
+    repair_seconds = 0.0
+
+    def __init__(self, cluster: SmallCluster) -> None:
+        self._cluster = cluster
+        self._manifests: Sequence[Document] = ()
+        self._credentials: dict[str, dict[str, str]] = {}
+
+    def sh(self, script: str) -> str:
+        return self._cluster.ssh("timeout 120 bash -ec", shlex.quote(script))
+
+    def address(self, _service: str, /) -> str:
+        return self._cluster.address
+
+    def python(self, program: str) -> str:
+        return checked(call([sys.executable, "-c", program], seconds=120))
+
+    def credentials(self, name: str, secret: str) -> dict[str, str]:
+        if name not in self._credentials:
+            printed = checked(self._command("credentials", name, "--output", "env"))
+            self._credentials[name] = variables(printed)
+        return self._credentials[name]
+
+    def apply(self, manifests: Sequence[Document]) -> None:
+        self._manifests = manifests
+        checked(self._command("run"))
+
+    def refusal(self, manifests: Sequence[Document]) -> str:
+        earlier, self._manifests = self._manifests, manifests
+        done = self._command("run", "--timeout", "20")
+        assert done.code != 0, done.text
+        assert "Traceback" not in done.text, done.text
+        if done.code != INVALID:
+            as_described, status = self.status()
+            assert not as_described, status
+        self._manifests = earlier
+        return " ".join(done.text.split())
+
+    def plan(self, *, thorough: bool = False) -> str:
+        done = self._command("plan", *["--thorough"] * thorough)
+        assert done.code == CHANGES_PENDING, done.text
+        return " ".join(done.text.split())
+
+    def repair(self, *, thorough: bool) -> None:
+        checked(self._command("run", *["--thorough"] * thorough))
+        self._credentials.clear()  # only here may a client need a new key
+
+    def status(self) -> tuple[bool, str]:
+        done = self._command("status", "--output", "json")
+        if done.code:
+            return False, done.text
+        status = json.loads(done.out)["status"]
+        conditions = {entry["type"]: entry["status"] for entry in status["conditions"]}
+        return conditions["UpToDate"] == "True", json.dumps(status)
+
+    def restart(self, daemons: Sequence[str]) -> None:
+        for daemon in daemons:
+            units = shlex.quote(UNITS.get(daemon, f"ceph-{daemon}") + "@*")
+            # Ceph's units allow few starts in 30 minutes.
+            self.sh(f"for verb in is-active reset-failed restart; do systemctl $verb {units}; done")
+
+    def delete(self, manifests: Sequence[Document]) -> None:
+        self._manifests = ()
+        self._credentials.clear()
+        for manifest in manifests:
+            if manifest["kind"] == "CephCluster":
+                self.apply(())
+            elif manifest["kind"] not in {"StorageClass", "Secret", "ConfigMap"}:
+                checked(self._command("delete", "--yes", name_of(manifest)))
+
+    def _command(self, *words: str) -> Done:
+        return self._cluster.orchestrator(*words, documents=self._manifests)

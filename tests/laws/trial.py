@@ -1,0 +1,221 @@
+"""The steps by which the laws are tried. They are the same for every kind and both platforms."""
+
+import os
+import random
+import subprocess
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
+from functools import partial
+from operator import methodcaller
+from typing import Any, Protocol
+
+import pytest
+
+from lab.proc import LabError
+from tests.laws.cases import Action, ByHand, Client, Document, Edit, Mistake, Row, name_of, patched
+from tests.laws.rows import ROWS
+from tests.waiting import eventually
+
+SEED = os.environ.get("LAWS_SEED", "1")
+SEQUENCE_LENGTH = int(os.environ.get("LAWS_STEPS", "3"))
+NEW_AND_EMPTY = "new and empty"
+SPREAD_SECONDS = 20
+"""The time in which a new map or export reaches the daemons."""
+RESTART_SECONDS = 200
+"""The time for a daemon's start, with the grace period of NFS."""
+
+
+class Platform(Client, Protocol):
+    """What an admin does. `plan`, `run` and `status` are about the manifests last given."""
+
+    repair_seconds: float
+
+    def apply(self, manifests: Sequence[Document]) -> None:
+        """Make the cluster match, in one run."""
+
+    def refusal(self, manifests: Sequence[Document]) -> str:
+        """Try the manifests, which must not succeed. Return what the admin is told."""
+
+    def plan(self, *, thorough: bool = False) -> str | None:
+        """Return a plan that has changes, or None if an operator may have made them already."""
+
+    def repair(self, *, thorough: bool) -> None:
+        """Start one run with the same manifests."""
+
+    def status(self) -> tuple[bool, str]:
+        """Return whether the status says that all is as described, and its whole text."""
+
+    def restart(self, daemons: Sequence[str]) -> None: ...
+
+    def delete(self, manifests: Sequence[Document]) -> None: ...
+
+
+@dataclass(frozen=True)
+class Unserved:
+    why: str
+
+
+class Trial:
+    """Keeps the object of one row in the cluster, and knows what its client must see."""
+
+    row: Row
+
+    def __init__(self, platform: Platform) -> None:
+        self._platform = platform
+        self._present: list[Document] = []
+        self._edit = Edit(spec={})
+        self._shapes: dict[str, Any] = {}
+        self._sound = False
+
+    def hold(self, row: Row, step: Callable[["Trial"], None]) -> None:
+        """Take a step with the row's object. After a failure, the next step gets a new object."""
+        sound, self._sound = self._sound, False
+        if not sound or row is not self.row:
+            self.clear(keep=row.needs)
+            self.row, self._edit, self._shapes = row, Edit(spec={}), {}
+            self._create()
+        step(self)
+        if self._edit.spec:
+            self.edit(Edit(spec={}))
+        self._sound = True
+
+    def clear(self, keep: Sequence[Document] = ()) -> None:
+        leaving = [manifest for manifest in reversed(self._present) if manifest not in keep]
+        if self._present:
+            self._try(self.row.empty)  # after a failure there may be nothing to remove
+        self._present = [manifest for manifest in self._present if manifest in keep]
+        self._platform.delete(leaving)
+
+    def edit(self, edit: Edit) -> None:
+        """A good edit is served, and the way to a manifest makes no difference."""
+        self._edit = edit
+        self._platform.apply(self._manifests())
+        self._assert_served()
+
+    def change_by_hand(self, change: ByHand) -> None:
+        """Law 1: Ceph is the truth."""
+        self._do(change.do)
+        plan = self._platform.plan(thorough=change.thorough)
+        if plan is not None:
+            assert change.says in plan
+            assert NEW_AND_EMPTY in plan or not change.loses_data
+            if not change.thorough:
+                as_described, status = self._platform.status()
+                assert not as_described, status
+        self._platform.repair(thorough=change.thorough)
+        seconds = SPREAD_SECONDS + self._platform.repair_seconds
+        if change.loses_data:
+            self._wait_for_status(seconds, NEW_AND_EMPTY)
+            self._fill(seconds)
+        self._assert_served(seconds)
+
+    def make_mistake(self, mistake: Mistake) -> None:
+        """Law 2: a refused edit leaves the client as it was. Law 3: undo works."""
+        assert mistake.says in self._platform.refusal(self._manifests(mistake.spec))
+        if not mistake.stops:
+            assert self._try(self.row.use) == self._expected
+        self.edit(self._edit)
+
+    def restart(self) -> None:
+        """Law 4: what serves now serves after a restart, without a run."""
+        self._platform.restart(self.row.daemons)
+        self._assert_served(RESTART_SECONDS)
+
+    def wander(self, platform: str) -> None:
+        """Take random steps, and compare the result with an object that is made at once."""
+        chance = random.Random(f"{SEED} {self.row.kind}")  # noqa: S311
+        steps = [(name, step) for name, step, _short in _steps(self.row, platform)]
+        for name, step in chance.choices(steps, k=SEQUENCE_LENGTH):
+            print(f"LAWS_SEED={SEED}: {name}")  # noqa: T201 - shown if the test fails
+            if self._edit.spec and name.startswith(("mistake", "by-hand")):
+                self.edit(Edit(spec={}))  # these are written for the row's own manifest
+            step(self)
+        edits = [edit for edit in self.row.edits.values() if edit.only in {"", platform}]
+        if edits:
+            self.edit(chance.choice(edits))
+        self.restart()
+        self.clear(keep=self.row.needs)
+        self._create()
+
+    @property
+    def _expected(self) -> Any:
+        return self.row.sees if self._edit.sees is None else self._edit.sees
+
+    def _manifests(self, mistake: Document | None = None) -> list[Document]:
+        return [*self.row.needs, patched(self.row.manifest, {"spec": mistake or self._edit.spec})]
+
+    def _create(self) -> None:
+        self._present = [*self.row.needs, self.row.manifest]
+        self._platform.apply(self._manifests())
+        if self._edit.spec:  # it may allow no writes, so only Ceph's side is compared
+            self._assert_same_shape(SPREAD_SECONDS)
+            self._edit = Edit(spec={})
+            self._platform.apply(self._manifests())
+        self._fill(SPREAD_SECONDS)
+        self._assert_served()
+
+    def _fill(self, seconds: float) -> None:
+        fill = partial(self._try, self.row.fill)
+        eventually(fill, seconds, good=lambda result: not isinstance(result, Unserved), pause=2)
+
+    def _assert_served(self, seconds: float = SPREAD_SECONDS) -> None:
+        self._wait_for(self.row.use, self._expected, seconds)
+        self._assert_same_shape(seconds)
+        self._wait_for_status(seconds)
+
+    def _assert_same_shape(self, seconds: float) -> None:
+        manifest = repr(self._edit.spec)
+        if manifest in self._shapes:
+            self._wait_for(self.row.shape, self._shapes[manifest], seconds)
+        else:
+            self._shapes[manifest] = self._do(self.row.shape)
+
+    def _wait_for(self, action: Action, expected: Any, seconds: float) -> None:
+        eventually(
+            partial(self._try, action),
+            seconds,
+            good=lambda result: result == expected,
+            tell=lambda result: f"{name_of(self.row.manifest)}: {result!r}, not {expected!r}",
+            pause=2,
+        )
+
+    def _wait_for_status(self, seconds: float, words: str = "") -> None:
+        status = self._platform.status
+        eventually(status, seconds, good=lambda said: said[0] and words in said[1], pause=2)
+
+    def _do(self, action: Action) -> Any:
+        if callable(action):
+            return action(self._platform)
+        return action and self._platform.sh(action).strip()
+
+    def _try(self, action: Action) -> Any:
+        try:
+            return self._do(action)
+        except (AssertionError, LabError, subprocess.SubprocessError) as error:
+            return Unserved(str(error))
+
+
+def _steps(row: Row, platform: str) -> Iterator[tuple[str, Callable[[Trial], None], bool]]:
+    """Yield the name of each case, its step, and whether it is short."""
+    for group, cases, method in (
+        ("edit", row.edits, Trial.edit),
+        ("mistake", row.mistakes, Trial.make_mistake),
+        ("by-hand", row.by_hand, Trial.change_by_hand),
+    ):
+        for name, case in cases.items():
+            if case.only in {"", platform}:
+                step = methodcaller(method.__name__, case)
+                yield f"{group}-{name.replace(' ', '-')}", step, case.short
+    if row.daemons:
+        yield "restart", Trial.restart, row.short
+
+
+def parameters(platform: str) -> list[Any]:
+    """Return `row` and `step` for each test of this platform."""
+    sequence = ("sequence", partial(Trial.wander, platform=platform), False)
+    return [
+        pytest.param(row, step, id=f"{row.kind}-{name}", marks=() if short else pytest.mark.long)
+        for row in ROWS
+        if row.only in {"", platform}
+        for name, step, short in (*_steps(row, platform), sequence)
+    ]
