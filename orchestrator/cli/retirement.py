@@ -125,9 +125,10 @@ def store_only(call: Invocation, propose: Propose, last_words: str) -> NoReturn:
     """
     session = _Session(call, propose)
     session.store()
-    warnings = Plan(
-        notices=tuple(note for note in session.plan.notices if note.code == "NoDaemonLeft")
-    )
+    reasons = (*session.plan.blocked, *session.plan.notices)
+    warnings = Plan(notices=tuple(reason for reason in reasons if reason.code == "NoDaemonLeft"))
+    if warnings.notices:
+        last_words += ", but the clients named above then have no service"
     _print_reasons(warnings)
     if call.check:
         sys.exit(ending.PENDING)

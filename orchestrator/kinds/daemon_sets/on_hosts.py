@@ -78,10 +78,16 @@ class HostSet:
         absent = self._unseen if len(members) < wanted.count else ()
         ordered = order.plan(wanted, members, creations, list(self._removals()), absent)
         lacking = max(0, wanted.count - len(self._staying) - len(self._unseen) - len(self._new))
+        absences = tuple(self._absences(members, absent))
+        served = any(member.serves for member in members)
         return replace(
             ordered,
-            blocked=(*self._port_conflicts.values(), *ordered.blocked),
-            notices=(*self._port_notices(), *self._absence_notices(members, absent)),
+            blocked=(
+                *self._port_conflicts.values(),
+                *ordered.blocked,
+                *(() if served else absences),
+            ),
+            notices=(*self._port_notices(), *(absences if served else ())),
             new=self._new,
             lacking=lacking,
             no_place=tuple(self._no_place()) if lacking else (),
@@ -221,9 +227,7 @@ class HostSet:
         opening = firewall.open_ports_change(host, daemon.name, closed)
         return replace(member, work=self._work(opening, daemon.id, host)) if opening else member
 
-    def _absence_notices(
-        self, members: Sequence[order.Member], unseen: Sequence[str]
-    ) -> Iterator[Reason]:
+    def _absences(self, members: Sequence[order.Member], unseen: Sequence[str]) -> Iterator[Reason]:
         """Warn if clients depend on hosts that are switched off, or may be at any moment."""
         if any(member.serves and not member.daemon.left_alone for member in members):
             return

@@ -135,7 +135,9 @@ def test_the_last_daemon_is_named_if_its_host_is_away(kind, off, other, warnings
     else:
         request = retirement.HostRequest(host="store-a", goal=retirement.HostGoal.MAINTENANCE)
         seen = retirement.with_requests(seen, [request])
-    notes = [note for note in planned(kind, seen).notices if note.code == "NoDaemonLeft"]
+    plan = planned(kind, seen)
+    reasons = plan.blocked if off else plan.notices  # a run without service has not converged
+    notes = [note for note in reasons if note.code == "NoDaemonLeft"]
     assert [f"{kind}.s.a" in note.message for note in notes] == [True] * warnings
 
 
