@@ -5,6 +5,7 @@ There is at most one condition of each type, with the time of its last change.
 - Progressing, Ready, Deleting: the state of the orchestrator's work, as in Rook
 - Healthy: whether Ceph itself reports no problem
 - Redundant: which failures can lose the data of the pools
+- NewAndEmpty: only there if Ceph has lately lost something that the manifest names
 - UpToDate: whether the hosts match the manifest
 """
 
@@ -14,14 +15,15 @@ from datetime import datetime
 from enum import StrEnum
 from typing import Any
 
-from orchestrator.model import redundancy, wording
+from orchestrator.model import losses, redundancy, wording
 from orchestrator.model.facts import Cluster
 from orchestrator.model.names import ClusterKey
+from orchestrator.model.plan import Loss
 
 SURVIVING_REASONS = frozenset({"ClusterCreated", "ClusterConnected"})
 DELETION_IS_BLOCKED = "DeletionIsBlocked"
 SURVIVING_TYPES = frozenset(
-    {"Deleting", DELETION_IS_BLOCKED, "Healthy", "UpToDate", redundancy.CONDITION}
+    {"Deleting", DELETION_IS_BLOCKED, "Healthy", "UpToDate", redundancy.CONDITION, losses.CODE}
 )
 LONGEST_TEXT = 2000
 MOST_CODES = 20
@@ -46,7 +48,7 @@ class Condition:
 
     A reconcile pass can succeed and still leave a problem, for example a refused disk.
     The field `lacking` describes that problem. Its text becomes the message of the
-    condition UpToDate.
+    condition UpToDate. `lost` has what the plan makes again.
     """
 
     type: str
@@ -57,6 +59,7 @@ class Condition:
     state: str
     cause: Cause
     lacking: str = ""
+    lost: tuple[Loss, ...] = ()
 
 
 def status_fields(
@@ -122,6 +125,19 @@ def with_redundancy(
     name, safe, reason, text = verdict
     entry = condition_entry(name, str(safe), reason, text)
     return [add_or_keep_timestamps(entry, conditions, now), *others]
+
+
+def with_losses(
+    conditions: Sequence[Mapping[str, Any]], due: Sequence[Loss], cluster: Cluster, now: datetime
+) -> list[Mapping[str, Any]]:
+    """Update the condition NewAndEmpty, unless Ceph did not tell what is recorded."""
+    if cluster.intents is None:
+        return list(conditions)
+    others = [entry for entry in conditions if entry.get("type") != losses.CODE]
+    earlier = (loss for of_owner in losses.recorded(cluster).values() for loss in of_owner)
+    if verdict := losses.condition(due, earlier):
+        return [add_or_keep_timestamps(condition_entry(*verdict), conditions, now), *others]
+    return others
 
 
 def _healthy_condition(ceph: Mapping[str, Any]) -> dict[str, str]:

@@ -20,7 +20,14 @@ from jmespath.exceptions import JMESPathError
 
 from orchestrator import condition_times
 from orchestrator.condition_times import LONGEST_TEXT, Cause, Condition
-from orchestrator.model import device_report, full_osds, key_generations, mgr_report, mon_outages
+from orchestrator.model import (
+    device_report,
+    full_osds,
+    key_generations,
+    losses,
+    mgr_report,
+    mon_outages,
+)
 from orchestrator.model.decisions import Decision, State
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.outcome import Outcome
@@ -152,6 +159,7 @@ def end_of_pass_condition(
     is being deleted, the condition stays Deleting.
     """
     condition = _pass_condition(plan, outcome, deleting=deleting)
+    condition = replace(condition, lost=losses.planned(plan.changes))
     # If the plan has no step, the condition's message already has all that is blocked.
     untold = (*(plan.blocked if plan.steps else ()), *plan.notices)
     outages = [format_reason(reason) for reason in untold if reason.code == "NotServing"]
@@ -319,6 +327,9 @@ def build_status(
     if facts.cluster:
         status["conditions"] = condition_times.with_redundancy(
             status["conditions"], facts.cluster, now
+        )
+        status["conditions"] = condition_times.with_losses(
+            status["conditions"], condition.lost, facts.cluster, now
         )
     ceph = _ceph_status(facts.cluster, previous.get("ceph") or {}, now)
     if ceph:

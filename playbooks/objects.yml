@@ -8,6 +8,15 @@
   gather_facts: false
   become: true
   tasks:
+    - name: Record what Ceph has lost, before it is made again
+      ceph_orchestrator.ceph.ceph_intent:
+        fsid: "{{ ceph_fsid }}"
+        intents: "{{ objects_lost.records }}"
+        days: "{{ objects_lost.days }}"
+      delegate_to: "{{ ceph_admin_host | default(inventory_hostname) }}"
+      run_once: true # noqa: run-once[task]
+      when: objects_lost is defined
+
     - name: Run the roles that have work
       ansible.builtin.include_tasks: tasks/object_role.yml
       loop: "{{ object_roles | default(['pools', 'clients']) }}"

@@ -11,7 +11,7 @@ from dataclasses import asdict, dataclass
 from typing import Any, assert_never
 
 from orchestrator.ansible import adoption, host_variables, packages, settings, upgrades
-from orchestrator.model import endpoints
+from orchestrator.model import endpoints, losses
 from orchestrator.model.facts import DaemonType, Facts, Restarts
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.packages import Order
@@ -257,9 +257,14 @@ def _step_variables(step: PlainStep) -> dict[str, Any]:  # noqa: PLR0911 - one f
         case CleanupStep():
             return _cleanup_variables(step)
         case ObjectStep():
-            return {"object_roles": list(step.roles), **_role_variables(step)}
+            return {"object_roles": list(step.roles), **_role_variables(step), **_losses(step)}
         case _:
             assert_never(step)
+
+
+def _losses(step: ObjectStep) -> dict[str, Any]:
+    records = losses.records(step.changes)
+    return {"objects_lost": {"records": records, "days": losses.DAYS}} if records else {}
 
 
 def _role_variables(step: ObjectStep) -> dict[str, Any]:

@@ -18,7 +18,8 @@ from orchestrator.controller.verdict import RESYNC_SECONDS
 from orchestrator.kinds import planning as beside
 from orchestrator.kinds import states, upgrading
 from orchestrator.kinds.states import Phase, State
-from orchestrator.model import key_generations
+from orchestrator.model import key_generations, losses
+from orchestrator.model.derived import grouped
 from orchestrator.model.facts import Facts
 from orchestrator.model.manifest import SpecError, parse_object
 from orchestrator.model.names import Fsid, ObjectKey
@@ -196,6 +197,7 @@ class ObjectPasses:
         step = _plan_step(wanted, free, facts)
         if step:
             self._warn_of_risks(managed, step)
+            self._warn_of_losses(valid, step)
             fsid, before = step.fsid or Fsid(""), facts.upgrade
             failures = managed.beside.apply(variables.for_step(step, facts, fsid)).failures
             facts = upgrading.mark_daemons(wanted, managed.beside.facts())
@@ -261,6 +263,13 @@ class ObjectPasses:
         text = "; ".join(change.warning for change in step.changes if change.risk)
         if text and (raw := self.objects.connection.get(CEPH_CLUSTER, key.namespace, key.name)):
             self.tell(raw, WARNING, "LessSafe", text)
+
+    def _warn_of_losses(self, resources: Sequence[Found], step: ObjectStep) -> None:
+        by_owner = grouped(losses.planned(step.changes), lambda loss: loss.owner)
+        for resource in resources if by_owner else ():
+            owner = f"{resource.kind.name}/{resource.kind.called(resource.child)}"
+            for notice in losses.notices(by_owner.get(owner, ())):
+                self.tell(resource.raw, WARNING, notice.code, notice.message)
 
     def _release_removed(self, resources: Sequence[Found], facts: Facts) -> None:
         """Release them now: a later pass could not tell them from what was never ours."""

@@ -10,6 +10,7 @@ from orchestrator.kinds.mirroring import changes as mirroring
 from orchestrator.kinds.pools import crush_roots
 from orchestrator.kinds.pools.placement_groups import Budget
 from orchestrator.kinds.table import CHILDREN
+from orchestrator.model import losses
 from orchestrator.model.facts import Facts
 from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.objects import Children, Objects
@@ -40,11 +41,23 @@ def plan(wanted: Objects, facts: Facts, cluster: Plan) -> Plan:
         blocked=blocked,
         notices=(
             *cluster.notices,
+            *_loss_notices(work, wanted, facts),
             *chain.from_iterable(one.notices for one in found),
             *_placement_group_excess(found, facts),
             *order.other_outages(facts, blocked),
         ),
     )
+
+
+def _loss_notices(work: ObjectStep | None, wanted: Objects, facts: Facts) -> tuple[Reason, ...]:
+    recorded = losses.recorded(facts.cluster)
+    owners = dict.fromkeys(
+        f"{kind.name}/{kind.called(child)}"
+        for kind in (CHILDREN if recorded else ())
+        for child in wanted.of(kind.name)
+    )
+    earlier = (loss for owner in owners for loss in recorded.get(owner, ()))
+    return losses.notices(losses.planned(work.changes if work else ()), earlier)
 
 
 def _placement_group_excess(kind_plans: Sequence[ObjectPlan], facts: Facts) -> tuple[Reason, ...]:

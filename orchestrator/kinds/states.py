@@ -12,13 +12,13 @@ from typing import Any
 
 from orchestrator import condition_times
 from orchestrator.kinds.pools import owners
-from orchestrator.model import redundancy
+from orchestrator.model import losses, redundancy
 from orchestrator.model.facts import Facts
 from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.outcome import Failure
-from orchestrator.model.plan import Change, Reason
+from orchestrator.model.plan import Change, Loss, Reason
 
 NOT_EMPTY = "is not empty"
 """Text in an Ansible role's error which tells us that a resource still has data.
@@ -56,6 +56,7 @@ class State:
     - `held`: status conditions about the deletion of the resource. Each condition is a tuple
       (type, blocked, reason, message). `blocked` is True if something prevents the deletion.
     - `risks`: the condition that says which failures can lose the data of its pools
+    - `lost`: what Ceph had lately lost of the resource; None if unknown
     """
 
     phase: Phase
@@ -63,6 +64,7 @@ class State:
     fields: Mapping[str, Any] = field(default_factory=dict)
     held: tuple[tuple[str, bool, str, str], ...] = ()
     risks: tuple[str, bool, str, str] | None = None
+    lost: Sequence[Loss] | None = None
 
 
 def compute_after_run(
@@ -75,16 +77,17 @@ def compute_after_run(
     if kind.plan is None:
         raise AssertionError(f"{kind.name} is not made, so it has no state")
     found = kind.plan(wanted.only((child,)), facts)
-    own = status_fields(kind, child, facts)
+    own, lost = status_fields(kind, child, facts), _losses(kind, child, facts)
     if found.blocked:
         waiting = all(reason.transient for reason in found.blocked)
         phase = Phase.PROGRESSING if waiting else Phase.FAILURE
-        return State(phase=phase, message=_join_messages(found.blocked), fields=own)
+        return State(phase=phase, message=_join_messages(found.blocked), fields=own, lost=lost)
     if found.changes:
         return State(
             phase=Phase.FAILURE,
             message=_explain_pending_changes(found.changes, failures),
             fields=own,
+            lost=lost,
         )
     return replace(ready_state(kind, child, facts), message=_join_messages(found.notices))
 
@@ -115,7 +118,14 @@ def ready_state(kind: Kind, child: Child[Any], facts: Facts) -> State:
     cluster = facts.cluster
     pools = owners.managed_pools(kind.name, kind.called(child), cluster) if cluster else ()
     risks = redundancy.condition(pools, cluster) if cluster else None
-    return State(phase=Phase.READY, fields=status_fields(kind, child, facts), risks=risks)
+    own, lost = status_fields(kind, child, facts), _losses(kind, child, facts)
+    return State(phase=Phase.READY, fields=own, risks=risks, lost=lost)
+
+
+def _losses(kind: Kind, child: Child[Any], facts: Facts) -> Sequence[Loss] | None:
+    if facts.cluster is None or facts.cluster.intents is None:
+        return None
+    return losses.recorded(facts.cluster).get(f"{kind.name}/{kind.called(child)}", ())
 
 
 def status_fields(kind: Kind, child: Child[Any], facts: Facts) -> Mapping[str, Any]:
@@ -206,6 +216,8 @@ def build_status(
     before = [dict(one) for one in previous.get("conditions") or ()]
     entries = [condition_times.condition_entry(*one) for one in _conditions(state, before)]
     types = {one["type"] for one in entries} | {redundancy.CONDITION}
+    if state.lost is not None:
+        types.add(losses.CODE)
     found = {
         **previous,
         **state.fields,
@@ -230,6 +242,8 @@ def _conditions(
     if state.risks:
         name, safe, reason, text = state.risks
         yield name, str(safe), reason, text
+    if new_and_empty := losses.condition((), state.lost or ()):
+        yield new_and_empty
     held = {one[0] for one in state.held}
     for kind, blocked, reason, text in state.held:
         yield kind, str(blocked), reason, text

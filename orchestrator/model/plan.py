@@ -44,11 +44,27 @@ class Action(StrEnum):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class Loss:
+    """Something that our record knows and Ceph has lost. See `orchestrator.model.losses`.
+
+    - `owner`: the resource that it belongs to, such as `CephBlockPool/images`
+    - `cost`: what does not come back with it
+    - `written`: when a run recorded the loss; empty before that run
+    """
+
+    owner: str
+    subject: str
+    cost: str
+    written: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Change:
     """One line of the plan: what happens to which daemon or setting, on which host, and why.
 
     - `risk`: what can be lost afterwards, if the change lowers the safety of data
     - `needs_consent`: whether a user at a terminal is asked first
+    - `loss`: set if the change makes something again that Ceph has lost
     """
 
     action: Action
@@ -57,6 +73,7 @@ class Change:
     host: HostName | None = None
     risk: str = ""
     needs_consent: bool = False
+    loss: Loss | None = None
 
     @property
     def warning(self) -> str:

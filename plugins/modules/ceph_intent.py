@@ -20,6 +20,12 @@ options:
     type: list
     elements: str
     default: []
+  days:
+    description:
+      - After so many days, the records in O(intents) no longer count. With 0 they count for ever.
+      - The time begins again with each call. Such a call also removes records whose time is over.
+    type: int
+    default: 0
 attributes:
   diff_mode:
     description: It shows the commands.
@@ -55,7 +61,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    wanted = module.params["intents"]
+    days = module.params["days"]
+    times = intents.lifetime(days) if days else {}
+    wanted = {name: {**intent, **times} for name, intent in module.params["intents"].items()}
     if module.check_mode and cluster.lacks_connection_files():
         return _result(list(wanted), [])
     with cluster.connect(module.params) as client:
@@ -65,6 +73,8 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         }
         written = [name for name in wanted if stored[name] != wanted[name]]
         removed = [name for name in module.params["removed"] if stored[name] is not None]
+        if days:
+            removed += [name for name in intents.expired(client) if name not in stored]
         if not module.check_mode:
             for name in written:
                 intents.put(client, name, wanted[name])
@@ -87,6 +97,7 @@ def main() -> None:
         argument_spec={
             **cluster.ARGUMENTS,
             "intents": {"type": "dict", "default": {}},
+            "days": {"type": "int", "default": 0},
             "removed": {"type": "list", "elements": "str", "default": []},
         },
         supports_check_mode=True,

@@ -8,6 +8,7 @@ continue the work.
 from __future__ import annotations
 
 import json
+import time
 from typing import TYPE_CHECKING, Any
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_keys
@@ -30,6 +31,22 @@ def remove(client: CephClient, name: str) -> None:
     client.command("config-key rm", key=f"{PREFIX}{name}")
 
 
+def lifetime(days: int) -> dict[str, Any]:
+    """Return the fields with which an intent ends by itself."""
+    return {
+        "written": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime()),
+        "expires": int(time.time()) + days * 24 * 3600,
+    }
+
+
+def expired(client: CephClient) -> list[str]:
+    return [name for name, intent in _parse_all(dump(client)).items() if _has_expired(intent)]
+
+
+def _has_expired(intent: Mapping[str, Any]) -> bool:
+    return isinstance(intent.get("expires"), int) and intent["expires"] < time.time()
+
+
 def read_all(client: CephClient) -> dict[str, dict[str, Any]]:
     return parse(dump(client))
 
@@ -41,8 +58,12 @@ def dump(client: CephClient) -> Any:  # noqa: ANN401 - JSON
 def parse(dumped: Mapping[str, str]) -> dict[str, dict[str, Any]]:
     """Parse the config-key entries about unfinished work (intents), and return them by name.
 
-    Raise ValueError if a stored value is not a JSON object.
+    Those whose time is over are left out. Raise ValueError if a value is not a JSON object.
     """
+    return {name: intent for name, intent in _parse_all(dumped).items() if not _has_expired(intent)}
+
+
+def _parse_all(dumped: Mapping[str, str]) -> dict[str, dict[str, Any]]:
     return {
         key[len(PREFIX) :]: _parse_one(key, text)
         for key, text in dumped.items()

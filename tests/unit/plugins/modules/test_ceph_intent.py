@@ -36,3 +36,15 @@ def test_other_keys_are_no_intents():
 def test_a_damaged_intent_is_named_with_its_remedy(text):
     with pytest.raises(ValueError, match=f"ceph config-key rm {KEY}"):
         intents.parse({KEY: text})
+
+
+def test_a_record_for_some_days_ends_and_is_cleared_away_with_the_next(run, ceph):
+    over = {"ceph-orchestrator/intents/old": '{"expires": 1}'}
+    ceph.answers.update({"config-key get": None, "config-key dump": over})
+    assert run(ceph_intent, intents=DRAIN, days=7)["commands"] == [
+        f"ceph config-key set {KEY}",
+        "ceph config-key rm ceph-orchestrator/intents/old",
+    ]
+    written = next(sent[1]["inbuf"] for sent in ceph.sent if sent[0] == "config-key set")
+    (record,) = intents.parse({**over, KEY: written}).values()
+    assert set(record) == {"verb", "written", "expires"}
