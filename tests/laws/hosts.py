@@ -43,7 +43,7 @@ class Hosts:
         self._manifests = manifests
         checked(self._command("run"))
 
-    def refusal(self, manifests: Sequence[Document]) -> str:
+    def refusal(self, manifests: Sequence[Document], words: str) -> None:
         earlier, self._manifests = self._manifests, manifests
         done = self._command("run", "--timeout", "20")
         assert done.code != 0, done.text
@@ -52,7 +52,7 @@ class Hosts:
             as_described, status = self.status()
             assert not as_described, status
         self._manifests = earlier
-        return " ".join(done.text.split())
+        assert words in " ".join(done.text.split()), done.text
 
     def plan(self, *, thorough: bool = False) -> str:
         done = self._command("plan", *["--thorough"] * thorough)

@@ -33,8 +33,8 @@ class Platform(Client, Protocol):
     def apply(self, manifests: Sequence[Document]) -> None:
         """Make the cluster match, in one run."""
 
-    def refusal(self, manifests: Sequence[Document]) -> str:
-        """Try the manifests, which must not succeed. Return what the admin is told."""
+    def refusal(self, manifests: Sequence[Document], words: str) -> None:
+        """Try the manifests. They must not succeed, and the admin must be told these words."""
 
     def plan(self, *, thorough: bool = False) -> str | None:
         """Return a plan that has changes, or None if an operator may have made them already."""
@@ -111,7 +111,7 @@ class Trial:
 
     def make_mistake(self, mistake: Mistake) -> None:
         """Law 2: a refused edit leaves the client as it was. Law 3: undo works."""
-        assert mistake.says in self._platform.refusal(self._manifests(mistake.spec))
+        self._platform.refusal(self._manifests(mistake.spec), mistake.says)
         if not mistake.stops:
             assert self._try(self.row.use) == self._expected
         self.edit(self._edit)

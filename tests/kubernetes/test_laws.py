@@ -1,0 +1,20 @@
+"""Every kind keeps the four laws under the operator. The cases are in tests/laws/rows."""
+
+import pytest
+
+from tests.laws.kubernetes import Kubernetes
+from tests.laws.trial import Trial, parameters
+
+pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
+
+
+@pytest.fixture(scope="module")
+def trial(built, lab):
+    trial = Trial(Kubernetes(built, lab))
+    yield trial
+    trial.clear()
+
+
+@pytest.mark.parametrize(("row", "step"), parameters("kubernetes"))
+def test_law(trial, row, step):
+    trial.hold(row, step)

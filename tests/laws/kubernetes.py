@@ -1,0 +1,121 @@
+"""The laws' admin and client for a cluster in Kubernetes: kubectl, and the real operator."""
+
+import base64
+import json
+import sys
+import time
+from collections.abc import Sequence
+
+import yaml
+
+from lab import podman
+from lab.kubernetes import demo, kubectl
+from lab.kubernetes.cluster import Cluster
+from lab.proc import LabError
+from tests import guides
+from tests.e2e.site import call, checked
+from tests.kubernetes.site import Site
+from tests.laws.cases import Document, name_of, patched
+from tests.waiting import eventually
+
+PASS_SECONDS = 300
+WITHOUT_STATUS = {"StorageClass", "Secret", "ConfigMap"}
+
+
+class Kubernetes:
+    """See `Platform` and `Client`."""
+
+    repair_seconds = 150.0
+
+    def __init__(self, site: Site, lab: Cluster) -> None:
+        self._site, self._lab = site, lab
+        self._manifests: Sequence[Document] = ()
+
+    def sh(self, script: str) -> str:
+        return self._site.toolbox("timeout", "120", "bash", "-ec", script, timeout=150)
+
+    def address(self, service: str) -> str:
+        return str(self._site.get("service", service)["spec"]["clusterIP"])
+
+    def python(self, program: str) -> str:
+        node = self._lab.lab.container(self._lab.nodes[0])
+        pid = podman.run("inspect", "--format", "{{.State.Pid}}", node).strip()
+        command = ["nsenter", "--target", pid, "--net", sys.executable, "-c", program]
+        return checked(call(command, seconds=120))
+
+    def credentials(self, name: str, secret: str) -> dict[str, str]:
+        (owner,) = (manifest for manifest in self._manifests if name_of(manifest) == name)
+        within = ("--namespace", owner["metadata"]["namespace"])
+        encoded = self._site.get("secret", secret, *within)["data"]
+        values = {key: base64.b64decode(value).decode() for key, value in encoded.items()}
+        same_name = ("--field-selector", f"metadata.name={secret}")
+        for configmap in self._site.get("configmaps", *same_name, *within)["items"]:
+            values |= configmap["data"]
+        return values
+
+    def apply(self, manifests: Sequence[Document]) -> None:
+        self._write(manifests)
+        eventually(self.status, PASS_SECONDS, good=lambda said: said[0], pause=2)
+
+    def refusal(self, manifests: Sequence[Document], words: str) -> None:
+        try:
+            self._write(manifests)
+        except LabError as error:  # the API server has words of its own
+            if "is invalid" not in str(error):
+                raise
+            return
+        eventually(
+            self.status, PASS_SECONDS, good=lambda said: not said[0] and words in said[1], pause=2
+        )
+
+    def plan(self, *, thorough: bool = False) -> None:
+        """The operator may be faster than any plan."""
+
+    def repair(self, *, thorough: bool) -> None:
+        """Start a pass now. The operator's own comes within ten minutes."""
+        annotation = f"test/changed={time.time()}"
+        self._kubectl(self._manifests[-1:], "annotate", "--overwrite", annotation)
+
+    def status(self) -> tuple[bool, str]:
+        ours = [manifest for manifest in self._manifests if manifest["kind"] not in WITHOUT_STATUS]
+        answer = json.loads(self._kubectl(ours, "get", "--output", "json"))
+        resources = answer.get("items", [answer])
+        statuses = {name_of(resource): resource.get("status") for resource in resources}
+        return all(map(_is_ready, resources)), str(statuses)
+
+    def restart(self, daemons: Sequence[str]) -> None:
+        for daemon in daemons:
+            selector = ("--selector", f"app=rook-ceph-{daemon}")
+            assert "deleted" in self._site.kubectl("delete", "pods", *selector, timeout=300)
+
+    def delete(self, manifests: Sequence[Document]) -> None:
+        for manifest in manifests:
+            if manifest["kind"] == "CephCluster":
+                self.apply([manifest | {"spec": {}}])
+            else:
+                self._kubectl([manifest], "delete", "--ignore-not-found")
+
+    def _write(self, manifests: Sequence[Document]) -> None:
+        example = yaml.safe_load(demo.EXAMPLE.read_text())
+        self._manifests = [
+            patched(example, {"spec": manifest["spec"]})
+            if manifest["kind"] == "CephCluster"
+            else guides.with_single_copies(manifest)
+            for manifest in manifests
+        ]
+        self._kubectl(self._manifests, "apply")
+
+    def _kubectl(self, manifests: Sequence[Document], *words: str) -> str:
+        text = yaml.safe_dump_all(manifests)
+        config = self._site.kubeconfig
+        return kubectl.run(config, *words, "--filename=-", stdin=text, timeout=PASS_SECONDS)
+
+
+def _is_ready(resource: Document) -> bool:
+    status = resource.get("status") or {}
+    conditions = {entry["type"]: entry["status"] for entry in status.get("conditions", ())}
+    return (
+        status.get("phase") in {"Ready", "Bound"}
+        and conditions.get("Ready") == "True"
+        and status.get("observedGeneration") == resource["metadata"]["generation"]
+    )
