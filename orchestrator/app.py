@@ -105,7 +105,7 @@ class Workstation:
         """
         with self.interruption.noticed():
             facts, seen = reconcile.get_or_gather_facts(self.cluster.key, self.world, self.cluster)
-            _, wanted = reconcile.compute_plan(self.cluster, self.world, facts, thorough=True)
+            _, wanted = reconcile.compute_plan(self.cluster, self.world, facts, all_steps=True)
         if not wanted.steps:
             return planning.locks.block_if_locked(wanted, facts), seen
         notices = (*planning.locks.foreign_lock_reasons(facts), *wanted.notices)

@@ -86,6 +86,7 @@ class World:
     - `at_work`: returns a context manager. While it is open, reconcile passes reuse what
       Ansible has prepared, such as pods.
     - `review`: may hold back steps of each plan, for example until the user has confirmed them
+    - `thorough`: each look reads everything, also what is otherwise read in turns
     - `looked`: when facts were last gathered
     - `failed_hosts`: hosts that are skipped in this run because a task failed there
     - `given_up`: changes that are not tried again in this run, and why
@@ -108,6 +109,7 @@ class World:
     pause: Callable[[float], None] = lambda _seconds: None
     at_work: Callable[[], AbstractContextManager[None]] = nullcontext
     review: Callable[[Plan], Plan] = lambda plan: plan
+    thorough: bool = False
     looked: datetime | None = None
     failed_hosts: dict[HostName, Failure] = field(default_factory=dict)
     given_up: dict[Work, str] = field(default_factory=dict)
@@ -175,12 +177,12 @@ def refresh_status(key: ClusterKey, world: World) -> Outcome | None:
 
 
 def compute_plan(
-    cluster: CephCluster, world: World, facts: Facts, *, thorough: bool = False
+    cluster: CephCluster, world: World, facts: Facts, *, all_steps: bool = False
 ) -> tuple[Facts, Plan]:
     """Compute the plan, and return `(facts, plan)`. The facts may have been refreshed.
 
     If OSDs must restart, we ask Ceph which of them may stop. By default we ask only when the
-    restarts are the next step. With `thorough=True` we always ask, so that the plan shows all
+    restarts are the next step. With `all_steps=True` we always ask, so that the plan shows all
     steps.
     """
     plan = _plan(cluster, world, facts)
@@ -188,7 +190,7 @@ def compute_plan(
         outcome = world.ansible.apply(variables.for_package_queries(asked), check=True)
         facts = world.facts[cluster.key] = answers.with_offers(facts, asked, outcome)
         plan = _plan(cluster, world, facts)
-    if not plan.asks or (plan.first and not thorough):
+    if not plan.asks or (plan.first and not all_steps):
         return facts, plan
     _members, outcome = _gather_facts(world.ansible, _osd_queries(cluster.key, world, cluster))
     if outcome.canceled or failed_before_any_result(outcome):
@@ -279,7 +281,7 @@ def dry_run(key: ClusterKey, world: World) -> Iterator[tuple[Plan, Step, Outcome
     if cluster is None:
         return
     facts, plan = compute_plan(
-        cluster, world, get_or_gather_facts(key, world, cluster)[0], thorough=True
+        cluster, world, get_or_gather_facts(key, world, cluster)[0], all_steps=True
     )
     for step in plan.steps:
         world.on_step(plan, step)
@@ -322,7 +324,7 @@ def get_or_gather_facts(
 
 def _osd_queries(key: ClusterKey, world: World, cluster: CephCluster | None) -> Restarts:
     sizes = cluster is not None and cluster.spec.storage.allow_osd_crush_weight_update
-    return replace(world.restarts.get(key, Restarts()), sizes=sizes)
+    return replace(world.restarts.get(key, Restarts()), sizes=sizes, thorough=world.thorough)
 
 
 def _gather_facts(ansible: Ansible, restarts: Restarts) -> tuple[tuple[Member, ...], Outcome]:
@@ -389,6 +391,8 @@ def _first_step_variables(key: ClusterKey, world: World, plan: Plan, facts: Fact
     begins = isinstance(step, CreationStep) or (isinstance(step, MonStep) and step.new_cluster)
     fsid = world.identities.begin(key, step.fsid) if begins else step.fsid
     found = variables.for_step(step, facts, fsid or Fsid(""))
+    if world.thorough:  # the playbook ends with a look
+        found = replace(found, extra={**found.extra, "facts_thorough": True})
     return locking.add_lock_variables(
         found,
         facts,

@@ -222,6 +222,8 @@ class Runner:
         This changes nothing on the hosts.
         """
         asked = osd_query_variables(restarts)
+        if restarts.thorough:
+            asked["facts_thorough"] = True
         extra = asked | self._late.variables()
         order = Order(playbook=LOOK, extra=extra, forks=LOOKING_FORKS, slow_after=SLOW_SECONDS)
         outcome = self.run(order)

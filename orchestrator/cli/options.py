@@ -98,6 +98,11 @@ patience_option = click.option(
     show_default=True,
     help="Seconds to wait for things that only need time, such as an election of the mons.",
 )
+thorough_option = click.option(
+    "--thorough",
+    is_flag=True,
+    help="Compare everything with Ceph now, also what is otherwise read in turns.",
+)
 lock_option = click.option(
     "--lock-timeout",
     "lock_seconds",

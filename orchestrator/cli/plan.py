@@ -14,13 +14,17 @@ from orchestrator.console import differences, documents, placements, plans
 @options.output_format_option("text")
 @click.option("--explain", is_flag=True, help="Say for each host why it was chosen or not.")
 @click.option("--diff", is_flag=True, help="Show how files and options would change.")
+@options.thorough_option
 @ending.report_user_errors
-def plan(target: options.Target, output: str, *, explain: bool, diff: bool) -> NoReturn:
+def plan(
+    target: options.Target, output: str, *, explain: bool, diff: bool, thorough: bool
+) -> NoReturn:
     """Show every change that `run` would make now. Nothing is changed.
 
     With --kubeconfig and -f, the plan is for the manifest in the file, as if it were applied.
     """
     station = stations.build_workstation(target, reading.quiet_progress_view(), preview=True)
+    station.world.thorough = thorough
     wanted, seen = station.plan()
     ending.exit_if_no_facts(station, seen)
     rehearsed = station.rehearse() if diff else ()

@@ -16,6 +16,7 @@ from orchestrator.reconcile import Result
 @options.output_option
 @options.patience_option
 @options.lock_option
+@options.thorough_option
 @click.option("--check", is_flag=True, help="Run in Ansible's check mode and change nothing.")
 @click.option("-y", "--yes", is_flag=True, help="Do not ask before a pool goes down to one copy.")
 @click.option(
@@ -39,6 +40,7 @@ def run(  # noqa: PLR0913 - one for each option
     patience: float,
     lock_seconds: float,
     *,
+    thorough: bool,
     check: bool,
     yes: bool,
     watching: bool,
@@ -55,6 +57,7 @@ def run(  # noqa: PLR0913 - one for each option
             with view.showing():
                 return station.run(patience_seconds=patience, lock_seconds=lock_seconds)
 
+        station.world.thorough = thorough
         if asks and watching:
             station.world.review = consent.hold_steps
         result = consent.run_and_ask(station.world, once) if asks and not watching else once()
@@ -68,6 +71,7 @@ def run(  # noqa: PLR0913 - one for each option
     if station.cluster.deleting and target.manifest and not target.kubeconfig:
         raise click.UsageError(f"{target.manifest}: {reading.TO_BE_DELETED}")
     if check:
+        station.world.thorough = thorough
         _run_check_mode(station, view, output)
     ending.finish(station, bring(station))
 

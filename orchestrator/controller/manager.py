@@ -27,6 +27,7 @@ from orchestrator.model.manifest import SpecError, parse_object
 from orchestrator.model.manifest import kind as kinds
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.spec.health import HealthCheck
+from orchestrator.model.thorough import is_thorough
 from orchestrator.stores.kubernetes import claims
 from orchestrator.stores.kubernetes.clusters import is_being_deleted, key_of, uid_of
 from orchestrator.stores.kubernetes.connection import (
@@ -259,6 +260,8 @@ class Manager:
             if known.edited(raw):
                 log.info("the CephCluster was edited: its run is cancelled", cluster=str(key))
             self.worker.backoff.succeeded(key)
+            if is_thorough(raw):
+                self._wake_child_reconcilers(key.namespace)
         if change is not News.CHANGED:
             self._queue_other_clusters(key)
         if change is not News.DELETED:

@@ -825,6 +825,7 @@ class Restarts:
     - `refused`: whether Ceph allows none of the waiting OSDs to stop
     - `refused_seconds`: how long `refused` has been true
     - `sizes`: whether we also ask Ceph which OSDs are now larger than their CRUSH weight
+    - `thorough`: whether the same look also reads all that is otherwise read in turns
     """
 
     waiting: tuple[OsdId, ...] = ()
@@ -833,6 +834,7 @@ class Restarts:
     refused: bool = False
     refused_seconds: float = 0.0
     sizes: bool = False
+    thorough: bool = False
 
     @property
     def progress(self) -> str:

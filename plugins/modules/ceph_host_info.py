@@ -57,6 +57,10 @@ options:
     description: Whether to list OSDs that are larger than their CRUSH weight says.
     type: bool
     default: false
+  thorough:
+    description: Whether to read all that is otherwise read in turns.
+    type: bool
+    default: false
   speaks:
     description:
       - Whether to describe the cluster also if the host's mon follows a leader. This helps if the
@@ -706,6 +710,7 @@ def main() -> None:
             "restarting_osds": {"type": "list", "elements": "int", "default": []},
             "restarting_at_once": {"type": "int", "default": 20},
             "grown_osds": {"type": "bool", "default": False},
+            "thorough": {"type": "bool", "default": False},
             "package_query": {"type": "dict", "default": {}},
             "package_repository": {"type": "raw"},
             "speaks": {"type": "bool", "default": False},
@@ -714,7 +719,10 @@ def main() -> None:
     )
     given = module.params
     waiting = cluster_view.Waiting(
-        given["restarting_osds"], given["restarting_at_once"], grown=given["grown_osds"]
+        given["restarting_osds"],
+        given["restarting_at_once"],
+        grown=given["grown_osds"],
+        thorough=given["thorough"],
     )
     query = given["package_query"]
     offers = installation.offers(query, given["package_repository"]) if query else None

@@ -148,7 +148,7 @@ def test_a_plan_shows_restarts_behind_other_steps_too(built, machines):
     machines.machines["store-2"].disks.append(Disk("sdz"))
     facts, _ = get_or_gather_facts(KEY, built, None)
 
-    _, plan = compute_plan(built.specs.cluster, built, facts, thorough=True)
+    _, plan = compute_plan(built.specs.cluster, built, facts, all_steps=True)
 
     assert [len(step.hosts) for step in plan.steps] == [1, 1]
     assert machines.runs == ["facts.yml", "facts.yml"]

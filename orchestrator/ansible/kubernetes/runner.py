@@ -48,6 +48,7 @@ from orchestrator.model.facts import NO_RESTARTS, Restarts
 from orchestrator.model.names import HostName
 from orchestrator.model.operator_settings import OperatorSettings
 from orchestrator.model.outcome import Failure, Outcome
+from orchestrator.model.thorough import is_thorough
 from orchestrator.planning.services import read_affinity
 
 Raw = Mapping[str, Any]
@@ -331,6 +332,7 @@ class ClusterRunner:
         restarts = Restarts(
             waiting=tuple(variables.extra.get("facts_restarting_osds") or ()),
             at_once=int(variables.extra.get("facts_restarting_at_once") or 1),
+            thorough=bool(variables.extra.get("facts_thorough")),
         )
         seen = self._read_full_state(restarts)
         if not seen.reports:
@@ -405,6 +407,7 @@ class ClusterRunner:
                 "restarting_osds": list(restarts.waiting),
                 "restarting_at_once": restarts.at_once,
                 "grown_osds": _needs_osd_sizes(self._cluster_object()),
+                "thorough": restarts.thorough or is_thorough(self._cluster()),
                 "digests": digests,
                 "image": asdict(image),
             },

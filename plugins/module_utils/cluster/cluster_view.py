@@ -36,6 +36,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     retirement_checks,
     spare_osds,
     stoppable,
+    turns,
     zone_peers,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import own_mon
@@ -80,11 +81,13 @@ class Waiting:
     - `osds`: the ids of the waiting OSDs, to check with `ok-to-stop`
     - `most`: how many OSDs may restart at the same time
     - `grown`: whether to also find OSDs that are larger than their CRUSH weight
+    - `thorough`: whether to read all that is otherwise read in turns
     """
 
     osds: Sequence[int] = ()
     most: int = 1
     grown: bool = False
+    thorough: bool = False
 
 
 NONE_WAITING = Waiting()
@@ -114,7 +117,13 @@ def collect(
             with ceph_client.CephClient(
                 name=name, keyring=keyring, timeout=timeout, **mons
             ) as client:
-                answers = run_queries(client, errors, timeout, grown=restart_queue.grown)
+                answers = run_queries(
+                    client,
+                    errors,
+                    timeout,
+                    grown=restart_queue.grown,
+                    thorough=restart_queue.thorough,
+                )
                 stops = stoppable.check_until_ok(
                     client, restart_queue.osds, restart_queue.most, timeout
                 )
@@ -133,16 +142,22 @@ def collect(
 
 
 def run_queries(
-    client: ceph_client.CephClient, errors: list[str], timeout: float, *, grown: bool = False
+    client: ceph_client.CephClient,
+    errors: list[str],
+    timeout: float,
+    *,
+    grown: bool = False,
+    thorough: bool = False,
 ) -> dict[str, Any]:
     """Run the Ceph queries that planning needs, and map each query to its answer.
 
     After the timeout, the remaining queries are skipped. Failures are appended to the error list.
     Queries to the mgr come last, because a mgr that has just failed does not answer. The flag
-    `grown` adds a query for OSDs that are larger than their CRUSH weight.
+    `grown` adds a query for OSDs that are larger than their CRUSH weight. With `thorough`, nothing
+    is read in turns, and the queries have more time.
     """
     answers: dict[str, Any] = {}
-    until = time.monotonic() + timeout
+    until = time.monotonic() + timeout + (turns.THOROUGH_SECONDS if thorough else 0)
     questions: dict[str, Callable[[], Any]] = {
         command: partial(client.command, command, **_ARGUMENTS.get(command, {}))
         for command in _COMMANDS

@@ -328,6 +328,7 @@ def _query_cluster(
         parameters.get("restarting_osds") or (),
         parameters.get("restarting_at_once") or 1,
         grown=bool(parameters.get("grown_osds")),
+        thorough=bool(parameters.get("thorough")),
     )
     digests = (parameters.get("digests") or {}).values()
     hidden = [one for keys in digests for one in keys.values()]

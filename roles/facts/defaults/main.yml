@@ -25,3 +25,6 @@ facts_grown_osds: false
 # Whether to describe the cluster also on the host of a mon that follows the leader. This helps if the leader's host
 # does not answer.
 facts_speaks: false
+
+# Whether to read all that is otherwise read in turns.
+facts_thorough: false

@@ -55,3 +55,7 @@ argument_specs:
         description: Whether to describe the cluster also on the host of a mon that follows the leader.
         type: bool
         default: false
+      facts_thorough:
+        description: Whether to read all that is otherwise read in turns.
+        type: bool
+        default: false

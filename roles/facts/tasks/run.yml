@@ -10,5 +10,6 @@
     grown_osds: "{{ facts_grown_osds }}"
     package_query: "{{ facts_package_query }}"
     package_repository: "{{ ceph_package_repository | default(omit) }}"
+    thorough: "{{ facts_thorough }}"
     speaks: "{{ facts_speaks }}"
   register: _facts_seen

@@ -40,3 +40,20 @@ def test_a_look_and_a_playbook_know_the_same_settings_for_drivers(
     given = overlay["all"]["vars"]["daemon_cluster"]
     assert [("readAffinity" in one["spec"]["csi"]) for one in (seen, given)] == [kept, kept]
     assert str(inventory.OPERATOR) in overlay["all"]["hosts"]
+
+
+@pytest.mark.parametrize(("value", "thorough"), [("true", True), ("false", False)])
+def test_an_annotation_makes_the_look_thorough(monkeypatch, tmp_path, value, thorough):
+    metadata = {**CLUSTER["metadata"], "annotations": {"ceph-orchestrator/thorough": value}}
+    runner, asked = cluster_runner(tmp_path, lambda: {**CLUSTER, "metadata": metadata}), {}
+    monkeypatch.setattr(ClusterRunner, "_api", SimpleNamespace(secret=lambda _name: None))
+    monkeypatch.setattr(runner, "_images", SimpleNamespace(found=lambda: Image(version="20.2.1")))
+    monkeypatch.setattr(runner, "_disks", SimpleNamespace(notes=dict))
+    monkeypatch.setattr(runner, "_nodes", tuple)
+    nothing = {"hosts": {}, "cluster": None}
+    looker = SimpleNamespace(look=lambda given, _canceled: asked.update(given) or nothing)
+    monkeypatch.setattr(runner, "_looker", looker)
+
+    runner.glance(lambda: False)
+
+    assert asked["thorough"] is thorough

@@ -147,6 +147,7 @@ def test_options_and_their_documentation_agree() -> None:
         "restarting_osds": [],
         "restarting_at_once": 20,
         "grown_osds": False,
+        "thorough": False,
         "package_query": {},
         "package_repository": None,
         "speaks": False,

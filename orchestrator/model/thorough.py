@@ -1,0 +1,11 @@
+"""The annotation of a CephCluster that does for the operator what `--thorough` does for a run."""
+
+from collections.abc import Mapping
+from typing import Any
+
+ANNOTATION = "ceph-orchestrator/thorough"
+
+
+def is_thorough(cluster: Mapping[str, Any]) -> bool:
+    """Return whether each look must read everything, also what is otherwise read in turns."""
+    return bool((cluster["metadata"].get("annotations") or {}).get(ANNOTATION) == "true")
