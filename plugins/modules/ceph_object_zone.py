@@ -120,8 +120,8 @@ options:
     description:
       - Zones, zone groups and realms to remove from this cluster. An entry means the smallest thing
         that it names.
-      - A master zone with peers stays. So does the only zone of a zone group, if it has buckets and
-        its pools would be removed. The module then fails.
+      - A master zone with peers stays. So does a zone whose pools would be removed, unless other
+        zones answer and list each of its objects. The module then fails.
     type: list
     elements: dict
     default: []
@@ -140,6 +140,11 @@ options:
         default: ""
       pools:
         description: Pools that are removed with the zone, with all their data.
+        type: list
+        elements: str
+        default: []
+      lose_buckets:
+        description: Buckets that may go with I(pools) even if no other zone has their objects.
         type: list
         elements: str
         default: []
@@ -226,7 +231,13 @@ _OPTIONS = {
         "endpoints": _LIST,
         "layout": {"type": "dict", "default": {}},
     },
-    "removed": {"realm": _NAME, "zonegroup": _TEXT, "zone": _TEXT, "pools": _LIST},
+    "removed": {
+        "realm": _NAME,
+        "zonegroup": _TEXT,
+        "zone": _TEXT,
+        "pools": _LIST,
+        "lose_buckets": _LIST,
+    },
 }
 
 

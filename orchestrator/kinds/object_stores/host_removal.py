@@ -29,9 +29,8 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts, cluster: Cluster) -> Objec
     ids = sorted({*running, *_gateway_ids_with_keys(store, cluster)})
     if not pools and not ids and not sites.of_store(store, cluster):
         return ObjectPlan()
-    reason = (
-        removal.data_loss_message(pools, cluster) if pools else "its pools stay with their data"
-    )
+    kept = f"its data belongs to the zone {site.zone}" if site else "its pools stay with their data"
+    reason = removal.data_loss_message(pools, cluster) if pools else kept
     change = Change(action=Action.REMOVE, subject=f"object store {store}", reason=reason)
     settings = options.ceph_conf_options(store, spec, site)
     entry: dict[str, Any] = {

@@ -1,7 +1,7 @@
 """Plans the removal of zones, zone groups and realms from this cluster.
 
 The Ansible role refuses to remove a master zone while other zones depend on it. The
-role also refuses to delete the pools of the last zone while that zone has buckets.
+role also refuses to delete the pools of a zone while they may have the only copy of an object.
 """
 
 from collections.abc import Iterator
@@ -17,6 +17,9 @@ from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan
+
+LOSE_BUCKETS = "ceph-orchestrator/lose-buckets"
+"""The annotation that names the buckets which may go although no other zone has their objects."""
 
 
 def plan(child: Child[Any], facts: Facts) -> ObjectPlan:
@@ -37,11 +40,18 @@ def plan(child: Child[Any], facts: Facts) -> ObjectPlan:
     reason = "other clusters keep it"
     if kind == ZONE:
         entry["pools"] = pools = _pools_to_delete(child, cluster, taken=facts.in_kubernetes)
-        reason = (
-            removal.data_loss_message(pools, cluster) if pools else "its pools stay with their data"
-        )
+        given_up = child.annotations.get(LOSE_BUCKETS, "").replace(",", " ").split()
+        entry |= {"lose_buckets": given_up} if given_up else {}
+        reason = _loss(pools, given_up, cluster)
     change = Change(action=Action.REMOVE, subject=subject, reason=reason)
     return ObjectPlan(changes=(change,), roles={ROLE: {"zones_removed": [entry]}})
+
+
+def _loss(pools: list[str], given_up: list[str], cluster: Cluster) -> str:
+    if not pools:
+        return "its pools stay with their data"
+    text = f"{removal.data_loss_message(pools, cluster)} here; other zones must have each object"
+    return f"{text}, except in the buckets {', '.join(given_up)}" if given_up else text
 
 
 def _pools_to_delete(zone: Child[ZoneSpec], cluster: Cluster, *, taken: bool) -> list[str]:

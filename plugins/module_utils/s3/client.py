@@ -81,6 +81,7 @@ class Client:
 
     endpoint: Endpoint
     keys: signing.Keys
+    seconds: float = _SECONDS
 
     def bucket(
         self,
@@ -106,7 +107,7 @@ class Client:
         headers = signing.signed_headers(request, self.keys, datetime.now(timezone.utc))
         where = f"{subject} at {self.endpoint.url}"
         try:
-            status, body = _exchange(self.endpoint, request, headers)
+            status, body = _exchange(self.endpoint, request, headers, self.seconds)
         except (OSError, http.client.HTTPException) as error:
             raise S3Error(f"{where}: {str(error) or type(error).__name__}") from None
         if status < HTTPStatus.MULTIPLE_CHOICES:
@@ -133,9 +134,9 @@ def parse_xml(body: bytes) -> ET.Element:
 
 
 def _exchange(
-    endpoint: Endpoint, request: signing.Request, headers: Mapping[str, str]
+    endpoint: Endpoint, request: signing.Request, headers: Mapping[str, str], seconds: float
 ) -> tuple[int, bytes]:
-    connection = endpoint.connect(_SECONDS)
+    connection = endpoint.connect(seconds)
     try:
         connection.request(request.method, request.target, request.body, headers)
         answer = connection.getresponse()

@@ -15,6 +15,7 @@ if TYPE_CHECKING:
     from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.signing import Keys
 
 _PROBE_SECONDS = 5.0
+_REMEDY = "Start its gateways, or give it customEndpoints that this cluster can reach"
 
 
 @dataclass(frozen=True)
@@ -34,22 +35,19 @@ class MasterZone:
             raise client.S3Error(text, error.status) from None
 
 
-def reach(urls: Sequence[str], keys: Keys) -> MasterZone:
+def reach(urls: Sequence[str], keys: Keys, remedy: str = _REMEDY) -> MasterZone:
     """Return a client for the master zone, at the first URL that accepts a connection."""
     problems = []
     for url in dict.fromkeys(urls):
-        endpoint = _endpoint(url)
+        endpoint = parse_url(url)
         if not (problem := _connection_problem(endpoint)):
             return MasterZone(client.Client(endpoint, keys))
         problems.append(f"{url}: {problem}")
     told = ", ".join(problems) or "it has no endpoint"
-    raise client.S3Error(
-        f"the master zone does not answer ({told}). Start its gateways, or give it customEndpoints "
-        "that this cluster can reach"
-    )
+    raise client.S3Error(f"the master zone does not answer ({told}). {remedy}")
 
 
-def _endpoint(url: str) -> client.Endpoint:
+def parse_url(url: str) -> client.Endpoint:
     parts = urlsplit(url)
     tls = parts.scheme == "https"
     return client.Endpoint(parts.hostname or "", parts.port or (443 if tls else 80), tls=tls)

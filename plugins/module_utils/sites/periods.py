@@ -55,6 +55,10 @@ class Period:
     def is_master(self, zone: str) -> bool:
         return self.master.get("name") == zone
 
+    def peers(self, group: str, zone: str) -> list[Raw]:
+        """Return the other zones of a zone group. They have copies of the zone's objects."""
+        return [peer for peer in self.group(group).get("zones") or () if peer["name"] != zone]
+
     def followers(self, zone: str) -> list[str]:
         """Return the names of the other zones that have `zone` as their master.
 

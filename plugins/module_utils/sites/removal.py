@@ -13,6 +13,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.mana
     HostError,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import (
+    losses,
     periods,
     realm_keys,
     realms,
@@ -61,22 +62,25 @@ def refuse_if_needed(admin: Admin, existing_pools: Mapping[str, Raw], *, buckets
     members = [one["name"] for one in period.group(admin.zonegroup).get("zones") or ()]
     alone = members == [admin.zone] or not period.zones
     if buckets and alone and (left := _buckets(admin, existing_pools)):
-        raise HostError(f"it {pool_removal.NOT_EMPTY}: buckets: [{left}]")
+        raise HostError(
+            f"it {pool_removal.NOT_EMPTY}: buckets: [{pool_removal.abbreviate_names(left)}]"
+        )
 
 
-def _buckets(admin: Admin, existing_pools: Mapping[str, Raw]) -> str:
+def _buckets(admin: Admin, existing_pools: Mapping[str, Raw]) -> list[str]:
     root = (admin.find("zone", "get") or {}).get("domain_root", f"{admin.zone}.rgw.meta:root")
     pool, _, namespace = root.partition(":")
     there = pool in existing_pools
-    return pool_removal.abbreviate_names(
-        object_store_removal.buckets_from_rados(pool, namespace) if there else []
-    )
+    return sorted(object_store_removal.buckets_from_rados(pool, namespace)) if there else []
 
 
 def remove_zone(admin: Admin, records: Records, entry: Raw) -> None:
     """Take the zone out of the period, delete it, and then delete the given pools."""
     there = read_pools(records.client)
-    refuse_if_needed(admin, there, buckets=bool(entry["pools"]))
+    refuse_if_needed(admin, there, buckets=False)
+    if entry["pools"]:
+        given_up = set(entry["lose_buckets"])
+        losses.refuse(admin, [name for name in _buckets(admin, there) if name not in given_up])
     if zone := admin.find("zone", "get"):
         _leave(admin, zone)
         admin.change("zone", "delete")

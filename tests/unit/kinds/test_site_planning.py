@@ -237,6 +237,18 @@ def test_a_zone_is_needed_by_its_store():
     assert "is needed by CephObjectStore/paris-s3" in reason.message
 
 
+def test_the_plan_of_a_deletion_names_the_buckets_that_are_given_up():
+    documents = guide.first_site()
+    documents[2]["spec"]["preservePoolsOnDelete"] = False
+    facts = seen(*ZONE_POOLS, made=recorded(documents))
+    zone, store = objects(documents).children[2:4]
+    zone = replace(zone, annotations={"ceph-orchestrator/lose-buckets": "logs, acme/tmp"})
+    (step,) = leaving.plan_deletion([zone, store], objects([]), facts, CLUSTER_PLAN).steps
+    assert step.roles["zones"]["zones_removed"][0]["lose_buckets"] == ["logs", "acme/tmp"]
+    assert step.changes[0].reason == "its data belongs to the zone paris"
+    assert step.changes[1].reason.endswith("each object, except in the buckets logs, acme/tmp")
+
+
 def test_pools_of_others_stay_when_a_zone_goes():
     documents = guide.first_site()
     documents[2]["spec"]["preservePoolsOnDelete"] = False

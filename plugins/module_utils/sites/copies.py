@@ -1,0 +1,112 @@
+"""Finds the objects of a zone that no other zone has.
+
+Ceph's `sync status` can say "caught up" while an object is missing. So we compare the listings of
+each bucket. This zone is read with `radosgw-admin`, because its gateways may be gone already. Both
+listings are sorted by name and come in pages, so a bucket of any size needs little memory.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from http import HTTPStatus
+from itertools import groupby
+from operator import attrgetter
+from typing import TYPE_CHECKING, Any
+from urllib.parse import unquote
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import client
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator, Mapping, Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.admin import Admin
+
+_PAGE = 20_000
+_DELETE_MARKER = 0x4
+_TO_MICROSECONDS = len("2026-01-31T12:00:00.000000")
+
+
+@dataclass(frozen=True)
+class Version:
+    """One version of an object. In a bucket without versioning, `id` is `null`."""
+
+    name: str
+    id: str
+    etag: str
+    written: str
+
+    def covers(self, other: Version) -> bool:
+        """Return whether this is a copy of `other`, or a later write that has replaced it."""
+        return self.id == other.id and (self.etag == other.etag or self.written > other.written)
+
+
+def only_here(own: Iterable[Version], peers: Sequence[Iterable[Version]]) -> Iterator[Version]:
+    """Yield the versions that no peer has. All listings are sorted by name."""
+    missing = iter(own)
+    for listing in peers:
+        missing = _without(missing, iter(listing))
+    return missing
+
+
+def _without(own: Iterator[Version], theirs: Iterator[Version]) -> Iterator[Version]:
+    ahead = None
+    for name, versions in groupby(own, attrgetter("name")):
+        copies = {}
+        while (ahead := ahead or next(theirs, None)) and ahead.name <= name:
+            if ahead.name == name:
+                copies[ahead.id] = ahead
+            ahead = None
+        for version in versions:
+            if not (version.id in copies and copies[version.id].covers(version)):
+                yield version
+
+
+def list_here(admin: Admin, bucket: str) -> Iterator[Version]:
+    """List a bucket of this zone, without delete markers and unfinished uploads."""
+    done, size = "", _PAGE
+    while True:
+        page = (f"--max-entries={size}", *([f"--marker={done}"] if done else []))
+        entries = admin.query("bucket", "list", f"--bucket={bucket}", *page)
+        versions = [version for version in _parse_index(entries) if version.name > done]
+        if len(entries) < size:
+            yield from versions
+            return
+        # A marker is only a name, and the last name may have more versions than this page.
+        whole = [version for version in versions if version.name != versions[-1].name]
+        yield from whole
+        done, size = (whole[-1].name, _PAGE) if whole else (done, 2 * size)
+
+
+def _parse_index(entries: Iterable[Mapping[str, Any]]) -> Iterator[Version]:
+    """In the index, Ceph's own entries begin with `_`, and a user's `_` is doubled there."""
+    for entry in entries:
+        name, meta = entry["name"], entry["meta"]
+        internal = name.startswith("_") and not name.startswith("__")
+        if not internal and not entry["flags"] & _DELETE_MARKER:
+            written = meta["mtime"][:_TO_MICROSECONDS]
+            yield Version(
+                name.removeprefix("_"), entry["instance"] or "null", meta["etag"], written
+            )
+
+
+def list_at(gateway: client.Client, bucket: str) -> Iterator[Version]:
+    """List a bucket of another zone. It is empty if that zone does not know it."""
+    query = {"versions": "", "encoding-type": "url"}
+    while True:
+        try:
+            page = client.parse_xml(gateway.bucket("GET", bucket.replace("/", ":"), query))
+        except client.S3Error as error:
+            if error.status == HTTPStatus.NOT_FOUND:
+                return
+            raise
+        for entry in page.iterfind("Version"):
+            yield Version(
+                unquote(entry.findtext("Key", "")),
+                entry.findtext("VersionId", ""),
+                entry.findtext("ETag", "").strip('"'),
+                entry.findtext("RgwxMtime", "")[:_TO_MICROSECONDS],
+            )
+        if page.findtext("IsTruncated") != "true" or not page.findtext("NextKeyMarker"):
+            return
+        query["key-marker"] = unquote(page.findtext("NextKeyMarker", ""))
+        query["version-id-marker"] = page.findtext("NextVersionIdMarker", "")

@@ -1,0 +1,78 @@
+"""Refuses to delete the pools of a zone while they may have the only copy of an object."""
+
+from __future__ import annotations
+
+from concurrent.futures import ThreadPoolExecutor
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import pool_removal
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import (
+    copies,
+    gateways,
+    realm_keys,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.periods import Period
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.client import Client
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.admin import Admin
+
+ANNOTATION = "ceph-orchestrator/lose-buckets"
+_PROBE_SECONDS = 10.0
+_AT_ONCE = 4
+
+
+def refuse(admin: Admin, buckets: Sequence[str]) -> None:
+    """Raise HostError unless other zones are known to have each object of these buckets."""
+    if not buckets:
+        return
+    zone = admin.find("zone", "get")
+    peers, problems = _reach_peers(admin, zone) if zone else ([], ["the zone itself is gone"])
+    if peers:
+        indexed = not any(place["val"].get("index_type") for place in zone["placement_pools"])
+        with ThreadPoolExecutor(_AT_ONCE) as threads:
+            losses = threads.map(lambda name: _loss(admin, name, peers, indexed=indexed), buckets)
+            at_risk = [f"{name} ({loss})" for name, loss in zip(buckets, losses) if loss]
+    else:
+        at_risk = list(buckets)
+    if at_risk:
+        raise HostError(
+            f"it {pool_removal.NOT_EMPTY}: buckets: [{pool_removal.abbreviate_names(at_risk)}] are "
+            f"not known to be whole in another zone{''.join(f', {text}' for text in problems)}. "
+            "Let its gateways run until they are copied, or set preservePoolsOnDelete: true. To "
+            f"lose their objects, name these buckets in the zone's annotation {ANNOTATION}"
+        )
+
+
+def _reach_peers(admin: Admin, zone: Mapping[str, Any]) -> tuple[list[Client], list[str]]:
+    """Return a client for each peer that answers, and what is wrong with the others."""
+    keys = realm_keys.parse(zone.get("system_key"))
+    if keys is None:
+        return [], ["this zone has no keys to ask them"]
+    peers, problems = [], []
+    for peer in Period(admin.find("period", "get") or {}).peers(admin.zonegroup, admin.zone):
+        try:
+            peers.append(gateways.reach(peer, keys, _PROBE_SECONDS))
+        except HostError as error:  # noqa: PERF203 - another peer may have all
+            problems.append(str(error))
+    return peers, problems
+
+
+def _loss(admin: Admin, bucket: str, peers: Sequence[Client], *, indexed: bool) -> str:
+    """Say what would be lost with this zone's copy of a bucket. Return "" if nothing."""
+    try:
+        if not indexed and not any(copies.list_here(admin, bucket)):
+            return "it may have no index to compare"
+        listings = [copies.list_at(peer, bucket) for peer in peers]
+        missing = copies.only_here(copies.list_here(admin, bucket), listings)
+        first, more = next(missing, None), sum(1 for _ in missing)
+    except HostError as error:
+        return f"not compared: {error}"
+    if first is None:
+        return ""
+    return f"only here: {first.name[:60]!r}{f' and {more} more' if more else ''}"

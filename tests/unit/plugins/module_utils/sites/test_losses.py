@@ -1,0 +1,74 @@
+"""Test which objects count as copied before the pools of a zone are deleted."""
+
+import json
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.client import (
+    Client,
+    S3Error,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import copies, losses
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.admin import Admin
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.copies import Version
+
+BERLIN = Admin("world", "europe", "berlin")
+TOWER = Version("tower", "null", "aa", "12:00")
+
+
+def entry(name, instance="", flags=0):
+    return {"name": name, "instance": instance, "flags": flags, "meta": {"etag": "a", "mtime": "1"}}
+
+
+@pytest.mark.parametrize(
+    ("theirs", "missing"),
+    [
+        ([TOWER], []),
+        ([Version("gate", "null", "aa", "12:00"), Version("wall", "null", "aa", "12:00")], [TOWER]),
+        ([Version("tower", "null", "bb", "11:00")], [TOWER]),
+        ([Version("tower", "null", "bb", "13:00")], []),
+        ([Version("tower", "v2", "aa", "13:00")], [TOWER]),
+    ],
+)
+def test_a_copy_has_the_same_version_with_the_same_or_newer_content(theirs, missing):
+    assert list(copies.only_here([TOWER], [[], theirs])) == missing
+
+
+def test_pages_lose_no_version(monkeypatch):
+    def query(_admin, *words):
+        options = dict(word.split("=") for word in words[2:])
+        later = [item for item in index if item["name"] > options.get("--marker", "")]
+        return later[: int(options["--max-entries"])]
+
+    index = [entry("__a"), entry("_multipart_x.1"), *(entry("b", id_) for id_ in "12345")]
+    index += [entry("c", "1", flags=7), entry("d")]
+    monkeypatch.setattr(copies, "_PAGE", 2)
+    monkeypatch.setattr(Admin, "query", query)
+    listed = [f"{version.name}{version.id}" for version in copies.list_here(BERLIN, "photos")]
+    assert listed == ["_anull", "b1", "b2", "b3", "b4", "b5", "dnull"]
+
+
+@pytest.mark.parametrize(
+    ("served", "status", "words"),
+    [
+        ("paris", 404, r"\[photos \(only here: 'gate' and 1 more\)\]"),
+        ("paris", 500, r"\[photos \(not compared: failed\)\]"),
+        ("berlin", 404, r"\[photos\] .* zone paris is replaced by zone berlin at http://p:80"),
+        ("", 0, r"\[photos\] .* zone paris does not answer at http://p:80"),
+    ],
+)
+def test_what_is_missing_or_unknown_keeps_the_pools(monkeypatch, served, status, words):
+    def answer(_client, _method, path, _query):
+        if served and path == "admin/config":
+            return json.dumps({"id": served, "name": served})
+        raise S3Error("failed", status)
+
+    paris = {"id": "paris", "name": "paris", "endpoints": ["http://p"]}
+    local = {
+        "zone": {"system_key": {"access_key": "a", "secret_key": "s"}, "placement_pools": []},
+        "period": {"period_map": {"zonegroups": [{"name": "europe", "zones": [paris]}]}},
+        "bucket": [entry("gate"), entry("wall")],
+    }
+    monkeypatch.setattr(Admin, "query", lambda _admin, noun, *_words: local[noun])
+    monkeypatch.setattr(Client, "bucket", answer)
+    with pytest.raises(losses.HostError, match=words):
+        losses.refuse(BERLIN, ["photos"])
