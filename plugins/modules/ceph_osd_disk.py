@@ -95,14 +95,18 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import
     lvm_list,
     sanitize,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
+    devices as block_devices,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
+    osd_partitions,
     prepare_records,
     prepare_volumes,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Collection, Sequence
 
 
 _AT_ONCE = 8
@@ -176,13 +180,28 @@ def _wipe_disk(
     return Done(verdict.path, changed=True)
 
 
-def _zap_lvm_osd(osd: lvm_list.LvmOsd, wipe_options: sanitize.Way) -> Done:
+def _partition_refusals(osd: lvm_list.LvmOsd) -> dict[str, str]:
+    """Return the reason for each DB or WAL partition of the OSD that must be left alone."""
+    links = [path for path in (osd.db, osd.wal) if Path(path).parent.name == "by-partuuid"]
+    try:
+        devices = block_devices.collect(_LIST_SECONDS) if links else []
+        return osd_partitions.refusals(links, devices, osd.uuid)
+    except (OSError, block_devices.DeviceError) as error:
+        raise HostError(str(error)) from error
+
+
+def _zap_lvm_osd(osd: lvm_list.LvmOsd, wipe_options: sanitize.Way, kept: Collection[str]) -> Done:
     """Remove an OSD's logical volumes with `ceph-volume lvm zap`.
 
     The command gets the OSD's uuid, because two clusters may use the same OSD id. An encrypted
     OSD loses its keys, so its content can no longer be read.
+
+    With the uuid, ceph-volume also deletes each partition that the tags name. So if partitions
+    must be `kept`, it gets the paths of the other devices.
     """
-    command = ["ceph-volume", "lvm", "zap", "--destroy", "--osd-fsid", osd.uuid]
+    paths = [path for path in (osd.wal, osd.db, osd.path) if path and path not in kept]
+    targets = paths if kept else ["--osd-fsid", osd.uuid]
+    command = ["ceph-volume", "lvm", "zap", "--destroy", *targets]
     try:
         _raise_if_running(osd)
         if wipe_options.method == sanitize.COMPLETE and blank.inspect_device(osd.path).label:
@@ -215,14 +234,16 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     verdicts = observe(owner, given["devices"])
     known = _list_lvm_osds(module) if given["osds"] else []
     volumes = decide_lvm_removals(given["osds"], given["fsid"], known)
+    ready = {one.path for one in volumes if one.changed}
+    refusals = {osd: _partition_refusals(osd) for osd in known if osd.uuid in ready}
     if module.check_mode:
         done = [Done(one.path, one.clear, one.refusal) for one in verdicts] + volumes
     else:
         way = sanitize.Way(given["method"], given["data_source"], given["iteration"])
-        ready = {one.path for one in volumes if one.changed}
         done = apply(verdicts, owner, way) + [one for one in volumes if not one.changed]
-        done += [_zap_lvm_osd(osd, way) for osd in known if osd.uuid in ready]
+        done += [_zap_lvm_osd(osd, way, kept) for osd, kept in refusals.items()]
         _rescan_devices([one.device for one in verdicts if one.clear])
+    done += [Done(path, reason=why) for kept in refusals.values() for path, why in kept.items()]
     return {
         "changed": any(one.changed for one in done),
         "cleared": [one.path for one in done if one.changed],

@@ -11,6 +11,8 @@ description:
     that is not found counts as wiped. The module fails if the OSD runs.
   - Logical volumes that C(ceph-volume) has created are removed. A disk is blank when its last
     volume is gone. Other volumes and partitions stay, and are blank afterwards.
+  - A partition is wiped only if its BlueStore label or its LUKS header has the uuid. If only the
+    tags of the data volume name it, it is left alone with a warning.
   - Only labels and signatures are overwritten. This is not a secure erase.
 options:
   fsid:
@@ -49,6 +51,12 @@ wiped:
   type: list
   elements: str
   sample: [/dev/sdb]
+refused:
+  description: Partitions that the OSD once used, and that may hold other data now.
+  returned: always
+  type: list
+  elements: dict
+  sample: [{path: /dev/disk/by-partuuid/0a1b2c3d-01, reason: nothing proves that its content ...}]
 """
 
 
@@ -70,13 +78,14 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import
     sanitize,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
+    osd_partitions,
     osd_prepare,
     prepare_volumes,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping, Sequence
+    from collections.abc import Mapping, Sequence
 
 _LIST_SECONDS = 30.0
 _ZAP_SECONDS = 600.0
@@ -109,29 +118,30 @@ def devices_to_wipe(found: Sequence[devices.Device], given: Mapping[str, Any]) -
 
 
 def encrypted_partitions(
-    found: Sequence[devices.Device], volumes: Mapping[str, Sequence[str]], uuid: str
+    found: Sequence[devices.Device], links: set[str], uuid: str
 ) -> dict[str, list[str]]:
     """Map each encrypted partition with the OSD's DB or WAL to its open dm-crypt devices.
 
-    A partition has no tags. While it is open, the label inside proves whose it is. Otherwise the
-    tags of this OSD's volumes must name it, and those of no other OSD.
+    A closed one must also be among `links`: its header does not tell a database from data.
     """
-    own_tag = f"ceph.osd_fsid={uuid}"
-    links = _partition_links(tags for tags in volumes.values() if own_tag in tags)
-    links -= _partition_links(tags for tags in volumes.values() if own_tag not in tags)
-    labelled = devices_to_wipe(found, {"uuid": uuid, "data": False})
-    partitions = {}
-    for device in found:
-        if device.is_partition and device.filesystem == "crypto_LUKS":
-            opened = [child.path for child in found if child.parent == device.name]
-            if set(opened) <= set(labelled) and (opened or links & set(device.links)):
-                partitions[device.path] = opened
-    return partitions
+    return {
+        device.path: [child.path for child in osd_partitions.opened(device, found)]
+        for device in found
+        if device.is_partition and device.filesystem == osd_partitions.LUKS
+        if osd_partitions.opened(device, found) or links & set(device.links)
+        if osd_partitions.is_proven(device, found, uuid)
+    }
 
 
-def _partition_links(tag_lists: Iterable[Sequence[str]]) -> set[str]:
-    tags = (tag for tags in tag_lists for tag in tags if tag.startswith(_DEVICE_TAGS))
-    return {lvm_list.partition_link(tag.partition("=")[2]) for tag in tags}
+def _partition_links(volumes: Mapping[str, Sequence[str]], uuid: str) -> set[str]:
+    """Return the partitions that the OSD's tags name as its DB and WAL."""
+    return {
+        lvm_list.partition_link(tag.partition("=")[2])
+        for tags in volumes.values()
+        if f"ceph.osd_fsid={uuid}" in tags
+        for tag in tags
+        if tag.startswith(_DEVICE_TAGS)
+    }
 
 
 def _require_stopped(path: str) -> None:
@@ -156,14 +166,17 @@ def _zap_volume(path: str) -> None:
         systemctl.trigger_udev([path], _LIST_SECONDS)
 
 
-def _wipe(given: Mapping[str, Any], *, check: bool) -> list[str]:
+def _wipe(given: Mapping[str, Any], *, check: bool) -> tuple[list[str], dict[str, str]]:
+    """Return the wiped devices, and the reason for each partition that is left alone."""
     found = devices.collect(_LIST_SECONDS)
     tags = prepare_volumes.read_volume_tags() if lvm_list.may_hold_osds(found) else {}
     volumes = volumes_to_wipe(tags, given)
-    partitions = encrypted_partitions(found, tags, given["uuid"])
+    links = _partition_links(tags, given["uuid"])
+    partitions = encrypted_partitions(found, links, given["uuid"])
+    refusals = osd_partitions.refusals(links, found, given["uuid"])
     zapped = [*partitions, *volumes]
     if check:
-        return zapped or devices_to_wipe(found, given)
+        return zapped or devices_to_wipe(found, given), refusals
     for path, opened in partitions.items():  # first, because only the volumes' tags name them
         _zap_partition(path, opened)
     for path in volumes:
@@ -173,16 +186,19 @@ def _wipe(given: Mapping[str, Any], *, check: bool) -> list[str]:
     for path in disks:
         sanitize.clear(path, owner, sanitize.Way())
         systemctl.trigger_udev([path], _LIST_SECONDS)
-    return [*zapped, *disks]
+    return [*zapped, *disks], refusals
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     try:
         with osd_prepare.hold_host_lock():
-            wiped = _wipe(module.params, check=module.check_mode)
+            wiped, refusals = _wipe(module.params, check=module.check_mode)
     except (OSError, devices.DeviceError) as error:
         raise HostError(str(error)) from error
-    return {"changed": bool(wiped), "wiped": wiped}
+    for path, reason in refusals.items():
+        module.warn(f"{path} is left alone: {reason}")
+    refused = [{"path": path, "reason": reason} for path, reason in refusals.items()]
+    return {"changed": bool(wiped), "wiped": wiped, "refused": refused}
 
 
 def main() -> None:

@@ -85,6 +85,25 @@ def database_devices(host: Host, uuid: str) -> list[Device]:
     ]
 
 
+def partition_warnings(host: Host, uuid: str) -> list[str]:
+    """Name the OSD's database and WAL partitions that a wipe may leave, for lack of proof."""
+    tree = Tree(host=host)
+    warnings = []
+    for disk in database_devices(host, uuid):
+        owners = {device.osd.uuid for device in (disk, *tree.children(disk)) if device.osd}
+        if disk.type != "part" or not disk.filesystem or uuid in owners:
+            continue
+        if disk.filesystem == "crypto_LUKS" and not disk.children:
+            warnings.append(
+                f"{disk.path} is encrypted and closed, so it is left alone unless its LUKS header "
+                "names the old OSD. If it stays and holds nothing else, clear it with "
+                f"`ceph-volume lvm zap {disk.path}`"
+            )
+        else:
+            warnings.append(f"{disk.path} holds something else now, so it is left alone")
+    return warnings
+
+
 def identities(devices: Sequence[Device]) -> dict[str, str]:
     """Map each device's stable path to its WWN or serial number, for `OsdRequest.disks`.
 

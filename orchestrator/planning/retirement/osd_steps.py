@@ -153,6 +153,7 @@ def _wipe(osd: RetiringOsd) -> Iterator[Work]:
         what, why = "database", "the new OSD needs its room on the metadata device"
         if request.zap:
             what, why = "devices", f"--zap was given: {', '.join(request.disks) or 'if found'}"
+        why = "; ".join((why, *retired_disks.partition_warnings(osd.host, request.uuid)))
         wipe = {"key": request.key, "uuid": request.uuid, "data": request.zap}
         yield Work(
             Action.DESTROY, f"{what} of {request.name}", request.host, why, {}, {"wiped": wipe}

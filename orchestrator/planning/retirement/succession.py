@@ -76,6 +76,7 @@ class Successor:
 
     def notes(self) -> Iterator[str]:
         """Yield what the admin must still do, or may not expect."""
+        yield from retired_disks.partition_warnings(self.host, self.request.uuid)
         others = self._settings.other_devices
         if self._databases and not others:
             yield (

@@ -44,6 +44,11 @@ def read_signatures(path: str) -> Content:
     )
 
 
+def read_luks_subsystem(path: str) -> str:
+    """Return the field `subsystem` of a LUKS2 header, or "" if the device has none."""
+    return _blkid(path).get("SUBSYSTEM", "")
+
+
 def _blkid(path: str) -> dict[str, str]:
     code, out, errors = child.run(["blkid", "-p", "-o", "export", path])
     if code == _AMBIVALENT:

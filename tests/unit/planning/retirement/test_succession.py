@@ -82,6 +82,21 @@ def test_what_can_end_well_gets_a_note():
     assert "waits for its metadataDevice sdx" in notes(with_database(OWN), metadataDevice="sdx")
 
 
+@pytest.mark.parametrize(
+    ("content", "told"),
+    [("crypto_LUKS", "is encrypted and closed"), ("xfs", "holds something else now")],
+)
+def test_the_command_and_the_plan_name_a_partition_that_the_wipe_may_leave(content, told):
+    found = with_database("/dev/sdc1", kind="part")
+    data, fast, database, _ = found.hosts["store-c"].devices
+    found = with_host(found, devices=(data, fast, replace(database, osd=None, filesystem=content)))
+    assert f"/dev/db {told}" in notes(found, metadataDevice="/dev/sdc1")
+    found = destroyed(osd_requests.retire(found, [2], OsdGoal.REPLACE).predict_facts(found))
+    steps = planning.plan(facts.spec(**SPEC), found).steps
+    reasons = {change.subject: change.reason for step in steps for change in step.changes}
+    assert f"/dev/db {told}" in reasons["database of osd.2"]
+
+
 def test_a_disk_is_replaced_during_the_maintenance_of_its_host():
     found = host_requests.maintenance(cluster(), "store-c").predict_facts(cluster())
     assert notes(found) == ""

@@ -89,6 +89,27 @@ def test_volumes_of_a_running_osd_stay(run, host, monkeypatch, path) -> None:
     assert host == []
 
 
+@pytest.mark.parametrize(
+    ("content", "kept"),
+    [
+        ({"filesystem": "xfs"}, True),
+        ({"filesystem": "ceph_bluestore", "osd": {"id": -1, "uuid": "u1"}}, True),
+        ({"filesystem": "ceph_bluestore", "osd": {"id": -1, "uuid": "u0"}}, False),
+        ({}, False),
+    ],
+)
+def test_a_database_partition_that_was_used_again_stays(run, host, monkeypatch, content, kept):
+    osd = dataclasses.replace(OSD, db="/dev/disk/by-partuuid/0a1b2c3d-01")
+    devices = ceph_osd_disk.block_devices
+    partition = devices.Device("sdc1", "/dev/sdc1", "part", 1, links=(osd.db,), **content)
+    monkeypatch.setattr(lvm_list, "list_osds", lambda _seconds, _errors: [osd])
+    monkeypatch.setattr(devices, "collect", lambda _seconds: [partition])
+    result = run(ceph_osd_disk, fsid=FSID, osds=["u0"])
+    targets = ["/dev/vg/a"] if kept else ["--osd-fsid", "u0"]
+    assert host == [["ceph-volume", "lvm", "zap", "--destroy", *targets]]
+    assert [refusal["path"] for refusal in result["refused"]] == ([osd.db] if kept else [])
+
+
 def test_unreadable_volumes_stay(run, host, monkeypatch) -> None:
     def fail(_device: str) -> bool:
         raise OSError(5, "Input/output error")

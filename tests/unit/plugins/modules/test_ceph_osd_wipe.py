@@ -1,9 +1,16 @@
-"""Test which devices belong to the OSD that is wiped."""
+"""Test which devices belong to the OSD that is wiped. The real cryptsetup runs on files."""
 
+import contextlib
+import subprocess
+from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import devices, probe
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_osd_wipe
+
+LINK = "/dev/disk/by-partuuid/0a1b2c3d-01"
+OUR_HEADER = "--subsystem=ceph_fsid=a"
 
 
 def tags(cluster, osd, kind):
@@ -31,34 +38,58 @@ def test_a_disk_is_found_by_its_uuid_and_not_by_its_id(data, more):
     assert ceph_osd_wipe.devices_to_wipe(found, {"uuid": "a", "data": data}) == ["db", *more]
 
 
+def cryptsetup(*words):
+    command = ["cryptsetup", "--batch-mode", "--disable-locks", "--key-file=-", *words]
+    subprocess.run(command, input=b"passphrase", check=True)
+
+
+def encrypt(partition, option):
+    quick = ("--pbkdf=pbkdf2", "--pbkdf-force-iterations=1000")
+    cryptsetup("luksFormat", *quick, option, partition.path)
+
+
+@pytest.fixture
+def partition(tmp_path, monkeypatch):
+    """Return the closed database partition of the OSD `a`, whose tags name it."""
+    path = tmp_path / "sdc1"
+    path.write_bytes(bytes(20 << 20))
+    device = devices.Device("sdc1", str(path), "part", 1, links=(LINK,), filesystem="crypto_LUKS")
+    encrypt(device, OUR_HEADER)
+    data = devices.Device("dm-0", str(tmp_path / "data"), "lvm", 1, filesystem="crypto_LUKS")
+    volumes = {"slow/a": [*tags("ours", "a", "block"), "ceph.db_uuid=0a1b2c3d-01"]}
+    monkeypatch.setattr(devices, "collect", lambda _seconds: [data, device])
+    monkeypatch.setattr(ceph_osd_wipe.prepare_volumes, "read_volume_tags", lambda: volumes)
+    monkeypatch.setattr(ceph_osd_wipe.osd_prepare, "hold_host_lock", contextlib.nullcontext)
+    monkeypatch.setattr(ceph_osd_wipe.systemctl, "trigger_udev", lambda *_: None)
+    return device
+
+
+def test_a_closed_partition_whose_header_names_the_osd_is_wiped(run, partition):
+    result = run(ceph_osd_wipe, fsid="ours", uuid="a")
+    assert (result["wiped"], result["refused"]) == ([partition.path], [])
+    assert probe.read_signatures(partition.path) == probe.Content()
+
+
+@pytest.mark.parametrize("option", ["--type=luks1", "--type=luks2", "--subsystem=ceph_fsid=b"])
+def test_a_partition_with_another_luks_volume_is_left_alone(run, partition, option):
+    encrypt(partition, option)
+    before = Path(partition.path).read_bytes()
+    result = run(ceph_osd_wipe, fsid="ours", uuid="a")
+    cryptsetup("open", "--test-passphrase", partition.path)
+    assert Path(partition.path).read_bytes() == before
+    assert not result["changed"]
+    assert [refusal["path"] for refusal in result["refused"]] == [LINK]
+
+
+def test_a_closed_partition_that_no_tag_names_may_be_the_data_device(partition):
+    assert ceph_osd_wipe.encrypted_partitions([partition], set(), "a") == {}
+
+
 @pytest.mark.parametrize(
-    ("content", "inside", "named_by", "expected"),
-    [
-        ("crypto_LUKS", "a", "", {"/dev/sdc1": ["/dev/mapper/open"]}),
-        ("crypto_LUKS", "", "a", {"/dev/sdc1": []}),
-        ("crypto_LUKS", "b", "a", {}),
-        ("crypto_LUKS", "", "ab", {}),
-        ("crypto_LUKS", "", "", {}),
-        ("LVM2_member", "", "a", {}),
-    ],
+    ("label", "wiped"),
+    [({"id": -1, "uuid": "a"}, True), ({"id": -1, "uuid": "b"}, False), (None, False)],
 )
-def test_an_encrypted_partition_is_wiped_only_with_proof(content, inside, named_by, expected):
-    partition = SimpleNamespace(
-        name="sdc1",
-        path="/dev/sdc1",
-        parent="sdc",
-        is_partition=True,
-        filesystem=content,
-        links=("/dev/disk/by-partuuid/0a1b2c3d-01",),
-        osd=None,
-    )
-    opened = SimpleNamespace(
-        path="/dev/mapper/open",
-        parent="sdc1",
-        is_partition=False,
-        osd={"id": -1, "uuid": inside},
-        holders=(),
-    )
-    volumes = {osd: [*tags("ours", osd, "block"), "ceph.db_uuid=0a1b2c3d-01"] for osd in named_by}
-    found = [partition, opened] if inside else [partition]
-    assert ceph_osd_wipe.encrypted_partitions(found, volumes, "a") == expected
+def test_the_label_inside_an_open_partition_counts_and_not_its_header(partition, label, wiped):
+    inside = devices.Device("dm-1", "/dev/mapper/open", "crypt", 1, parent="sdc1", osd=label)
+    expected = {partition.path: [inside.path]} if wiped else {}
+    assert ceph_osd_wipe.encrypted_partitions([partition, inside], {LINK}, "a") == expected

@@ -1,0 +1,58 @@
+"""Decides whether a partition still holds the database or WAL of an OSD.
+
+The LVM tags of the OSD's data volume name it by its PARTUUID. They prove nothing, because a
+partition keeps that id when an admin uses it for something else. Only its content is proof.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import probe
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk.lsblk import Device
+
+LUKS = "crypto_LUKS"
+
+
+def opened(partition: Device, devices: Sequence[Device]) -> list[Device]:
+    """Return the dm-crypt devices of an encrypted partition."""
+    return [device for device in devices if device.parent == partition.name]
+
+
+def has_database_label(partition: Device, devices: Sequence[Device], uuid: str) -> bool:
+    """Return whether the partition, or its open dm-crypt device, has this OSD's DB or WAL label."""
+    return all(
+        device.osd and device.osd["uuid"] == uuid and device.osd["id"] < 0 and not device.holders
+        for device in opened(partition, devices) or [partition]
+    )
+
+
+def is_proven(partition: Device, devices: Sequence[Device], uuid: str) -> bool:
+    """Return whether the content of a partition that the OSD's tags name is still the OSD's.
+
+    The passphrase cannot be tried on a closed partition: Ceph deleted it with the OSD. But newer
+    releases of ceph-volume write the OSD's uuid into the LUKS header, and `luksFormat` clears it.
+    """
+    if partition.error:
+        return False
+    if partition.filesystem == LUKS and not opened(partition, devices):
+        return probe.read_luks_subsystem(partition.path) == f"ceph_fsid={uuid}"
+    return has_database_label(partition, devices, uuid)
+
+
+def refusals(links: Collection[str], devices: Sequence[Device], uuid: str) -> dict[str, str]:
+    """Map each of the links whose partition may hold somebody else's data to the reason."""
+    return {
+        link: (
+            f"nothing proves that its content ({content}) still belongs to the OSD {uuid}. "
+            f"If it does, clear it with `ceph-volume lvm zap {device.path}`"
+        )
+        for device in devices
+        for link in set(links) & set(device.links)
+        if (content := device.error or device.filesystem or device.partition_table)
+        and not is_proven(device, devices, uuid)
+    }
