@@ -2,11 +2,13 @@
 
 from collections.abc import Mapping
 
+from pydantic import ValidationError
+
 from orchestrator.model import mon_zones, quantities
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.model.spec.kube import VolumeClaimTemplate
+from orchestrator.model.spec.kube import ClaimSpec, VolumeClaimTemplate
 from orchestrator.model.spec.storage import StorageClassDeviceSet
-from orchestrator.model.volume_claims import DATA
+from orchestrator.model.volume_claims import DATA, VolumeClaim
 
 DEVICE_CLASS = "crushDeviceClass"
 INITIAL_WEIGHT = "crushInitialWeight"
@@ -51,3 +53,17 @@ def describe(template: VolumeClaimTemplate) -> str:
         "the default storage class" if name is None else f"the storage class {name or '(none)'}"
     )
     return f"{amount or 'a volume'} from {source}"
+
+
+def is_outdated(claim: VolumeClaim, template: VolumeClaimTemplate | None) -> bool:
+    """Return whether a claim still waits for a volume that the manifest no longer asks for.
+
+    Kubernetes lets nobody edit such a claim, so it must be made anew. Its own spec cannot be
+    compared, because Kubernetes adds to it, for example the default storage class.
+    """
+    if not claim.unbound or claim.deleting or claim.template is None:
+        return False
+    try:
+        return template is None or ClaimSpec.model_validate(claim.template) != template.spec
+    except ValidationError:
+        return False

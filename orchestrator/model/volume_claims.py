@@ -83,6 +83,8 @@ class VolumeClaim:
     """A PersistentVolumeClaim of a mon or an OSD. All claims of one OSD have the same `index`.
 
     - `requested`, `capacity`: in bytes; the capacity is 0 until the claim has a volume
+    - `volume`: the name of its PersistentVolume
+    - `template`: the spec that we made it from; only while it has no volume, and if that is known
     - `fsid`: the cluster whose data is on the volume; empty until that is certain
     - `osd`, `job`, `rotation`: set only for the data claim of an OSD
     """
@@ -95,11 +97,19 @@ class VolumeClaim:
     role: str = DATA
     requested: int = 0
     capacity: int = 0
+    storage_class: str = ""
+    volume: str = ""
+    template: Mapping[str, Any] | None = None
     deleting: bool = False
     fsid: str = ""
     osd: ClaimedOsd | None = None
     job: ClaimJob | None = None
     rotation: Rotation | None = None
+
+    @property
+    def unbound(self) -> bool:
+        """Whether the claim never had a volume, and so holds nothing."""
+        return not (self.volume or self.capacity or self.fsid or self.osd)
 
 
 def osd_uuids(claims: Iterable[VolumeClaim] | None) -> frozenset[str]:

@@ -24,7 +24,7 @@ from orchestrator.planning import (
 from orchestrator.planning.adoption import first_step
 from orchestrator.planning.config import config, moved_options, osd_faults
 from orchestrator.planning.context import Context
-from orchestrator.planning.daemons import mon_release, readiness, upgrade_restarts
+from orchestrator.planning.daemons import deleted_claims, mon_release, readiness, upgrade_restarts
 from orchestrator.planning.deletion import deletion_order
 from orchestrator.planning.disks.survey import Survey
 from orchestrator.planning.disks.unmatched import unmatched
@@ -34,7 +34,7 @@ from orchestrator.planning.identity import data_dir, foreign_hosts, mon_folders,
 from orchestrator.planning.identity.identity import Fresh, Unknown, identify
 from orchestrator.planning.keys import rotation
 from orchestrator.planning.mgrs import dashboard, mgr_removal, mgrs
-from orchestrator.planning.mons import mon_failover, mon_places, mon_stores, mons
+from orchestrator.planning.mons import mon_claims, mon_failover, mon_places, mon_stores, mons
 from orchestrator.planning.mons.mon_places import electing
 from orchestrator.planning.network import osd_networks
 from orchestrator.planning.options import full_ratios, mgr_ports, mutes, resources
@@ -82,10 +82,11 @@ def plan(
     - `despite`: fsids of other clusters; create a new cluster even if these are found
     """
     stop = tuple(_refusal_reasons(spec, facts, deleting=deleting))
+    endangered = tuple(deleted_claims.notices(facts))
     if stop:
-        return Plan(blocked=stop)
+        return Plan(blocked=stop, notices=endangered)
     doubled = () if deleting else cluster_hosts.duplicate_machine_reasons(facts)
-    noted = (*doubled, *cluster_hosts.notices(facts))
+    noted = (*endangered, *doubled, *cluster_hosts.notices(facts))
     if doubled and facts.cluster is None and not any(host.daemons for host in facts.hosts.values()):
         return Plan(blocked=doubled)
     facts = cluster_hosts.drop_unrelated_hosts(facts, deleting=deleting)
@@ -209,15 +210,21 @@ def _plan_steps_in_order(
         *mons.steps(facts, fsid, mon_layout, beginning),
     )
     begun = Plan(
-        steps=mon_steps,
+        steps=(*mon_claims.steps(context), *mon_steps),
         blocked=(
+            *mon_claims.blocking_reasons(context, forming=mon_layout.forming),
+            *deleted_claims.lost_osd_reasons(facts),
             *mon_layout.blocked,
             *mons.postponed_restart_reasons(facts, fsid, mon_layout),
             *mon_stores.store_problem_reasons(gathered_facts),
             *unreachable_host_reasons(facts),
             *unanswered_query_reasons(facts),
         ),
-        notices=(*mon_layout.notices, *mon_failover.notices(spec, facts, mon_layout)),
+        notices=(
+            *mon_layout.notices,
+            *mon_claims.notices(context),
+            *mon_failover.notices(spec, facts, mon_layout),
+        ),
         fsid=fsid,
         mons=context.mons,
         admin_host=context.admin_host,

@@ -97,7 +97,7 @@ import re
 import secrets
 import string
 from dataclasses import dataclass, field
-from functools import cached_property
+from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
@@ -222,8 +222,17 @@ class Keeper:
         if status:
             self._api.delete("ConfigMap", status["metadata"]["name"])
         if not self._check:
+            for mon in (one for one in daemons if one["type"] == "mon" and "claim" in one):
+                self._await_volume(mon["claim"]["name"])
             kubernetes_api.wait_until(self._can_stop_waiting, self._wait)
             self._raise_if_mon_refused()
+
+    def _await_volume(self, claim: str) -> None:
+        """Fail early if a mon gets no volume. The wait for its quorum is long and tells less."""
+        obstacle = partial(kubernetes_mon_claims.why_no_volume, self._api, claim)
+        kubernetes_api.wait_until(lambda: not obstacle(), min(self._wait, _VOLUME_SECONDS))
+        if self._wait and (why := obstacle()):
+            raise managed_file.HostError(why)
 
     def _with_store(self, daemon: Mapping[str, Any]) -> Mapping[str, Any]:
         """Return the daemon's description, with the field `claim` added for a mon on a PVC.
@@ -414,6 +423,7 @@ class Keeper:
 
 _DASHBOARD = "rook-ceph-dashboard-password"
 _PASSWORD_LENGTH = 20
+_VOLUME_SECONDS = 30.0
 _VERBS = {"created": "create", "changed": "change"}
 
 

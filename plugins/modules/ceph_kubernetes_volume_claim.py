@@ -24,6 +24,7 @@ options:
       - V(grow) requests a larger C(size) for a claim.
       - V(delete) deletes a claim, but only if its annotation names this cluster. The Secret with
         its key is deleted too.
+      - V(discard) deletes a claim, but only if it never had a volume.
       - V(remove_job) deletes a Job.
       - V(rotate) writes the CronJob that rotates the key of the encrypted OSD on a data claim.
       - V(remove_rotation) deletes such a CronJob.
@@ -90,6 +91,7 @@ if TYPE_CHECKING:
     Object = dict[str, Any]
 
 _KIND = kubernetes_volume_claims.KIND
+_DISCARD_SECONDS = 30.0
 
 
 class Keeper:
@@ -141,6 +143,20 @@ class Keeper:
                 self._delete("Secret", secret["metadata"])
             self._delete(_KIND, metadata)
 
+    def discard(self, order: Mapping[str, Any]) -> None:
+        name = order["name"]
+        live = self._api.get(_KIND, name)
+        if live is None or not kubernetes_volume_claims.is_unbound(live):
+            return
+        if not self._check:
+            metadata = live["metadata"]
+            self._api.delete(_KIND, name, metadata["uid"], metadata["resourceVersion"])
+            # The next claim of a mon has the same name.
+            kubernetes_api.wait_until(lambda: not self._api.get(_KIND, name), _DISCARD_SECONDS)
+        self.actions.append(f"delete {_KIND} {name}")
+        if (secret := self._key_secret(name)) and not any((secret.get("data") or {}).values()):
+            self._delete("Secret", secret["metadata"])
+
     def remove_job(self, order: Mapping[str, Any]) -> None:
         for job in self._jobs(order["name"]):
             self._delete("Job", job["metadata"])
@@ -190,7 +206,7 @@ _ACTIONS = {
     one.__name__: one
     for one in (
         *(Keeper.prepare, Keeper.note, Keeper.grow, Keeper.delete, Keeper.remove_job),
-        *(Keeper.rotate, Keeper.remove_rotation),
+        *(Keeper.discard, Keeper.rotate, Keeper.remove_rotation),
     )
 }
 

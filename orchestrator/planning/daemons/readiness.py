@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.plan import Reason
 from orchestrator.planning.context import Context
+from orchestrator.planning.daemons import deleted_claims
 
 
 def starting_daemon_reasons(context: Context) -> Iterator[Reason]:
@@ -37,5 +38,9 @@ def _starting_mgrs(facts: Facts, cluster: Cluster) -> Iterator[str]:
 def _starting_osds(facts: Facts, cluster: Cluster) -> Iterator[str]:
     down = {(str(osd.id), osd.uuid) for osd in cluster.osds if not osd.up}
     for host, osd in facts.daemons(DaemonType.OSD) if down else ():
-        if osd.running and (osd.id, osd.osd_uuid) in down:
+        if (
+            osd.running
+            and (osd.id, osd.osd_uuid) in down
+            and not deleted_claims.lost_by(facts, osd)
+        ):
             yield f"{osd.name} on {host.name}"

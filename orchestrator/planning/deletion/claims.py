@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import Fsid
 from orchestrator.model.plan import Action, Change, ClaimStep
+from orchestrator.planning.daemons import claim_orders
 from orchestrator.planning.osds import claim_steps
 
 _DELETED = "the cluster is deleted"
@@ -25,4 +26,4 @@ def steps(facts: Facts, fsid: Fsid, *, destroy: bool) -> Iterator[ClaimStep]:
             work.append(((change,), {"action": "delete", "name": one.name}))
     if work:
         host = next(host for host in facts.hosts.values() if host.claims is not None)
-        yield from claim_steps.step(work, fsid, host.name)
+        yield from claim_orders.step(work, fsid, host.name)

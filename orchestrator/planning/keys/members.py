@@ -8,6 +8,7 @@ from dataclasses import dataclass
 
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
 from orchestrator.model.names import HostName
+from orchestrator.planning.daemons import deleted_claims
 
 OF_RESOURCES = tuple(str(kind) for kind in DaemonType if not kind.about.kept)
 """The types of daemons that belong to a CephFilesystem or another child resource."""
@@ -79,7 +80,9 @@ def _daemons(facts: Facts, cluster: Cluster) -> Iterator[Member]:
     for host in facts.hosts.values():
         for one in host.daemons if host.reachable else ():
             if (one.record or host.pods) and one.osd_uuid == uuids.get(one.name, ""):
-                yield _daemon(host, one, "it is down" if one.name in down else "")
+                endangered = one.claim and deleted_claims.endangers(facts, one)
+                obstacle = "its claim was deleted" if endangered else ""
+                yield _daemon(host, one, "it is down" if one.name in down else obstacle)
 
 
 def _daemon(host: Host, daemon: Daemon, obstacle: str) -> Member:

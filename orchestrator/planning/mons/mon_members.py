@@ -7,6 +7,7 @@ from orchestrator.model import endpoints
 from orchestrator.model.facts import Daemon, DaemonType, Facts
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import PlacedMon
+from orchestrator.planning.daemons import deleted_claims
 from orchestrator.planning.network import addresses
 
 
@@ -121,4 +122,6 @@ def can_be_repaired(facts: Facts, mon: PlacedMon) -> bool:
     if host is None or not host.reachable:
         return False
     own = [one for one in host.daemons_of(DaemonType.MON) if is_data_of(one, mon)]
-    return not own or not (own[0].running or own[0].store)
+    if not own or deleted_claims.lost_by(facts, own[0]):
+        return True
+    return not (own[0].running or own[0].store)

@@ -15,6 +15,7 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.wording import pluralize
 from orchestrator.planning.identity.identity import Fresh, Known
 from orchestrator.planning.mons import (
+    mon_claims,
     mon_faults,
     mon_maintenance,
     mon_members,
@@ -86,16 +87,21 @@ def of_existing_cluster(spec: CephClusterSpec, facts: Facts) -> Mons:
     places, members = Places(spec=spec, facts=facts), mon_members.members(facts)
     found = tuple(mon_spreading.with_zone(places.zones, facts, mon) for mon in members)
     return _mark_mons_without_data(
-        facts, _plan_monmap_changes(places, found) if facts.cluster else Mons(placed=found)
+        spec, facts, _plan_monmap_changes(places, found) if facts.cluster else Mons(placed=found)
     )
 
 
-def _mark_mons_without_data(facts: Facts, mons: Mons) -> Mons:
+def _mark_mons_without_data(spec: CephClusterSpec, facts: Facts, mons: Mons) -> Mons:
     """Mark mons that have lost their data, so that they are created again.
 
     They move from the list `Mons.placed` to the list `Mons.remade`.
     """
-    empty = tuple(mon for mon in mons.placed if mon_members.lacks_data(facts, mon))
+    unclaimed = mon_claims.without_store(spec, facts)
+    empty = tuple(
+        mon
+        for mon in mons.placed
+        if mon_members.lacks_data(facts, mon) or (mon.host and mon.name in unclaimed)
+    )
     return replace(mons, placed=tuple(mon for mon in mons.placed if mon not in empty), remade=empty)
 
 
@@ -188,7 +194,9 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
     staying = tuple(mon for mon in members if mon.name not in gone)
     spoken = tuple(
         _with_wanted_ports(spec, mon)
-        if _may_change_ports(seats, mon) and not mon_maintenance.holds_restart(facts, mon.name)
+        if _may_change_ports(seats, mon)
+        and not mon_maintenance.holds_restart(facts, mon.name)
+        and not mon_claims.forbids_new_pod(facts, mon.name)
         else mon
         for mon in staying
     )

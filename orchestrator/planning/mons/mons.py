@@ -29,6 +29,7 @@ from orchestrator.planning.daemons.daemon_repair import (
     needed_repair,
 )
 from orchestrator.planning.mons import (
+    mon_claims,
     mon_maintenance,
     mon_messengers,
     mon_peers,
@@ -90,7 +91,7 @@ def _steps_needing_quorum(
     facts: Facts, fsid: Fsid | None, mons: Mons
 ) -> Iterator[MonStep | AbsentStep]:
     """Yield the steps that need a quorum: they add, remove and change mons."""
-    yield from _restart_of_peer(fsid, mons)
+    yield from _restart_of_peer(facts, fsid, mons)
     yield from (_recreate_step(facts, fsid, mons, mon) for mon in mons.remade)
     yield from (_monmap_change_step(facts, fsid, mons, move) for move in mons.moves)
     yield from _port_change_steps(facts, fsid, mons)
@@ -174,6 +175,8 @@ def _repairs(facts: Facts, fsid: Fsid | None, mons: Mons) -> Batches:
                 host, daemon, record=mon_record(mon, mons.limits), fsid=fsid, mons=mons.wanted
             )
             if need is None or mon_stores.is_starting(daemon):
+                continue
+            if mon_claims.forbids_new_pod(facts, mon.name):
                 continue
             if need.restarts and not lost and may_restart(facts, mon.name):
                 alone.append([(need.change, mon)])
@@ -280,7 +283,7 @@ def _monmap_change_step(
     return _step(facts, fsid, mons, move.mon, change)
 
 
-def _restart_of_peer(fsid: Fsid | None, mons: Mons) -> Iterator[MonStep]:
+def _restart_of_peer(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[MonStep]:
     """Yield a step that restarts one mon, to help another mon join the quorum.
 
     For example, mon.a seems to keep mon.c out of quorum, so mon.a is restarted. The next
@@ -288,7 +291,12 @@ def _restart_of_peer(fsid: Fsid | None, mons: Mons) -> Iterator[MonStep]:
     """
     if mons.kept_out is not None and mons.kept_out.certain:
         why = f"mon.{mons.kept_out.mon.name} is kept out"
-        yield _restart_step(fsid, mons, mons.kept_out.peers[:1], why)
+        if peers := _restartable(facts, mons.kept_out.peers):
+            yield _restart_step(fsid, mons, peers[:1], why)
+
+
+def _restartable(facts: Facts, mons: Sequence[PlacedMon]) -> list[PlacedMon]:
+    return [mon for mon in mons if not mon_claims.forbids_new_pod(facts, mon.name)]
 
 
 def _restarts_of_deadlocked(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[MonStep]:
@@ -296,7 +304,7 @@ def _restarts_of_deadlocked(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iter
 
     This is safe, because the cluster has no quorum anyway.
     """
-    if found := mon_peers.find_deadlocked_mons(facts, mons.wanted):
+    if found := _restartable(facts, mon_peers.find_deadlocked_mons(facts, mons.wanted)):
         yield _restart_step(fsid, mons, found, "the mons do not find each other")
 
 

@@ -3,8 +3,9 @@
 Claims with the same device set and the same index belong to one OSD.
 """
 
-from collections.abc import Mapping
-from dataclasses import dataclass
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 
 from orchestrator.model.mon_zones import TOPOLOGY_LABELS
 from orchestrator.model.names import HostName, OsdId
@@ -22,6 +23,7 @@ class Group:
     - `wanted`: the device set of the claims; None if it was removed from the manifest
     - `osd`: the OSD on the claims; None until a Job has created the OSD
     - `foreign`: the fsid of another cluster, if the claims hold data of that cluster
+    - `surplus`: the claims have no OSD and get none, because the set has enough without them
     """
 
     device_set: str
@@ -30,6 +32,17 @@ class Group:
     wanted: StorageClassDeviceSet | None
     osd: ClaimedOsd | None = None
     foreign: str = ""
+    surplus: bool = False
+
+    @property
+    def taken(self) -> bool:
+        """Whether the claims hold an OSD, or a Job is writing one."""
+        writes = self.job is not None and self.job.state in {JobState.RUNNING, JobState.DONE}
+        return bool(self.osd or self.foreign or writes)
+
+    @property
+    def unbound(self) -> tuple[VolumeClaim, ...]:
+        return tuple(claim for _, claim in sorted(self.claims.items()) if claim.unbound)
 
     @property
     def job(self) -> ClaimJob | None:
@@ -55,7 +68,21 @@ def find(context: Context) -> list[Group]:
     for one in context.facts.claims or ():
         if one.device_set:
             found.setdefault((one.device_set, one.index), {})[one.role] = one
-    return [_group(context, *key, claims) for key, claims in sorted(found.items())]
+    groups = [_group(context, *key, claims) for key, claims in found.items()]
+    return sorted(_mark_surplus(groups), key=lambda group: (group.device_set, group.index))
+
+
+def _mark_surplus(groups: Sequence[Group]) -> Iterator[Group]:
+    """Give the `count` places of each set to the groups that are nearest to having an OSD."""
+
+    def distance(group: Group) -> tuple[bool, bool, bool, int]:
+        return not group.taken, group.deleting, bool(group.unbound), group.index
+
+    filled: Counter[str] = Counter()
+    for group in sorted(groups, key=distance):
+        filled[group.device_set] += 1
+        count = group.wanted.count if group.wanted else 0
+        yield replace(group, surplus=not group.taken and filled[group.device_set] > count)
 
 
 def _group(context: Context, name: str, index: int, claims: Mapping[str, VolumeClaim]) -> Group:

@@ -8,6 +8,7 @@ from orchestrator.model.facts import DaemonType
 from orchestrator.model.plan import Action, Change, ClaimStep, Reason
 from orchestrator.model.volume_claims import DATA, ClaimedOsd
 from orchestrator.planning.context import Context
+from orchestrator.planning.daemons import claim_orders
 from orchestrator.planning.options.records import config_hash
 from orchestrator.planning.osds import claim_groups, claim_settings, claim_steps
 from orchestrator.planning.osds.claim_groups import Group
@@ -22,7 +23,7 @@ def steps(context: Context, groups: Sequence[Group]) -> Iterator[ClaimStep]:
         for group, osd in _encrypted(groups)
         for one in _work(context, group, osd, deployed=osd.uuid in deployed)
     )
-    yield from claim_steps.step(work, context.fsid, context.admin_host)
+    yield from claim_orders.step(work, context.fsid, context.admin_host)
 
 
 def _encrypted(groups: Sequence[Group]) -> Iterator[tuple[Group, ClaimedOsd]]:
@@ -31,7 +32,7 @@ def _encrypted(groups: Sequence[Group]) -> Iterator[tuple[Group, ClaimedOsd]]:
 
 def _work(
     context: Context, group: Group, osd: ClaimedOsd, *, deployed: bool
-) -> Iterator[claim_steps.Work]:
+) -> Iterator[claim_orders.Work]:
     held = group.claims[DATA].rotation
     if why := _why_not_rotated(context, group, osd):
         yield from [claim_steps.rotation_removal(held, why)] if held else ()

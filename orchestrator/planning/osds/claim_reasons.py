@@ -11,6 +11,7 @@ from orchestrator.model.facts import DaemonType
 from orchestrator.model.plan import Reason
 from orchestrator.model.volume_claims import ClaimedOsd, ClaimJob, JobState
 from orchestrator.planning.context import Context
+from orchestrator.planning.daemons import claim_orders
 from orchestrator.planning.osds import claim_groups, claim_steps
 from orchestrator.planning.osds.claim_groups import Group
 
@@ -22,7 +23,9 @@ A Job waits, for example, if no volume is free.
 
 
 def blocking_reasons(context: Context, groups: Sequence[Group]) -> Iterator[Reason]:
-    for group in groups:
+    needed = [group for group in groups if not group.surplus]
+    yield from _volume_reasons(list(filter(_lacks_volume, needed)))
+    for group in (group for group in needed if not _lacks_volume(group)):
         if group.foreign and group.wanted:
             text = (
                 f"the claim {group.names} holds data of the cluster {group.foreign}, and is not "
@@ -36,6 +39,24 @@ def blocking_reasons(context: Context, groups: Sequence[Group]) -> Iterator[Reas
         elif group.deleting and group.wanted:
             text = f"the claim {group.names} is being deleted; then its set gets a new one"
             yield Reason(code="ClaimPreparing", message=text)
+
+
+def _lacks_volume(group: Group) -> bool:
+    waits = group.job is not None and group.job.state is JobState.WAITING
+    return waits and bool(group.unbound) and not (group.taken or group.deleting)
+
+
+def _volume_reasons(groups: Sequence[Group]) -> Iterator[Reason]:
+    """Yield one reason for each set, because the scheduler says the same of all its Jobs."""
+    for name in dict.fromkeys(group.device_set for group in groups):
+        of_set = [group for group in groups if group.device_set == name]
+        oldest = max((group.job for group in of_set if group.job), key=lambda job: job.seconds)
+        text = claim_orders.describe_unbound([claim for group in of_set for claim in group.unbound])
+        yield Reason(
+            code="ClaimPreparing",
+            message=f"{text}. The Job {oldest.name} waits: {oldest.message}",
+            transient=oldest.seconds <= PATIENCE_SECONDS,
+        )
 
 
 def _job_reason(group: Group, job: ClaimJob) -> Reason:
@@ -76,14 +97,6 @@ def notices(context: Context, groups: Sequence[Group]) -> Iterator[Reason]:
         return
     yield from (Reason(code="ClaimUnused", message=one) for one in _unused(context, groups))
     yield from (Reason(code="ClaimDiffers", message=one) for one in _differences(context, groups))
-    present = {one.name for one in context.facts.claims if not one.deleting}
-    for host in context.facts.hosts.values():
-        for daemon in (one for one in host.daemons if one.claim and one.claim not in present):
-            text = (
-                f"the claim {daemon.claim} of {daemon.name} was deleted. The data is lost when "
-                "the pod ends, so take this daemon out of the cluster"
-            )
-            yield Reason(code="ClaimDeleted", host=host.name, message=text)
 
 
 def _unused(context: Context, groups: Sequence[Group]) -> Iterator[str]:
@@ -96,6 +109,11 @@ def _unused(context: Context, groups: Sequence[Group]) -> Iterator[str]:
             )
         elif not group.osd and not group.wanted:
             yield f"the manifest has no device set {group.device_set}; {command} removes its claims"
+        elif group.surplus and group.wanted and not group.deleting:
+            yield (
+                f"the device set {group.device_set} has more claims than its count of "
+                f"{group.wanted.count}; {command} removes what gets no OSD"
+            )
     mons = {mon.name for mon in context.mons}
     for claim in context.facts.claims or ():
         if claim.mon and claim.mon not in mons:
@@ -119,7 +137,8 @@ def _differences(context: Context, groups: Sequence[Group]) -> Iterator[str]:
             size = wording.format_bytes(claim.requested)
             yield f"the volume of the claim {claim.name} has not grown to {size} yet"
     for host, mon in context.facts.daemons(DaemonType.MON):
-        if bool(mon.claim) != bool(claim_templates.for_mon(context.spec, host.labels)):
+        wants_claim = claim_templates.for_mon(context.spec, host.labels) is not None
+        if mon.running and bool(mon.claim) != wants_claim:
             store = "on its claim" if mon.claim else "in a folder of its node"
             yield f"{mon.name} keeps its store {store}: only new mons follow volumeClaimTemplate"
 

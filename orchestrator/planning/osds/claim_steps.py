@@ -1,31 +1,26 @@
 """Decides which PersistentVolumeClaims are created or enlarged, and which get a Job.
 
-The Job creates the OSD on the claims. This module never deletes a claim. Nothing changes
-if `count` is lowered, or if a device set is removed from the manifest.
+The Job creates the OSD on the claims. A claim that has a volume is never deleted here. If `count`
+is lowered, or a device set is removed from the manifest, only Jobs that do not run are ended.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import asdict
 from typing import Any
 
 from orchestrator.model import claim_templates, key_stores, wording
 from orchestrator.model.facts import DaemonType
-from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import Action, Change, ClaimStep
 from orchestrator.model.spec.kube import VolumeClaimTemplate
 from orchestrator.model.spec.storage import StorageClassDeviceSet
 from orchestrator.model.volume_claims import DATA, ClaimJob, JobState, Rotation, VolumeClaim
 from orchestrator.planning.context import Context
+from orchestrator.planning.daemons import claim_orders
+from orchestrator.planning.daemons.claim_orders import Work
 from orchestrator.planning.options.records import config_hash
 from orchestrator.planning.osds import claim_settings
 from orchestrator.planning.osds.claim_groups import Group
 from orchestrator.planning.placement import device_sets
-
-Work = tuple[tuple[Change, ...], dict[str, Any]]
-"""A pair: the changes to show in the plan, and the input that tells Ansible to make them.
-
-The input goes to the Ansible role `volume_claims`.
-"""
 
 
 def steps(context: Context, groups: Sequence[Group]) -> Iterator[ClaimStep]:
@@ -40,19 +35,8 @@ def steps(context: Context, groups: Sequence[Group]) -> Iterator[ClaimStep]:
         *(one for group in groups for one in _group_work(context, group)),
         *(one for each in _device_sets(context) for one in _new_groups(context, each, groups)),
     )
-    yield from step(work, context.fsid, context.admin_host)
-    yield from step(_growth(context, groups), context.fsid, context.admin_host)
-
-
-def step(work: Iterable[Work], fsid: Fsid | None, admin_host: HostName) -> Iterator[ClaimStep]:
-    if found := list(work):
-        yield ClaimStep(
-            changes=tuple(change for changes, _ in found for change in changes),
-            fsid=fsid,
-            mons=(),
-            admin_host=admin_host,
-            roles={"volume_claims": {"volume_claims_orders": [order for _, order in found]}},
-        )
+    yield from claim_orders.step(work, context.fsid, context.admin_host)
+    yield from claim_orders.step(_growth(context, groups), context.fsid, context.admin_host)
 
 
 def _device_sets(context: Context) -> tuple[StorageClassDeviceSet, ...]:
@@ -81,9 +65,22 @@ def _group_work(context: Context, group: Group) -> Iterator[Work]:
         yield from _osd_notes(group)
     if group.job and (why := _why_job_ends(context, group, group.job)):
         yield job_removal(group.job, why)
-    is_new = not (group.osd or group.job or group.foreign or group.deleting)
+    outdated = outdated_claims(group)
+    yield from map(claim_orders.discarding, outdated)
+    is_new = not (group.taken or group.job or group.deleting or group.surplus or outdated)
     if is_new and group.wanted and group.wanted in _device_sets(context):
         yield _preparation(context, group.wanted, group)
+
+
+def outdated_claims(group: Group) -> list[VolumeClaim]:
+    if group.wanted is None or group.taken or group.surplus:
+        return []
+    templates = claim_templates.by_role(group.wanted)
+    return [
+        claim
+        for claim in group.unbound
+        if claim_templates.is_outdated(claim, templates.get(claim.role))
+    ]
 
 
 def _job_record(context: Context, device_set: StorageClassDeviceSet) -> str:
@@ -101,9 +98,10 @@ def _why_job_ends(context: Context, group: Group, job: ClaimJob) -> str:
         return f"it has made osd.{group.osd.id}"
     if job.state is JobState.DONE:
         return ""
-    if group.wanted is None:
-        return "its device set has left the manifest"
-    return "" if job.record == _job_record(context, group.wanted) else "its settings have changed"
+    if group.wanted is None or group.surplus:
+        return "the manifest no longer asks for its OSD"
+    same = job.record == _job_record(context, group.wanted) and not outdated_claims(group)
+    return "" if same else "its settings have changed"
 
 
 def job_removal(job: ClaimJob, why: str) -> Work:

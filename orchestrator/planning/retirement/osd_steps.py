@@ -11,6 +11,7 @@ from typing import Any
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Action, Plan, Reason, RetirementStep, WipeStep
 from orchestrator.model.retirement import OsdGoal, OsdRequest
+from orchestrator.planning.daemons import deleted_claims
 from orchestrator.planning.disks import retired_disks
 from orchestrator.planning.osds import drains
 from orchestrator.planning.retirement import movement, retiring_osd, room, work
@@ -220,6 +221,8 @@ def _movement_reason(moving: Sequence[RetiringOsd]) -> Reason:
 def _hint(osd: RetiringOsd) -> str:
     if osd.old is None or osd.should_run or osd.host is None or drains.is_whole(osd.cluster):
         return ""
+    if osd.unit and deleted_claims.lost_by(osd.facts, osd.unit[1]):
+        return " (it is down, and its claim is gone)"
     return f" (it is down; if its data is needed, `orchestrator osd cancel {osd.old.id}` starts it)"
 
 

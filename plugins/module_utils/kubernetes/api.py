@@ -174,11 +174,17 @@ class Api:
     def _write_options(self) -> dict[str, str]:
         return {"namespace": self._namespace, "field_manager": FIELD_MANAGER}
 
-    def delete(self, kind: str, name: str, uid: str = "") -> bool:
-        """Delete an object and everything that it owns. Return whether the object existed."""
+    def delete(self, kind: str, name: str, uid: str = "", version: str = "") -> bool:
+        """Delete an object and everything that it owns. Return whether the object existed.
+
+        With its `uid` and `version`, Kubernetes refuses if the object changed since it was read.
+        """
         options: Object = {"propagationPolicy": "Background"}
         if uid:
-            options["preconditions"] = {"uid": uid}
+            options["preconditions"] = {
+                "uid": uid,
+                **({"resourceVersion": version} if version else {}),
+            }
         try:
             self._resource(kind).delete(name=name, namespace=self._namespace, body=options)
         except Exception as error:

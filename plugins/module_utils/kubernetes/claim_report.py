@@ -47,7 +47,7 @@ _LOCATION = "--crush-location="
 _LONGEST = 500
 
 
-def are_used(cluster: Cluster, deployments: Sequence[Object]) -> bool:
+def are_used(cluster: Cluster, deployments: Sequence[Object], pods: Sequence[Object] = ()) -> bool:
     """Return whether the cluster may have PVCs. If not, the caller can skip listing PVCs."""
     confirmed = cluster.deleting and cluster.section("cleanupPolicy").get("confirmation")
     return bool(
@@ -55,6 +55,7 @@ def are_used(cluster: Cluster, deployments: Sequence[Object]) -> bool:
         or cluster.section("storage").get("storageClassDeviceSets")
         or kubernetes_volume_claims.are_wanted_for_mons(cluster)
         or any(map(kubernetes_daemons.claim_of, deployments))
+        or any(kubernetes_volume_claims.OF_OSD in pod["metadata"]["labels"] for pod in pods)
     )
 
 
@@ -100,6 +101,8 @@ def _owner(claim: Object) -> dict[str, Any]:
 
 def _claim(claim: Object) -> dict[str, Any]:
     metadata, status = claim["metadata"], claim.get("status") or {}
+    template = _notes(claim).get(kubernetes_volume_claims.TEMPLATE)
+    unbound = kubernetes_volume_claims.is_unbound(claim)
     return {
         **_owner(claim),
         "name": metadata["name"],
@@ -107,6 +110,9 @@ def _claim(claim: Object) -> dict[str, Any]:
         "role": kubernetes_volume_claims.role_of(claim),
         "requested": _bytes((claim["spec"].get("resources") or {}).get("requests")),
         "capacity": _bytes(status.get("capacity")),
+        "storage_class": claim["spec"].get("storageClassName") or "",
+        "volume": claim["spec"].get("volumeName") or "",
+        "template": _parse(template) if template and unbound else None,
         "deleting": "deletionTimestamp" in metadata,
         "fsid": _notes(claim).get(kubernetes_volume_claims.FSID, ""),
     }

@@ -4,7 +4,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import letters
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    letters,
+    managed_file,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     cluster as kubernetes_cluster,
 )
@@ -25,6 +28,8 @@ if TYPE_CHECKING:
 
     Object = dict[str, Any]
 
+_PROVISIONER = "volume.beta.kubernetes.io/storage-provisioner"
+
 
 def with_store(
     api: Api, cluster: Cluster, daemon: Mapping[str, Any], node: str
@@ -34,7 +39,7 @@ def with_store(
     - a copy of `daemon`, with the extra field `claim` if the mon uses a PVC
     - the PVC to create, or None
 
-    Existing mons stay as they are. A mon that has ever been in quorum keeps its present storage.
+    A mon keeps the store that its Deployment or its PVC shows. Any other follows the template.
     A mon that Rook created on a PVC stays free to move between nodes.
     """
     mon = str(daemon["id"])
@@ -43,20 +48,51 @@ def with_store(
     pod = live["spec"]["template"]["spec"] if live else {}
     if live and not kubernetes_volume_claims.mounted_by(pod):
         return dict(daemon), None
-    exists = api.get(kubernetes_volume_claims.KIND, name) is not None
-    template = None if exists else _template_for_new_mon(api, cluster, mon, node)
-    if not live and not exists and template is None:
+    claim = api.get(kubernetes_volume_claims.KIND, name)
+    template = None if claim else _template(api, cluster, node)
+    if not claim and (live or template is not None):
+        _require_other_mon(api, mon)
+    if not claim and template is None:
         return dict(daemon), None
+    if claim and "deletionTimestamp" in claim["metadata"]:
+        daemon = {**daemon, "restart": False}  # the claim would go with the pod
     pinned = not live or bool(kubernetes_cluster.pinned_node(pod))
     new = None if template is None else kubernetes_volume_claims.for_mon(cluster, mon, template)
     return {**daemon, "claim": {"name": name, "pinned": pinned}}, new
 
 
-def _template_for_new_mon(api: Api, cluster: Cluster, mon: str, node: str) -> Object | None:
-    if not kubernetes_volume_claims.are_wanted_for_mons(cluster):
-        return None
+def _require_other_mon(api: Api, mon: str) -> None:
+    """Refuse an empty store for a mon that was in quorum, if no other mon could fill it."""
     stored = api.get("ConfigMap", kubernetes_identity.ENDPOINTS) or {}
-    if letters.place(mon) <= kubernetes_identity.parse_mon_map(stored.get("data")).highest:
+    if letters.place(mon) > kubernetes_identity.parse_mon_map(stored.get("data")).highest:
+        return
+    name = kubernetes_cluster.deployment_name("mon", mon)
+    mons = api.list("Deployment", f"app={kubernetes_cluster.app('mon')}")
+    others = (other for other in mons if other["metadata"]["name"] != name)
+    if not any((other.get("status") or {}).get("availableReplicas") for other in others):
+        raise managed_file.HostError(
+            f"mon.{mon} has no claim {name}, and no other mon runs from which it could copy "
+            "the data; bind its volume to a claim of that name again"
+        )
+
+
+def why_no_volume(api: Api, name: str) -> str:
+    """Describe a mon's PVC if it has no volume, and no provisioner was asked for one."""
+    claim = api.get(kubernetes_volume_claims.KIND, name)
+    if claim is None or not kubernetes_volume_claims.is_unbound(claim):
+        return ""
+    if _PROVISIONER in (claim["metadata"].get("annotations") or {}):
+        return ""
+    spec = claim["spec"]
+    return (
+        f"no volume is bound to the claim {name} ({spec['resources']['requests']['storage']} from "
+        f"the storage class {spec.get('storageClassName') or '(none)'}). Check that the class "
+        "exists and has such a volume for this node, or correct the template"
+    )
+
+
+def _template(api: Api, cluster: Cluster, node: str) -> Object | None:
+    if not kubernetes_volume_claims.are_wanted_for_mons(cluster):
         return None
     label, templates = kubernetes_volume_claims.mon_zones(cluster)
     nodes = api.node_labels().values() if templates else ()

@@ -253,7 +253,7 @@ def collect(parameters: Mapping[str, Any]) -> Object:
     identity, found, asked = _query_cluster(api, parameters)
     seen = asked.cluster
     objects = Objects(cluster, api)
-    has_claims = kubernetes_claim_report.are_used(cluster, objects.deployments)
+    has_claims = kubernetes_claim_report.are_used(cluster, objects.deployments, objects.pods)
     known = kubernetes_daemons.Known(
         cluster=cluster,
         identity=identity,

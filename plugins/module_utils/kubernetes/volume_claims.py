@@ -36,6 +36,9 @@ FSID = f"{kubernetes_cluster.GROUP}/fsid"
 OSD = f"{kubernetes_cluster.GROUP}/osd"
 """This annotation of a data PVC describes the OSD, so that a lost Deployment can be recreated."""
 
+TEMPLATE = f"{kubernetes_cluster.GROUP}/template"
+"""This annotation has the spec of the template from which a PVC was made."""
+
 DATA, METADATA, WAL = "data", "metadata", "wal"
 _MON_SIZE = "10Gi"
 
@@ -56,7 +59,7 @@ def for_osd(cluster: Cluster, device_set: str, index: int, template: Mapping[str
     given = template.get("metadata") or {}
     name = claim_id(device_set, given.get("name") or DATA, index)
     labels = {**(given.get("labels") or {}), SET: device_set, INDEX: str(index), ID: name}
-    metadata = {"generateName": name, "labels": labels, "annotations": given.get("annotations")}
+    metadata = {"generateName": name, "labels": labels, "annotations": _annotations(template)}
     return _claim(cluster, metadata, template["spec"])
 
 
@@ -66,12 +69,23 @@ def for_mon(cluster: Cluster, mon: str, template: Mapping[str, Any]) -> Object:
     metadata = {
         "name": kubernetes_cluster.deployment_name("mon", mon),
         "labels": {**(given.get("labels") or {}), **own},
-        "annotations": given.get("annotations"),
+        "annotations": _annotations(template),
     }
     amounts = spec.get("resources") or {}
     size = (amounts.get("limits") or {}).get("storage") or _MON_SIZE
     requests = {"storage": size, **(amounts.get("requests") or {})}
     return _claim(cluster, metadata, {**spec, "resources": {**amounts, "requests": requests}})
+
+
+def _annotations(template: Mapping[str, Any]) -> Object:
+    given = (template.get("metadata") or {}).get("annotations") or {}
+    return {**given, TEMPLATE: json.dumps(template.get("spec") or {}, sort_keys=True)}
+
+
+def is_unbound(live: Mapping[str, Any]) -> bool:
+    """Return whether the PVC never had a volume."""
+    notes = live["metadata"].get("annotations") or {}
+    return not live["spec"].get("volumeName") and FSID not in notes
 
 
 def _claim(cluster: Cluster, metadata: Object, spec: Mapping[str, Any]) -> Object:

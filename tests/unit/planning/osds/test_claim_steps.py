@@ -127,7 +127,6 @@ def test_a_changed_set_restarts_its_osd_only_if_ceph_allows_it():
 def test_an_osd_whose_claim_is_deleted_does_not_restart():
     part = planned(running(replace(USED, deleting=True)), storage(tuneDeviceClass=True))
     assert part.restarts.waiting == ()
-    assert notices(part) == ["ClaimDeleted"]
 
 
 def test_an_osd_restarts_when_its_volume_has_grown_and_not_before():
@@ -205,3 +204,52 @@ def test_new_mons_prefer_nodes_with_a_free_volume():
     change = planning.plan(facts.spec(mon=mon), found).changes[0]
     assert (change.subject, change.host) == ("mon.a", "node-c")
     assert change.reason.endswith("on a claim for a volume from the storage class local")
+
+
+def waiting(index, **more):
+    """Return a claim of `storage()` without a volume, with its Job."""
+    (step,) = planned(cluster(), storage()).claims
+    (order,) = step.roles["volume_claims"]["volume_claims_orders"]
+    job = ClaimJob(
+        name=f"job-{index}",
+        state=JobState.WAITING,
+        record=order["job"]["record"],
+        message="no node fits",
+    )
+    fields = {"job": job, "template": order["templates"]["data"]["spec"], "capacity": 0, **more}
+    return replace(BLANK, name=f"claim-{index}", index=index, storage_class="nosuch", **fields)
+
+
+def test_a_lower_count_ends_the_job_of_the_claim_without_a_volume_for_good():
+    bound = waiting(1, volume="pv")
+    assert lines(cluster(waiting(0), bound), storage()) == ["remove Job job-0"]
+
+    after = planned(cluster(waiting(0, job=None), bound), storage())
+    assert (after.claims, notices(after)) == ((), ["ClaimUnused"])
+    assert [reason.message for reason in after.blocked] == ["the Job job-1 waits: no node fits"]
+
+
+def test_a_lower_count_does_not_end_a_job_that_writes():
+    writing = waiting(1, volume="pv", job=replace(DONE, state=JobState.RUNNING))
+    assert lines(cluster(waiting(0, volume="pv0"), writing), storage()) == ["remove Job job-0"]
+
+
+def test_claims_without_a_volume_are_named_once_with_class_and_size():
+    (reason,) = planned(cluster(waiting(0), waiting(1, template=None)), storage(count=2)).blocked
+    assert reason.message == (
+        "no volume is bound to the claim claim-0 claim-1 (10.0 GiB from the storage class nosuch). "
+        "Check that the class exists and has such a volume, or correct the template and run "
+        "`kubectl delete pvc claim-1`. The Job job-0 waits: no node fits"
+    )
+
+
+@pytest.mark.parametrize(
+    ("fields", "expected"),
+    [
+        ({}, ["remove Job job-0", "remove claim claim-0"]),
+        ({"volume": "pv"}, []),
+        ({"template": None}, []),
+    ],
+)
+def test_a_corrected_template_replaces_only_our_claim_without_a_volume(fields, expected):
+    assert lines(cluster(waiting(0, **fields)), storage("5Gi")) == expected

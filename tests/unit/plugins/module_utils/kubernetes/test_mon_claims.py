@@ -1,5 +1,7 @@
 """Test whether a mon keeps its data on a PVC or in a folder of the node."""
 
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     api as kubernetes_api,
 )
@@ -15,6 +17,16 @@ from tests.fakes import api_server, deployments
 MON = {"type": "mon", "id": "a"}
 GENERAL = {"volumeClaimTemplate": {"spec": {"storageClassName": "general"}}}
 CLAIM = {"kind": "PersistentVolumeClaim", "metadata": {"name": "rook-ceph-mon-a"}}
+ENDPOINTS = {
+    "kind": "ConfigMap",
+    "metadata": {"name": "rook-ceph-mon-endpoints"},
+    "data": {"maxMonId": "2"},
+}
+PEER = {
+    "kind": "Deployment",
+    "metadata": {"name": "rook-ceph-mon-b", "labels": {"app": "rook-ceph-mon"}},
+    "status": {"availableReplicas": 1},
+}
 
 
 def store(monkeypatch, section, *objects):
@@ -39,12 +51,19 @@ def test_a_new_mon_gets_a_claim_without_an_owner_from_the_template_of_its_zone(m
     }
 
 
-def test_a_mon_in_a_folder_stays_there_even_if_its_deployment_is_lost(monkeypatch):
-    name = {"name": "rook-ceph-mon-endpoints"}
-    endpoints = {"kind": "ConfigMap", "metadata": name, "data": {"maxMonId": "2"}}
-
+def test_a_mon_in_a_folder_stays_there(monkeypatch):
     assert store(monkeypatch, GENERAL, deployments.mon()) == (MON, None)
-    assert store(monkeypatch, GENERAL, endpoints) == (MON, None)
+    assert store(monkeypatch, {}, ENDPOINTS) == (MON, None)
+
+
+def test_a_mon_without_deployment_and_claim_comes_back_on_a_claim(monkeypatch):
+    daemon, claim = store(monkeypatch, GENERAL, ENDPOINTS, PEER)
+    assert daemon["claim"]["name"] == claim["metadata"]["name"] == "rook-ceph-mon-a"
+
+
+def test_a_mon_gets_no_empty_store_while_no_other_mon_runs(monkeypatch):
+    with pytest.raises(managed_file.HostError, match="has no claim rook-ceph-mon-a"):
+        store(monkeypatch, GENERAL, ENDPOINTS, {**PEER, "status": {}})
 
 
 def test_a_mon_keeps_its_claim_without_a_template(monkeypatch):

@@ -1,0 +1,46 @@
+"""What the plans for mons and OSDs on PersistentVolumeClaims have in common."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Any
+
+from orchestrator.model import wording
+from orchestrator.model.names import Fsid, HostName
+from orchestrator.model.plan import Action, Change, ClaimStep
+from orchestrator.model.volume_claims import VolumeClaim
+
+Work = tuple[tuple[Change, ...], dict[str, Any]]
+"""A pair: the changes to show in the plan, and the input that tells Ansible to make them.
+
+The input goes to the Ansible role `volume_claims`.
+"""
+
+
+def step(work: Iterable[Work], fsid: Fsid | None, admin_host: HostName) -> Iterator[ClaimStep]:
+    if found := list(work):
+        yield ClaimStep(
+            changes=tuple(change for changes, _ in found for change in changes),
+            fsid=fsid,
+            mons=(),
+            admin_host=admin_host,
+            roles={"volume_claims": {"volume_claims_orders": [order for _, order in found]}},
+        )
+
+
+def discarding(claim: VolumeClaim) -> Work:
+    why = "it never got a volume, and its template has changed"
+    change = Change(action=Action.REMOVE, subject=f"claim {claim.name}", reason=why)
+    return (change,), {"action": "discard", "name": claim.name}
+
+
+def describe_unbound(claims: Sequence[VolumeClaim]) -> str:
+    """Say which volumes these claims wait for, and what helps."""
+    names: dict[str, list[str]] = {}
+    for claim in claims:
+        size, source = wording.format_bytes(claim.requested), claim.storage_class or "(none)"
+        names.setdefault(f"{size} from the storage class {source}", []).append(claim.name)
+    asked = ", ".join(f"{' '.join(same)} ({request})" for request, same in names.items())
+    stay = " ".join(claim.name for claim in claims if claim.template is None)
+    return (
+        f"no volume is bound to the claim {asked}. Check that the class exists and has such a "
+        f"volume, or correct the template{f' and run `kubectl delete pvc {stay}`' if stay else ''}"
+    )

@@ -1,0 +1,69 @@
+"""Finds mons and OSDs whose PersistentVolumeClaim somebody has deleted.
+
+Kubernetes keeps such a claim until the pod ends. So far the daemon can be saved; then it is lost.
+"""
+
+from collections.abc import Iterator
+
+from orchestrator.model.facts import Daemon, DaemonType, Facts
+from orchestrator.model.plan import Reason
+
+
+def _used_by(facts: Facts, daemon: Daemon) -> list[str]:
+    """Return the names of the daemon's claims. An OSD may have some for its database and log."""
+    if not daemon.claim or facts.claims is None:
+        return []
+    osd = next((claim.osd for claim in facts.claims if claim.name == daemon.claim), None)
+    return sorted(osd.volumes.values()) if osd else [daemon.claim]
+
+
+def lost_by(facts: Facts, daemon: Daemon) -> list[str]:
+    """Return the names of the claims that are gone, so that the daemon's pod cannot start."""
+    if not daemon.claim or daemon.running_seconds >= 0:
+        return []
+    present = {claim.name for claim in facts.claims or ()}
+    return [name for name in _used_by(facts, daemon) if name not in present]
+
+
+def endangers(facts: Facts, daemon: Daemon) -> bool:
+    """Return whether a restart would cost the daemon one of its claims."""
+    used = _used_by(facts, daemon)
+    return any(claim.deleting and claim.name in used for claim in facts.claims or ())
+
+
+def _needed_daemons(facts: Facts) -> Iterator[Daemon]:
+    cluster = facts.cluster
+    known = cluster is not None and "osds" not in cluster.unanswered
+    listed = {osd.uuid for osd in cluster.osds} if cluster else set()
+    for host in facts.hosts.values():
+        for daemon in (*host.daemons, *host.stranded):
+            purged = known and daemon.type is DaemonType.OSD and daemon.osd_uuid not in listed
+            if daemon.claim and not purged:
+                yield daemon
+
+
+def notices(facts: Facts) -> Iterator[Reason]:
+    deleted = {claim.name: claim for claim in facts.claims or () if claim.deleting and claim.volume}
+    for daemon in _needed_daemons(facts) if deleted else ():
+        remedy = (
+            f"move its data away with `orchestrator osd remove {daemon.id}`"
+            if daemon.type is DaemonType.OSD
+            else "delete the pod if the other mons have a quorum without it: it gets a new claim"
+        )
+        for name in (name for name in _used_by(facts, daemon) if name in deleted):
+            text = (
+                f"the claim {name} of {daemon.name} was deleted, and goes when the pod ends. Set "
+                f"the reclaim policy of the volume {deleted[name].volume} to Retain. Then {remedy}"
+            )
+            yield Reason(code="ClaimDeleted", message=text)
+
+
+def lost_osd_reasons(facts: Facts) -> Iterator[Reason]:
+    for daemon in _needed_daemons(facts) if facts.claims is not None else ():
+        if daemon.type is DaemonType.OSD and (lost := lost_by(facts, daemon)):
+            text = (
+                f"{daemon.name} cannot start: its claim {' '.join(lost)} is gone. If the volume "
+                "was retained, bind it to a claim of that name again. Otherwise run "
+                f"`orchestrator osd remove {daemon.id}`"
+            )
+            yield Reason(code="ClaimLost", message=text)

@@ -1,0 +1,79 @@
+"""Decides what happens to a mon whose PersistentVolumeClaim is deleted, gone or without a volume.
+
+A mon that has lost its claim gets a new one on the same node, and copies the data of the others.
+That needs their quorum: mons with empty stores could elect each other, and begin an empty cluster.
+"""
+
+from collections.abc import Iterator
+
+from orchestrator.model import claim_templates
+from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
+from orchestrator.model.plan import ClaimStep, Reason
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.volume_claims import VolumeClaim
+from orchestrator.planning.context import Context
+from orchestrator.planning.daemons import claim_orders, deleted_claims
+
+
+def _claim_of(facts: Facts, mon: str) -> VolumeClaim | None:
+    return next((claim for claim in facts.claims or () if claim.mon == mon), None)
+
+
+def without_store(spec: CephClusterSpec, facts: Facts) -> frozenset[str]:
+    """Return the names of the mons that can only start with a new store."""
+    mons = facts.daemons(DaemonType.MON) if facts.claims is not None else ()
+    return frozenset(mon.id for host, mon in mons if _lacks_store(spec, facts, host, mon))
+
+
+def _lacks_store(spec: CephClusterSpec, facts: Facts, host: Host, mon: Daemon) -> bool:
+    if mon.running:
+        return not mon.left_alone and bool(deleted_claims.lost_by(facts, mon))
+    # Its Deployment is gone, so only the manifest says where the store belongs.
+    claim = _claim_of(facts, mon.id)
+    return claim.unbound if claim else claim_templates.for_mon(spec, host.labels) is not None
+
+
+def forbids_new_pod(facts: Facts, mon: str) -> bool:
+    """Return whether a new pod could not start, because the claim is deleted or has no volume."""
+    claim = _claim_of(facts, mon)
+    return claim is not None and (claim.deleting or claim.unbound)
+
+
+def steps(context: Context) -> Iterator[ClaimStep]:
+    """Discard claims that wait for the wrong volume. The mon's own step makes the right one."""
+    outdated = (
+        claim
+        for mon in context.mons
+        if mon.host and (claim := _claim_of(context.facts, mon.name))
+        if claim_templates.is_outdated(
+            claim, claim_templates.for_mon(context.spec, context.facts.hosts[mon.host].labels)
+        )
+    )
+    work = map(claim_orders.discarding, outdated)
+    yield from claim_orders.step(work, context.fsid, context.admin_host)
+
+
+def blocking_reasons(context: Context, *, forming: bool) -> Iterator[Reason]:
+    facts = context.facts
+    claims = (_claim_of(facts, mon.name) for mon in context.mons)
+    if unbound := [claim for claim in claims if claim and claim.unbound]:
+        yield Reason(code="ClaimPreparing", message=claim_orders.describe_unbound(unbound))
+    if facts.cluster or forming:
+        return
+    for name in sorted(without_store(context.spec, facts)):
+        text = (
+            f"mon.{name} has no store on a claim rook-ceph-mon-{name}, and gets a new one only "
+            "while the other mons have a quorum. Bind its volume to a claim of that name again. "
+            "If its store is in a folder of the node, remove volumeClaimTemplate until it runs"
+        )
+        yield Reason(code="ClaimLost", message=text)
+
+
+def notices(context: Context) -> Iterator[Reason]:
+    members = {mon.name for mon in context.facts.cluster.mons} if context.facts.cluster else set()
+    for name in sorted(members & without_store(context.spec, context.facts)):
+        text = (
+            f"mon.{name} has no store on a claim rook-ceph-mon-{name}. It gets a new store, and "
+            "copies the data of the other mons"
+        )
+        yield Reason(code="ClaimLost", message=text)

@@ -1,0 +1,104 @@
+"""Test what the plan says and does when the claim of a mon or an OSD is deleted or gone."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator import planning
+from orchestrator.model.facts import DaemonType, Osd
+from orchestrator.model.volume_claims import VolumeClaim
+from orchestrator.planning.keys import members
+from tests.fakes import facts
+from tests.unit.planning.osds.test_claim_steps import (
+    NAME,
+    OSD,
+    USED,
+    UUID,
+    cluster,
+    running,
+    storage,
+)
+
+TEMPLATE = {"storageClassName": "local"}
+SPEC = facts.spec(mon={"count": 3, "volumeClaimTemplate": {"spec": TEMPLATE}})
+OF_MON = VolumeClaim(name="rook-ceph-mon-c", mon="c", template=TEMPLATE)
+NO_DEPLOYMENT = {"claim": "", "active": "missing"}
+
+
+def with_osd(*claims):
+    seen = running()
+    view = replace(
+        seen.cluster, osds=(*facts.view().osds, Osd(id=3, uuid=UUID, up=False, in_=True))
+    )
+    seen = facts.changed(seen, replace(seen.hosts["store-a"], claims=claims), cluster=view)
+    return planning.plan(facts.spec(storage=storage()), seen)
+
+
+def with_mon(*claims, **fields):
+    seen = cluster(*claims, known=False, quorum_names=("a", "b"))
+    host, fields = seen.hosts["store-c"], {"claim": OF_MON.name, "running_seconds": -1, **fields}
+    daemons = (
+        replace(daemon, **fields) if daemon.type is DaemonType.MON else daemon
+        for daemon in host.daemons
+    )
+    return facts.changed(seen, replace(host, daemons=tuple(daemons)))
+
+
+def told(reasons, code):
+    return " ".join(reason.message for reason in reasons if reason.code == code)
+
+
+def mon_changes(plan):
+    own = {"mon.c", f"claim {OF_MON.name}"}
+    return [f"{change.action} {change.subject}" for change in plan.changes if change.subject in own]
+
+
+def test_a_deleted_claim_of_a_database_is_a_warning_too():
+    data = replace(USED, osd=replace(OSD, volumes={"data": NAME, "metadata": "db"}))
+    database = replace(USED, name="db", role="metadata", osd=None, volume="pv-7", deleting=True)
+
+    assert told(with_osd(data, database).notices, "ClaimDeleted") == (
+        "the claim db of osd.3 was deleted, and goes when the pod ends. Set the reclaim policy of "
+        "the volume pv-7 to Retain. Then move its data away with `orchestrator osd remove 3`"
+    )
+
+
+def test_an_osd_without_its_claim_is_not_called_running():
+    blocked = with_osd().blocked
+    assert f"osd.3 cannot start: its claim {NAME} is gone" in told(blocked, "ClaimLost")
+    assert not told(blocked, "OsdStarting")
+
+
+@pytest.mark.parametrize("fields", [{}, NO_DEPLOYMENT])
+def test_a_mon_without_its_claim_is_made_anew_only_from_a_quorum(fields):
+    plan = planning.plan(SPEC, with_mon(**fields))
+    assert mon_changes(plan) == ["create mon.c"]
+    assert OF_MON.name in told(plan.notices, "ClaimLost")
+
+    plan = planning.plan(SPEC, replace(with_mon(**fields), cluster=None))
+    assert mon_changes(plan) == []
+    assert OF_MON.name in told(plan.blocked, "ClaimLost")
+
+
+@pytest.mark.parametrize(("deleting", "expected"), [(False, ["update mon.c"]), (True, [])])
+def test_a_mon_whose_claim_is_deleted_does_not_restart(deleting, expected):
+    claim = replace(OF_MON, volume="pv", deleting=deleting)
+    plan = planning.plan(SPEC, with_mon(claim, record="old"))
+    assert mon_changes(plan) == expected
+    assert bool(told(plan.notices, "ClaimDeleted")) is deleting
+
+
+@pytest.mark.parametrize(
+    ("name", "expected"), [("local", []), ("nosuch", [f"remove claim {OF_MON.name}"])]
+)
+def test_a_mons_claim_without_a_volume_is_named_and_follows_its_template(name, expected):
+    claim = replace(OF_MON, storage_class=name, template={"storageClassName": name})
+    plan = planning.plan(SPEC, with_mon(claim))
+    assert mon_changes(plan) == expected
+    assert f"storage class {name}" in told(plan.blocked, "ClaimPreparing")
+
+
+def test_a_deleted_claim_holds_up_the_rotation_of_keys():
+    seen = with_mon(replace(OF_MON, volume="pv", deleting=True), running_seconds=60)
+    obstacles = {user.name: user.obstacle for user in members.in_rotation_order(seen, seen.cluster)}
+    assert obstacles["mon.c"] == "its claim was deleted"
