@@ -772,6 +772,7 @@ class Cluster:
       keys have the form "topic/name". None if unknown.
     - `made`: our records of the resources that we created, such as RGW users. The mons cannot list
       such resources. Maps kind and name to a hash of the settings. None if unknown.
+    - `rados_namespaces`: those of each pool in which we manage some; None if it could not be read
     - `gateways_with_peers`: the zone of each gateway whose realm has further zones; None if
       unknown. Ceph is asked only near the end of an upgrade.
     - `mirroring`: the state of everything that we mirror, by names such as `pool/images`
@@ -805,6 +806,7 @@ class Cluster:
     locks: tuple[Lock, ...] = ()
     intents: Mapping[str, Mapping[str, Any]] | None = None
     made: Mapping[str, str] | None = None
+    rados_namespaces: Mapping[str, tuple[str, ...] | None] = field(default_factory=dict)
     gateways_with_peers: Mapping[str, str] | None = None
     mirroring: Mapping[str, Mirrored] = field(default_factory=dict)
     status: Mapping[str, Any] = field(default_factory=dict)

@@ -218,12 +218,13 @@ class ModuleSetting:
     """A mgr module that must be on or off.
 
     If the module listens at a wrong address and must restart, `serves` holds the correct address.
-    Otherwise `serves` is None.
+    Otherwise `serves` is None. A `released` module is no longer ours afterwards.
     """
 
     name: str
     enabled: bool
     serves: Service | None = None
+    released: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -357,6 +358,7 @@ class ConfigStep(Base):
 
     - `removed`: options that are unset
     - `released`: options that keep their value, but that we no longer manage
+    - `released_ratios`: full ratios that are no longer ours afterwards
     - `osd_release`: the oldest release that OSDs may have from now on
     - `device_classes`, `weights`: the new classes and CRUSH weights of OSDs
     - `restarts`: mgr modules to restart, because they only read their options when they start
@@ -368,6 +370,7 @@ class ConfigStep(Base):
     mutes: tuple[str, ...] = ()
     unmutes: tuple[str, ...] = ()
     full_ratios: Mapping[str, float] = field(default_factory=dict)
+    released_ratios: tuple[str, ...] = ()
     osd_release: str = ""
     device_classes: Mapping[OsdId, str] = field(default_factory=dict)
     weights: Mapping[OsdId, float] = field(default_factory=dict)

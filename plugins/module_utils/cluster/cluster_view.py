@@ -33,6 +33,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     mirror_view,
     osd_usage,
     pools,
+    rados_namespaces,
     retirement_checks,
     spare_osds,
     stoppable,
@@ -67,6 +68,7 @@ GROWN = "grown osds"
 USAGE = "osd usage"
 MADE = "made objects"
 INTENTS = "intents"
+NAMESPACES = "rados namespaces"
 PEERS = "zone peers"
 MIRRORING = "mirroring"
 OWNED = f"config-key get {owned.KEY}"
@@ -178,6 +180,7 @@ def run_queries(
     questions[MIRRORING] = lambda: mirror_view.query(client, answers, timeout)
     questions[PEERS] = lambda: zone_peers.query(client, answers.get("versions"), timeout)
     questions[USAGE] = lambda: osd_usage.query(client, answers.get("df"), answers.get("mgr dump"))
+    questions[NAMESPACES] = lambda: rados_namespaces.query(client, answers.get(MADE))
     for command, question in questions.items():
         if time.monotonic() > until:
             errors.append(f"{command}: not asked, the cluster is too slow")
@@ -457,6 +460,7 @@ _SECTIONS: Mapping[str, tuple[tuple[str, ...], Any]] = {
     "auth": (("auth ls",), describe_users),
     "locks": ((_LOCKS,), lock_holders),
     "intents": ((INTENTS,), intents.parse),
+    "rados_namespaces": ((NAMESPACES,), pass_through),
     "gateways_with_peers": ((PEERS,), pass_through),
     "mirroring": ((MIRRORING,), pass_through),
     "made": ((MADE,), made_objects.parse_records),

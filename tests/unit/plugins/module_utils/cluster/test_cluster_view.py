@@ -46,6 +46,7 @@ CODED = {
 }
 ANSWERS: dict[str, Any] = {
     cluster_view.PEERS: None,
+    cluster_view.NAMESPACES: {},
     "status": {"health": {"status": "HEALTH_OK"}},
     "versions": {"mon": {"ceph version 20.2.4": 1}},
     "version": {"version": "ceph version 20.2.4 (0123) tentacle (stable)"},
@@ -406,7 +407,7 @@ def test_a_timeout_ends_the_questions() -> None:
     assert client.asked == ["status", "versions", "df"]
     assert errors[0] == "df: no answer"
     assert errors[1] == "osd dump: not asked, the cluster is too slow"
-    assert len(errors) == 18
+    assert len(errors) == 19
 
 
 def test_without_a_connection_the_mons_answer_remains(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -1,0 +1,55 @@
+"""Lists the RADOS namespaces of the pools in which we manage some, with one read for each pool."""
+
+from __future__ import annotations
+
+import errno
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import ceph_client
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import made_objects
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Sequence
+
+_RECORDS = f"{made_objects.PREFIX}CephBlockPoolRadosNamespace/"
+_OBJECT, _KEY_PREFIX = "rbd_namespace", "name_"
+"""Where librbd keeps the list. `rbd namespace ls` would cost a process for each pool."""
+_PAGE = 1000
+_SECONDS = "3"
+
+
+def query(client: ceph_client.CephClient, records: object) -> dict[str, list[str] | None]:
+    """Map each pool to its namespaces, or to None if it did not answer."""
+    keys = records if isinstance(records, dict) else ()
+    pools = sorted({key[len(_RECORDS) :].split("/")[0] for key in keys if key.startswith(_RECORDS)})
+    try:
+        listed = client.call(partial(_list_all, pools)) if pools else {}
+    except ceph_client.CephError:
+        listed = {}
+    return {pool: listed.get(pool) for pool in pools}
+
+
+def _list_all(pools: Sequence[str], cluster: Any) -> dict[str, list[str]]:  # noqa: ANN401 - rados.Rados
+    import rados  # noqa: PLC0415 - in the child alone
+
+    cluster.conf_set("rados_osd_op_timeout", _SECONDS)
+    listed = {}
+    for pool in pools:
+        try:
+            listed[pool] = list(_names(cluster.open_ioctx(pool), rados.ReadOpCtx))
+        except rados.Error as error:  # noqa: PERF203 - a pool or its list may not exist
+            if abs(getattr(error, "errno", 0) or 0) != errno.ENOENT:
+                break  # OSDs are down, and their repair must not wait for each further pool
+            listed[pool] = []
+    return listed
+
+
+def _names(pool: Any, new_read: Any) -> Iterator[str]:  # noqa: ANN401 - types of rados
+    keys = [""]
+    while keys:
+        with new_read() as read:
+            entries, _ = pool.get_omap_vals(read, keys[-1], _KEY_PREFIX, _PAGE)
+            pool.operate_read_op(read, _OBJECT)
+            keys = [key for key, _ in entries]
+        yield from (key[len(_KEY_PREFIX) :] for key in keys)
