@@ -79,6 +79,7 @@ class Row:
 
     - `manifest`: the object. That of a CephCluster is a merge patch of the lab's.
     - `needs`: other objects, in the order of creation. The next row keeps those that it shares.
+    - `served_by`: objects that need this one, and without which no client can use it
     - `fill`: stores data in the new object. `empty` removes it, so that the object can go.
     - `use`: what a real client does. Its result is `sees`; an error means that it isn't served.
     - `shape`: what Ceph holds of the object, without ids, keys and times
@@ -89,6 +90,7 @@ class Row:
 
     manifest: Document
     needs: Sequence[Document] = ()
+    served_by: Sequence[Document] = ()
     fill: Action = ""
     empty: Action = ""
     use: Action

@@ -142,10 +142,11 @@ class Trial:
         return self.row.sees if self._edit.sees is None else self._edit.sees
 
     def _manifests(self, mistake: Document | None = None) -> list[Document]:
-        return [*self.row.needs, patched(self.row.manifest, {"spec": mistake or self._edit.spec})]
+        own = patched(self.row.manifest, {"spec": mistake or self._edit.spec})
+        return [*self.row.needs, own, *self.row.served_by]
 
     def _create(self) -> None:
-        self._present = [*self.row.needs, self.row.manifest]
+        self._present = [*self.row.needs, self.row.manifest, *self.row.served_by]
         self._platform.apply(self._manifests())
         if self._edit.spec:  # it may allow no writes, so only Ceph's side is compared
             self._assert_same_shape(SPREAD_SECONDS)
