@@ -23,7 +23,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.mana
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping, Sequence
 
-_SECONDS = 120.0
+SECONDS = 120.0
 _KEY = re.compile(r"""("(?:access|secret)_key"\s*:\s*")[^"]*""")
 """Matches the access keys and secret keys in the output of `radosgw-admin`."""
 
@@ -114,7 +114,11 @@ def query_for_user(user: Mapping[str, Any], arguments: Sequence[str]) -> Any:  #
 
 
 def run_admin(
-    store: str, arguments: Sequence[str], realm: str | None = None, zonegroup: str | None = None
+    store: str,
+    arguments: Sequence[str],
+    realm: str | None = None,
+    zonegroup: str | None = None,
+    seconds: float = SECONDS,
 ) -> str:
     """Run `radosgw-admin` for the given object store and return its output.
 
@@ -124,7 +128,7 @@ def run_admin(
     names = {"realm": realm, "zonegroup": zonegroup, "zone": store}
     of_store = [f"--rgw-{part}={name or store}" for part, name in names.items() if name != ""]
     try:
-        return program.run(["radosgw-admin", *arguments, *of_store], _SECONDS)
+        return program.run(["radosgw-admin", *arguments, *of_store], seconds)
     except HostError as error:
         if tuple(arguments) == ("realm", "rm") and "Unrecognized argument: 'rm'" in str(error):
             return run_admin(store, ("realm", "delete"), realm, zonegroup)  # its name in Ceph 16
