@@ -34,6 +34,10 @@ class Kubernetes:
     def sh(self, script: str) -> str:
         return self._site.toolbox("timeout", "120", "bash", "-ec", script, timeout=150)
 
+    def kubectl(self, *words: str) -> str:
+        """For the rows of kinds that exist only in Kubernetes."""
+        return self._site.kubectl(*words)
+
     def address(self, service: str) -> str:
         return str(self._site.get("service", service)["spec"]["clusterIP"])
 
