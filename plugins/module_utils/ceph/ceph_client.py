@@ -146,15 +146,18 @@ class CephClient:
         waves = (commands[at : at + _AT_ONCE] for at in range(0, len(commands), _AT_ONCE))
         return [answer for wave in waves for answer in self._send_batch(wave)]
 
-    def call(self, work: Callable[[Any], Any]) -> Any:  # noqa: ANN401 - what `work` returns
+    def call(self, work: Callable[[Any], Any], seconds: float = 0) -> Any:  # noqa: ANN401 - what `work` returns
         """Run `work` in a child process and return its result.
 
         `work` gets its own `rados.Rados` connection, so it can access RADOS objects or files.
+        `seconds` replaces the client's timeout.
         """
+        seconds = seconds or self._timeout
+        settings = {**self._settings, "timeout": seconds}
         try:
-            return child.call(lambda: _call(work, self._settings), self._timeout + _GRACE_SECONDS)
+            return child.call(lambda: _call(work, settings), seconds + _GRACE_SECONDS)
         except TimeoutError:
-            raise CephError(errno.ETIMEDOUT, f"no answer within {self._timeout:g} s") from None
+            raise CephError(errno.ETIMEDOUT, f"no answer within {seconds:g} s") from None
         except child.ChildGoneError as error:
             raise CephError(errno.EPIPE, f"librados failed: {error}") from error
 
