@@ -57,7 +57,7 @@ def delete(  # noqa: PLR0913, PLR0917 - one for each option
     given = passwords.prompt_for_passwords(asked)
     station = app.build_workstation(found, inventories, reading.state_directory(), view, given)
     if objects:
-        with view.showing():
+        with view.showing(check=True):
             wanted = object_deletion.plan(station, dict(zip(objects, kinds, strict=True)))
         what, lost = " ".join(objects), object_deletion.LOST
     else:

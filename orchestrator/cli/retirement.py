@@ -166,7 +166,7 @@ class _Session:
     def store(self) -> None:
         if self.step is None:
             return
-        with self._view.showing():
+        with self._view.showing(check=self._call.check):
             outcome = self.station.request(self.step, check=self._call.check)
         for failure in outcome.failures:
             if failure.message.startswith("refused: "):

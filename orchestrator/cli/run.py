@@ -78,7 +78,7 @@ def run(  # noqa: PLR0913 - one for each option
 
 def _run_check_mode(station: app.Workstation, view: progress.ProgressView, output: str) -> NoReturn:
     """Show what a run would change. The exit code is the same as for `plan`."""
-    with view.showing():
+    with view.showing(check=True):
         wanted, seen = station.plan()
         ending.exit_if_no_facts(station, seen)
         rehearsed = station.rehearse()

@@ -26,7 +26,7 @@ MOST_NAMES = 4
 class ProgressView(Protocol):
     """Shows the steps and tasks of a run.
 
-    Start the run inside `with view.showing():`.
+    Start the run inside `with view.showing():`. With `check`, the run is in check mode.
     """
 
     def on_step(self, plan: Plan, step: Step) -> None: ...
@@ -35,7 +35,7 @@ class ProgressView(Protocol):
 
     def on_wait(self, reason: Reason) -> None: ...
 
-    def showing(self) -> AbstractContextManager[None]: ...
+    def showing(self, *, check: bool = False) -> AbstractContextManager[None]: ...
 
 
 class Plain:
@@ -44,9 +44,10 @@ class Plain:
     def __init__(self, echo: Callable[[str], None]) -> None:
         self._echo = echo
         self._waiting = ""
+        self._check = False
 
     def on_step(self, plan: Plan, step: Step) -> None:
-        for line in (step_line(plan, step), *warning_lines(step.changes)):
+        for line in (step_line(plan, step, check=self._check), *warning_lines(step.changes)):
             self._echo(line)
 
     def on_wait(self, reason: Reason) -> None:
@@ -55,15 +56,17 @@ class Plain:
         self._waiting = reason.code
 
     def on_progress(self, progress: Progress) -> None:
-        run = progress.playbook.removesuffix(".yml")
+        run = _run_name(progress, check=self._check)
         if progress.kind == "task":
             self._echo(f"{run}: {progress.task}")
         elif progress.message:
             self._echo(f"{run}: {progress.host}: {progress.kind}: {_headline(progress)}")
         elif progress.changed:
-            self._echo(f"{run}: {progress.host}: changed ({progress.seconds:.1f} s)")
+            result = "would change" if self._check else "changed"
+            self._echo(f"{run}: {progress.host}: {result} ({progress.seconds:.1f} s)")
 
-    def showing(self) -> AbstractContextManager[None]:
+    def showing(self, *, check: bool = False) -> AbstractContextManager[None]:
+        self._check = check
         return nullcontext()
 
 
@@ -85,7 +88,8 @@ class Json:
     def on_wait(self, reason: Reason) -> None:
         self._echo(event_line("wait", reason))
 
-    def showing(self) -> AbstractContextManager[None]:
+    def showing(self, *, check: bool = False) -> AbstractContextManager[None]:
+        del check
         return nullcontext()
 
 
@@ -94,6 +98,7 @@ class Terminal:
 
     def __init__(self, console: Console) -> None:
         self._console = console
+        self._check = False
         self._run = ""
         self._task = ""
         self._awaited: dict[str, None] = {}
@@ -101,7 +106,7 @@ class Terminal:
         self._spinner = Spinner("dots")
 
     def on_step(self, plan: Plan, step: Step) -> None:
-        self._console.print(step_line(plan, step), highlight=False, markup=False)
+        self._console.print(step_line(plan, step, check=self._check), highlight=False, markup=False)
         for line in warning_lines(step.changes):
             self._console.print(Text(line, style="bold yellow"))
 
@@ -109,7 +114,7 @@ class Terminal:
         self._task = f"waiting: {reason_text(reason)}"
 
     def on_progress(self, progress: Progress) -> None:
-        self._run = progress.playbook.removesuffix(".yml")
+        self._run = _run_name(progress, check=self._check)
         if progress.kind == "task":
             self._task = progress.task
             self._awaited = {}
@@ -125,7 +130,7 @@ class Terminal:
             line = Text(f"{progress.host}: {progress.kind}: {_headline(progress)}", style="red")
             self._console.print(line)
         elif progress.changed:
-            took = f"({progress.seconds:.1f} s)"
+            took = "(would change)" if self._check else f"({progress.seconds:.1f} s)"
             self._console.print(
                 f"  {progress.host}: {progress.task} {took}", highlight=False, markup=False
             )
@@ -141,12 +146,13 @@ class Terminal:
         return self._spinner
 
     @contextmanager
-    def showing(self) -> Iterator[None]:
+    def showing(self, *, check: bool = False) -> Iterator[None]:
+        self._check = check
         with Live(console=self._console, get_renderable=self._status_line, transient=True):
             yield
 
 
-def step_line(plan: Plan, step: Step) -> str:
+def step_line(plan: Plan, step: Step, *, check: bool = False) -> str:
     """Describe a step in one line.
 
     For example: `run mon: create mon.a on ceph-1, …; 2 more runs planned`.
@@ -157,7 +163,12 @@ def step_line(plan: Plan, step: Step) -> str:
     )
     left = len(plan.steps) - 1
     after = f"; {wording.pluralize(left, 'more run')} planned" if left else ""
-    return f"run {playbook(step)}: {wording.join_limited(changes, MOST_NAMES)}{after}"
+    start = f"check {playbook(step)}, changing nothing" if check else f"run {playbook(step)}"
+    return f"{start}: {wording.join_limited(changes, MOST_NAMES)}{after}"
+
+
+def _run_name(progress: Progress, *, check: bool) -> str:
+    return progress.playbook.removesuffix(".yml") + (" (check)" if check else "")
 
 
 def _headline(progress: Progress) -> str:

@@ -45,7 +45,8 @@ class Waiting:
         elif progress.host:
             self._awaited.pop(progress.host, None)
 
-    def showing(self) -> AbstractContextManager[None]:
+    def showing(self, *, check: bool = False) -> AbstractContextManager[None]:
+        del check
         return nullcontext()
 
     def _print_slow_hosts(self) -> None:

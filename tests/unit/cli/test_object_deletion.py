@@ -121,3 +121,10 @@ def test_a_user_goes_with_its_keyring(orchestrator, manifest, fake):
     assert result.exit_code == 0
     assert "client.app" not in fake.machines.caps
     assert fake.machines.machines["store-2"].keyrings == {}
+
+
+def test_a_check_does_not_read_like_a_deletion(pool):
+    printed = pool("delete", NAME, "-f", "F", "-i", "I", "--check").output
+
+    assert "check objects, changing nothing: remove pool replicapool" in printed
+    assert "run objects:" not in printed
