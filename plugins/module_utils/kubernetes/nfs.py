@@ -67,7 +67,7 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
         "volumes": _volumes(server_id),
     }
     pod = kubernetes_nfs_security.added(cluster, pod, server.get("security") or {})
-    read_at_start = f"{_config(daemon)}{server.get('principal') or ''}"
+    read_at_start = f"{_config(daemon)}{server.get('principal') or ''}{server.get('remount', '')}"
     return kubernetes_pod.deployment(
         cluster,
         "nfs",

@@ -82,6 +82,9 @@ argument_specs:
             description: Its name in Kerberos, or an empty text. A change restarts it.
             type: str
             required: true
+          remount:
+            description: Any text. A change restarts it, as it needs after a filesystem was made again.
+            type: str
           record:
             description: A text that is stored with it. Later runs compare it to notice changes.
             type: str

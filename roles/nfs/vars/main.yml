@@ -25,8 +25,9 @@ _nfs_description:
     keyring: /var/lib/ceph/nfs/ceph-{id}/keyring
     admin_socket: /run/ceph/ceph-$name.$pid.$cctid.asok
   about: {port: "{port}", log_level: "{log_level}"}
-  restart_on: "{port} {log_level} {principal}"
-_nfs_instances: "{{ nfs_servers | ceph_orchestrator.ceph.daemon_descriptions(_nfs_description) }}"
+  restart_on: "{port} {log_level} {principal}{remount}"
+_nfs_complete: "{{ [{'remount': ''}] | product(nfs_servers) | map('combine') | list }}"
+_nfs_instances: "{{ _nfs_complete | ceph_orchestrator.ceph.daemon_descriptions(_nfs_description) }}"
 _nfs_ports: "{{ nfs_servers | map(attribute='port') | product(['/tcp']) | map('join') | list }}"
 
 _nfs_absent:
