@@ -263,6 +263,7 @@ def build_workstation(
     world = reconcile.World(
         specs=files.OneSpec(cluster),
         children=lambda _cluster: manifest.children,
+        has_all_children=True,
         statuses=files.StatusFile(home),
         identities=files.IdentityFile(home),
         ansible=runner,

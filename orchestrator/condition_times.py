@@ -6,6 +6,7 @@ There is at most one condition of each type, with the time of its last change.
 - Healthy: whether Ceph itself reports no problem
 - Redundant: which failures can lose the data of the pools
 - NewAndEmpty: only there if Ceph has lately lost something that the manifest names
+- Replicating: whether pools, directories and zones are copied between sites
 - UpToDate: whether the hosts match the manifest
 """
 
@@ -15,7 +16,7 @@ from datetime import datetime
 from enum import StrEnum
 from typing import Any
 
-from orchestrator.model import losses, redundancy, wording
+from orchestrator.model import losses, redundancy, replication, wording
 from orchestrator.model.facts import Cluster
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.plan import Loss
@@ -23,7 +24,15 @@ from orchestrator.model.plan import Loss
 SURVIVING_REASONS = frozenset({"ClusterCreated", "ClusterConnected"})
 DELETION_IS_BLOCKED = "DeletionIsBlocked"
 SURVIVING_TYPES = frozenset(
-    {"Deleting", DELETION_IS_BLOCKED, "Healthy", "UpToDate", redundancy.CONDITION, losses.CODE}
+    {
+        "Deleting",
+        DELETION_IS_BLOCKED,
+        "Healthy",
+        "UpToDate",
+        redundancy.CONDITION,
+        replication.CONDITION,
+        losses.CODE,
+    }
 )
 LONGEST_TEXT = 2000
 MOST_CODES = 20

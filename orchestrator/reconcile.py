@@ -17,7 +17,7 @@ from orchestrator.ansible import locking, variables
 from orchestrator.ansible.facts import Member
 from orchestrator.ansible.variables import Variables
 from orchestrator.condition_times import Condition
-from orchestrator.kinds import leaving, upgrading
+from orchestrator.kinds import leaving, replicated, upgrading
 from orchestrator.kinds import planning as beside
 from orchestrator.model import consent, mon_outages, refusal
 from orchestrator.model.decisions import Decision
@@ -99,6 +99,7 @@ class World:
 
     specs: SpecSource
     children: Callable[[CephCluster], Children] = lambda _cluster: ()
+    has_all_children: bool = False  # the operator has a lane of their own for them
     statuses: StatusSink
     identities: IdentityStore
     ansible: Ansible
@@ -496,6 +497,9 @@ def _write_status(
 
     def updated(previous: dict[str, Any]) -> dict[str, Any]:
         summary = status.build_status(cluster, facts, condition, previous, now)
+        if facts and world.has_all_children:
+            wanted = Objects(cluster=cluster, children=world.children(cluster))
+            summary = replicated.into_status(summary, replicated.collect(wanted, facts), now)
         return refusal.with_refused_since(status.with_devices(summary, devices), since)
 
     world.statuses.change(cluster.key, updated)

@@ -4366,6 +4366,37 @@ spec:
                   type: string
                   nullable: true
                   description: The state in one word. It is `Ready` when the spec has been applied.
+                replication:
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      health:
+                        type: string
+                        nullable: true
+                        description: One of `OK`, `Syncing`, `Unknown` and `Stuck`.
+                      kind:
+                        type: string
+                        nullable: true
+                        description: The kind of the object that asks for the replication.
+                      lastCopy:
+                        type: string
+                        nullable: true
+                        description: The copy has all that was written before this time.
+                      message:
+                        type: string
+                        nullable: true
+                        description: Why it has this health, and what to do.
+                      name:
+                        type: string
+                        nullable: true
+                        description: The name of that object.
+                      subject:
+                        type: string
+                        nullable: true
+                        description: What is copied, such as `pool vms`.
+                  nullable: true
+                  description: The pools, directories and zones that are copied to or from other sites.
                 state:
                   type: string
                   nullable: true

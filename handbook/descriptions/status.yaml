@@ -9,9 +9,18 @@ model.crd.status.Status:
   mon: Mons that are out of quorum.
   observedGeneration: The last `metadata.generation` that was fully applied.
   phase: &phase The state in one word. It is `Ready` when the spec has been applied.
+  replication: The pools, directories and zones that are copied to or from other sites.
   state: An older form of `phase`, such as `Creating`, `Created` or `Error`.
   storage: The disks and OSDs.
   version: The version of Ceph.
+
+model.crd.status.Replication:
+  health: One of `OK`, `Syncing`, `Unknown` and `Stuck`.
+  kind: The kind of the object that asks for the replication.
+  lastCopy: The copy has all that was written before this time.
+  message: Why it has this health, and what to do.
+  name: The name of that object.
+  subject: What is copied, such as `pool vms`.
 
 model.crd.status.Condition:
   lastHeartbeatTime: When the condition was last written.

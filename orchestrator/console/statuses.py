@@ -12,6 +12,7 @@ from rich.text import Text
 from orchestrator.model.names import ClusterKey
 
 HEALTH_STYLES = {"HEALTH_OK": "green", "HEALTH_WARN": "yellow", "HEALTH_ERR": "red"}
+_TWO_HOURS = 7200
 
 
 def status_table(key: ClusterKey, status: Mapping[str, Any]) -> RenderableType:
@@ -41,6 +42,7 @@ def _details(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[Ren
         *_services(status),
         *_capacity(ceph),
         *_health_check_rows(ceph),
+        *_replication_rows(status),
         *_conditions(status),
     ]
     if rows:
@@ -110,6 +112,14 @@ def _health_check_rows(ceph: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
         yield code, str(check.get("message", ""))
 
 
+def _replication_rows(status: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+    for entry in status.get("replication") or ():
+        seconds = _seconds_since(entry.get("lastCopy", ""))
+        age = "" if seconds is None else f", last copy {_duration(max(0, seconds))} ago"
+        why = f": {entry['message']}" if entry.get("message") else ""
+        yield "replication", f"{entry.get('subject')}: {entry.get('health')}{age}{why}"
+
+
 def _conditions(status: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     for one in status.get("conditions") or ():
         since = _age_suffix(str(one.get("lastTransitionTime", "")))
@@ -117,9 +127,22 @@ def _conditions(status: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
 
 
 def _age_suffix(stamp: str) -> str:
+    seconds = _seconds_since(stamp)
+    if seconds is None:
+        return ""
+    return f" (for {_duration(seconds)})" if seconds < _TWO_HOURS else f" (since {stamp})"
+
+
+def _seconds_since(stamp: str) -> int | None:
     try:
         then = datetime.strptime(stamp, "%Y-%m-%dT%H:%M:%SZ").replace(tzinfo=UTC)
     except ValueError:
-        return ""
-    seconds = int((datetime.now(UTC) - then).total_seconds())
-    return f" (for {seconds // 60}m{seconds % 60:02}s)" if seconds < 7200 else f" (since {stamp})"  # noqa: PLR2004
+        return None
+    return int((datetime.now(UTC) - then).total_seconds())
+
+
+def _duration(seconds: int) -> str:
+    minutes = seconds // 60
+    if seconds < _TWO_HOURS:
+        return f"{minutes}m{seconds % 60:02}s"
+    return f"{minutes // 60}h{minutes % 60:02}m"

@@ -1,16 +1,20 @@
 """The operator's metrics for Prometheus."""
 
+from collections.abc import Iterable, Mapping
+from datetime import datetime
 from functools import partial
 
 from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram, generate_latest
 
 from orchestrator.model.names import ClusterKey
+from orchestrator.model.replication import Health
 
 HEALTH = {"HEALTH_OK": 0, "HEALTH_WARN": 1, "HEALTH_ERR": 2}
 """Maps each health state to a number, as Ceph's own metric ceph_health_status does."""
 
 PASS_BUCKETS = (0.5, 1, 2, 5, 10, 30, 60, 120, 300, 600, 1200, 3600)
 CLUSTER = ("namespace", "name")
+REPLICATED = (*CLUSTER, "kind", "object", "subject")
 
 
 class Metrics:
@@ -54,6 +58,17 @@ class Metrics:
             "Whether the last pass found nothing left to do",
             CLUSTER,
         )
+        self.replication_health = gauge(
+            "ceph_orchestrator_replication_health_status",
+            "The health of a replicated pool, directory or zone: "
+            "0 OK, 1 Syncing, 2 Unknown, 3 Stuck",
+            REPLICATED,
+        )
+        self.last_copy = gauge(
+            "ceph_orchestrator_replication_last_copy_timestamp_seconds",
+            "The copy has all that was written before this time",
+            REPLICATED,
+        )
 
     def text(self) -> bytes:
         """Return all metrics in the text format of Prometheus."""
@@ -64,7 +79,17 @@ class Metrics:
         if health in HEALTH:
             self.health.labels(key.namespace, key.name).set(HEALTH[health])
 
+    def replicated(self, key: ClusterKey, entries: Iterable[Mapping[str, str]]) -> None:
+        """Replace the cluster's gauges of replication with the entries of `status.replication`."""
+        for gauge in (self.replication_health, self.last_copy):
+            gauge.remove_by_labels({"namespace": key.namespace, "name": key.name})
+        for entry in entries:
+            labels = (key.namespace, key.name, entry["kind"], entry["name"], entry["subject"])
+            self.replication_health.labels(*labels).set(Health(entry["health"]).rank)
+            if stamp := entry.get("lastCopy"):
+                self.last_copy.labels(*labels).set(datetime.fromisoformat(stamp).timestamp())
+
     def forget(self, key: ClusterKey) -> None:
         """Remove the gauges of a deleted cluster. Its counters stay."""
-        for gauge in (self.health, self.ready):
+        for gauge in (self.health, self.ready, self.replication_health, self.last_copy):
             gauge.remove_by_labels({"namespace": key.namespace, "name": key.name})

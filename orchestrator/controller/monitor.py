@@ -127,8 +127,9 @@ class Monitor:
         self.managed.statuses.change(
             key, lambda before: status.after_health_check(cluster, before, now, why)
         )
-        found = self.managed.statuses.get(key).get("ceph") or {}
-        self.metrics.healthy(key, str(found.get("health", "")))
+        written = self.managed.statuses.get(key)
+        self.metrics.healthy(key, str((written.get("ceph") or {}).get("health", "")))
+        self.metrics.replicated(key, written.get("replication") or ())
 
     def _has_missing_mons(self, cluster: Cluster | None) -> bool:
         return cluster is None or len(cluster.quorum_names) < len(cluster.mons)

@@ -16,7 +16,7 @@ from orchestrator.controller.object_changes import cluster_view
 from orchestrator.controller.passes import Tell
 from orchestrator.controller.verdict import RESYNC_SECONDS
 from orchestrator.kinds import planning as beside
-from orchestrator.kinds import states, upgrading
+from orchestrator.kinds import replicated, states, upgrading
 from orchestrator.kinds.states import Phase, State
 from orchestrator.model import key_generations, losses
 from orchestrator.model.derived import grouped
@@ -26,6 +26,7 @@ from orchestrator.model.names import Fsid, ObjectKey
 from orchestrator.model.objects import Objects
 from orchestrator.model.outcome import Failure
 from orchestrator.model.plan import ObjectPlan, ObjectStep, Plan
+from orchestrator.model.replication import Health, Replication
 from orchestrator.model.spec import CephCluster
 from orchestrator.planning import stretch
 from orchestrator.planning.keys import members
@@ -151,6 +152,8 @@ class ObjectPasses:
         staying = [one for one in found if not one.deleting and not cluster.deleting]
         leaving = [one for one in found if one.deleting and one.held and one.kind.remove]
         leaving = [one for one in leaving if not self._release_if_shared(one, every)]
+        if not (staying and usable):
+            _write_replication(managed, None if staying else ())
         if cluster.deleting and cluster.spec.cleanup_policy.confirmation:
             for one in leaving:  # all data of the cluster will be destroyed
                 self._release(one)
@@ -190,6 +193,7 @@ class ObjectPasses:
         wanted = Objects(cluster=cluster, children=tuple(one.child for one in valid))
         managed.beside.inner.use_secrets(beside.secret_names(wanted.children))
         facts = upgrading.mark_daemons(wanted, managed.beside.facts())
+        _write_replication(managed, replicated.collect(wanted, facts))
         if facts.cluster is None or (valid and stretch.holds_resources(cluster.spec, facts)):
             return WAITING_SECONDS
         free = [one for one in free if self._may_go(managed, cluster, one, facts)]
@@ -413,6 +417,9 @@ class ObjectPasses:
         if not self._try_write(resource, lambda found: self.objects.put(found, state)):
             return
         name = f'{resource.kind.name} "{key_of(resource.raw)}"'
+        for replication in state.replications:
+            if replication.health is Health.STUCK:
+                self.tell(resource.raw, WARNING, "ReplicationStuck", replication.problem)
         if state.phase is Phase.READY:
             self.tell(resource.raw, NORMAL, "ReconcileSucceeded", f"successfully configured {name}")
         elif state.message == states.LEAVING:
@@ -426,6 +433,11 @@ class ObjectPasses:
         else:
             text = f"failed to reconcile {name}. {state.message}"
             self.tell(resource.raw, WARNING, "ReconcileFailed", text)
+
+
+def _write_replication(managed: ManagedCluster, current: Sequence[Replication] | None) -> None:
+    now = managed.world.now()
+    managed.statuses.change(managed.key, lambda old: replicated.into_status(old, current, now))
 
 
 def _fresh_or_same(old: Found, fresh: Mapping[str, Found]) -> Found:

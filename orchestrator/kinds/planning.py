@@ -5,6 +5,7 @@ from dataclasses import replace
 from itertools import chain
 from typing import Any, TypeVar
 
+from orchestrator.kinds import replicated
 from orchestrator.kinds.daemon_sets import order
 from orchestrator.kinds.mirroring import changes as mirroring
 from orchestrator.kinds.pools import crush_roots
@@ -44,6 +45,7 @@ def plan(wanted: Objects, facts: Facts, cluster: Plan) -> Plan:
             *_loss_notices(work, wanted, facts),
             *chain.from_iterable(one.notices for one in found),
             *_placement_group_excess(found, facts),
+            *replicated.notices(wanted, facts),
             *order.other_outages(facts, blocked),
         ),
     )

@@ -12,13 +12,14 @@ from typing import Any
 
 from orchestrator import condition_times
 from orchestrator.kinds.pools import owners
-from orchestrator.model import losses, redundancy
+from orchestrator.model import losses, redundancy, replication
 from orchestrator.model.facts import Facts
 from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.outcome import Failure
 from orchestrator.model.plan import Change, Loss, Reason
+from orchestrator.model.replication import Replication
 
 NOT_EMPTY = "is not empty"
 """Text in an Ansible role's error which tells us that a resource still has data.
@@ -56,6 +57,7 @@ class State:
     - `held`: status conditions about the deletion of the resource. Each condition is a tuple
       (type, blocked, reason, message). `blocked` is True if something prevents the deletion.
     - `risks`: the condition that says which failures can lose the data of its pools
+    - `replications`: what it copies to or from other sites
     - `lost`: what Ceph had lately lost of the resource; None if unknown
     """
 
@@ -64,6 +66,7 @@ class State:
     fields: Mapping[str, Any] = field(default_factory=dict)
     held: tuple[tuple[str, bool, str, str], ...] = ()
     risks: tuple[str, bool, str, str] | None = None
+    replications: tuple[Replication, ...] = ()
     lost: Sequence[Loss] | None = None
 
 
@@ -78,15 +81,23 @@ def compute_after_run(
         raise AssertionError(f"{kind.name} is not made, so it has no state")
     found = kind.plan(wanted.only((child,)), facts)
     own, lost = status_fields(kind, child, facts), _losses(kind, child, facts)
+    replications = tuple(kind.replicated(child, facts))
     if found.blocked:
         waiting = all(reason.transient for reason in found.blocked)
         phase = Phase.PROGRESSING if waiting else Phase.FAILURE
-        return State(phase=phase, message=_join_messages(found.blocked), fields=own, lost=lost)
+        return State(
+            phase=phase,
+            message=_join_messages(found.blocked),
+            fields=own,
+            replications=replications,
+            lost=lost,
+        )
     if found.changes:
         return State(
             phase=Phase.FAILURE,
             message=_explain_pending_changes(found.changes, failures),
             fields=own,
+            replications=replications,
             lost=lost,
         )
     return replace(ready_state(kind, child, facts), message=_join_messages(found.notices))
@@ -119,7 +130,13 @@ def ready_state(kind: Kind, child: Child[Any], facts: Facts) -> State:
     pools = owners.managed_pools(kind.name, kind.called(child), cluster) if cluster else ()
     risks = redundancy.condition(pools, cluster) if cluster else None
     own, lost = status_fields(kind, child, facts), _losses(kind, child, facts)
-    return State(phase=Phase.READY, fields=own, risks=risks, lost=lost)
+    return State(
+        phase=Phase.READY,
+        fields=own,
+        risks=risks,
+        replications=tuple(kind.replicated(child, facts)),
+        lost=lost,
+    )
 
 
 def _losses(kind: Kind, child: Child[Any], facts: Facts) -> Sequence[Loss] | None:
@@ -215,7 +232,7 @@ def build_status(
     """Build the complete new status. Existing fields that we do not manage are preserved."""
     before = [dict(one) for one in previous.get("conditions") or ()]
     entries = [condition_times.condition_entry(*one) for one in _conditions(state, before)]
-    types = {one["type"] for one in entries} | {redundancy.CONDITION}
+    types = {one["type"] for one in entries} | {redundancy.CONDITION, replication.CONDITION}
     if state.lost is not None:
         types.add(losses.CODE)
     found = {
@@ -244,6 +261,8 @@ def _conditions(
         yield name, str(safe), reason, text
     if new_and_empty := losses.condition((), state.lost or ()):
         yield new_and_empty
+    if replicating := replication.condition(state.replications):
+        yield replicating
     held = {one[0] for one in state.held}
     for kind, blocked, reason, text in state.held:
         yield kind, str(blocked), reason, text

@@ -89,6 +89,7 @@ def told_in_conditions_and_events():
         yield from re.findall(r'"(FieldWithoutEffect)"', text)
     for name in ("model/redundancy.py", "controller/object_passes.py"):
         yield from re.findall(r'"(\w*OneFailure\w*|LessSafe)"', (SOURCES / name).read_text())
+    yield from re.findall(r'"(ReplicationWorks)"', (SOURCES / "model/replication.py").read_text())
     yield from Cause
 
 

@@ -137,6 +137,17 @@ class Mon(Section):
     out_of_quorum: tuple[Absence, ...] = ()
 
 
+class Replication(Section):
+    """A pool, directory or zone that is copied to or from another site."""
+
+    health: str = ""
+    kind: str = ""
+    last_copy: str = ""
+    message: str = ""
+    name: str = ""
+    subject: str = ""
+
+
 class Version(Section):
     image: str = ""
     version: str = ""
@@ -151,6 +162,7 @@ class Status(Section):
     mon: Mon = Mon()
     observed_generation: Int64 = 0
     phase: str = ""
+    replication: tuple[Replication, ...] = ()
     state: str = ""
     storage: Storage = Storage()
     version: Version = Version()

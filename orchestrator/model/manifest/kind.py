@@ -1,6 +1,6 @@
 """Defines `Kind`, which holds the schema, rules and planner of one resource kind."""
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -13,6 +13,7 @@ from orchestrator.model.manifest.support import FieldEffects
 from orchestrator.model.manifest.surroundings import Raw, Surroundings
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import ObjectPlan
+from orchestrator.model.replication import Replication
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.base import Section
 
@@ -94,6 +95,7 @@ class Kind:
     - `lasting_phase`: once an object has this phase, only deletion changes it. A failure does not.
     - `first_status`: default status fields, which are added when an object is ready
     - `reported`: returns the status fields that are specific to this kind
+    - `replicated`: returns the state of all that an object copies to or from other sites
     - `polled`: status fields that are refreshed regularly from new facts; changes cause no Event
     - `poll_seconds`: the interval between these refreshes; None means never
 
@@ -148,6 +150,7 @@ class Kind:
     replicas: str = ""
     is_external: Callable[[Any], bool] = lambda _spec: False
     reported: Reported = lambda _child, _facts: {}
+    replicated: Callable[[Child[Any], Facts], Iterable[Replication]] = lambda _child, _facts: ()
     profile: Callable[[Child[Any]], ClientProfile] | None = None
     cluster_namespace: Callable[[Raw, Surroundings], str] | None = None
     context: Callable[[Raw, Surroundings], Any] | None = None

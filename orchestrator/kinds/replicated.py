@@ -1,0 +1,85 @@
+"""Collects what all objects replicate, for the notes of the plan and the CephCluster's status."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import datetime
+from typing import Any
+
+from orchestrator import condition_times
+from orchestrator.kinds.table import CHILDREN
+from orchestrator.model import replication
+from orchestrator.model.facts import Facts
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Objects
+from orchestrator.model.plan import Reason
+from orchestrator.model.replication import Health, Replication
+
+FIELD = "replication"
+
+
+def collect(wanted: Objects, facts: Facts) -> tuple[Replication, ...] | None:
+    """Return the state of all that the objects replicate. None if Ceph did not answer."""
+    if facts.cluster is None or facts.cluster.intents is None:
+        return None
+    return tuple(
+        state
+        for kind in CHILDREN
+        for child in wanted.of(kind.name)
+        for state in kind.replicated(child, facts)
+    )
+
+
+def notices(wanted: Objects, facts: Facts) -> Iterator[Reason]:
+    """Yield notes, which block nothing: a peer that is off must not delay other work."""
+    for state in collect(wanted, facts) or ():
+        if state.problem:
+            code = "ReplicationStuck" if state.health is Health.STUCK else "ReplicationUnknown"
+            yield Reason(code=state.code or code, message=state.problem)
+
+
+def into_status(
+    status: Mapping[str, Any], states: Sequence[Replication] | None, now: datetime
+) -> dict[str, Any]:
+    """Return the CephCluster's status with a new field `replication` and its condition.
+
+    If `states` is None, all that the status lists becomes unknown.
+    """
+    listed = status.get(FIELD) or ()
+    if states is None:
+        states = [_unknown(entry) for entry in listed]
+    before = status.get("conditions") or ()
+    others = [entry for entry in before if entry.get("type") != replication.CONDITION]
+    verdict = replication.condition(states)
+    if verdict is None:
+        rest = {name: value for name, value in status.items() if name != FIELD}
+        return {**rest, "conditions": others} if before else rest
+    condition = condition_times.add_or_keep_timestamps(
+        condition_times.condition_entry(*verdict), before, now
+    )
+    last_copies = {entry["subject"]: entry.get("lastCopy", "") for entry in listed}
+    return {
+        **status,
+        FIELD: [_entry(state, last_copies.get(state.subject, "")) for state in states],
+        "conditions": list(before) if condition in before else [condition, *others],
+    }
+
+
+def _entry(state: Replication, last_seen_copy: str) -> dict[str, str]:
+    """A peer that is off cannot tell its last copy, just when that matters most. So it is kept."""
+    fields = {
+        "kind": state.object.kind,
+        "name": state.object.name,
+        "subject": state.subject,
+        "health": str(state.health),
+        "lastCopy": state.last_copy or ("" if state.health is Health.OK else last_seen_copy),
+        "message": state.why[: condition_times.LONGEST_TEXT],
+    }
+    return {name: value for name, value in fields.items() if value}
+
+
+def _unknown(entry: Mapping[str, str]) -> Replication:
+    return Replication(
+        object=ObjectKey(entry["kind"], "", entry["name"]),
+        subject=entry["subject"],
+        health=Health.UNKNOWN,
+        why="this cluster cannot be asked now",
+    )

@@ -1,0 +1,82 @@
+"""One value of replication reaches the status, the table, the conditions and the metrics."""
+
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+
+from rich.console import Console
+
+from orchestrator import condition_times
+from orchestrator.console import statuses
+from orchestrator.controller.metrics import Metrics
+from orchestrator.kinds import replicated, states
+from orchestrator.model.names import ClusterKey, ObjectKey
+from orchestrator.model.replication import Health, Replication
+
+NOW, KEY = datetime(2026, 1, 1, 1, tzinfo=UTC), ClusterKey("rook-ceph", "east")
+WORKING = Replication(
+    object=ObjectKey("CephBlockPool", "rook-ceph", "vms"),
+    subject="pool vms",
+    health=Health.OK,
+    last_copy="2026-01-01T00:00:00Z",
+)
+STUCK = replace(WORKING, health=Health.STUCK, last_copy="", why="the peer is off")
+BEFORE = replicated.into_status({}, [WORKING], NOW)
+
+
+def verdict(status):
+    condition = condition_times.find_condition(status, "Replicating")
+    return condition.get("status"), condition.get("reason")
+
+
+def test_a_peer_that_is_off_keeps_the_time_of_its_last_copy():
+    status = replicated.into_status(BEFORE, [STUCK], NOW)
+
+    assert verdict(BEFORE) == ("True", "ReplicationWorks")
+    assert verdict(status) == ("False", "ReplicationStuck")
+    assert status["replication"] == [
+        {
+            "kind": "CephBlockPool",
+            "name": "vms",
+            "subject": "pool vms",
+            "health": "Stuck",
+            "lastCopy": "2026-01-01T00:00:00Z",
+            "message": "the peer is off",
+        }
+    ]
+
+
+def test_a_silent_cluster_is_unknown_and_ended_replication_leaves_nothing():
+    assert verdict(replicated.into_status(BEFORE, None, NOW)) == ("Unknown", "ReplicationUnknown")
+    assert replicated.into_status(BEFORE, (), NOW) == {"conditions": []}
+
+
+def test_the_same_state_is_not_written_again():
+    assert replicated.into_status(BEFORE, [WORKING], NOW + timedelta(hours=1)) == BEFORE
+
+
+def test_a_stuck_object_stays_ready_and_says_so():
+    state = states.State(phase=states.Phase.READY, replications=(STUCK,))
+    status = states.build_status(state, {}, 1, NOW)
+    ended = states.build_status(replace(state, replications=()), status, 1, NOW)
+
+    assert (status["phase"], *verdict(status)) == ("Ready", "False", "ReplicationStuck")
+    assert verdict(ended) == (None, None)
+
+
+def test_the_table_shows_the_age():
+    stamp = condition_times.timestamp(datetime.now(UTC) - timedelta(hours=3, minutes=5))
+    status = replicated.into_status({}, [replace(STUCK, last_copy=stamp)], NOW)
+    console = Console(width=200, record=True)
+    console.print(statuses.status_table(KEY, status))
+
+    assert "pool vms: Stuck, last copy 3h05m ago: the peer is off" in console.export_text()
+
+
+def test_metrics_come_and_go_with_the_status():
+    metrics = Metrics()
+    metrics.replicated(KEY, replicated.into_status(BEFORE, [STUCK], NOW)["replication"])
+    lines = [line for line in metrics.text().decode().splitlines() if 'subject="pool vms"' in line]
+    metrics.replicated(KEY, ())
+
+    assert [float(line.split()[-1]) for line in lines] == [3, 1767225600]
+    assert b"pool vms" not in metrics.text()
