@@ -6,6 +6,51 @@ from typing import Any
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class ImageGroup:
+    """All images with the same two states. `name` and `copied` are of that with the oldest copy.
+
+    `here` and `there` are what the rbd-mirror of this cluster and that of the peer report, such as
+    `replaying`. It is `down` if none reports.
+    """
+
+    name: str
+    here: str
+    there: str
+    copied: str = ""
+    error: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DirectoryCopy:
+    """The copy of a directory at one peer. A field is empty if there is no such thing.
+
+    - `copied`: when the newest snapshot that has arrived was taken
+    - `waiting`: when the oldest snapshot after that one was taken
+    - `written`: when the copy last changed
+    - `foreign`: a snapshot that somebody has made at the peer
+    """
+
+    path: str
+    copied: str = ""
+    waiting: str = ""
+    written: str = ""
+    foreign: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Copies:
+    """The answer of one cluster about copies.
+
+    `problem` is empty, `unreachable`, `refused`, `missing`, `unmarked` or `silent`.
+    """
+
+    problem: str = ""
+    message: str = ""
+    groups: tuple[ImageGroup, ...] = ()
+    directories: tuple[DirectoryCopy, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Mirrored:
     """The mirroring state of one pool, RADOS namespace or filesystem, as Ceph reports it.
 
@@ -17,6 +62,9 @@ class Mirrored:
     - `drifted`: mirroring settings that we applied earlier, but that are now missing in Ceph
     - `lost_peers`: for each peer that is now missing in Ceph, the name of the peer's Secret
     - `info`, `summary`, `schedules`, `daemons`: Ceph's output, for the resource's status
+    - `directories`: all mirrored directories, also those that somebody else has added
+    - `copies`: what this cluster knows about the copies of images
+    - `peers`: what each peer answers, by its uuid
     """
 
     checked: str = ""
@@ -28,6 +76,9 @@ class Mirrored:
     summary: Mapping[str, Any] = field(default_factory=dict)
     schedules: tuple[Mapping[str, Any], ...] = ()
     daemons: tuple[Mapping[str, Any], ...] = ()
+    directories: tuple[str, ...] = ()
+    copies: Copies = Copies()
+    peers: Mapping[str, Copies] = field(default_factory=dict)
 
     @property
     def images(self) -> int:

@@ -47,6 +47,7 @@ FILESYSTEM = Kind(
     peer_access=mirroring.peer_access,
     polled=(*reported.FIELDS, "info"),
     poll_seconds=mirroring.poll_seconds,
+    replicated=mirroring.replication,
     remove=removal.plan,
     made=removal.created_filesystems,
     needed_by={"CephFilesystemSubVolumeGroup": "filesystemName"},

@@ -8,12 +8,13 @@ from typing import Any
 from orchestrator.kinds import takeover
 from orchestrator.kinds.filesystems import snapshots
 from orchestrator.kinds.filesystems.spec import FilesystemMirroring, FilesystemSpec
-from orchestrator.kinds.mirroring import changes, peers, reported, tokens
+from orchestrator.kinds.mirroring import changes, health, peers, reported, tokens
 from orchestrator.kinds.mirroring.target import FILESYSTEM, Target
 from orchestrator.model.access import Access
 from orchestrator.model.facts import Facts, MgrModules
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.replication import Replication
 from orchestrator.planning.mgrs import failed_modules
 from orchestrator.planning.mgrs import modules as mgr_modules
 
@@ -148,3 +149,7 @@ def status_fields(child: Filesystem, facts: Facts) -> dict[str, Any]:
         **({} if disabled else reported.of_filesystem(target_of(child), facts)),
         **({"info": name} if tokens.has_secret(child, facts) else {}),
     }
+
+
+def replication(child: Filesystem, facts: Facts) -> Iterator[Replication]:
+    return health.of_directories(child.key, target_of(child), facts)

@@ -58,21 +58,12 @@ def of_filesystem(target: Target, facts: Facts) -> dict[str, Any]:
 
 
 def notices(target: Target, facts: Facts) -> Iterator[Reason]:
-    """Yield notices about mirroring problems.
-
-    There are two problems: a peer exists but no mirror daemon runs, or the mirroring of some
-    images fails.
-    """
+    """Yield a notice if there is a peer, and no mirror daemon."""
     state, peers = target.state(facts), target.record(facts).get("peers")
     kind = "CephRBDMirror" if target.kind == POOL else "CephFilesystemMirror"
     if peers and not state.error and not _has_daemon(target, state, facts):
         text = f"the {target.subject} has a peer, and no daemon of a {kind} runs here yet"
         yield Reason(code="MirrorDaemonMissing", message=text)
-    if broken := (state.summary.get("states") or {}).get("error"):
-        place = target.key.partition("/")[2]
-        command = f"rbd mirror pool status {place} --verbose"
-        text = f"the {target.subject} fails for {broken} images: see `{command}`"
-        yield Reason(code="MirroringFails", message=text)
 
 
 def _has_daemon(target: Target, state: Mirrored, facts: Facts) -> bool:

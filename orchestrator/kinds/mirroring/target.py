@@ -29,8 +29,12 @@ class Target:
 
     @property
     def subject(self) -> str:
+        return f"mirroring of {self.thing}"
+
+    @property
+    def thing(self) -> str:
         within = f"namespace {self.namespace} of " if self.namespace else ""
-        return f"mirroring of {within}{self.kind} {self.name}"
+        return f"{within}{self.kind} {self.name}"
 
     def record(self, facts: Facts) -> Mapping[str, Any]:
         """Return the stored mirroring settings of this pool, RADOS namespace or filesystem.

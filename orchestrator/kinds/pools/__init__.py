@@ -52,6 +52,7 @@ BLOCK_POOL = Kind(
     peer_access=mirroring.peer_access,
     polled=reported.FIELDS,
     poll_seconds=mirroring.pool_poll_seconds,
+    replicated=mirroring.pool_replication,
 )
 
 RADOS_NAMESPACE = Kind(
@@ -83,4 +84,5 @@ RADOS_NAMESPACE = Kind(
     reported=mirroring.namespace_status,
     polled=reported.FIELDS,
     poll_seconds=mirroring.namespace_poll_seconds,
+    replicated=mirroring.namespace_replication,
 )

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from orchestrator.kinds import takeover
-from orchestrator.kinds.mirroring import changes, peer_key, peers, reported, tokens
+from orchestrator.kinds.mirroring import changes, health, peer_key, peers, reported, tokens
 from orchestrator.kinds.mirroring.target import POOL, Target
 from orchestrator.kinds.pools.namespace_spec import NamespaceSpec
 from orchestrator.kinds.pools.spec import BlockPoolSpec, SnapshotSchedule
@@ -15,6 +15,7 @@ from orchestrator.model.derived import derived, grouped
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import ObjectPlan, Reason
+from orchestrator.model.replication import Replication
 
 Pool = Child[BlockPoolSpec]
 Namespace = Child[NamespaceSpec]
@@ -197,3 +198,13 @@ def pool_status(child: Pool, facts: Facts) -> dict[str, Any]:
 
 def namespace_status(child: Namespace, facts: Facts) -> dict[str, Any]:
     return reported.of_images(namespace_target(child), facts) if child.spec.mirroring else {}
+
+
+def pool_replication(child: Pool, facts: Facts) -> Iterable[Replication]:
+    return health.of_images(child.key, pool_target(child), facts)
+
+
+def namespace_replication(child: Namespace, facts: Facts) -> Iterable[Replication]:
+    """The images of the unnamed namespace are reported by their pool."""
+    target = namespace_target(child)
+    return health.of_images(child.key, target, facts) if target.namespace else ()

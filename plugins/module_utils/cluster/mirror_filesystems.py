@@ -3,6 +3,9 @@
 from __future__ import annotations
 
 import errno
+from contextlib import suppress
+from functools import partial
+from pathlib import PurePosixPath
 from typing import TYPE_CHECKING, Any
 from uuid import NAMESPACE_URL, uuid5
 
@@ -11,21 +14,30 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
     CephError,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    cluster,
+    mirror_access,
     mirror_source,
     mirror_steps,
     mirror_tokens,
     snapshot_schedules,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence
 
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
     from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
         mirror_records,
     )
 
     Entry = Mapping[str, Any]
 
+_UNMARK_SECONDS = 20.0
 MIRROR = "fs snapshot mirror"
 PEER_KEYS = "cephfs/mirror/peer"
 """The config-key prefix under which Ceph stores each peer's cephx key and mon addresses."""
@@ -37,6 +49,16 @@ def peers_in(fs_dump: Entry, name: str) -> dict[str, Entry] | None:
     if "mirror_info" not in own:
         return None
     return {uuid: one["remote"] for uuid, one in own["mirror_info"].get("peers", {}).items()}
+
+
+def accesses(client: CephClient, name: str, peers: Mapping[str, Entry]) -> dict[str, Entry]:
+    """Map the uuid of each peer whose key Ceph has stored to its `access`. That is a secret."""
+    stored = {uuid: config_keys.get(client, f"{PEER_KEYS}/{name}/{uuid}") or {} for uuid in peers}
+    return {
+        uuid: {**stored[uuid], "user": peer["client_name"], "filesystem": peer["fs_name"]}
+        for uuid, peer in peers.items()
+        if stored[uuid].get("key") and stored[uuid].get("mon_host")
+    }
 
 
 def is_directory_mirrored(ask_mgr: Callable[..., Any], name: str, path: str) -> bool:
@@ -100,12 +122,18 @@ class Mirroring:
         client.command("fs authorize", filesystem=self._name, entity=user, caps=["/", "rwps"])
 
     def _keep_directories(self, wanted: Sequence[str]) -> None:
-        # Remove directories before adding others. Ceph refuses to add a directory that is inside a
-        # mirrored directory.
-        for path in sorted(self._record.listed("directories"), key=lambda one: one in wanted):
+        """Add directories before others go. But Ceph refuses one that overlaps a mirrored one."""
+        leaving = [path for path in self._record.listed("directories") if path not in wanted]
+        late = [path for path in wanted if any(_are_nested(path, old) for old in leaving)]
+        for path in (*(path for path in wanted if path not in late), *leaving, *late):
             if is_directory_mirrored(self._session.ask_mgr, self._name, path) != (path in wanted):
                 verb = "add" if path in wanted else "remove"
                 self._session.tell_mgr(f"{MIRROR} {verb}", fs_name=self._name, path=path)
+
+
+def _are_nested(first: str, second: str) -> bool:
+    outer, inner = sorted((first, second), key=len)
+    return PurePosixPath(outer) in PurePosixPath(inner).parents
 
 
 class _Peers(mirror_steps.Peers):
@@ -118,18 +146,45 @@ class _Peers(mirror_steps.Peers):
     def uuids(self) -> list[str]:
         return list(self._by_site().values())
 
+    def usable_uuids(self) -> list[str]:
+        return list(self._accesses())
+
+    def _listed(self) -> dict[str, Entry]:
+        return peers_in(self.session.client.command("fs dump"), self.name) or {}
+
+    def _accesses(self) -> dict[str, Entry]:
+        return accesses(self.session.client, self.name, self._listed())
+
     def _by_site(self) -> dict[str, str]:
-        listed = peers_in(self.session.client.command("fs dump"), self.name) or {}
         return {
             f"{one['client_name']}@{one['cluster_name']}/{one['fs_name']}": uuid
-            for uuid, one in listed.items()
+            for uuid, one in self._listed().items()
         }
 
+    def try_token(self, token: Mapping[str, str]) -> None:
+        mirror_access.call(partial(mirror_source.mark, self.name, token))
+
     def remove(self, uuid: str) -> None:
-        stored = config_keys.get(self.session.client, f"{PEER_KEYS}/{self.name}/{uuid}") or {}
-        remedy = f"If it is lost for good, run `ceph fs mirror peer_remove {self.name} {uuid}`"
-        mirror_tokens.require_reachable(stored.get("mon_host", ""), remedy)
-        self.session.tell_mgr(f"{MIRROR} peer_remove", fs_name=self.name, peer_uuid=uuid)
+        if access := self._accesses().get(uuid):
+            text = f"fs mirror peer_remove {self.name} {uuid}"
+            self.session.do(text, partial(self._stop_sending, uuid, access))
+            return
+        try:  # the mgr may have the peer's key in a file
+            self.session.tell_mgr(f"{MIRROR} peer_remove", fs_name=self.name, peer_uuid=uuid)
+        except CephError as error:
+            raise HostError(
+                f"{error}. To remove it without asking it, run "
+                f"`ceph fs mirror peer_remove {self.name} {uuid}`"
+            ) from error
+
+    def _stop_sending(self, uuid: str, access: Entry) -> None:
+        """Unlike the mgr's command, this works if the peer is off, new, or has locked us out."""
+        client = self.session.client
+        client.command("fs mirror peer_remove", fs_name=self.name, uuid=uuid)
+        client.command("config-key rm", key=f"{PEER_KEYS}/{self.name}/{uuid}")
+        own = mirror_source.identity(cluster.fsid_of(client), self.record.values["id"])
+        with suppress(HostError):  # the peer's next source is told about a mark that stays
+            mirror_access.call(partial(mirror_source.unmark, own, access), _UNMARK_SECONDS)
 
     def add(self, wanted: Entry, token: Mapping[str, str]) -> str:
         """Add the peer that the token describes, and return the peer's uuid.
@@ -144,8 +199,6 @@ class _Peers(mirror_steps.Peers):
 
     def _store(self, uuid: str, token: Mapping[str, str], *, is_new: bool) -> None:
         client = self.session.client
-        mirror_tokens.require_reachable(token["mon_host"], "Check the network and the token")
-        mirror_source.mark(self.name, token)
         access = {name: token[name] for name in ("fsid", "key", "mon_host")}
         config_keys.put(client, f"{PEER_KEYS}/{self.name}/{uuid}", access)
         if is_new:

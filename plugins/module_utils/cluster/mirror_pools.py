@@ -5,12 +5,19 @@ A "place" is `images` for a pool, or `images/team` for one of its namespaces.
 
 from __future__ import annotations
 
+import errno
 import json
 import subprocess
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_keys
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
     cluster,
+    mirror_access,
     mirror_steps,
     mirror_tokens,
     pool_removal,
@@ -24,6 +31,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.word
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
 
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
     from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
         mirror_records,
     )
@@ -43,6 +53,20 @@ def query(place: str, what: str, seconds: float = _SECONDS) -> dict[str, Any]:
     """
     words = ["rbd", "mirror", "pool", what, "--format", "json", "--", place]
     return dict(json.loads(program.run(words, seconds)))
+
+
+def accesses(client: CephClient, pool_id: int, peers: Sequence[Entry]) -> dict[str, Entry]:
+    """Map the uuid of each peer that we can fetch from to its `access`. That is a secret."""
+    stored = (
+        (peer, config_keys.get(client, f"rbd/mirror/peer/{pool_id}/{peer['uuid']}") or {})
+        for peer in peers
+        if peer.get("direction") != "tx-only"
+    )
+    return {
+        peer["uuid"]: {**access, "user": peer["client_name"]}
+        for peer, access in stored
+        if access.get("key") and access.get("mon_host")
+    }
 
 
 def differences(place: str, wanted: Entry, info: Entry) -> Iterator[str]:
@@ -108,8 +132,10 @@ class Mirroring:
         self._record.begin(wanted, pool_id, enabled=enabled)
         if differing:
             self._set_mode(wanted, stop_first=interrupts)
-        self._remove_schedules([one for one in before if one not in wanted["schedules"]])
         self._add_schedules(wanted["schedules"], sure)
+        if leaving := [one for one in before if one not in wanted["schedules"]]:
+            self._remove_schedules(leaving)
+            self._add_schedules(wanted["schedules"], ())  # removing 24h has also removed 1d
         self._record.finish(wanted)
         self._peers.keep(wanted["peers"])
 
@@ -151,7 +177,11 @@ class Mirroring:
 
     def _remove_schedules(self, schedules: Sequence[Entry]) -> None:
         for one in schedules:
-            self._tell("remove", one)
+            try:
+                self._tell("remove", one)
+            except CephError as error:  # noqa: PERF203 - each has its own answer
+                if error.errno != errno.EINVAL:  # what Ceph cannot read, it has never added
+                    raise
 
     def _add_schedules(self, wanted: Sequence[Entry], added_before: Sequence[Entry]) -> None:
         listing = self._session.ask_mgr(f"{SCHEDULE} list", level_spec="") if wanted else {}
@@ -182,7 +212,7 @@ class _Peers(mirror_steps.Peers):
             raise HostError(f"the Secret {secret} has this cluster's own token. Use the peer's")
         if wanted["direction"] not in ("", "rx-only", "rx-tx"):
             raise HostError(f"the direction in the Secret {secret} must be rx-only or rx-tx")
-        return {**token, "site": token["fsid"]}
+        return {**token, "site": token["fsid"], "direction": wanted["direction"] or "rx-tx"}
 
     def check_sites(self, sites: set[str]) -> None:
         """Raise HostError if adding a new mirror peer could delete images in this pool.
@@ -207,6 +237,13 @@ class _Peers(mirror_steps.Peers):
     def uuids(self) -> list[str]:
         return [str(one["uuid"]) for one in self._listed()]
 
+    def usable_uuids(self) -> list[str]:
+        return list(accesses(self.session.client, self.record.values["id"], self._listed()))
+
+    def try_token(self, token: Mapping[str, str]) -> None:
+        own = {cluster.fsid_of(self.session.client), query(self.name, "info").get("site_name", "")}
+        mirror_access.call(partial(_try_token, self.name, token, own))
+
     def _listed(self) -> list[Entry]:
         return list(query(self.name, "info").get("peers") or ())
 
@@ -214,10 +251,9 @@ class _Peers(mirror_steps.Peers):
         _run(self.session, "peer", "remove", self.name, uuid)
 
     def add(self, wanted: Entry, token: Mapping[str, str]) -> str:
-        direction = wanted["direction"] or "rx-tx"
+        direction = token["direction"]
         argv = ["rbd", "mirror", "pool", "peer", "bootstrap", "import", self.name, "-"]
         argv += ["--direction", direction]
-        mirror_tokens.require_reachable(token["mon_host"], "Check the network and the token")
         self.session.do(" ".join(argv), lambda: _import(argv, wanted))
         if self.session.check:
             return ""
@@ -236,6 +272,18 @@ class _Peers(mirror_steps.Peers):
         if peer["direction"] not in (direction, "rx-tx"):
             _run(self.session, "peer", "set", self.name, peer["uuid"], "direction", "rx-tx")
         return str(peer["uuid"])
+
+
+def _try_token(name: str, token: Mapping[str, str], own_sites: set[str]) -> None:
+    """Make the checks of Ceph's import, which can only run after the old peer has gone."""
+    access = {**token, "user": f"client.{token['client_id']}"}
+    with mirror_access.peer_cluster(access) as peer, mirror_access.peer_pool(peer, name) as pool:
+        first = next(iter(mirror_access.binding("rbd").RBD().mirror_peer_list(pool)), None)
+    if token["direction"] == "rx-tx" and first and first["site_name"] not in own_sites:
+        raise HostError(
+            f"the peer's pool has another peer, {first['site_name']}. If that one is gone, run "
+            f"`rbd mirror pool peer remove {name} {first['uuid']}` there"
+        )
 
 
 def _copies(pool: str) -> Iterator[str]:
@@ -268,4 +316,4 @@ def _import(argv: Sequence[str], wanted: Entry) -> None:
         raise HostError(f"{failed}: the peer's mons or OSDs do not answer") from None
     if done.returncode:
         said = " ".join(program.last_output_lines(done.stderr).splitlines()[-2:])
-        raise HostError(f"{failed}. The peer needs a pool with the same name. Ceph says: {said}")
+        raise HostError(f"{failed}. Ceph says: {said}")

@@ -9,12 +9,9 @@ command argument, and Ceph would write the token to its audit log.
 from __future__ import annotations
 
 import os
-from contextlib import ExitStack
-from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child, redact
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import mirror_access
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
 )
@@ -23,72 +20,55 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
 
 _MARK = "ceph.mirror.info"
-_SECONDS = 60
-_AS_ROOT = {"client_mount_uid": "0", "client_mount_gid": "0", "client_check_pool_perm": "false"}
 
 
-def mark(filesystem: str, token: Mapping[str, str]) -> None:
-    """Mark the peer's filesystem as the mirror target of `filesystem`.
+def identity(fsid: str, filesystem_id: int) -> str:
+    return f"cluster_id={fsid} fs_id={filesystem_id}"
 
-    Raise HostError if that is not possible.
-    """
+
+def source_of(files: Any) -> str:  # noqa: ANN401 - no types
+    """Return the identity of the filesystem that sends to this mounted one, or ""."""
     try:
-        problem = child.call(partial(_mark_or_explain, filesystem, token), _SECONDS)
-    except (TimeoutError, child.ChildGoneError):
-        problem = f"the filesystem {token['filesystem']} of the peer, or this one, does not answer"
-    if problem:
-        raise HostError(redact.redact(problem))
-
-
-def _mark_or_explain(filesystem: str, token: Mapping[str, str]) -> str:
-    try:
-        import cephfs  # noqa: PLC0415 - in the child alone
-        import rados  # noqa: PLC0415
-    except ImportError:
-        return "Python's binding of libcephfs is missing: install the package python3-cephfs"
-    access = {name: token[name] for name in ("mon_host", "key")}
-    conf = os.environ.get("CEPH_CONF") or cluster.CONF
-    try:
-        with ExitStack() as stack:
-            here = stack.enter_context(rados.Rados(name="client.admin", conffile=conf))
-            there = stack.enter_context(rados.Rados(name=token["user"], conf=access))
-            if there.get_fsid() != token["fsid"]:
-                return "another cluster answers at the addresses in the token"
-            ours = _Mounted(cephfs, here, filesystem, stack)
-            return ours.become_source_of(_Mounted(cephfs, there, token["filesystem"], stack))
-    except (rados.Error, cephfs.Error) as error:
-        return f"the peer refuses the token ({error}). Copy it again from the peer"
-
-
-class _Mounted:
-    def __init__(self, cephfs: Any, connection: Any, name: str, stack: ExitStack) -> None:  # noqa: ANN401 - no types
-        self._unmarked = cephfs.NoData
-        self.files = cephfs.LibCephFS(rados_inst=connection)
-        stack.callback(self.files.shutdown)
-        for option, value in _AS_ROOT.items():
-            self.files.conf_set(option, value)
-        self.files.init()
-        self.files.mount(filesystem_name=name.encode())
-        self.identity = f"cluster_id={connection.get_fsid()} fs_id={self.files.get_fscid()}"
-
-    @property
-    def source(self) -> str:
-        try:
-            return str(self.files.getxattr("/", _MARK).decode())
-        except self._unmarked:
-            return ""
-
-    def become_source_of(self, peer: _Mounted) -> str:
-        """Mark the filesystem `peer` as the mirror target of this filesystem.
-
-        Return "" on success. Otherwise return the reason for the failure.
-        """
-        if peer.identity == self.identity:
-            return "the token is this filesystem's own. Use the peer's"
-        if self.source == peer.identity:
-            return "the peer still sends to this filesystem. Remove this one from its peers first"
-        if peer.source not in ("", self.identity):
-            return f"the peer is the copy of another filesystem ({peer.source})"
-        if not peer.source:
-            peer.files.setxattr("/", _MARK, self.identity.encode(), os.XATTR_CREATE)
+        return str(files.getxattr("/", _MARK).decode())
+    except mirror_access.binding("cephfs").NoData:
         return ""
+
+
+def mark(filesystem: str, access: Mapping[str, str]) -> None:
+    """Mark the peer's filesystem as the mirror target of `filesystem`, or raise HostError."""
+    with mirror_access.peer_cluster(access) as there, mirror_access.own_cluster() as here:
+        listed = mirror_access.peer_filesystem(there, access["filesystem"])
+        peer = identity(there.get_fsid(), listed["id"])
+        with mirror_access.mounted(here, filesystem) as files:
+            own = identity(here.get_fsid(), files.get_fscid())
+            if peer == own:
+                raise HostError("the token is this filesystem's own. Use the peer's")
+            if source_of(files) == peer:
+                _refuse_if_it_sends(listed, filesystem)
+                files.removexattr("/", _MARK)  # the peer was locked out, and could not do that
+        with mirror_access.mounted(there, access["filesystem"]) as files:
+            source = source_of(files)
+            if source not in ("", own):
+                raise HostError(
+                    f"the peer is the copy of another filesystem ({source}). If that one sends no "
+                    f"more, run `setfattr -x {_MARK}` on the root of the peer's filesystem"
+                )
+            if not source:
+                files.setxattr("/", _MARK, own.encode(), os.XATTR_CREATE)
+
+
+def _refuse_if_it_sends(peer: Mapping[str, Any], filesystem: str) -> None:
+    targets = peer.get("mirror_info", {}).get("peers", {}).values()
+    if any(target["remote"]["fs_name"] == filesystem for target in targets):
+        raise HostError(
+            "the peer still sends to this filesystem. Remove this one from its peers first"
+        )
+
+
+def unmark(own_identity: str, access: Mapping[str, str]) -> None:
+    """Let the peer's filesystem accept another source. The mark of another source stays."""
+    with mirror_access.peer_cluster(access) as there:
+        mirror_access.peer_filesystem(there, access["filesystem"])
+        with mirror_access.mounted(there, access["filesystem"]) as files:
+            if source_of(files) == own_identity:
+                files.removexattr("/", _MARK)

@@ -11,6 +11,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
     CephError,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.commands import Command
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence
@@ -95,6 +98,14 @@ class Peers(ABC):
         """List the uuids of the mirror peers that are configured in Ceph."""
 
     @abstractmethod
+    def usable_uuids(self) -> list[str]:
+        """List those of `uuids` for which a daemon that starts now finds a key and addresses."""
+
+    @abstractmethod
+    def try_token(self, token: Mapping[str, str]) -> None:
+        """Raise HostError unless the peer accepts the token, and can be a peer of ours."""
+
+    @abstractmethod
     def add(self, wanted: Entry, token: Mapping[str, str]) -> str:
         """Import a peer's token, and return the peer's uuid.
 
@@ -112,16 +123,23 @@ class Peers(ABC):
         """Add and remove mirror peers, so that they match the list `wanted`.
 
         Peers are removed only if every entry in `wanted` has its token. We need all tokens to
-        tell which of the existing peers must stay. An entry without a token is skipped.
+        tell which of the existing peers must stay. An entry without a token is skipped. No peer
+        goes before each new token has been tried.
         """
         tokens = {one["secret"]: self.parse(one) for one in wanted if one["token"]}
         sites = {token["site"] for token in tokens.values()}
         self.check_sites(sites)
+        new = [
+            peer
+            for peer in wanted
+            if peer["token"] and not self._is_imported(peer, tokens[peer["secret"]])
+        ]
+        for peer in () if self.session.check else new:
+            self._try(peer["secret"], tokens[peer["secret"]])
         if len(tokens) == len(wanted):
             self._remove_others(sites)
-        for one in wanted:
-            if one["token"]:
-                self._import(one, tokens[one["secret"]])
+        for peer in new:
+            self._import(peer, tokens[peer["secret"]])
         named = [one for one in self.record.listed("peers") if one["secret"] in tokens]
         if len(tokens) == len(wanted) and named != self.record.listed("peers"):
             self.record.write(peers=named)
@@ -135,12 +153,25 @@ class Peers(ABC):
         for uuid in sorted({one["uuid"] for one in left if not one["kept"]} & set(self.uuids())):
             self.remove(uuid)
 
-    def _import(self, wanted: Entry, token: Mapping[str, str]) -> None:
-        noted = {name: wanted[name] for name in ("secret", "digest", "kept")}
-        noted["site"] = token["site"]
+    def _try(self, secret: str, token: Mapping[str, str]) -> None:
+        try:
+            self.try_token(token)
+        except HostError as error:
+            raise HostError(
+                f"the token of the Secret {secret} was not imported, and no peer was changed: "
+                f"{error}"
+            ) from error
+
+    def _is_imported(self, wanted: Entry, token: Mapping[str, str]) -> bool:
         listed = self.record.listed("peers")
-        if any({**noted, "uuid": uuid} in listed for uuid in self.uuids()):
-            return
-        others = [one for one in listed if one["secret"] != wanted["secret"]]
-        peers = [*others, {**noted, "uuid": self.add(wanted, token)}]
+        return any(_noted(wanted, token, uuid) in listed for uuid in self.usable_uuids())
+
+    def _import(self, wanted: Entry, token: Mapping[str, str]) -> None:
+        others = [one for one in self.record.listed("peers") if one["secret"] != wanted["secret"]]
+        peers = [*others, _noted(wanted, token, self.add(wanted, token))]
         self.record.write(peers=peers, last_site=token["site"])
+
+
+def _noted(wanted: Entry, token: Mapping[str, str], uuid: str) -> dict[str, Any]:
+    given = {name: wanted[name] for name in ("secret", "digest", "kept")}
+    return {**given, "site": token["site"], "uuid": uuid}

@@ -11,6 +11,7 @@ import errno
 import json
 import re
 import socket
+from concurrent.futures import ThreadPoolExecutor, as_completed
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
@@ -34,7 +35,6 @@ POOL_FIELDS = ("fsid", "client_id", "key", "mon_host")
 FILESYSTEM_FIELDS = ("fsid", "filesystem", "user", "site_name", "key", "mon_host")
 _POOL_CAPS = ["mon", "profile rbd-mirror-peer", "osd", "profile rbd"]
 _ADDRESS = re.compile(r"(?:\[([0-9a-fA-F:.]+)\]|(?<!\d)(\d+\.\d+\.\d+\.\d+)):(\d+)")
-_CONNECT_SECONDS = 3.0
 
 
 def build(mon_dump: Mapping[str, Any], key: str, filesystem: str = "", namespace: str = "") -> str:
@@ -78,17 +78,21 @@ def parse(secret: str, token: str, fields: Sequence[str]) -> dict[str, str]:
     raise HostError(f"the Secret {secret} has no token of a {what}. Copy it again from the peer")
 
 
-def require_reachable(mon_host: str, remedy: str) -> None:
-    """Raise HostError if no mon of the peer cluster accepts a connection.
-
-    Without this check, Ceph would wait for five minutes.
-    """
+def is_reachable(mon_host: str, seconds: float) -> bool:
+    """Return whether a mon of the peer accepts a connection. Ceph would wait for five minutes."""
     places = [(six or four, int(port)) for six, four, port in _ADDRESS.findall(mon_host)]
-    for place in places:
-        with suppress(OSError, OverflowError), socket.create_connection(place, _CONNECT_SECONDS):
-            return
-    if places:
-        raise HostError(f"no mon of the peer answers at {mon_host}. {remedy}")
+    if not places:
+        return True  # names are left to Ceph
+    threads = ThreadPoolExecutor(len(places))
+    knocks = [threads.submit(_accepts, place, seconds) for place in places]
+    threads.shutdown(wait=False)
+    return any(knock.result() for knock in as_completed(knocks))
+
+
+def _accepts(place: tuple[str, int], seconds: float) -> bool:
+    with suppress(OSError, OverflowError), socket.create_connection(place, seconds):
+        return True
+    return False
 
 
 def lacks_pool_user(client: CephClient) -> bool:

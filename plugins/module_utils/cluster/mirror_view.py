@@ -5,6 +5,7 @@ If we have set up no mirroring, Ceph is not queried.
 
 from __future__ import annotations
 
+import errno
 import time
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
@@ -19,6 +20,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
     intents,
+    mirror_copies,
     mirror_filesystems,
     mirror_pools,
     mirror_records,
@@ -30,7 +32,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.mana
 )
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterator, Mapping
+    from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 
     from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
         CephClient,
@@ -39,6 +41,7 @@ if TYPE_CHECKING:
     Entry = Mapping[str, Any]
 
 _AT_ONCE = 4
+_NO_KEY = {"problem": mirror_copies.SILENT, "message": "Ceph has stored no key of the peer"}
 _ODD = (KeyError, TypeError, ValueError, AttributeError)
 
 
@@ -63,6 +66,8 @@ class _Look:
         self._client, self._answers = client, answers
         self._until = time.monotonic() + seconds
         self._keys = {one["entity"]: one.get("key") for one in answers["auth ls"]["auth_dump"]}
+        self._caps = {one["entity"]: one.get("caps", {}) for one in answers["auth ls"]["auth_dump"]}
+        self._copies = _Copies()
         self._mons = client.command("mon dump")
         self._remembered: dict[str, Any] = {}
 
@@ -82,8 +87,9 @@ class _Look:
                     else partial(self._filesystem, own)
                 )
                 token = self._token_digest("" if name in pools else own, record)
-                checked = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
+                checked = mirror_copies.stamp(time.time())
                 found[name] = {"checked": checked, "token": token, **_or_error(read, record)}
+        self._copies.add_to(found)
         return found
 
     def _token_digest(self, filesystem: str, record: Entry) -> str:
@@ -129,11 +135,11 @@ class _Look:
             *(mirror_pools.differences(place, record, info) if "mode" in record else ()),
             *(f"the schedule {one['interval']} is missing" for one in missing),
         ]
+        accesses = mirror_pools.accesses(self._client, record["id"], info.get("peers") or ())
+        self._copies.ask_for_images(place, accesses, has_images=bool(summary.get("states")))
         return {
             "drifted": drifted,
-            "lost_peers": list(
-                _lost_peers(record, [one["uuid"] for one in info.get("peers") or ()])
-            ),
+            "lost_peers": list(_lost_peers(record, accesses)),
             "info": info,
             "summary": summary,
             "schedules": own,
@@ -147,17 +153,84 @@ class _Look:
         listed = {
             path: snapshot_schedules.query(self._ask_mgr, name, path) for path in sorted(paths)
         }
-        lost = (
-            f"the directory {path} is not mirrored"
-            for path in record.get("directories") or ()
-            if not mirror_filesystems.is_directory_mirrored(self._ask_mgr, name, path)
-        )
+        ours = record.get("directories") or ()
+        directories = self._directories(name, ours)
+        drifted = [
+            *(f"the directory {path} is not mirrored" for path in ours if path not in directories),
+            *snapshot_schedules.drift(record, listed),
+            *self._lost_rights(name),
+        ]
+        daemons = self._ask_mgr(f"{mirror_filesystems.MIRROR} daemon status")
+        accesses = mirror_filesystems.accesses(self._client, name, peers)
+        self._copies.ask_for_directories(name, directories, accesses)
         return {
-            "drifted": [*lost, *snapshot_schedules.drift(record, listed)],
-            "lost_peers": list(_lost_peers(record, peers)),
-            "daemons": self._ask_mgr(f"{mirror_filesystems.MIRROR} daemon status"),
+            "drifted": drifted,
+            "lost_peers": list(_lost_peers(record, accesses)),
+            "daemons": daemons,
+            "directories": directories,
+            "peers": {uuid: _NO_KEY for uuid in peers if uuid not in accesses},
             "schedules": [one for schedules in listed.values() for one in schedules],
         }
+
+    def _directories(self, name: str, ours: Sequence[str]) -> list[str]:
+        try:
+            return sorted(self._ask_mgr(f"{mirror_filesystems.MIRROR} ls", fs_name=name))
+        except CephError as error:  # older releases have no such list
+            if error.errno not in (errno.EINVAL, errno.EOPNOTSUPP):
+                raise
+        is_mirrored = partial(mirror_filesystems.is_directory_mirrored, self._ask_mgr, name)
+        return list(filter(is_mirrored, ours))
+
+    def _lost_rights(self, name: str) -> Iterator[str]:
+        caps = self._caps.get(mirror_tokens.FILESYSTEM_USER)
+        granted = map(str.strip, (caps or {}).get("mds", "").split(","))
+        if caps is not None and f"allow rwps fsname={name}" not in granted:
+            yield "the user of its token may not write to it"
+
+
+class _Copies:
+    """Collects the questions about copies, to ask them all at the same time."""
+
+    def __init__(self) -> None:
+        self._places: list[str] = []
+        self._peer_pools: dict[frozenset[tuple[str, str]], dict[str, str]] = {}
+        self._filesystems: dict[tuple[str, str], mirror_copies.Probe] = {}
+
+    def ask_for_images(
+        self, place: str, accesses: Mapping[str, Entry], *, has_images: bool
+    ) -> None:
+        if has_images:
+            self._places.append(place)
+        for uuid, access in accesses.items():  # pools with the same peer share one connection
+            self._peer_pools.setdefault(frozenset(access.items()), {})[place] = uuid
+
+    def ask_for_directories(
+        self, name: str, paths: Sequence[str], accesses: Mapping[str, Entry]
+    ) -> None:
+        for uuid, access in accesses.items():
+            self._filesystems[name, uuid] = partial(mirror_copies.directories, name, paths, access)
+
+    def add_to(self, states: Mapping[str, dict[str, Any]]) -> None:
+        probes: dict[Any, mirror_copies.Probe] = dict(self._filesystems)
+        for access, pools in self._peer_pools.items():
+            probes[access] = partial(mirror_copies.pools_at_peer, dict(access), list(pools))
+        if self._places:
+            probes["images"] = partial(mirror_copies.images, self._places)
+        answers = mirror_copies.run_together(probes)
+        for name, uuid in self._filesystems:
+            state = states[f"{mirror_records.FILESYSTEM}/{name}"]
+            state.setdefault("peers", {})[uuid] = answers[name, uuid]
+        for access, pools in self._peer_pools.items():
+            for pool, uuid in pools.items():
+                state = states[f"{mirror_records.POOL}/{pool}"]
+                state.setdefault("peers", {})[uuid] = _part(answers[access], pool)
+        for place in self._places:
+            states[f"{mirror_records.POOL}/{place}"]["copies"] = _part(answers["images"], place)
+
+
+def _part(answer: Entry, place: str) -> Entry:
+    """Return the answer for one place, or the problem of the whole probe."""
+    return dict(answer["each"][place]) if "each" in answer else answer
 
 
 def _lost_peers(record: Entry, uuids: Collection[str]) -> Iterator[str]:

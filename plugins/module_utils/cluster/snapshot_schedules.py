@@ -130,12 +130,20 @@ class Schedules:
                 self._tell("remove", schedule, repeat=one["schedule"], start=one["start"])
 
     def _set_retention(self, rule: Entry, count: int) -> None:
-        found = count_of(rule, self._listed(rule))
-        for verb, number in (("remove", found), ("add", count)):
-            if number and found != count:
-                self._tell(
-                    f"retention {verb}", rule, retention_spec_or_period=f"{number}{rule['period']}"
-                )
+        before = count_of(rule, self._listed(rule))
+        if before == count:
+            return
+        self._tell_retention("remove", rule, before)  # Ceph cannot replace a rule
+        try:
+            self._tell_retention("add", rule, count)
+        except CephError:
+            self._tell_retention("add", rule, before)  # or Ceph prunes the snapshots that it kept
+            raise
+
+    def _tell_retention(self, verb: str, rule: Entry, count: int) -> None:
+        if count:
+            spec = f"{count}{rule['period']}"
+            self._tell(f"retention {verb}", rule, retention_spec_or_period=spec)
 
     def _listed(self, item: Entry) -> list[Entry]:
         return query(self._session.ask_mgr, self._filesystem, item["path"])

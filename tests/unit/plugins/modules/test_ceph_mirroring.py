@@ -17,7 +17,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_mirroring
 
-from tests.unit.plugins.modules.conftest import FSID, refusal
+from tests.unit.plugins.modules.conftest import FSID, Answer, refusal
 
 IMAGES, FILES = "pool/images", "filesystem/files"
 OURS = {"id": 7, "taken": False, "mode": "image", "remote_namespace": ""}
@@ -153,12 +153,43 @@ def test_copies_are_not_given_to_another_peer(run, rbd, records, listed):
     assert ("would delete copies such as images/disk" in message, rbd.changes) == (True, [])
 
 
-def test_a_peer_that_does_not_answer_fails_at_once(run):
+def test_a_peer_that_does_not_answer_fails_at_once_and_the_old_one_stays(run, rbd, records):
+    records[f"mirroring/{IMAGES}"] = {**OURS, "peers": [{**PEER, "site": "north"}]}
     with socket.socket() as silent:
         silent.bind(("127.0.0.1", 0))
         mons = f"[v2:127.0.0.1:{silent.getsockname()[1]}]"
         message = with_peer(run, token=token(mon_host=mons))["msg"]
     assert f"no mon of the peer answers at {mons}" in message
+    assert rbd.changes == []
+
+
+def test_a_refused_schedule_leaves_the_old_one_and_can_be_undone(run, ceph, records):
+    good, bad = ({"interval": "1h", "start": start, "path": ""} for start in ("", "25:00"))
+    records[f"mirroring/{IMAGES}"] = {**OURS, "schedules": [good]}
+    prefix = "rbd mirror snapshot schedule"
+
+    def answer(start_time="", **_others):
+        return refusal(errno.EINVAL, "Invalid start time") if start_time else ""
+
+    ceph.answers |= {f"{prefix} list": {}, f"{prefix} add": answer, f"{prefix} remove": answer}
+
+    assert run(ceph_mirroring, mirrored=[{"name": IMAGES, "schedules": [bad]}])["failed"]
+    assert f"{prefix} remove" not in dict(ceph.sent)
+    assert "failed" not in run(ceph_mirroring, mirrored=[{"name": IMAGES, "schedules": [good]}])
+    assert records[f"mirroring/{IMAGES}"]["schedules"] == [good]
+
+
+def test_a_refused_retention_puts_the_old_one_back(run, ceph, records):
+    rule = {"path": "/", "period": "h", "count": 24}
+    records[f"mirroring/{FILES}"] = {"id": 1, "retention": [rule]}
+    ceph.answers["fs snap-schedule status"] = [{"retention": {"h": 24}}]
+    ceph.answers["fs snap-schedule retention add"] = [
+        Answer(refusal(errno.EINVAL, "no")),
+        Answer(""),
+    ]
+    result = run(ceph_mirroring, mirrored=[{"name": FILES, "retention": [{**rule, "count": 9}]}])
+    added = dict(ceph.sent)["fs snap-schedule retention add"]
+    assert (result["failed"], added["retention_spec_or_period"]) == (True, "24h")
 
 
 def test_the_key_of_another_user_with_the_same_name_is_not_given_away(run, ceph, records):

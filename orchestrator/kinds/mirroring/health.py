@@ -1,0 +1,160 @@
+"""Judges whether the images of a pool and the directories of a filesystem are being copied."""
+
+from collections.abc import Iterable, Iterator
+from datetime import datetime, timedelta
+from typing import NamedTuple
+
+from orchestrator.kinds.mirroring.target import POOL, Target
+from orchestrator.model.facts import Facts
+from orchestrator.model.mirroring import Copies, ImageGroup, Mirrored
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.replication import Health, Replication
+
+_IDLE_MINUTES = 30
+_AFTER_FAILOVER = (
+    "But if the peer has taken over, that would overwrite its files: take it out of "
+    "mirroring.peers instead"
+)
+_UNDER_WAY = frozenset({"syncing", "starting_replay", "stopping_replay"})
+
+
+class _Verdict(NamedTuple):
+    health: Health
+    why: str = ""
+    code: str = ""
+
+
+_FINE = _Verdict(Health.OK)
+_LOST_PEER = _Verdict(Health.STUCK, "Ceph has lost a peer. The next run imports its token again")
+
+
+def of_images(owner: ObjectKey, target: Target, facts: Facts) -> Iterator[Replication]:
+    """Judge a pool or namespace, unless it has neither a peer nor a mirrored image."""
+    whole = Target(POOL, target.name)
+    state, pool = target.state(facts), whole.state(facts)
+    has_peer = pool.info.get("peers") or whole.record(facts).get("peers")
+    if target.record(facts) and (has_peer or state.images or state.error):
+        times = (group.copied for group in state.copies.groups)
+        yield _worst(owner, target.thing, _image_verdicts(target, state, pool), times)
+
+
+def _image_verdicts(target: Target, state: Mirrored, pool: Mirrored) -> Iterator[_Verdict]:
+    if error := state.error or pool.error:
+        yield _Verdict(Health.UNKNOWN, error)
+        return
+    if pool.lost_peers:
+        yield _LOST_PEER
+    if not pool.info.get("peers"):
+        yield _Verdict(Health.STUCK, "it has no peer. Name one in mirroring.peers of the pool")
+    peer_reports = any(group.there != "down" for group in state.copies.groups)
+    for answer in (*pool.peers.values(), state.copies):
+        # If the peer's daemon reports to us, only the host that asked cannot reach the peer.
+        if not (answer.problem == "unreachable" and peer_reports):
+            yield _of_answer(answer)
+    details = f"See `rbd mirror pool status {target.key.partition('/')[2]} --verbose`"
+    for group in sorted(state.copies.groups, key=lambda group: (not group.error, group.name)):
+        yield _of_group(group, details, peer_reports=peer_reports)
+    if state.summary.get("daemon_health") == "ERROR":
+        yield _Verdict(Health.STUCK, f"rbd-mirror reports an error. {details}")
+
+
+def _of_group(group: ImageGroup, details: str, *, peer_reports: bool) -> _Verdict:
+    """A daemon reports its primary image as `stopped`, and `unknown` if no image is primary."""
+    states, image = {group.here, group.there}, f"the image {group.name}"
+    if "error" in states:
+        why = f"{image} fails ({group.error}). {details}"
+        return _Verdict(Health.STUCK, why, code="MirroringFails")
+    if "replaying" in states:
+        return _FINE if group.copied else _Verdict(Health.SYNCING, "images are being copied")
+    if states & _UNDER_WAY or (group.there == "down" and peer_reports):
+        return _Verdict(Health.SYNCING, "images are being copied")
+    why = {
+        ("stopped", "stopped"): f"{image} is primary in both clusters. Demote and resync one",
+        ("unknown", "unknown"): f"{image} is primary in neither cluster. Promote one",
+        ("stopped", "down"): f"the peer does not fetch {image}. Check its rbd-mirror and its token",
+    }.get((group.here, group.there), f"no rbd-mirror copies {image}")
+    return _Verdict(Health.STUCK, f"{why}. {details}")
+
+
+def of_directories(owner: ObjectKey, target: Target, facts: Facts) -> Iterator[Replication]:
+    """Judge each directory that a filesystem sends. The receiver does not know them."""
+    state, record = target.state(facts), target.record(facts)
+    if not (record.get("peers") or (record and state.peers)):
+        return
+    for path in sorted({*state.directories, *record.get("directories", ())}):
+        times = (
+            next((copy.copied for copy in peer.directories if copy.path == path), "")
+            for peer in state.peers.values()
+        )
+        verdicts = _directory_verdicts(target.name, path, state)
+        yield _worst(owner, f"directory {path} of {target.thing}", verdicts, times)
+
+
+def _directory_verdicts(filesystem: str, path: str, state: Mirrored) -> Iterator[_Verdict]:
+    if state.error:
+        yield _Verdict(Health.UNKNOWN, state.error)
+        return
+    if path not in state.directories:
+        yield _Verdict(Health.STUCK, "Ceph no longer mirrors it. The next run repairs that")
+    if state.lost_peers:
+        yield _LOST_PEER
+    for uuid, peer in state.peers.items():
+        if peer.problem == "unmarked":
+            remedy = (
+                f"To overwrite its directories, run `ceph fs mirror peer_remove {filesystem} "
+                f"{uuid}` and restart cephfs-mirror. The next run adds the peer again"
+            )
+            yield _Verdict(Health.STUCK, f"{peer.message}. {remedy}")
+        if peer.problem == "refused":
+            yield _Verdict(Health.STUCK, f"{peer.message}. {_AFTER_FAILOVER}")
+        yield _of_answer(peer)
+        yield _of_copy(path, peer, state.checked, fails=_has_failures(uuid, state))
+    if not state.daemons:
+        yield _Verdict(Health.STUCK, "no cephfs-mirror runs. Add or repair a CephFilesystemMirror")
+
+
+def _of_copy(path: str, peer: Copies, checked: str, *, fails: bool) -> _Verdict:
+    copy = next((copy for copy in peer.directories if copy.path == path), None)
+    if copy is None:
+        return _FINE
+    if copy.foreign:
+        why = f"the peer has a snapshot of its own, {copy.foreign}. Remove it there"
+        return _Verdict(Health.STUCK, f"{why}. {_AFTER_FAILOVER}")
+    if not copy.waiting:
+        return _FINE if copy.copied else _Verdict(Health.SYNCING, "it has no snapshot yet")
+    if fails:
+        return _Verdict(Health.STUCK, "a snapshot waits, and cephfs-mirror fails. See its log")
+    # A directory may have to wait for its turn, so progress in any of them counts.
+    moved = max(copy.waiting, *(other.written for other in peer.directories))
+    idle = datetime.fromisoformat(checked) - datetime.fromisoformat(moved)
+    if idle > timedelta(minutes=_IDLE_MINUTES):
+        why = f"a snapshot waits, and nothing has arrived for {_IDLE_MINUTES} minutes"
+        return _Verdict(Health.STUCK, f"{why}. See the log of cephfs-mirror, or restart it")
+    return _Verdict(Health.SYNCING, "a snapshot is being copied")
+
+
+def _has_failures(uuid: str, state: Mirrored) -> bool:
+    counts = (
+        peer.get("stats") or {}
+        for daemon in state.daemons
+        for filesystem in daemon.get("filesystems", ())
+        for peer in filesystem.get("peers", ())
+        if peer.get("uuid") == uuid
+    )
+    return any(count.get("failure_count", 0) > count.get("recovery_count", 0) for count in counts)
+
+
+def _of_answer(answer: Copies) -> _Verdict:
+    health = Health.UNKNOWN if answer.problem == "silent" else Health.STUCK
+    return _Verdict(health, answer.message) if answer.problem else _FINE
+
+
+def _worst(
+    owner: ObjectKey, subject: str, verdicts: Iterable[_Verdict], times: Iterable[str]
+) -> Replication:
+    """Take the first of the worst verdicts, and the oldest time. An unknown time is the oldest."""
+    health, why, code = max(verdicts, key=lambda verdict: verdict.health.rank, default=_FINE)
+    oldest = min(times, default="")
+    return Replication(
+        object=owner, subject=subject, health=health, last_copy=oldest, why=why, code=code
+    )

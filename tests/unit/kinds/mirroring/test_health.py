@@ -1,0 +1,92 @@
+"""When a pool or a directory counts as stuck."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.kinds import planning
+from orchestrator.kinds.mirroring import health
+from orchestrator.kinds.pools import mirroring
+from orchestrator.model.mirroring import Copies, DirectoryCopy, ImageGroup, Mirrored
+from orchestrator.model.names import HostName
+from orchestrator.model.plan import Plan
+from tests.unit.kinds.mirroring.test_pool_mirroring import FINE, ON, known, objects, pool
+
+EARLY, LATE, NOW = (f"2026-01-01T{time}:00Z" for time in ("10:00", "11:55", "12:00"))
+SENT = ImageGroup(name="disk", here="stopped", there="replaying", copied=LATE)
+
+
+def facts_with(*groups, problem=""):
+    peers = {"u": Copies(problem=problem, message=problem)}
+    info = {"peers": [{"uuid": "u"}]}
+    return known({}, replace(FINE, info=info, peers=peers, copies=Copies(groups=groups)))
+
+
+def judged(*groups, problem=""):
+    (state,) = mirroring.pool_replication(pool(ON), facts_with(*groups, problem=problem))
+    return state
+
+
+@pytest.mark.parametrize(
+    ("here", "there", "problem", "expected"),
+    [
+        ("stopped", "replaying", "", "OK"),
+        ("replaying", "down", "", "OK"),
+        ("down", "replaying", "unreachable", "OK"),
+        ("replaying", "down", "unreachable", "Stuck: unreachable"),
+        ("replaying", "stopped", "refused", "Stuck: refused"),
+        ("replaying", "stopped", "silent", "Unknown: silent"),
+        ("stopped", "syncing", "", "Syncing"),
+        ("stopped", "down", "", "Stuck: the peer does not fetch the image disk"),
+        ("down", "stopped", "", "Stuck: no rbd-mirror copies"),
+        ("stopped", "stopped", "", "Stuck: the image disk is primary in both"),
+        ("unknown", "unknown", "", "Stuck: the image disk is primary in neither"),
+        ("stopped", "error", "", "Stuck: the image disk fails"),
+    ],
+)
+def test_the_health_of_a_pool(here, there, problem, expected):
+    state = judged(replace(SENT, here=here, there=there), problem=problem)
+    assert f"{state.health}: {state.why}".startswith(expected)
+
+
+def test_a_pool_is_as_old_as_its_oldest_copy_and_a_new_image_is_no_alarm():
+    received = ImageGroup(name="old", here="replaying", there="stopped", copied=EARLY)
+    assert judged(SENT, received).last_copy == EARLY
+    assert judged(SENT, ImageGroup(name="new", here="down", there="down")).health == "Syncing"
+
+
+def test_a_pool_without_peer_and_images_is_not_listed():
+    assert not list(mirroring.pool_replication(pool(ON), known({})))
+
+
+@pytest.mark.parametrize(
+    ("there", "code"), [("down", "ReplicationStuck"), ("error", "MirroringFails")]
+)
+def test_a_stuck_pool_is_a_note_that_blocks_nothing(there, code):
+    facts = facts_with(replace(SENT, there=there))
+    plan = planning.plan(objects(pool(ON)), facts, Plan(admin_host=HostName("store-a")))
+    assert (code in [note.code for note in plan.notices], plan.blocked) == (True, ())
+
+
+@pytest.mark.parametrize(
+    ("copy", "failures", "expected"),
+    [
+        ({"copied": EARLY}, 2, "OK"),
+        ({}, 1, "Syncing"),
+        ({"waiting": LATE}, 1, "Syncing"),
+        ({"waiting": LATE}, 2, "Stuck"),
+        ({"waiting": EARLY, "written": LATE}, 1, "Syncing"),
+        ({"waiting": EARLY, "written": EARLY}, 1, "Stuck"),
+        ({"copied": LATE, "foreign": "/work/.snap/backup"}, 1, "Stuck"),
+    ],
+)
+def test_the_health_of_a_directory(copy, failures, expected):
+    peer = {"uuid": "u", "stats": {"failure_count": failures, "recovery_count": 1}}
+    state = Mirrored(
+        checked=NOW,
+        directories=("/work",),
+        daemons=({"filesystems": [{"peers": [peer]}]},),
+        peers={"u": Copies(directories=(DirectoryCopy(path="/work", **copy),))},
+    )
+    verdicts = health._directory_verdicts("files", "/work", state)
+    assert health._worst(pool().key, "", verdicts, ()).health == expected
