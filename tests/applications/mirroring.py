@@ -31,7 +31,7 @@ disk = rbd.Image(cluster.open_ioctx("vms"), "disk", read_only=not writes)
 _WITH_FILES = """
 import cephfs
 fs = cephfs.LibCephFS(conffile="", conf={"client_permissions": "false"})  # a pod is not root
-fs.mount(filesystem_name="projects")
+fs.mount(filesystem_name=filesystem)
 def names(path):
     folder = fs.opendir(path)
     found = [one.d_name.decode() for one in iter(lambda: fs.readdir(folder), None)]
@@ -42,6 +42,14 @@ def names(path):
 def from_guide(command: str) -> str:
     assert command in (ROOT / "docs/mirroring.md").read_text(encoding="utf-8")
     return command
+
+
+def guide_blocks(heading: str) -> list[list[tuple[str, str]]]:
+    """Return the shell blocks below a heading. Each line is a command and its cluster."""
+    page = (ROOT / "docs/mirroring.md").read_text(encoding="utf-8")
+    section = page.split(f"# {heading}\n")[1].split("\n#")[0]
+    blocks = (part.split("```")[0] for part in section.split("```sh\n")[1:])
+    return [[line.partition(" # ")[::2] for line in block.splitlines()] for block in blocks]
 
 
 def peer_token(cluster: SmallCluster, name: str, documents: Documents) -> str:
@@ -81,6 +89,7 @@ class Data:
     """
 
     cluster: Shell
+    filesystem: str = "projects"
 
     def write_disk(self, block: int, text: str) -> None:
         self._disk(f"disk.write({text.encode()!r}, {block << 20}); disk.flush()", writes=True)
@@ -105,6 +114,9 @@ class Data:
     def snapshots(self) -> list[str]:
         return list(self._files(f"answer = names('{DIRECTORY}/.snap')"))
 
+    def remove_snapshot(self, name: str) -> None:
+        self._files(f"fs.rmdir('{DIRECTORY}/.snap/{name}')")
+
     def remove_snapshots(self) -> None:
         self._files(f"for one in names('{DIRECTORY}/.snap'): fs.rmdir('{DIRECTORY}/.snap/' + one)")
 
@@ -114,7 +126,8 @@ class Data:
     def _files(self, code: str) -> Any:
         # A client that ends without `shutdown` blocks others for a minute.
         body = "".join(f"    {line}\n" for line in code.splitlines())
-        return self._python(f"{_WITH_FILES}try:\n{body}finally:\n    fs.shutdown()")
+        start = f"filesystem = {self.filesystem!r}{_WITH_FILES}"
+        return self._python(f"{start}try:\n{body}finally:\n    fs.shutdown()")
 
     def _python(self, code: str) -> Any:
         program = f"import json\nanswer = None\n{code}\nprint(json.dumps(answer))"

@@ -8,6 +8,7 @@ from typing import Any
 
 import pytest
 
+from orchestrator.condition_times import find_condition
 from tests.applications.mirroring import FILESYSTEM, NAMESPACE, POOL, SENDING_FILESYSTEM
 from tests.kubernetes.deletion import apply
 from tests.kubernetes.site import Site, until
@@ -16,6 +17,7 @@ from tests.waiting import eventually
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.usefixtures("mirrored"), pytest.mark.long]
 
+CLUSTER = "cephcluster/rook-ceph"
 VMS, TENANT = "cephblockpool/vms", "cephblockpoolradosnamespace/tenant"
 PROJECTS, ARCHIVE = "cephfilesystem/projects", "cephfilesystem/archive"
 
@@ -103,6 +105,18 @@ def test_a_peer_waits_for_its_secret_and_is_then_imported(built: Site) -> None:
     assert [one["fs_name"] for one in peers.values()] == ["archive"]
     assert (schedule["path"], schedule["retention"]) == ("/work", {"h": 24})
     assert_hidden(built, secret(built, "fs-peer-token-archive")["token"])
+
+
+def test_a_directory_without_a_daemon_is_stuck(built: Site) -> None:
+    def is_told(name: str) -> bool:
+        condition = find_condition(status(built, name), "Replicating")
+        return condition.get("status") == "False" and "no cephfs-mirror" in condition["message"]
+
+    until(lambda: is_told(PROJECTS) and is_told(CLUSTER), 120, "both say that it is stuck")
+
+    (entry,) = status(built, CLUSTER)["replication"]
+    assert entry["subject"] == "directory /work of filesystem projects"
+    assert status(built, PROJECTS)["phase"] == "Ready"
 
 
 def test_mirroring_ends_with_its_secret_and_its_status(built: Site) -> None:

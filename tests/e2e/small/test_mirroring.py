@@ -3,76 +3,42 @@
 import base64
 import json
 from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
-from copy import deepcopy
 from pathlib import Path
 from typing import Any
 
 import pytest
 import yaml
 
-from tests import guides
 from tests.applications.mirroring import (
     DIRECTORY,
     DISK,
     FILESYSTEM,
     NAMESPACE,
     POOL,
-    QUICK,
-    SENDING_FILESYSTEM,
     SENDING_POOL,
     Data,
     from_guide,
     peer_token,
-    set_client_options,
     until,
+)
+from tests.e2e.mirrored_clusters import (
+    DAEMONS,
+    SENDING,
+    VMS,
+    mirrored,
+    send_the_directory_back,
+    status_when,
 )
 from tests.e2e.site import checked
 from tests.e2e.small_clusters import SmallCluster
 
 pytestmark = pytest.mark.long
 
-DAEMONS = guides.manifests("mirror-daemons.md")
-RECEIVING = [*DAEMONS, POOL, NAMESPACE, FILESYSTEM]
-SENDING = [*DAEMONS, SENDING_POOL, NAMESPACE, SENDING_FILESYSTEM]
-DELETED = (
-    "CephRBDMirror/rbd-mirror",
-    "CephFilesystemMirror/cephfs-mirror",
-    "CephBlockPoolRadosNamespace/tenant",
-    "CephBlockPool/vms",
-)
-
 
 @pytest.fixture(scope="module")
 def tokens(east: SmallCluster, west: SmallCluster) -> Iterator[dict[str, dict[str, str]]]:
-    """Follow steps 1 to 3 of the guide, and yield the Secrets of the cluster `east`."""
-    with ThreadPoolExecutor() as threads:
-        list(threads.map(_turn_on, (east, west)))
-        names = ("CephBlockPool/vms", "CephFilesystem/projects")
-        pool, filesystem = (peer_token(west, name, RECEIVING) for name in names)
-        secrets = {"west-vms": {"token": pool}, "west-projects": {"token": filesystem}}
-        east.write_inventory(ceph_secrets=secrets)
-        Data(east).write_file("first", "one")
-        east.run(SENDING)
+    with mirrored(east, west) as secrets:
         yield secrets
-        _remove(west, east)
-
-
-def _turn_on(cluster: SmallCluster) -> None:
-    set_client_options(cluster, QUICK)
-    cluster.run(RECEIVING)
-
-
-def _remove(*clusters: SmallCluster) -> None:
-    """Remove the mirrored resources. The filesystem that has a peer is removed first."""
-    for one in clusters:
-        one.write_inventory()
-        one.ssh(f"rbd mirror image disable --force {DISK}; rbd rm --no-progress {DISK} || true")
-    for one in clusters:
-        checked(one.orchestrator("delete", *DELETED, "CephFilesystem/projects", "--yes"))
-        left = one.ssh("ceph config-key ls")
-        assert "intents/mirroring" not in left
-        assert "mirror/peer/" not in left
 
 
 def _schedules(cluster: SmallCluster) -> dict[str, list[str]]:
@@ -123,13 +89,7 @@ def test_the_direction_is_turned_round_and_nothing_is_lost(
     east.ssh(from_guide("rbd mirror image demote vms/disk"))
     Data(east).snapshot("switch")
     until(lambda: "switch" in Data(west).snapshots())
-    east.run([*DAEMONS, SENDING_POOL, NAMESPACE, FILESYSTEM])
-    Data(east).remove_snapshots()
-    token = peer_token(east, "CephFilesystem/projects", RECEIVING)
-    west.write_inventory(ceph_secrets={"east-projects": {"token": token}})
-    sending = deepcopy(SENDING_FILESYSTEM)
-    sending["spec"]["mirroring"]["peers"]["secretNames"] = ["east-projects"]
-    west.run([*DAEMONS, POOL, NAMESPACE, sending])
+    send_the_directory_back(east, west)
     until(lambda: west.ssh(from_guide("rbd mirror image promote vms/disk")))
 
     assert [Data(west).read_disk(0), Data(west).read_disk(1)] == ["first", "last"]
@@ -219,6 +179,7 @@ def test_a_token_with_a_new_key_is_imported_but_not_that_of_another_cluster(
     rotating = manifest.with_name("rotating.yaml")
     rotating.write_text(yaml.safe_dump_all([cluster, *others]))
     checked(west.orchestrator("run", "-f", str(rotating)))
+    status_when(east, [SENDING_POOL], {VMS: "Stuck: the peer refuses the token"})
     token = peer_token(west, "CephBlockPool/vms", [POOL])
     rebuilt = json.dumps(json.loads(base64.b64decode(token)) | {"fsid": "rebuilt"}).encode()
     east.write_inventory(ceph_secrets={"west-vms": {"token": base64.b64encode(rebuilt).decode()}})

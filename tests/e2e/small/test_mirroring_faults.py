@@ -1,0 +1,183 @@
+"""Mirroring between two real clusters when things go wrong. The tests follow each other."""
+
+import base64
+import json
+from collections.abc import Iterator
+from datetime import UTC, datetime
+from typing import Any
+
+import pytest
+
+from orchestrator.condition_times import find_condition, timestamp
+from tests.applications.mirroring import (
+    DISK,
+    FILESYSTEM,
+    NAMESPACE,
+    SENDING_POOL,
+    Data,
+    from_guide,
+    guide_blocks,
+    peer_token,
+    until,
+)
+from tests.e2e.mirrored_clusters import (
+    DAEMONS,
+    RECEIVING,
+    SENDING,
+    SENDING_BACK,
+    VMS,
+    WORK,
+    mirrored,
+    send_the_directory_back,
+    status_when,
+)
+from tests.e2e.site import checked
+from tests.e2e.small_clusters import SmallCluster
+
+pytestmark = [pytest.mark.long, pytest.mark.usefixtures("tokens")]
+
+RBD_MIRROR, FS_MIRROR = "ceph-rbd-mirror@rbd-mirror.a", "cephfs-mirror@fs-mirror"
+
+
+@pytest.fixture(scope="module")
+def tokens(east: SmallCluster, west: SmallCluster) -> Iterator[dict[str, dict[str, str]]]:
+    with mirrored(east, west) as secrets:
+        yield secrets
+
+
+def _last_copies(status: Any) -> list[str]:
+    return [entry["lastCopy"] for entry in status["replication"] if entry["subject"] in {VMS, WORK}]
+
+
+def _follow(block: list[tuple[str, str]], *clusters: SmallCluster) -> None:
+    for command, name in block:
+        next(cluster for cluster in clusters if cluster.name == name).ssh("timeout 200", command)
+
+
+def _restart(cluster: SmallCluster, unit: str) -> None:
+    cluster.ssh(f"systemctl reset-failed {unit}; systemctl restart {unit}")
+
+
+def _changed(token: str, **fields: str) -> str:
+    text = json.dumps(json.loads(base64.b64decode(token)) | fields)
+    return base64.b64encode(text.encode()).decode()
+
+
+def test_the_status_has_the_time_of_the_last_copy(east: SmallCluster, west: SmallCluster) -> None:
+    began = timestamp(datetime.now(UTC))
+    east.ssh(f"rbd create --size 8M {DISK}")
+    Data(east).write_disk(0, "first")
+    east.ssh(from_guide("rbd mirror image enable vms/disk snapshot"))
+    Data(east).snapshot("early")
+
+    status = status_when(east, SENDING, {VMS: "OK", WORK: "OK"})
+
+    assert (Data(west).read_disk(0), Data(west).files()) == ("first", {"first": "one"})
+    assert [began <= stamp for stamp in _last_copies(status)] == [True, True]
+    assert find_condition(status, "Replicating")["status"] == "True"
+    assert _last_copies(status_when(west, RECEIVING, {VMS: "OK"}))[0] >= began
+
+
+def test_what_stops_the_copying_at_the_peer_is_a_note(
+    east: SmallCluster, west: SmallCluster
+) -> None:
+    west.ssh(f"systemctl stop {RBD_MIRROR}")
+    Data(west).snapshot("backup")
+    try:
+        words = {VMS: "Stuck: the peer does not fetch", WORK: "of its own, /work/.snap/backup"}
+        status = status_when(east, SENDING, words)
+        plan = json.loads(checked(east.orchestrator("plan", "-o", "json", documents=SENDING)))
+    finally:
+        Data(west).remove_snapshot("backup")
+        _restart(west, RBD_MIRROR)
+
+    assert find_condition(status, "Replicating")["status"] == "False"
+    assert len(_last_copies(status)) == 2
+    assert [note["code"] for note in plan["notices"]].count("ReplicationStuck") == 2
+
+
+def test_refused_tokens_leave_the_peers_as_they_were(
+    east: SmallCluster, tokens: dict[str, dict[str, str]]
+) -> None:
+    listing = "rbd mirror pool info vms --all; ceph fs snapshot mirror peer_list projects"
+    before, key = east.ssh(listing), east.ssh("ceph auth get-key client.rbd-mirror-peer")
+    wrong = {
+        "west-vms": {"token": _changed(tokens["west-vms"]["token"], key=key, fsid="north")},
+        "west-projects": {"token": peer_token(east, "CephFilesystem/projects", SENDING)},
+    }
+    east.write_inventory(ceph_secrets=wrong)
+    said = " ".join(east.orchestrator("run", documents=SENDING).text.split())
+    east.write_inventory(ceph_secrets=tokens)
+
+    assert "no peer was changed: the peer refuses the token" in said
+    assert "no peer was changed: the token is this filesystem's own" in said
+    assert east.ssh(listing) == before
+    assert "nothing to do" in checked(east.orchestrator("plan", documents=SENDING))
+
+
+def test_keys_of_peers_that_were_removed_by_hand_come_back(
+    east: SmallCluster, west: SmallCluster
+) -> None:
+    """The daemons would miss them only after their next restart."""
+    keys = {key for key in east.ceph("config-key", "ls") if "mirror/peer/" in key}
+    east.ssh("; ".join(f"ceph config-key rm {key}" for key in keys))
+
+    east.run(SENDING)
+    _restart(east, FS_MIRROR)
+    Data(east).snapshot("restarted")
+
+    assert len(keys & set(east.ceph("config-key", "ls"))) == 2
+    until(lambda: "restarted" in Data(west).snapshots())
+
+
+def test_a_lost_primary_comes_back_and_overwrites_nothing(
+    east: SmallCluster, west: SmallCluster
+) -> None:
+    (promotion, resync), (lock_out,) = guide_blocks("Images"), guide_blocks("Directories")
+    Data(east).write_file("first", "older")
+    Data(east).write_disk(1, "never sent")
+    east.site.lab("kill", east.host)
+    try:
+        status_when(west, RECEIVING, {VMS: "Stuck: no mon of the peer answers"})
+        _follow([*lock_out, *promotion], west)
+        Data(west).snapshot(from_guide("mkdir /work/.snap/takeover").rpartition("/")[2])
+        Data(west).write_file("first", "newer")
+        Data(west).write_disk(0, "newer")
+        assert "converged" in west.run(RECEIVING)
+    finally:
+        east.site.lab("start", east.host)
+    until(lambda: "up:active" in east.ssh("timeout 20 ceph mds stat"))
+    Data(east).snapshot("stale")
+
+    status_when(east, SENDING, {VMS: "primary in both", WORK: "Stuck: the peer refuses the token"})
+    status_when(west, RECEIVING, {VMS: "primary in both"})
+    _follow(resync, east)
+
+    assert (Data(west).files(), "stale" in Data(west).snapshots()) == ({"first": "newer"}, False)
+    assert east.ssh("grep -ac 'never sent' disk.rescued; rm disk.rescued").strip() == "1"
+
+
+def test_the_old_primary_becomes_the_copy(east: SmallCluster, west: SmallCluster) -> None:
+    send_the_directory_back(east, west)
+    west.ssh(f"rbd mirror image snapshot {DISK}")
+    Data(west).snapshot("back")
+
+    status_when(west, SENDING_BACK, {VMS: "OK", WORK: "OK"})
+
+    assert Data(east).files() == Data(west).files() == {"first": "newer"}
+    until(lambda: Data(east).read_disk(0) == "newer")
+
+
+def test_a_peer_that_is_made_anew_is_named_and_can_be_filled_again(
+    east: SmallCluster, west: SmallCluster
+) -> None:
+    checked(east.orchestrator("delete", "CephFilesystem/projects", "--yes"))
+    east.run([*DAEMONS, SENDING_POOL, NAMESPACE, FILESYSTEM])
+
+    status_when(west, SENDING_BACK, {WORK: "Stuck: the peer's filesystem was made anew"})
+    west.run(RECEIVING)
+    assert west.ceph("fs", "snapshot", "mirror", "peer_list", "projects") == {}
+    _restart(west, FS_MIRROR)
+    west.run(SENDING_BACK)
+
+    until(lambda: Data(east).files() == {"first": "newer"})
