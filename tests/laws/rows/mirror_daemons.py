@@ -1,0 +1,96 @@
+"""The rows of CephRBDMirror and CephFilesystemMirror.
+
+Peers and schedules need two clusters: see tests/e2e/small/test_mirroring_faults.py.
+"""
+
+import json
+from dataclasses import dataclass
+from functools import partial
+from typing import Any
+from uuid import uuid4
+
+from tests.applications.mirroring import DIRECTORY, FILESYSTEM, Data, until
+from tests.laws.cases import ByHand, Client, Edit, Mistake, Row, document
+from tests.waiting import eventually
+
+SOURCE, COPY = "laws-source", "laws-copy"
+MIRROR = "ceph fs snapshot mirror"
+LIMIT = Edit(spec={"resources": {"limits": {"memory": "1Gi"}}})
+_NO_HOST = {"matchExpressions": [{"key": "nobody-has-this", "operator": "Exists"}]}
+_AFFINITY = {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [_NO_HOST]}}
+NOWHERE = Mistake(spec={"placement": {"nodeAffinity": _AFFINITY}}, says="no host", only="hosts")
+
+
+@dataclass(frozen=True)
+class _Shell:
+    client: Client
+
+    def ssh(self, *words: str) -> str:
+        return self.client.sh(" ".join(words))
+
+
+def _caps(user: str, client: Client) -> Any:
+    return json.loads(client.sh(f"ceph auth get {user} --format json"))[0]["caps"]
+
+
+def _by_hand(user: str) -> dict[str, ByHand]:
+    return {
+        "user removed": ByHand(do=f"ceph auth rm {user}", says="-mirror"),
+        "rights taken": ByHand(do=f"ceph auth caps {user} mon 'allow r'", says="-mirror"),
+    }
+
+
+def _rbd_mirror_reports(client: Client) -> bool:
+    """Images cannot be mirrored within one cluster, so this waits for a new sign of life."""
+
+    def beacons() -> set[str]:
+        daemons = json.loads(client.sh("ceph service status --format json")).get("rbd-mirror", {})
+        return {daemon["last_beacon"] for daemon in daemons.values()}
+
+    before = beacons()
+    return bool(eventually(lambda: beacons() - before, 30, pause=2))
+
+
+def _connect(client: Client) -> None:
+    Data(_Shell(client), SOURCE).write_file("note", "")
+    if COPY not in client.sh(f"{MIRROR} peer_list {SOURCE}"):
+        token = json.loads(client.sh(f"{MIRROR} peer_bootstrap create {COPY} client.mirror copy"))
+        client.sh(f"{MIRROR} peer_bootstrap import {SOURCE} {token['token']}")
+        client.sh(f"{MIRROR} add {SOURCE} {DIRECTORY}")
+
+
+def _a_file_arrives(client: Client) -> bool:
+    source, copy, word = Data(_Shell(client), SOURCE), Data(_Shell(client), COPY), uuid4().hex
+    source.write_file("note", word)
+    source.snapshot(word)
+    until(lambda: word in copy.snapshots())
+    return copy.files() == {"note": word}
+
+
+ROWS = [
+    Row(
+        manifest=document("CephRBDMirror", "rbd-mirror", count=1),
+        use=_rbd_mirror_reports,
+        sees=True,
+        shape=partial(_caps, "client.rbd-mirror.a"),
+        daemons=["rbd-mirror"],
+        edits={"memory limit": LIMIT},
+        mistakes={
+            "no such host": NOWHERE,
+            "no such Secret": Mistake(spec={"peers": {"secretNames": ["typo"]}}, says="no Secret"),
+        },
+        by_hand=_by_hand("client.rbd-mirror.a"),
+    ),
+    Row(
+        manifest=document("CephFilesystemMirror", "cephfs-mirror"),
+        needs=[document("CephFilesystem", name, **FILESYSTEM["spec"]) for name in (COPY, SOURCE)],
+        fill=_connect,
+        use=_a_file_arrives,
+        sees=True,
+        shape=partial(_caps, "client.fs-mirror"),
+        daemons=["fs-mirror"],
+        edits={"memory limit": LIMIT},
+        mistakes={"no such host": NOWHERE},
+        by_hand=_by_hand("client.fs-mirror"),
+    ),
+]
