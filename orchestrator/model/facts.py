@@ -19,6 +19,7 @@ from orchestrator.model.adoption import HostAdoption, RunningOption
 from orchestrator.model.daemon_types import (
     DaemonType as DaemonType,  # noqa: PLC0414 - who reads facts has it from here
 )
+from orchestrator.model.file_facts import Files
 from orchestrator.model.mirroring import Mirrored
 from orchestrator.model.names import DaemonName, Fsid, HostName, OsdId
 from orchestrator.model.packages import Packages, Policy
@@ -579,6 +580,7 @@ class Filesystem:
     - `active`: the names of the active MDS daemons
     - `mds_states`: the state of each MDS of the cluster, by name; None if unknown
     - `ranks`: the current number of MDS ranks
+    - `reopened_by`: if an admin has closed it, the settings of `ceph fs set` that open it
     - `standbys_wanted`: Ceph warns if there are fewer standby daemons than this
     """
 
@@ -590,6 +592,7 @@ class Filesystem:
     standby_replay: bool = False
     standbys_wanted: int = 1
     ranks: int = 0
+    reopened_by: tuple[str, ...] = ()
     mds_states: Mapping[str, str] | None = None
     active: tuple[str, ...] = ()
 
@@ -775,6 +778,7 @@ class Cluster:
     - `rados_namespaces`: those of each pool in which we manage some; None if it could not be read
     - `gateways_with_peers`: the zone of each gateway whose realm has further zones; None if
       unknown. Ceph is asked only near the end of an upgrade.
+    - `files`: NFS exports, their directories, and subvolume groups
     - `mirroring`: the state of everything that we mirror, by names such as `pool/images`
     """
 
@@ -808,6 +812,7 @@ class Cluster:
     made: Mapping[str, str] | None = None
     rados_namespaces: Mapping[str, tuple[str, ...] | None] = field(default_factory=dict)
     gateways_with_peers: Mapping[str, str] | None = None
+    files: Files = field(default_factory=Files)
     mirroring: Mapping[str, Mirrored] = field(default_factory=dict)
     status: Mapping[str, Any] = field(default_factory=dict)
     versions: Mapping[str, Any] = field(default_factory=dict)

@@ -279,7 +279,10 @@ def _wait_and_add_csi_group(client: CephClient, wanted: Mapping[str, Any], deadl
         if time.monotonic() > deadline:
             raise CephError(errno.ETIMEDOUT, why)
         time.sleep(_PAUSE_SECONDS)
-    if "volumes" not in failed_modules.in_map(client.command("mgr dump")):  # only CSI needs it
+    if "volumes" in failed_modules.in_map(client.command("mgr dump")):
+        return  # only CSI needs the group
+    groups = client.command("fs subvolumegroup ls", target="mgr", vol_name=name) or ()
+    if not any(group["name"] == "csi" for group in groups):  # or it would lose owner and mode
         client.command(_GROUP, target="mgr", vol_name=name, group_name="csi")
 
 

@@ -502,6 +502,7 @@ cluster:
     made: {CephObjectStoreUser/objects/alice: 41f484b412b23624}
     safe_to_destroy: [7]
     mirroring: {}
+    files: {}
     gateways_with_peers: null
     request_states: {host/store-a: {objection: "", lacks_noout: false, restarted: false}}
     osd_usage: {"0": {size: 960193626112, used: 412316860416}}

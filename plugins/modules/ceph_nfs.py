@@ -77,6 +77,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_keys
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephError,
 )
@@ -86,6 +87,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     made_objects,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.nfs import (
+    export_changes,
     ganesha_conf,
     rados_objects,
 )
@@ -130,6 +132,7 @@ def _pool_commands(pool: Mapping[str, Any] | None, *, create: bool) -> list[comm
 def _prepare(connection: Any, wanted: Mapping[str, Any], *, check: bool) -> list[str]:  # noqa: ANN401 - rados.Rados
     objects = rados_objects.Namespace(connection, wanted["name"], check=check)
     objects.create()
+    objects.mend_index()
     objects.set_principal(wanted["principal"])
     objects.add_servers(wanted["servers"])
     return objects.actions
@@ -141,6 +144,13 @@ def _remove_server(connection: Any, server: str, *, check: bool) -> list[str]:  
     return objects.actions
 
 
+def _note_new_pool(client: CephClient, name: str, pool_id: int) -> None:
+    """Ask for a restart of the servers if they watch objects in a pool that was deleted."""
+    record = str(config_keys.get(client, f"{made_objects.PREFIX}{KIND}/{name}") or "").strip('"')
+    if record and record.rpartition("-")[2] != str(pool_id):
+        made_objects.write_record(client, export_changes.REMOUNT, name, f"pool-{pool_id}")
+
+
 def _ensure_clusters(client: CephClient, given: Mapping[str, Any], *, check: bool) -> list[str]:
     needed = _pool_commands(_find_pool(client), create=given["create_pool"] or check)
     for command in () if check else needed:
@@ -149,6 +159,8 @@ def _ensure_clusters(client: CephClient, given: Mapping[str, Any], *, check: boo
     for wanted in given["clusters"] if pool else ():
         done += client.call(partial(_prepare, wanted=wanted, check=check))
         if pool and wanted["record"]:
+            if not check:
+                _note_new_pool(client, wanted["name"], pool["pool_id"])
             record = made_objects.Record(client, KIND, wanted["name"], pool["pool_id"], check=check)
             record.write(wanted["record"])
             for server in () if check else wanted["servers"]:
@@ -163,6 +175,7 @@ def _remove(client: CephClient, given: Mapping[str, Any], *, check: bool) -> lis
     for server in () if check else given["former_servers"]:
         made_objects.delete_record(client, SERVER, server)
     for name in () if check else given["former_clusters"]:
+        made_objects.delete_record(client, export_changes.REMOUNT, name)
         made_objects.delete_record(client, KIND, name)
     return done
 

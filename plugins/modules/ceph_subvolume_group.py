@@ -53,6 +53,10 @@ options:
             settings differ. This is checked only if I(record) is given.
         type: bool
         default: false
+      exact:
+        description: Whether other ways of pinning end, and a O(groups[].size) of 0 ends the limit.
+        type: bool
+        default: false
       ours:
         description: Whether the group counts as created here even if it exists, as C(csi) does.
         type: bool
@@ -135,6 +139,7 @@ _GROUP: dict[str, dict[str, Any]] = {
     "pinned": {"type": "str", "default": "1"},
     "record": {"type": "str", "default": "", "no_log": False},
     "take_over": {"type": "bool", "default": False},
+    "exact": {"type": "bool", "default": False},
     "ours": {"type": "bool", "default": False},
 }
 _REMOVED = {
@@ -206,10 +211,9 @@ def _ensure_group(
             record.claim(
                 exists=found is not None, differences=[] if group["take_over"] else differing
             )
-        create = not record.taken or subvolume_groups.changes_pool(group, found or {})
-        for command in subvolume_groups.commands(
-            group, subvolume_groups.quota_bytes(found), create=create
-        ):
+        if group["record"] and group["exact"] and found:
+            record.write("changing")  # after a failure, the earlier manifest must be applied again
+        for command in subvolume_groups.commands(group, found):
             if not check:
                 client.command(command.prefix, target="mgr", **command.arguments)
             command_log.append(command.shown)

@@ -1,19 +1,20 @@
 """Plans the work for CephFilesystemSubVolumeGroups. Each group waits for its filesystem.
 
-Only a mgr can list the subvolume groups. To gather facts without a mgr, we store a
-record in the mons for each group that we create.
+A record in the mons says which groups are ours. An MDS tells their present settings.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
-from orchestrator.kinds import takeover
+from orchestrator.kinds import known, takeover
 from orchestrator.kinds.filesystems import planning
 from orchestrator.kinds.filesystems.group_spec import GroupSpec
-from orchestrator.model import client_profiles, quantities, wording
+from orchestrator.model import client_profiles, losses, quantities, wording
 from orchestrator.model.client_profiles import ClientProfile
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.file_facts import SubvolumeGroup, Tree
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 from orchestrator.planning.mgrs import failed_modules
@@ -36,31 +37,27 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     children = [child for child in wanted.of(KIND) if not child.deleting]
     if facts.cluster and None in (facts.cluster.made, facts.cluster.filesystems):
         return ObjectPlan(blocked=(UNKNOWN,) if children else ())
-    known = stored_records(facts.cluster) if facts.cluster else {}
     usable = planning.usable_filesystem_names(wanted, facts)
-    waiting = [child for child in children if child.spec.filesystem_name not in usable]
-    due = [
-        child
-        for child in children
-        if child.spec.filesystem_name in usable
-        and known.get(record_key(child)) != module_input(child)["record"]
-    ]
-    held = [reason for child in due for reason in module_obstacles(child, facts)]
-    if held:
-        due = []
+    changes, entries = [], []
+    blocked: list[Reason] = []
+    for child in children:
+        if child.spec.filesystem_name not in usable:
+            blocked.append(_wait_reason(child, wanted))
+        elif change := _change(child, facts):
+            obstacles = (*module_obstacles(child, facts), *_pool_refusal(child, wanted, facts))
+            blocked += obstacles
+            if not obstacles:
+                changes.append(change)
+                entries.append(_entry_with_takeover(child, facts))
+    on_hosts = () if facts.in_kubernetes else children
     return ObjectPlan(
-        changes=tuple(_change(child, known) for child in due),
-        roles={
-            "subvolume_groups": {
-                "subvolume_groups_wanted": [_entry_with_takeover(one, facts) for one in due]
-            }
-        }
-        if due
-        else {},
-        blocked=(*held, *(_wait_reason(child, wanted) for child in waiting)),
-        notices=()
-        if facts.in_kubernetes
-        else tuple(reason for child in children for reason in _ignored_field_notices(child)),
+        changes=tuple(changes),
+        roles={"subvolume_groups": {"subvolume_groups_wanted": entries}} if entries else {},
+        blocked=tuple(blocked),
+        notices=(
+            *(reason for child in on_hosts for reason in _ignored_field_notices(child)),
+            *_unread_notices(children, facts),
+        ),
     )
 
 
@@ -82,9 +79,9 @@ def stored_records(cluster: Cluster) -> Mapping[str, str]:
     found = {}
     for key, text in (cluster.made or {}).items():
         kind, _, name = key.partition("/")
-        known, _, filesystem = text.rpartition("-")
+        settings, _, filesystem = text.rpartition("-")
         if kind == KIND and filesystem == ids.get(name.partition("/")[0]):
-            found[key] = known.removeprefix(takeover.TAKEN)
+            found[key] = settings.removeprefix(takeover.TAKEN)
     return found
 
 
@@ -115,22 +112,87 @@ def status_fields(child: Child[GroupSpec], facts: Facts) -> Mapping[str, Any]:
     return {"info": {"pinning": f"{way}={value:g}"}}
 
 
-def _change(child: Child[GroupSpec], records: Mapping[str, str]) -> Change:
-    known, size = (
-        records.get(record_key(child), takeover.NEW) != takeover.NEW,
-        _quota_bytes(child.spec),
-    )
-    limit = f"at most {wording.format_bytes(size)}" if size else "no limit"
-    outlook = (
-        ""
-        if record_key(child) in records or group_name(child) == CSI
-        else f"; {takeover.if_exists_message(child)}"
-    )
-    return Change(
-        action=Action.UPDATE if known else Action.CREATE,
-        subject=f"group {group_name(child)} of filesystem {child.spec.filesystem_name}",
-        reason=f"{'its description changed' if known else 'for subvolumes'}; {limit}{outlook}",
-    )
+def _record(child: Child[GroupSpec], facts: Facts) -> str:
+    return stored_records(facts.cluster).get(record_key(child), "") if facts.cluster else ""
+
+
+def _is_edited(child: Child[GroupSpec], facts: Facts) -> bool:
+    return _record(child, facts) not in ("", takeover.NEW, module_input(child)["record"])
+
+
+def _change(child: Child[GroupSpec], facts: Facts) -> Change | None:
+    name, filesystem = group_name(child), child.spec.filesystem_name
+    record, limit = _record(child, facts), _limit(_quota_bytes(child.spec))
+    subject = f"group {name} of filesystem {filesystem}"
+    creation = Change(action=Action.CREATE, subject=subject, reason=f"for subvolumes; {limit}")
+    if not record and name != CSI:
+        return replace(creation, reason=f"{creation.reason}; {takeover.if_exists_message(child)}")
+    if facts.cluster is None or record in ("", takeover.NEW):
+        return creation
+    in_ceph = facts.cluster.files.trees.get(filesystem, Tree()).groups
+    group = in_ceph.get(name)
+    if group is None and name in in_ceph:
+        return losses.mark(creation, KIND, f"{filesystem}/{name}")
+    if _is_edited(child, facts):
+        reason = f"its description changed; {limit}"
+    else:
+        reason = ", ".join(_differences(child.spec, group)) if group else ""
+    return Change(action=Action.UPDATE, subject=subject, reason=reason) if reason else None
+
+
+def _differences(spec: GroupSpec, group: SubvolumeGroup) -> Iterator[str]:
+    """Describe what the manifest names, and somebody has changed in Ceph."""
+    if _quota_bytes(spec) not in (0, group.quota):
+        yield f"{_limit(_quota_bytes(spec))} instead of {_limit(group.quota)}"
+    if _pool_name(spec) not in ("", group.pool):
+        yield f"the pool {spec.data_pool_name} instead of {group.pool or 'none'}"
+    for way, value in spec.pinning.chosen:
+        if f"{group.pins.get(way, value):g}" != f"{value:g}":
+            yield f"the pinning {way}={value:g} instead of {group.pins[way]:g}"
+
+
+def _limit(size: int) -> str:
+    return f"at most {wording.format_bytes(size)}" if size else "no limit"
+
+
+def _pool_name(spec: GroupSpec) -> str:
+    """Return the name of the group's pool, or "" if there is none. Ceph also takes a pool's id."""
+    return "" if spec.data_pool_name.isdigit() else spec.data_pool_name
+
+
+def _pool_refusal(child: Child[GroupSpec], wanted: Objects, facts: Facts) -> Iterator[Reason]:
+    """Ceph would refuse the pool only after it has changed the group's other settings."""
+    name, pool = child.spec.filesystem_name, _pool_name(child.spec)
+    if not pool:
+        return
+    existing = known.filesystems(facts.cluster).get(name)
+    pools = set(existing.data_pools if existing else ())
+    if described := wanted.named(planning.KIND, name):
+        pools.update(data.name for data in planning.wanted_pools(name, described.spec)[1:])
+    if pool not in pools:
+        text = (
+            f"group {group_name(child)}: spec.dataPoolName is {pool}, which is no data pool of "
+            f"filesystem {name}. Write one of {', '.join(sorted(pools))}"
+        )
+        yield Reason(code="SubVolumeGroupWaits", message=text)
+
+
+def _unread_notices(children: Sequence[Child[GroupSpec]], facts: Facts) -> Iterator[Reason]:
+    errors = facts.cluster.files.tree_errors if facts.cluster else {}
+    for name in sorted({child.spec.filesystem_name for child in children} & errors.keys()):
+        text = f"the groups of filesystem {name} were not compared with Ceph: {errors[name]}"
+        yield Reason(code="FilesUnread", message=text)
+
+
+def _resets(child: Child[GroupSpec], facts: Facts) -> dict[str, Any]:
+    """Return the options with which an edited group becomes what a new one would be.
+
+    A group of somebody else keeps the settings that its manifest does not name.
+    """
+    if not _is_edited(child, facts) or takeover.was_taken_over(record_key(child), facts.cluster):
+        return {}
+    pools = known.filesystems(facts.cluster)[child.spec.filesystem_name].data_pools
+    return {"exact": True, "pool": child.spec.data_pool_name or next(iter(pools), "")}
 
 
 def _wait_reason(child: Child[GroupSpec], wanted: Objects) -> Reason:
@@ -172,6 +234,7 @@ def _entry_with_takeover(child: Child[GroupSpec], facts: Facts) -> dict[str, Any
     )
     return {
         **module_input(child),
+        **_resets(child, facts),
         **takeover.module_option(child),
         **({"ours": True} if ours else {}),
     }

@@ -8,7 +8,7 @@ from typing import Any
 
 from orchestrator.kinds import known, takeover
 from orchestrator.kinds.daemon_sets.wanted import host_variables
-from orchestrator.kinds.filesystems import mirroring
+from orchestrator.kinds.filesystems import mirroring, outages
 from orchestrator.kinds.filesystems.mds import Daemons
 from orchestrator.kinds.filesystems.mds_pods import PodDaemons
 from orchestrator.kinds.filesystems.pool_names import Renamed, refuse_if_reordered
@@ -137,6 +137,11 @@ class _Judged:
             accepted=self.mds.is_upgrade and health_checks.are_accepted(wanted.cluster.spec),
         )
         self._refused = () if takeover.is_allowed(child) else self._takeover_refusal()
+        self._outages = tuple(
+            outages.closed(self.found)
+            if self.found
+            else outages.removed(self.name, [pool.name for pool in self.pools], facts.cluster)
+        )
         self.in_pods = facts.in_kubernetes
         self.work = self.mds.plan.work
         self.held = bool(self.blocked or self.stored.blocked)
@@ -194,6 +199,7 @@ class _Judged:
 
     def _blocking_reasons(self) -> Iterator[Reason]:
         yield from self._refused
+        yield from self._outages
         yield from self.renamed.blocked
         yield from self.ranks.blocking_reasons()
         active = self.spec.metadata_server.active_count

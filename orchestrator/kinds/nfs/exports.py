@@ -10,7 +10,10 @@ from typing import Any
 
 from orchestrator.kinds import known, takeover
 from orchestrator.kinds.nfs import shared_pool
+from orchestrator.kinds.nfs.drift import InCeph
+from orchestrator.kinds.nfs.servers import KIND
 from orchestrator.kinds.nfs.spec import Export, NfsSpec
+from orchestrator.model import losses
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, Reason
@@ -36,27 +39,53 @@ def records(name: str, facts: Facts) -> dict[str, str]:
     return {f"/{path}": text for path, text in found.items()}
 
 
-def to_write(child: Child[NfsSpec], facts: Facts, filesystems: Collection[str]) -> Iterator[Work]:
+def to_write(
+    child: Child[NfsSpec], facts: Facts, filesystems: Collection[str], serving: int = 0
+) -> Iterator[Work]:
+    """Yield the work for new, edited and damaged exports. `serving` servers must load them."""
     name = child.key.name
-    stored = records(name, facts)
+    stored, in_ceph = records(name, facts), InCeph(name, facts)
     for export in child.spec.exports:
+        if export.filesystem_name not in filesystems:
+            continue
         entry = _entry(name, export)
-        record, found = config_hash(**entry), stored.get(export.pseudo_path, "")
-        current = found.removeprefix(takeover.TAKEN) == shared_pool.record(record, facts)
-        if export.filesystem_name in filesystems and not current:
-            reason = f"{export.path} of filesystem {export.filesystem_name}"
-            reason += "" if found else f"; {takeover.if_exists_message(child)}"
-            action = Action.UPDATE if found else Action.CREATE
-            change = Change(
-                action=action, subject=_subject(name, export.pseudo_path), reason=reason
-            )
-            yield Work(change, {**entry, "record": record, **takeover.module_option(child)})
+        record, recorded = config_hash(**entry), stored.get(export.pseudo_path, "")
+        is_current = recorded.removeprefix(takeover.TAKEN) == shared_pool.record(record, facts)
+        reason = in_ceph.difference(export, serving) if is_current else _content(export)
+        if not reason:
+            continue
+        is_missing = in_ceph.lacks(export)
+        if not recorded and not is_missing:
+            reason += f"; {takeover.if_exists_message(child)}"
+        action = Action.UPDATE if recorded and not is_missing else Action.CREATE
+        change = Change(action=action, subject=_subject(name, export.pseudo_path), reason=reason)
+        if is_current and in_ceph.has_lost_directory(export):
+            cost = f"its directory {export.path} was removed or renamed"
+            change = losses.mark(change, KIND, name, cost)
+        more = {"servers": serving, "new_filesystem": in_ceph.has_lost_filesystem(export)}
+        entry |= {option: value for option, value in more.items() if value}
+        yield Work(change, {**entry, "record": record, **takeover.module_option(child)})
+
+
+def _content(export: Export) -> str:
+    outlook = "" if export.path == "/" else ", which is created if it is missing"
+    return f"{export.path} of filesystem {export.filesystem_name}{outlook}"
+
+
+def awaits_new(child: Child[NfsSpec], facts: Facts, filesystems: Collection[str]) -> bool:
+    """Return whether a new export cannot be made. One that it may replace must stay so long."""
+    stored = records(child.key.name, facts)
+    return any(
+        export.pseudo_path not in stored and export.filesystem_name not in filesystems
+        for export in child.spec.exports
+    )
 
 
 def to_remove(name: str, kept: Collection[Export], facts: Facts) -> Iterator[Work]:
     """Yield a change for each export that was removed from the manifest."""
+    wanted = {export.pseudo_path for export in kept}
     for path, record in records(name, facts).items():
-        if path not in {one.pseudo_path for one in kept}:
+        if path not in wanted:
             action, reason = Action.REMOVE, "it is no longer wanted; its files stay"
             if record.startswith(takeover.TAKEN):
                 action, reason = Action.RELEASE, "somebody else created it, so it stays"
@@ -71,6 +100,8 @@ def without_filesystem(
         if export.filesystem_name not in filesystems:
             text = f"{_subject(child.key.name, export.pseudo_path)} needs the filesystem "
             text += f"{export.filesystem_name}. Add a CephFilesystem, or correct filesystemName"
+            if export.pseudo_path not in records(child.key.name, facts):
+                text += ". Until then, no export is removed"
             yield Reason(code="NfsExportWaits", message=text, transient=facts.in_kubernetes)
 
 

@@ -7,10 +7,11 @@ import re
 from collections.abc import Collection, Iterator, Sequence
 from typing import Any
 
-from orchestrator.kinds import takeover
+from orchestrator.kinds import known, takeover
 from orchestrator.kinds.daemon_sets.wanted import SetPlan, host_variables
 from orchestrator.kinds.filesystems.planning import usable_filesystem_names
 from orchestrator.kinds.nfs import exports, servers, shared_pool
+from orchestrator.kinds.nfs.drift import InCeph
 from orchestrator.kinds.nfs.servers import KIND, NFS
 from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.model.facts import Facts
@@ -89,8 +90,8 @@ def _is_module_forbidden(wanted: Objects) -> bool:
 
 def _module_changes(wanted: Objects, facts: Facts) -> Iterator[Change]:
     """Yield the change that turns on the mgr module for `ceph nfs export`, if it is off."""
-    known = facts.cluster.mgr_modules if facts.cluster else None
-    off = known and MODULE in known.available and MODULE not in (*known.enabled, *known.always_on)
+    mgr = facts.cluster.mgr_modules if facts.cluster else None
+    off = mgr and MODULE in mgr.available and MODULE not in (*mgr.enabled, *mgr.always_on)
     if off and not _is_module_forbidden(wanted) and MODULE not in failed_modules.errors(facts):
         reason = f"it manages the exports of a CephNFS{modules.RESTARTING}"
         yield Change(action=Action.ENABLE, subject=f"mgr module {MODULE}", reason=reason)
@@ -126,19 +127,24 @@ class _Nfs:
         self._child, self._name, self._facts = child, child.key.name, facts
         self.servers, self._filesystems = own, filesystems
         self._forbidden = _is_module_forbidden(wanted)
-        self._pending = (
-            *exports.to_remove(self._name, child.spec.exports, facts),
-            *exports.to_write(child, facts, filesystems),
-        )
+        self._in_ceph = InCeph(self._name, facts)
+        # A server that is about to start or to go says nothing about an export.
+        record = takeover.stored_record(f"{KIND}/{self._name}", facts.cluster)
+        has_pool = known.valid_text(record, shared_pool.existing(facts)) is not None
+        is_settled = has_pool and not own.changes and not own.later
+        serving = servers.count_serving(self._name, facts) if is_settled else 0
+        self._pending = tuple(exports.to_write(child, facts, filesystems, serving))
+        if not exports.awaits_new(child, facts, filesystems):
+            self._pending += tuple(exports.to_remove(self._name, child.spec.exports, facts))
         work = f"each export of CephNFS {self._name}"
         self._unloaded = failed_modules.blocking_reasons(facts, MODULE, work)
         self.exports = () if self._forbidden or self._unloaded else self._pending
         leaving = [one.id for one in own.surplus]
         ids = {*servers.existing(self._name, facts), *(one.id for one in own.work)}
         self._members = sorted(ids - set(leaving))
-        known = {*ids, *own.unseen}
-        self.is_possible = bool(known)
-        self._gone = [one for one in servers.recorded(self._name, facts) if one not in known]
+        placed = {*ids, *own.unseen}
+        self.is_possible = bool(placed)
+        self._gone = [one for one in servers.recorded(self._name, facts) if one not in placed]
         self.former = [*leaving, *self._gone]
 
     @property
@@ -158,11 +164,14 @@ class _Nfs:
         )
 
     def _object_changes(self) -> Iterator[Change]:
+        subject, present = f"NFS cluster {self._name}", servers.existing(self._name, self._facts)
         found = takeover.stored_record(f"{KIND}/{self._name}", self._facts.cluster)
         if found != shared_pool.record(self.entry["record"], self._facts):
             reason = f"its settings are in the pool {shared_pool.NAME}; existing exports stay"
             action = Action.UPDATE if found else Action.CREATE
-            yield Change(action=action, subject=f"NFS cluster {self._name}", reason=reason)
+            yield Change(action=action, subject=subject, reason=reason)
+        elif why := self._in_ceph.damage(present.keys() & self._members):
+            yield Change(action=Action.REPAIR, subject=subject, reason=why)
 
     def _placement_problems(self) -> Iterator[Reason]:
         server = self._child.spec.server
@@ -178,6 +187,8 @@ class _Nfs:
         if 0 < self.servers.lacking < self._child.spec.server.active:
             yield from self._placement_problems()
         yield from self.servers.notices
+        ours = exports.records(self._name, self._facts)
+        yield from self._in_ceph.notices(self._child.spec.exports, ours)
 
     def blocked(self) -> Iterator[Reason]:
         if self.servers.lacking >= self._child.spec.server.active:

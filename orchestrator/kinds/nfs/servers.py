@@ -56,11 +56,22 @@ def unseen(name: str, facts: Facts) -> list[str]:
     return list(on_hosts.unseen(with_keys(name, facts), existing(name, facts), facts))
 
 
-def settings(name: str, spec: NfsSpec) -> dict[str, Any]:
-    """Return the settings that an NFS server reads only when it starts."""
+def count_serving(name: str, facts: Facts) -> int:
+    return sum(
+        host.reachable and server.running and server.running_seconds >= 0 and not server.not_serving
+        for host, server in existing(name, facts).values()
+    )
+
+
+def settings(name: str, spec: NfsSpec, facts: Facts) -> dict[str, Any]:
+    """Return the settings that an NFS server reads only when it starts.
+
+    `remount` changes when a filesystem or the pool `.nfs` was made again under running servers.
+    """
     level = spec.server.log_level or "NIV_INFO"
     own = {"port": spec.server.port, "log_level": level, "principal": spec.principal}
-    return {"cluster": name, **own}
+    remount = known.records("NfsRemount", facts.cluster).get(name)
+    return {"cluster": name, **own, **({"remount": remount} if remount else {})}
 
 
 def removal(server_id: str, host: Host, reason: str) -> Work:
@@ -76,7 +87,7 @@ def host_set(child: Child[NfsSpec], cluster: CephClusterSpec, facts: Facts) -> H
         owner=f"{KIND} {name}",
         count=server.active,
         present=tuple(existing(name, facts).values()),
-        describe=partial(_host_entry, child),
+        describe=partial(_host_entry, child, facts),
         reason=f"{server.active} wanted for {KIND} {name}, on port {server.port}",
     )
     return HostSet(
@@ -98,8 +109,8 @@ def _free_ids(name: str, used: Collection[str]) -> Iterator[str]:
     return (server_id for server_id in ids if server_id not in used)
 
 
-def _host_entry(child: Child[NfsSpec], server_id: str) -> dict[str, Any]:
-    given, own = child.spec.server.resources, settings(child.key.name, child.spec)
+def _host_entry(child: Child[NfsSpec], facts: Facts, server_id: str) -> dict[str, Any]:
+    given, own = child.spec.server.resources, settings(child.key.name, child.spec, facts)
     amounts = resources.read(given.limits, given.requests)
     record = config_hash(
         type=str(NFS), id=server_id, **own, **resources.config_hash_fields(amounts)
@@ -116,7 +127,7 @@ def plan_pods(child: Child[NfsSpec], facts: Facts) -> SetPlan:
         count=active,
         ids=[f"{name}.{names.daemon_letter(index)}" for index in range(active)],
         present=tuple(existing(name, facts).values()),
-        describe=partial(_pod_entry, child),
+        describe=partial(_pod_entry, child, facts),
         reason=f"{active} wanted for {KIND} {name}",
     )
     down = ", ".join(server.id for _, server in wanted.present if server.running_seconds < 0)
@@ -124,9 +135,9 @@ def plan_pods(child: Child[NfsSpec], facts: Facts) -> SetPlan:
     return in_pods.plan(wanted, facts, Reason(code="NfsServersStart", message=text, transient=True))
 
 
-def _pod_entry(child: Child[NfsSpec], server_id: str) -> dict[str, Any]:
+def _pod_entry(child: Child[NfsSpec], facts: Facts, server_id: str) -> dict[str, Any]:
     spec = child.spec
-    own = settings(child.key.name, spec)
+    own = settings(child.key.name, spec, facts)
     pod = {
         **own,
         "host_network": spec.server.host_network,

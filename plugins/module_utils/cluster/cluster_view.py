@@ -25,6 +25,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import
     owned,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    file_view,
     filesystems,
     grown_osds,
     intents,
@@ -70,6 +71,7 @@ MADE = "made objects"
 INTENTS = "intents"
 NAMESPACES = "rados namespaces"
 PEERS = "zone peers"
+FILES = "files"
 MIRRORING = "mirroring"
 OWNED = f"config-key get {owned.KEY}"
 _REFUSED = (errno.EACCES, errno.EPERM, errno.ENOENT)
@@ -181,6 +183,7 @@ def run_queries(
     questions[PEERS] = lambda: zone_peers.query(client, answers.get("versions"), timeout)
     questions[USAGE] = lambda: osd_usage.query(client, answers.get("df"), answers.get("mgr dump"))
     questions[NAMESPACES] = lambda: rados_namespaces.query(client, answers.get(MADE))
+    questions[FILES] = lambda: file_view.query(client, answers, timeout)
     for command, question in questions.items():
         if time.monotonic() > until:
             errors.append(f"{command}: not asked, the cluster is too slow")
@@ -463,5 +466,6 @@ _SECTIONS: Mapping[str, tuple[tuple[str, ...], Any]] = {
     "rados_namespaces": ((NAMESPACES,), pass_through),
     "gateways_with_peers": ((PEERS,), pass_through),
     "mirroring": ((MIRRORING,), pass_through),
+    "files": ((FILES,), pass_through),
     "made": ((MADE,), made_objects.parse_records),
 }

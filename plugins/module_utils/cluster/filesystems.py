@@ -17,6 +17,8 @@ if TYPE_CHECKING:
 
 _STANDBY_REPLAY = 1 << 5
 """The bit of `allow_standby_replay` in a filesystem's flags."""
+_CLOSING_FLAGS = {1 << 0: "joinable true", 1 << 6: "refuse_client_session false"}
+"""The bits that keep MDS or clients out, each with the setting that clears it."""
 _SURE = {"yes_i_really_mean_it": True}
 
 
@@ -42,6 +44,7 @@ def _mds_states(dump: Mapping[str, Any]) -> dict[str, str]:
 
 def _filesystem(mdsmap: Mapping[str, Any], pools: Mapping[int, str]) -> dict[str, Any]:
     daemons = (mdsmap.get("info") or {}).values()
+    reopen = [setting for bit, setting in _CLOSING_FLAGS.items() if int(mdsmap["flags"]) & bit]
     return {
         "name": str(mdsmap["fs_name"]),
         "metadata_pool": pools.get(mdsmap["metadata_pool"], ""),
@@ -51,6 +54,7 @@ def _filesystem(mdsmap: Mapping[str, Any], pools: Mapping[int, str]) -> dict[str
         "standbys_wanted": int(mdsmap.get("standby_count_wanted") or 0),
         "ranks": len(mdsmap["in"]),
         "active": sorted(str(one["name"]) for one in daemons if one["state"] == "up:active"),
+        **({"reopened_by": reopen} if reopen else {}),
     }
 
 

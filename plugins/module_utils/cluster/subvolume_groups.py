@@ -5,12 +5,16 @@ The functions are pure: they run no command.
 
 from __future__ import annotations
 
+import stat
 from typing import TYPE_CHECKING, Any
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.commands import Command
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
+
+_PIN = "fs subvolumegroup pin"
+_UNPINNED = {"export": "-1", "distributed": "0", "random": "0"}
 
 
 def quota_bytes(existing: Mapping[str, Any] | None) -> int | None:
@@ -40,26 +44,27 @@ def changes_pool(group: Mapping[str, Any], existing: Mapping[str, Any]) -> bool:
     return group["pool"] not in ("", existing.get("data_pool"))
 
 
-def commands(
-    group: Mapping[str, Any], current_quota: int | None, *, create: bool = True
-) -> Iterator[Command]:
+def commands(group: Mapping[str, Any], existing: Mapping[str, Any] | None) -> Iterator[Command]:
     """List the commands that create or update the subvolume group, in order.
 
-    The argument `current_quota` is the current quota in bytes: 0 for no limit, None if the group
-    does not exist.
-
-    As in Rook, `fs subvolumegroup create` is sent even for an existing group. Ceph then only sets
-    the group's attributes. Pass `create=False` to skip that command and keep the attributes.
+    Ceph may refuse a pin or a quota. Pins come first, because no client notices them.
     """
     place = {"vol_name": group["filesystem"], "group_name": group["name"]}
-    size = {"size": group["size"]} if group["size"] else {}
-    if current_quota is not None and group["size"] not in (0, current_quota):
-        yield Command(
-            "fs subvolumegroup resize",
-            {**place, "new_size": str(group["size"]), "no_shrink": True},
-        )
     pool = {"pool_layout": group["pool"]} if group["pool"] else {}
-    if create:
+    if existing is None:
+        size = {"size": group["size"]} if group["size"] else {}
         yield Command("fs subvolumegroup create", {**place, **size, **pool})
-    pin = {"pin_type": group["pinning"], "pin_setting": group["pinned"]}
-    yield Command("fs subvolumegroup pin", {**place, **pin})
+    yield Command(_PIN, {**place, "pin_type": group["pinning"], "pin_setting": group["pinned"]})
+    if existing is None:
+        return
+    for way, value in _UNPINNED.items() if group["exact"] else ():
+        if way != group["pinning"]:
+            yield Command(_PIN, {**place, "pin_type": way, "pin_setting": value})
+    if group["size"] != quota_bytes(existing) and (group["size"] or group["exact"]):
+        limit = {"new_size": str(group["size"] or "infinite"), "no_shrink": bool(group["size"])}
+        yield Command("fs subvolumegroup resize", {**place, **limit})
+    if changes_pool(group, existing):
+        # Only `create` sets the pool. It also sets owner and mode, to root and 755 by default.
+        owner = {name: existing[name] for name in ("uid", "gid")}
+        mode = f"{stat.S_IMODE(existing['mode']):o}"
+        yield Command("fs subvolumegroup create", {**place, **pool, **owner, "mode": mode})

@@ -1,11 +1,15 @@
-"""Converts NFS exports to the JSON format of `ceph nfs export apply`, and compares exports."""
+"""Reads, describes and compares NFS exports, in the JSON format of `ceph nfs export apply`."""
 
 from __future__ import annotations
 
+import re
+from pathlib import PurePosixPath
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Iterable, Mapping
+
+    Listed = Mapping[str, Mapping[str, Any]]
 
 _SQUASH = {
     "no_root_squash": "none",
@@ -17,6 +21,8 @@ _SQUASH = {
     "all_squash": "all",
     "allsquash": "all",
 }
+_TOKEN = re.compile(r'"[^"]*"|[{};]|[^\s{};=,"]+')
+_VERSION = 4
 _PLACE = ("filesystem", "path")
 
 
@@ -31,7 +37,7 @@ def document(export: Mapping[str, Any]) -> dict[str, Any]:
         "pseudo": export["pseudo_path"],
         "path": export["path"],
         "fsal": {"name": "CEPH", "fs_name": export["filesystem"]},
-        "protocols": [4],
+        "protocols": [_VERSION],
         **({"access_type": "none", "squash": "none"} if clients else rights),
         "clients": clients,
         **({"sectype": list(export["security_types"])} if export["security_types"] else {}),
@@ -65,23 +71,106 @@ def _settings(export: Mapping[str, Any]) -> dict[str, str]:
         "access": _rights(export),
         "clients": " and ".join(clients),
         "security types": " ".join(export.get("sectype") or ()),
+        "NFS 4": "on" if _VERSION in export.get("protocols", [_VERSION]) else "off",
     }
 
 
 def _rights(holder: Mapping[str, Any]) -> str:
+    return "{access} with squash {squash}".format(**_rule(holder))
+
+
+def _rule(holder: Mapping[str, Any]) -> dict[str, Any]:
     squash = str(holder["squash"]).lower()
-    return f"{str(holder['access_type']).lower()} with squash {_SQUASH.get(squash, squash)}"
+    return {
+        "access": str(holder["access_type"]).lower(),
+        "squash": _SQUASH.get(squash, squash),
+        "clients": list(holder.get("addresses", ())),
+    }
 
 
-def create_directory(connection: Any, filesystem: str, path: str) -> None:  # noqa: ANN401 - rados.Rados
-    """Create the directory and its parents. Ceph refuses to export a missing directory."""
-    import cephfs  # noqa: PLC0415 - only in the child process
+def mount_point(pseudo_path: str, listed: Listed) -> tuple[str, str]:
+    """Return the export above this one, and the directory of it in which this one appears.
 
-    files = cephfs.LibCephFS(rados_inst=connection)
-    files.mount(filesystem_name=filesystem.encode())
-    try:
-        files.stat(path.encode())
-    except cephfs.ObjectNotFound:
-        files.mkdirs(path.encode(), 0o755)
-    finally:
-        files.shutdown()  # otherwise the MDS would keep the session for minutes
+    Ganesha does not create that directory, and does not start without it.
+    """
+    own = PurePosixPath(pseudo_path)
+    for parent in map(str, own.parents):
+        if parent in listed:
+            return parent, str(listed[parent]["path"] / own.relative_to(parent))
+    return "", ""
+
+
+def describe(listed: Listed) -> dict[str, Any]:
+    """Turn the result of `parse` into facts."""
+    return {
+        pseudo_path: {
+            "filesystem": export["fsal"]["fs_name"],
+            "path": export["path"],
+            "rules": [*map(_rule, export["clients"]), _rule(export)],
+            "security_types": export["sectype"],
+            "has_nfs4": _VERSION in export["protocols"],
+            "user": export["user"],
+            "has_key": export["has_key"],
+            **dict(zip(("parent", "mount_point"), mount_point(pseudo_path, listed))),
+        }
+        for pseudo_path, export in listed.items()
+    }
+
+
+def keys_by_user(auth_list: Mapping[str, Any]) -> dict[str, str]:
+    return {user["entity"]: user.get("key", "") for user in auth_list["auth_dump"]}
+
+
+def parse(blocks: Iterable[str], keys: Mapping[str, str]) -> dict[str, Mapping[str, Any]]:
+    """Read the blocks `EXPORT` that the mgr has written. Return the exports by pseudo path.
+
+    An export's key is left out. `has_key` says whether it is the one that its user has in `keys`.
+    """
+    listed = (_export(block, keys) for text in blocks for block in _tree(text).get("export", ()))
+    return {export["pseudo"]: export for export in listed}
+
+
+def _export(block: Mapping[str, Any], keys: Mapping[str, str]) -> dict[str, Any]:
+    fsal = block.get("fsal", [{}])[0]
+    user, key = f"client.{_word(fsal, 'user_id')}", _word(fsal, "secret_access_key")
+    return {
+        "pseudo": _word(block, "pseudo"),
+        "path": _word(block, "path"),
+        "fsal": {"fs_name": _word(fsal, "filesystem")},
+        "protocols": [int(word) for word in block.get("protocols", ["4"]) if word.isdigit()],
+        "sectype": block.get("sectype", []),
+        **_given_rights(block),
+        "clients": [
+            {"addresses": client.get("clients", []), **_given_rights(client)}
+            for client in block.get("client", ())
+        ],
+        "user": user,
+        "has_key": key in ("", keys.get(user)),
+    }
+
+
+def _given_rights(block: Mapping[str, Any]) -> dict[str, str]:
+    return {name: _word(block, name) or "none" for name in ("access_type", "squash")}
+
+
+def _word(block: Mapping[str, Any], name: str) -> str:
+    return " ".join(block.get(name, ()))
+
+
+def _tree(text: str) -> dict[str, Any]:
+    """Parse Ganesha's syntax. Each name, in lower case, gets a list of its words or its blocks."""
+    opened: list[dict[str, Any]] = [{}]
+    words: list[str] = []
+    for part in _TOKEN.findall(text):
+        if part not in ("{", "}", ";"):
+            words.append(part.strip('"'))
+            continue
+        if part == "{" and words:
+            opened.append({})
+            opened[-2].setdefault(words[-1].lower(), []).append(opened[-1])
+        elif part == "}" and len(opened) > 1:
+            opened.pop()
+        elif words:
+            opened[-1][words[0].lower()] = words[1:]
+        words = []
+    return opened[0]

@@ -1,4 +1,4 @@
-"""Writes the RADOS objects that the servers of an NFS cluster share, in the pool `.nfs`.
+"""Keeps the RADOS objects that the servers of an NFS cluster share, in the pool `.nfs`.
 
 We write the grace database ourselves, because the tool `ganesha-rados-grace` is missing on the
 mons' hosts and in the operator's image. Ganesha's manual `ganesha-rados-cluster-design` describes
@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import contextlib
 import errno
+import re
 import struct
 from typing import TYPE_CHECKING, Any
 
@@ -27,6 +28,7 @@ clients from that epoch may reclaim their state. It is 0 outside a grace period.
 _NEEDS_GRACE, _ENFORCING = 1, 2
 _MOST_SERVERS = 1024
 _MOST_BYTES = 1 << 24
+_EXPORT_LINE = re.compile(rb'^%url "?rados://[^/\n]+/[^/\n]+/(export-\d+)"?\n*', re.MULTILINE)
 _TRIES = 10
 _OTHER_VERSION = (errno.ERANGE, errno.EOVERFLOW)
 
@@ -52,6 +54,47 @@ class Namespace:
                     change.new(self._rados.LIBRADOS_CREATE_EXCLUSIVE)
                     change.write_full(content)
 
+    def export_blocks(self) -> tuple[list[str], bool]:
+        """Return the text of each export that servers read, and whether no object is missing."""
+        index = self.index()
+        blocks = [self._read(name.decode()) for name in _EXPORT_LINE.findall(index or b"")]
+        texts = [block.decode("utf-8", "replace") for block in blocks if block]
+        return texts, None not in (index, *blocks)
+
+    def index(self) -> bytes | None:
+        """Return the list of exports. It has a line `%url` for each."""
+        return self._read(self._common)
+
+    def mend_index(self, complete: bytes | None = None) -> None:
+        """Drop the lines whose export is gone, because no server can start with such a line.
+
+        `complete` is an earlier text of the list, if the present one was cut off.
+        """
+        _retry(lambda: self._mend_index(complete))
+
+    def _mend_index(self, complete: bytes | None) -> None:
+        present, version = self.index() or b"", self._pool.get_last_version()
+        mended = _EXPORT_LINE.sub(
+            lambda line: b"" if self._read(line[1].decode()) is None else line[0],
+            complete or present,
+        )
+        if mended != present:
+            with self._writing(self._common, "write") as change:
+                change.assert_version(version)
+                change.write_full(mended)
+            self.reload()
+
+    def prepare_removal(self, export_id: int) -> bytes:
+        """Return the list of exports. The mgr can only remove an export whose object exists."""
+        if self._read(f"export-{export_id}") is None:
+            with self._writing(f"export-{export_id}", "create") as change:
+                change.write_full(b"")
+        return self.index() or b""
+
+    def reload(self) -> None:
+        """Make the servers read all exports again. They also retry those that have failed."""
+        self._notify(self._common)
+
     def set_principal(self, principal: str) -> None:
         """Write the settings for Kerberos as Rook does. An empty `principal` removes them."""
         block, found = ganesha_conf.kerberos_block(principal).encode(), self._read(_KERBEROS)
@@ -73,11 +116,11 @@ class Namespace:
 
     def add_servers(self, ids: Collection[str]) -> None:
         """Add NFS servers to the grace database. A server can start only if it is listed there."""
-        new = tuple(sorted(set(ids) - set(self._servers())))
+        new = tuple(sorted(set(ids) - set(self.servers())))
         if new:
             with self._writing(_GRACE, f"add {', '.join(new)} to") as change:
                 self._pool.set_omap(change, new, (bytes([_ENFORCING]),) * len(new))
-            self._notify_servers()
+            self._notify(_GRACE)
 
     def remove_servers(self, ids: Collection[str]) -> None:
         """Remove stopped servers from the grace database.
@@ -88,7 +131,7 @@ class Namespace:
 
     def _remove_servers(self, ids: Collection[str]) -> None:
         epochs, version = self._read(_GRACE), self._pool.get_last_version()
-        flags = self._servers()
+        flags = self.servers()
         leaving = tuple(sorted(set(ids) & set(flags)))
         if not epochs or not leaving:
             return
@@ -97,9 +140,9 @@ class Namespace:
             self._pool.remove_omap_keys(change, leaving)
             if not any(flag & _NEEDS_GRACE for one, flag in flags.items() if one not in leaving):
                 change.write_full(_EPOCHS.pack(_EPOCHS.unpack(epochs)[0], 0))
-        self._notify_servers()
+        self._notify(_GRACE)
 
-    def _servers(self) -> dict[str, int]:
+    def servers(self) -> dict[str, int]:
         with self._rados.ReadOpCtx() as query:
             found, _ = self._pool.get_omap_vals(query, "", "", _MOST_SERVERS)
             try:
@@ -108,10 +151,10 @@ class Namespace:
                 return {}
             return {name: value[0] for name, value in found}
 
-    def _notify_servers(self) -> None:
+    def _notify(self, name: str) -> None:
         if not self._check:
             with contextlib.suppress(self._rados.TimedOut):  # a dead server does not answer
-                self._pool.notify(_GRACE, timeout_ms=3000)
+                self._pool.notify(name, timeout_ms=3000)
 
     def _read(self, name: str) -> bytes | None:
         try:

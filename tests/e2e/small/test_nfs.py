@@ -1,14 +1,21 @@
 """The manifests of docs/nfs.md on a host, with the NFS 4 client of libnfs."""
 
 import copy
+import re
 from collections.abc import Iterator
 from typing import Any
 
 import pytest
 
+from lab import hosts
+from lab.settings import Lab
 from tests import guides
 from tests.e2e.site import checked
 from tests.e2e.small_clusters import SmallCluster
+from tests.laws.rows.files import in_filesystem
+from tests.waiting import eventually
+
+pytestmark = pytest.mark.long
 
 FILESYSTEM = guides.manifests("filesystems.md")[0]
 SMALLEST, TWO_EXPORTS, KERBEROS = guides.manifests("nfs.md")
@@ -59,29 +66,21 @@ def served(east: SmallCluster) -> Iterator[SmallCluster]:
     before = east.ssh(PACKAGED)
     east.run([FILESYSTEM, SMALLEST])
     assert east.ssh(PACKAGED) == before
+    assert "copied 5 bytes" in Client(east).write("/files/greeting", "hello")
     yield east
     for name in ("CephNFS/shares", "CephFilesystem/files"):  # a test may have deleted the first
         east.orchestrator("delete", name, "--yes")
     east.ssh("ceph osd pool rm .nfs .nfs --yes-i-really-really-mean-it")
 
 
-def test_a_client_writes_and_reads_a_file(served: SmallCluster) -> None:
-    client = Client(served)
-
-    assert "copied 5 bytes" in client.write("/files/greeting", "hello")
-
-    assert client.read("/files/greeting") == "hello"
-    assert "hello" in served.ssh(
-        "for one in $(rados -p files-data ls); do rados -p files-data get $one -; done"
-    )
-
-
 def test_exports_change_without_a_restart_and_those_of_ceph_nfs_stay(served: SmallCluster) -> None:
     client, before = Client(served), process(served)
     served.ssh("ceph nfs export create cephfs shares /by-hand files")
 
-    served.run([FILESYSTEM, TWO_EXPORTS])
+    done = served.orchestrator("run", documents=[FILESYSTEM, TWO_EXPORTS])
 
+    checked(done)
+    assert "still empty: directory /teams/reports" in " ".join(done.text.split())
     assert exports(served) == ["/by-hand", "/files", "/reports"]
     assert "copied" in client.write("/by-hand/teams/reports/may", "good")
     assert "NFS4ERR_ACCESS" in client.wait_for("/reports/may", "ACCESS")  # root is squashed
@@ -90,7 +89,6 @@ def test_exports_change_without_a_restart_and_those_of_ceph_nfs_stay(served: Sma
     assert served.orchestrator("plan", documents=[FILESYSTEM, TWO_EXPORTS]).code == 0
 
 
-@pytest.mark.long
 def test_an_export_moves_and_another_one_leaves(served: SmallCluster) -> None:
     moved = {"pseudoPath": "/files", "filesystemName": "files", "path": "/teams"}
 
@@ -104,7 +102,6 @@ def test_an_export_moves_and_another_one_leaves(served: SmallCluster) -> None:
     assert "NFS4ERR_NOENT" in Client(served).wait_for("/files/reports/may", "NFS4ERR")
 
 
-@pytest.mark.long
 def test_an_export_of_somebody_else_is_not_changed_or_removed(served: SmallCluster) -> None:
     same = {"pseudoPath": "/by-hand", "filesystemName": "files"}
     other = changed(SMALLEST, exports=[same | {"readOnly": True}])
@@ -117,7 +114,6 @@ def test_an_export_of_somebody_else_is_not_changed_or_removed(served: SmallClust
     assert served.ceph("nfs", "export", "info", "shares", "/by-hand")["access_type"] == "RW"
 
 
-@pytest.mark.long
 def test_a_second_cephnfs_needs_a_free_port_and_can_have_kerberos(served: SmallCluster) -> None:
     def run(port: int) -> str:
         server = {"active": 1, "port": port, "resources": {"limits": {"memory": "1Gi"}}}
@@ -137,6 +133,70 @@ def test_a_second_cephnfs_needs_a_free_port_and_can_have_kerberos(served: SmallC
     checked(served.orchestrator("delete", "CephNFS/secure", "--yes"))
 
 
+def wait_for_greeting(cluster: SmallCluster, path: str = "/files/greeting") -> None:
+    eventually(lambda: Client(cluster).read(path), 200, good=lambda text: text == "hello", pause=2)
+
+
+def test_a_server_that_dies_at_each_start_is_reported_and_repaired(served: SmallCluster) -> None:
+    nested = {"pseudoPath": "/files/sub", "filesystemName": "files"}
+    documents = [FILESYSTEM, changed(SMALLEST, exports=[*SMALLEST["spec"]["exports"], nested])]
+    served.run(documents)
+    served.ssh(in_filesystem("fs.rmdir('/sub')", "files"))
+
+    warning = served.orchestrator("plan", documents=documents).text
+    served.ssh(f"systemctl restart {UNIT}")
+    status = served.orchestrator("status", documents=documents).text
+    served.run(documents)
+
+    assert "no server could start without the directory /sub" in " ".join(warning.split())
+    assert "0 of 1 serving" in status
+    wait_for_greeting(served, "/files/sub/greeting")
+
+
+def test_an_export_that_failed_to_load_is_not_served(served: SmallCluster) -> None:
+    served.run([FILESYSTEM, SMALLEST])
+    user = served.ceph("nfs", "export", "info", "shares", "/files")["fsal"]["user_id"]
+    served.ssh(f"""
+        set -e; systemctl stop {UNIT}; key=$(ceph auth get client.{user})
+        ceph auth rm client.{user}; systemctl start {UNIT}
+        timeout 90 sh -c 'until nfs-ls "nfs://{served.address}/?version=4"; do sleep 1; done'
+        echo "$key" | ceph auth import -i -""")
+    assert "NFS4ERR_NOENT" in Client(served).read("/files/greeting")
+
+    plan = served.orchestrator("plan", documents=[FILESYSTEM, SMALLEST]).text
+    served.run([FILESYSTEM, SMALLEST])
+
+    assert "0 of 1 running servers have loaded it" in " ".join(plan.split())
+    wait_for_greeting(served)
+
+
+def test_one_run_after_a_power_cut_serves_the_exports(served: SmallCluster) -> None:
+    hosts.vanish(Lab.at(served.site.folder), served.host)
+    served.site.lab("start", served.host)
+
+    served.run([FILESYSTEM, SMALLEST])
+
+    wait_for_greeting(served)
+
+
+def test_the_advice_for_a_removed_filesystem_brings_its_files_back(served: SmallCluster) -> None:
+    served.ssh("for verb in fail rm; do ceph fs $verb files --yes-i-really-mean-it; done")
+
+    plan = served.orchestrator("plan", documents=[FILESYSTEM, SMALLEST]).text
+    served.ssh(" && ".join(re.findall(r"`(ceph fs [^`]+)`", " ".join(plan.split()))))
+    served.run([FILESYSTEM, SMALLEST])
+
+    wait_for_greeting(served)
+
+
+def test_the_deletion_of_a_filesystem_names_its_exports(served: SmallCluster) -> None:
+    printed = served.orchestrator("delete", "CephFilesystem/files", "--check").text
+
+    assert "export /by-hand of shares" in " ".join(printed.split())
+    assert "would change" in printed
+    assert ": changed" not in printed
+
+
 def test_a_deletion_leaves_only_files_and_exports_of_ceph_nfs(served: SmallCluster) -> None:
     checked(served.orchestrator("delete", "CephNFS/shares", "--yes"))
 
@@ -151,7 +211,6 @@ def test_a_deletion_leaves_only_files_and_exports_of_ceph_nfs(served: SmallClust
     served.ssh("ceph nfs export rm shares /by-hand")
 
 
-@pytest.mark.long
 def test_missing_packages_are_installed_and_their_own_server_stays_off(
     served: SmallCluster,
 ) -> None:

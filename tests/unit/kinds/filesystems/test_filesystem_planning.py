@@ -263,3 +263,19 @@ def test_a_pool_without_places_holds_up_its_filesystem():
     plan = planned(room(crush_hosts={"store-a": {"root": "default"}}))
     assert "PoolImpossible" in codes(plan.blocked)
     assert not any("filesystem" in line for line in lines(plan))
+
+
+@pytest.mark.parametrize(
+    ("filesystems", "command"),
+    [
+        ((), "ceph fs new files files-metadata files-data0 --force --recover"),
+        ((replace(FILES, reopened_by=("joinable true",)),), "ceph fs set files joinable true"),
+    ],
+)
+def test_a_filesystem_that_was_closed_or_removed_by_hand_waits_for_the_admin(filesystems, command):
+    pools = tuple(replace(pool, stored=4096) for pool in POOLS)
+    child = Child(key=ObjectKey("CephFilesystem", "rook-ceph", "files"), spec=read(SPEC))
+    seen = served(*BOTH, pools=pools, filesystems=filesystems)
+    plan = planning.plan(Objects(cluster=cluster(), children=(child,)), seen)
+    assert "filesystems" not in plan.roles
+    assert command in plan.blocked[0].message

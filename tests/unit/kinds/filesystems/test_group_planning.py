@@ -3,8 +3,11 @@
 import json
 from dataclasses import replace
 
+import pytest
+
 from orchestrator.kinds.filesystems import SUB_VOLUME_GROUP, groups
 from orchestrator.kinds.filesystems.group_spec import GroupSpec
+from orchestrator.model.file_facts import Files, SubvolumeGroup, Tree
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import ObjectPlan
@@ -82,3 +85,26 @@ def test_fields_for_kubernetes_are_named():
     plan = planned(served(made={}), group(clusterID="mine"))
     assert "spec.clusterID" in plan.notices[0].message
     assert replace(plan, notices=()) == planned(served(made={}), group())
+
+
+@pytest.mark.parametrize(
+    ("in_ceph", "expected"),
+    [
+        (SubvolumeGroup(quota=1024, pins={"export": 0}), []),
+        (SubvolumeGroup(quota=1024, pins={"export": -1}), [("update", False)]),
+        (SubvolumeGroup(), [("update", False)]),
+        (None, [("create", True)]),
+    ],
+)
+def test_a_change_by_hand_is_put_back(in_ceph, expected):
+    team = group(quota="1Ki", pinning={"export": 0})
+    made = {groups.record_key(team): f"{groups.module_input(team)['record']}-0"}
+    files = Files(trees={"files": Tree(groups={"team-a": in_ceph})})
+    plan = planned(served(made=made, files=files), team)
+    assert [(change.action, bool(change.loss)) for change in plan.changes] == expected
+
+
+def test_a_pool_that_the_filesystem_lacks_changes_nothing():
+    plan = planned(served(made={}), group(dataPoolName="data0"))
+    assert plan.changes == ()
+    assert plan.blocked[0].message.endswith("Write one of files-data0")

@@ -31,11 +31,14 @@ def dumps(ceph):
     ceph.answers["osd dump"] = {"pools": pools}
     ceph.answers["fs dump"] = {"filesystems": [fs_map(standby_count_wanted=1)]}
     ceph.answers["fs subvolumegroup create"] = ""
+    ceph.answers["fs subvolumegroup ls"] = []
     ceph.answers["mgr dump"] = {}
 
 
 def sent(ceph):
-    return [one for one in ceph.changes() if one[0] not in ("fs dump", "fs subvolumegroup create")]
+    return [
+        one for one in ceph.changes() if not one[0].startswith(("fs dump", "fs subvolumegroup"))
+    ]
 
 
 def test_a_filesystem_as_described_is_left_alone(run, ceph):
@@ -184,5 +187,11 @@ def test_a_filesystem_that_is_to_stay_is_only_asked_for_its_subvolumes(run, ceph
 
 def test_a_filesystem_is_made_although_the_mgr_cannot_load_volumes(run, ceph):
     ceph.answers["mgr dump"] = {"available_modules": [{"name": "volumes", "can_run": False}]}
+    run(ceph_filesystem, filesystems=[FILES])
+    assert "fs subvolumegroup create" not in dict(ceph.sent)
+
+
+def test_an_existing_group_csi_keeps_its_owner(run, ceph, holding):
+    holding()
     run(ceph_filesystem, filesystems=[FILES])
     assert "fs subvolumegroup create" not in dict(ceph.sent)

@@ -103,3 +103,9 @@ def test_check_mode_shows_how_a_group_of_somebody_else_differs(run, ceph):
     ceph.answers[INFO] = {"bytes_quota": 5}
     result = run(ceph_subvolume_group, check=True, groups=[{**TEAM, "size": 9, "record": "r"}])
     assert "was not created here" in result["msg"]
+
+
+def test_another_pool_leaves_owner_and_mode(run, ceph):
+    ceph.answers[INFO] = {"data_pool": "old", "uid": 7, "gid": 8, "mode": 0o42770}
+    run(ceph_subvolume_group, groups=[{**TEAM, "pool": "new"}])
+    assert sent(ceph)[-1][1] == {**PLACE, "pool_layout": "new", "uid": 7, "gid": 8, "mode": "2770"}

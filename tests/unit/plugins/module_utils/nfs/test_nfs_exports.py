@@ -48,3 +48,30 @@ def test_with_clients_nobody_else_has_access():
 
     assert found["access_type"] == "none"
     assert found["clients"] == [{"addresses": ["192.0.2.7"], "access_type": "RW", "squash": "root"}]
+
+
+BLOCK = """EXPORT {
+    FSAL { name = "CEPH"; user_id = "nfs.1"; filesystem = "files"; secret_access_key = "AQ/x=="; }
+    CLIENT { clients = 192.0.2.0/24, *.example.com; access_type = "RO"; squash = "root"; }
+    path = "/"; pseudo = "/files"; access_type = "none"; squash = "none";
+    protocols = 3, 4; SecType = "sys", "krb5";
+}"""
+
+
+@pytest.mark.parametrize(("key", "has_key"), [("AQ/x==", True), ("other", False)])
+def test_a_block_of_the_mgr_is_read_without_its_key(key, has_key):
+    rights = {"clients": ["192.0.2.0/24", "*.example.com"], "read_only": True, "squash": "root"}
+    wanted = exports.document(WANTED | rights | {"security_types": ["sys", "krb5"]})
+
+    stored = exports.parse([BLOCK, "} ; { x"], {"client.nfs.1": key})["/files"]
+
+    assert (exports.differences(stored, wanted), stored["has_key"]) == ([], has_key)
+    assert "AQ/x" not in str(stored)
+
+
+@pytest.mark.parametrize(
+    ("path", "expected"),
+    [("/a/b/c/d", ("/a/b", "/y/c/d")), ("/a/b", ("/a", "/b")), ("/ab", ("", ""))],
+)
+def test_a_nested_export_appears_in_the_nearest_one_above(path, expected):
+    assert exports.mount_point(path, {"/a": {"path": "/"}, "/a/b": {"path": "/y"}}) == expected

@@ -1,0 +1,35 @@
+"""Names what an admin has done to a filesystem, and what only an admin can safely undo."""
+
+from collections.abc import Iterator, Sequence
+
+from orchestrator.kinds import known
+from orchestrator.model.facts import Cluster, Filesystem
+from orchestrator.model.plan import Reason
+
+
+def closed(filesystem: Filesystem) -> Iterator[Reason]:
+    """Ceph's repair tools need a closed filesystem. An MDS that joins meanwhile would damage it."""
+    for setting in filesystem.reopened_by:
+        text = (
+            f"filesystem {filesystem.name} was closed by hand, so it does not serve, or will not "
+            f"after a restart. When nobody repairs it any more, run `ceph fs set {filesystem.name} "
+            f"{setting}`"
+        )
+        yield Reason(code="FilesystemClosed", message=text)
+
+
+def removed(name: str, pools: Sequence[str], cluster: Cluster | None) -> Iterator[Reason]:
+    """Refuse a new filesystem on the pools of a former one. `pools` begins with its metadata.
+
+    Ceph refuses it too, but advises `--force`, which loses all files.
+    """
+    metadata = known.pools(cluster).get(pools[0]) if pools else None
+    in_use = {other.metadata_pool for other in known.filesystems(cluster).values()}
+    if metadata and metadata.stored and metadata.name not in in_use:
+        text = (
+            f"Ceph has no filesystem {name}, but the pool {metadata.name} still has metadata. If "
+            f"it had one active MDS, `ceph fs new {name} {pools[0]} {pools[1]} --force --recover` "
+            f"and `ceph fs set {name} joinable true` bring its files back. Without --recover they "
+            "are lost. For a new and empty filesystem, delete its pools"
+        )
+        yield Reason(code="FilesystemRemoved", message=text)

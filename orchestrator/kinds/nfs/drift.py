@@ -1,0 +1,140 @@
+"""Compares the exports of a CephNFS with what Ceph has: objects, keys, directories and mounts."""
+
+from collections.abc import Collection, Iterator
+from typing import NamedTuple
+
+from orchestrator.kinds import known
+from orchestrator.kinds.nfs.spec import Export
+from orchestrator.model import wording
+from orchestrator.model.facts import Facts
+from orchestrator.model.file_facts import AccessRule, Files, NfsExport, Tree
+from orchestrator.model.plan import Reason
+
+_MOST_NAMES = 5
+
+
+class _Root(NamedTuple):
+    """The record that the module `ceph_nfs_export` keeps of an export's directory."""
+
+    filesystem_id: int
+    inode: int
+    export_id: int
+    is_made_here: int
+
+
+class InCeph:
+    """What Ceph has of one CephNFS. What could not be read differs in nothing."""
+
+    def __init__(self, name: str, facts: Facts) -> None:
+        self._name, self._cluster = name, facts.cluster
+        self._files = facts.cluster.files if facts.cluster else Files()
+        self._objects = self._files.nfs.get(name)
+        self.exports = self._objects.exports if self._objects else {}
+
+    def lacks(self, export: Export) -> bool:
+        return self._objects is not None and export.pseudo_path not in self.exports
+
+    def damage(self, servers: Collection[str]) -> str:
+        """Return why the shared objects would keep one of these servers from starting, or ""."""
+        if self._objects is None:
+            return ""
+        if not self._objects.is_whole:
+            return "its list of exports is damaged, so no server could start"
+        lost = ", ".join(sorted(set(servers) - set(self._objects.servers)))
+        return lost and f"the grace database lacks {lost}, which could not start"
+
+    def difference(self, export: Export, serving: int) -> str:
+        """Return why an export that we have written needs work, or "". `serving` counts servers."""
+        stored = self.exports.get(export.pseudo_path)
+        if stored is None:
+            return "it is gone from Ceph" if self.lacks(export) else ""
+        if changed := ", ".join(_changed_settings(export, stored)):
+            return f"somebody has changed its {changed} in Ceph"
+        problem = self._defect(stored) or self._replacement(export)
+        mounts = self._tree(stored.filesystem).mounts
+        if not problem and mounts is not None and mounts.get(stored.user, 0) < serving:
+            return f"{mounts.get(stored.user, 0)} of {serving} running servers have loaded it"
+        return problem
+
+    def has_lost_filesystem(self, export: Export) -> bool:
+        stored = self.exports.get(export.pseudo_path)
+        return stored is not None and stored.filesystem not in known.filesystems(self._cluster)
+
+    def has_lost_directory(self, export: Export) -> bool:
+        return self._tree(export.filesystem_name).lacks(export.path)
+
+    def notices(self, wanted: Collection[Export], ours: Collection[str]) -> Iterator[Reason]:
+        """`ours` has the pseudo paths for which we have a record."""
+        used = sorted({export.filesystem_name for export in wanted} & {*self._files.tree_errors})
+        errors = [f"filesystem {name}: {self._files.tree_errors[name]}" for name in used]
+        if why := self._files.nfs_error or "; ".join(errors):
+            text = f"the exports of CephNFS {self._name} were not compared with Ceph: {why}"
+            yield Reason(code="FilesUnread", message=text)
+        if unused := tuple(map(_directory_of, filter(self._is_unused, wanted))):
+            text = (
+                f"CephNFS {self._name} exports what a run had to create, and what is still empty: "
+                f"{wording.join_limited(unused, _MOST_NAMES)}. If you meant a directory that has "
+                "files, correct its path"
+            )
+            yield Reason(code="NfsDirectoryCreated", message=text)
+        for path, stored in self.exports.items():
+            if path not in ours and stored.filesystem and (why := self._defect(stored)):
+                text = (
+                    f"export {path} of {self._name} was not made here, and a server cannot load it "
+                    f"again: {why}. Repair that, or remove it with `ceph nfs export rm`"
+                )
+                yield Reason(code="NfsExportBroken", message=text)
+
+    def _defect(self, stored: NfsExport) -> str:
+        """Return why a server that starts cannot load the export, or ""."""
+        if stored.filesystem not in known.filesystems(self._cluster):
+            return f"its filesystem {stored.filesystem} is gone"
+        if self._tree(stored.filesystem).lacks(stored.path):
+            return f"its directory {stored.path} is gone"
+        above = self.exports.get(stored.parent)
+        if above and self._tree(above.filesystem).lacks(stored.mount_point):
+            return (
+                f"it is below the export {stored.parent}, so no server could start without the "
+                f"directory {stored.mount_point} of filesystem {above.filesystem}"
+            )
+        return "" if stored.has_key else f"Ceph no longer has its key of {stored.user}"
+
+    def _replacement(self, export: Export) -> str:
+        root, name = self._root(export), export.filesystem_name
+        if root and root.filesystem_id != known.filesystems(self._cluster)[name].id:
+            return f"filesystem {name} was made again, so the servers restart afterwards"
+        directory = self._tree(name).directories.get(export.path)
+        if root and directory and directory.inode != root.inode:
+            return f"{export.path} is another directory now; clients must mount it again"
+        return ""
+
+    def _is_unused(self, export: Export) -> bool:
+        root = self._root(export)
+        directory = self._tree(export.filesystem_name).directories.get(export.path)
+        return bool(root and root.is_made_here and directory and directory.is_empty)
+
+    def _root(self, export: Export) -> _Root | None:
+        text = known.records("NfsRoot", self._cluster).get(f"{self._name}{export.pseudo_path}")
+        return _Root(*map(int, text.split("-"))) if text else None
+
+    def _tree(self, filesystem: str) -> Tree:
+        return self._files.trees.get(filesystem) or Tree()
+
+
+def _directory_of(export: Export) -> str:
+    return f"directory {export.path} of filesystem {export.filesystem_name}"
+
+
+def _changed_settings(export: Export, stored: NfsExport) -> Iterator[str]:
+    access = "ro" if export.read_only else "rw"
+    rules = [AccessRule(access=access, squash=export.squash, clients=export.clients)]
+    if export.clients:
+        rules.append(AccessRule(access="none", squash="none"))
+    agreements = {
+        "filesystem": stored.filesystem == export.filesystem_name,
+        "path": stored.path == export.path,
+        "access": stored.rules == tuple(rules),
+        "security types": stored.security_types == export.security_types,
+        "protocols": stored.has_nfs4,
+    }
+    return (setting for setting, agrees in agreements.items() if not agrees)

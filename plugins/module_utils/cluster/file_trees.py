@@ -1,0 +1,127 @@
+"""Reads and creates directories in a filesystem. Run these functions with `CephClient.call`."""
+
+from __future__ import annotations
+
+import contextlib
+import errno
+import json
+import stat
+from collections import Counter
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterator
+
+_PINS = {
+    "export": "ceph.dir.pin",
+    "distributed": "ceph.dir.pin.distributed",
+    "random": "ceph.dir.pin.random",
+}
+
+
+def describe(
+    connection: Any,  # noqa: ANN401 - rados.Rados
+    filesystem: str,
+    paths: Collection[str] = (),
+    groups: Collection[str] = (),
+) -> dict[str, Any]:
+    """Describe some directories and subvolume groups, and who uses the filesystem."""
+    with _mounted(connection, filesystem) as tree:
+        return {
+            "directories": {path: tree.directory(path) for path in paths},
+            "groups": {name: tree.group(name) for name in groups},
+            "mounts": tree.mounts(),
+            "sender": tree.sender(),
+        }
+
+
+def ensure_directory(connection: Any, filesystem: str, path: str) -> tuple[int, bool]:  # noqa: ANN401 - rados.Rados
+    """Create a directory with its parents. Return its inode, and whether it is new."""
+    with _mounted(connection, filesystem) as tree:
+        return tree.ensure(path)
+
+
+@contextlib.contextmanager
+def _mounted(connection: Any, filesystem: str) -> Iterator[_Tree]:  # noqa: ANN401 - rados.Rados
+    import cephfs  # noqa: PLC0415 - only in the child process
+
+    files = cephfs.LibCephFS(rados_inst=connection)
+    files.conf_set("client_permissions", "false")  # the operator does not run as root
+    files.conf_set("client_mount_uid", "0")
+    files.conf_set("client_mount_gid", "0")
+    files.mount(filesystem_name=filesystem.encode())
+    try:
+        yield _Tree(files, filesystem)
+    finally:
+        files.shutdown()  # otherwise the MDS would keep the session for minutes
+
+
+@contextlib.contextmanager
+def _ignoring(*numbers: int) -> Iterator[None]:
+    try:
+        yield
+    except Exception as error:  # the classes of libcephfs' errors differ between releases
+        if abs(getattr(error, "errno", 0) or 0) not in numbers:
+            raise
+
+
+class _Tree:
+    def __init__(self, files: Any, name: str) -> None:  # noqa: ANN401 - cephfs.LibCephFS
+        self._files, self._name = files, name
+
+    def ensure(self, path: str) -> tuple[int, bool]:
+        if inode := self._inode(path):
+            return inode, False
+        with _ignoring(errno.EEXIST, errno.ENOTDIR):
+            self._files.mkdirs(path.encode(), 0o755)
+        if inode := self._inode(path):
+            return inode, True
+        raise NotADirectoryError(
+            f"{path} of filesystem {self._name} must be a directory, but a file is in its place. "
+            "Correct the path, or move the file"
+        )
+
+    def directory(self, path: str) -> dict[str, Any] | None:
+        if not (inode := self._inode(path)):
+            return None
+        return {"inode": inode, "is_empty": self._attribute(path, "ceph.dir.entries") == "0"}
+
+    def group(self, name: str) -> dict[str, Any] | None:
+        path = f"/volumes/{name}"
+        if not self._inode(path):
+            return None
+        pins = {way: self._attribute(path, attribute) for way, attribute in _PINS.items()}
+        return {
+            "quota": int(self._attribute(path, "ceph.quota.max_bytes") or 0),
+            "pool": self._attribute(path, "ceph.dir.layout.pool"),
+            "pins": {way: float(value) for way, value in pins.items() if value},
+        }
+
+    def mounts(self) -> dict[str, int] | None:
+        """Count the sessions of each user at rank 0, where every client opens one."""
+        command = json.dumps({"prefix": "session ls", "format": "json"})
+        code, output, _ = self._files.mds_command(f"{self._name}:0", command, b"")
+        if code:
+            return None
+        users = (
+            session.get("client_metadata", {}).get("entity_id")
+            for session in json.loads(output)
+            if session["state"] == "open"
+        )
+        return dict(Counter(f"client.{user}" for user in users if user))
+
+    def sender(self) -> str:
+        # The attribute has the form `cluster_id=FSID fs_id=NUMBER`.
+        return self._attribute("/", "ceph.mirror.info").partition(" ")[0].partition("=")[2]
+
+    def _inode(self, path: str) -> int:
+        """Return the inode of a directory, or 0 if there is no directory."""
+        with _ignoring(errno.ENOENT, errno.ENOTDIR):
+            entry = self._files.stat(path.encode())
+            return int(entry.st_ino) if stat.S_ISDIR(entry.st_mode) else 0
+        return 0
+
+    def _attribute(self, path: str, name: str) -> str:
+        with _ignoring(errno.ENODATA, errno.EOPNOTSUPP):
+            return str(self._files.getxattr(path.encode(), name).decode())
+        return ""

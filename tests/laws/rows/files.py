@@ -1,0 +1,183 @@
+"""The cases of filesystems, subvolume groups and NFS."""
+
+import json
+import shlex
+from functools import partial
+
+from tests.laws.cases import ByHand, Client, Edit, Mistake, Row, document
+
+POOL = {"replicated": {"size": 3, "requireSafeReplicaSize": True}}
+DATA, COLD = POOL | {"name": "data"}, POOL | {"name": "cold"}
+FILESYSTEM = document(
+    "CephFilesystem", "home", metadataPool=POOL, dataPools=[DATA], metadataServer={"activeCount": 1}
+)
+DESTROY = """
+ceph fs fail home --yes-i-really-mean-it || ceph fs fail home
+ceph fs rm home --yes-i-really-mean-it
+for pool in home-metadata home-data; do
+  ceph osd pool rm $pool $pool --yes-i-really-really-mean-it
+done
+"""
+
+
+def in_filesystem(statements: str, name: str = "home") -> str:
+    """Return a script that runs one line of Python, in which `fs` is a mount of libcephfs."""
+    program = f"""
+import cephfs
+root = dict(client_mount_uid="0", client_mount_gid="0", client_permissions="false")
+fs = cephfs.LibCephFS(conffile="", conf=root)
+fs.mount(filesystem_name=b"{name}")
+def write(path, text): fd = fs.open(path, "w", 0o644); fs.write(fd, text, 0); fs.close(fd)
+def read(path): return fs.read(fs.open(path, "r"), 0, 99).decode()
+try: {statements}
+finally: fs.shutdown()
+"""
+    return f"timeout 30 python3 -c {shlex.quote(program)}"
+
+
+def _filesystem_shape(client: Client) -> list[object]:
+    mdsmap = json.loads(client.sh("ceph fs get home -f json"))["mdsmap"]
+    return [mdsmap[name] for name in ("max_mds", "flags", "standby_count_wanted")]
+
+
+_FILESYSTEM = Row(
+    manifest=FILESYSTEM,
+    fill=in_filesystem("write('/note', b'kept')"),
+    use=in_filesystem("write('/scratch', b'new'); print(read('/note'))"),
+    sees="kept",
+    shape=_filesystem_shape,
+    daemons=["mds"],
+    edits={
+        "standby": Edit(spec={"metadataServer": {"activeStandby": True}}),
+        "two ranks": Edit(spec={"metadataServer": {"activeCount": 2}}),
+    },
+    mistakes={
+        "renamed pool": Mistake(spec={"dataPools": [COLD]}, says="give it its old name again"),
+        "tiny memory": Mistake(
+            spec={"metadataServer": {"resources": {"limits": {"memory": "4Mi"}}}}, says="memory"
+        ),
+    },
+    by_hand={
+        "down": ByHand(do="ceph fs set home down true", says="max_mds of filesystem home"),
+        "removed": ByHand(do=DESTROY, says="filesystem home", loses_data=True),
+    },
+)
+
+_GROUP = Row(
+    manifest=document("CephFilesystemSubVolumeGroup", "team", filesystemName="home", quota="1Gi"),
+    needs=[FILESYSTEM],
+    fill=in_filesystem("fs.chown('/volumes/team', 7, 7); write('/volumes/team/note', b'kept')"),
+    empty=in_filesystem("fs.unlink('/volumes/team/note')"),
+    use=in_filesystem("print(read('/volumes/team/note'), fs.stat('/volumes/team').st_uid)")
+    + "; ceph fs subvolumegroup info home team | sed -n 's/.*bytes_quota.: //p' | tr -d '\",'",
+    sees="kept 7\n1073741824",
+    shape=in_filesystem(
+        "print([fs.getxattr('/volumes/team', 'ceph.dir.' + name)"
+        " for name in ('pin', 'pin.distributed', 'pin.random', 'layout.pool')])"
+    ),
+    edits={
+        "no quota": Edit(spec={"quota": None}, sees="kept 7\ninfinite"),
+        "pinned": Edit(spec={"pinning": {"export": 0}}),
+    },
+    mistakes={
+        "short pool name": Mistake(
+            spec={"quota": "2Gi", "dataPoolName": "data"}, says="Write one of home-data"
+        ),
+        "pin above the limit": Mistake(
+            spec={"quota": "2Gi", "pinning": {"random": 0.5}}, says="subvolumegroup pin"
+        ),
+    },
+    by_hand={
+        "resized": ByHand(
+            do="ceph fs subvolumegroup resize home team infinite", says="instead of no limit"
+        ),
+        "removed": ByHand(
+            do=in_filesystem("fs.unlink('/volumes/team/note'); fs.rmdir('/volumes/team')"),
+            says="group team",
+            loses_data=True,
+        ),
+    },
+    lacks={"daemons": "the MDS of its filesystem serve it"},
+)
+
+DOCS = {"pseudoPath": "/docs", "filesystemName": "home", "path": "/docs"}
+NESTED = {"pseudoPath": "/docs/old", "filesystemName": "home", "path": "/archive"}
+
+
+def _nfs(script: str, client: Client) -> list[str]:
+    address = client.address("rook-ceph-nfs-office-a")
+    url = f'url() {{ echo "nfs://{address}$1?version=4&uid=0&gid=0"; }}'
+    return client.sh(f"{url}\n{script}").split()
+
+
+def _exports(client: Client) -> dict[str, object]:
+    listed = json.loads(client.sh("ceph nfs export ls office --detailed"))
+    return {
+        export["pseudo"]: export | {"export_id": 0, "fsal": export["fsal"]["fs_name"]}
+        for export in listed
+    }
+
+
+_NFS = Row(
+    manifest=document("CephNFS", "office", server={"active": 1}, exports=[DOCS, NESTED]),
+    needs=[FILESYSTEM],
+    fill=in_filesystem("write('/docs/note', b'new '); write('/archive/note', b'old ')"),
+    use=partial(
+        _nfs,
+        """
+        for path in /docs/note /docs/old/note; do timeout 20 nfs-cat "$(url $path)"; done
+        timeout 20 nfs-cp /etc/passwd "$(url /docs/$(date +%s%N))" 2>&1 | grep -om1 'copied\\|_ROFS'
+        """,
+    ),
+    sees=["new", "old", "copied"],
+    shape=_exports,
+    daemons=["nfs"],
+    short=True,
+    edits={
+        "read only": Edit(
+            spec={"exports": [DOCS | {"readOnly": True}, NESTED]}, sees=["new", "old", "_ROFS"]
+        ),
+        "moved": Edit(
+            spec={"exports": [DOCS | {"path": "/archive"}, NESTED]}, sees=["old", "old", "copied"]
+        ),
+    },
+    mistakes={
+        "path of a file": Mistake(
+            spec={"exports": [DOCS | {"path": "/docs/note"}, NESTED]},
+            says="a file is in its place",
+            short=True,
+        ),
+        "renamed onto a file": Mistake(
+            spec={"exports": [DOCS, NESTED | {"pseudoPath": "/docs/note"}]},
+            says="a file is in its place",
+        ),
+    },
+    by_hand={
+        "removed": ByHand(
+            do="ceph nfs export rm office /docs/old", says="it is gone from Ceph", short=True
+        ),
+        "changed": ByHand(
+            do="ceph nfs export info office /docs | sed s/RW/RO/"
+            " | ceph nfs export apply office -i -",
+            says="somebody has changed its access",
+        ),
+        "directory removed": ByHand(
+            do=in_filesystem("fs.rename('/archive', '/lost-%d' % fs.stat('/archive').st_ino)"),
+            says="its directory /archive is gone",
+            loses_data=True,
+        ),
+        "key removed": ByHand(
+            do="ceph auth ls | grep '^client.nfs.office' | xargs -n1 ceph auth rm",
+            says="no longer has its key",
+        ),
+        "server unregistered": ByHand(
+            do="rados -p .nfs -N office rmomapkey grace office.a", says="could not start"
+        ),
+        "filesystem removed": ByHand(do=DESTROY, says="export /docs of office", loses_data=True),
+        "pool removed": ByHand(
+            do="ceph osd pool rm .nfs .nfs --yes-i-really-really-mean-it", says="pool .nfs"
+        ),
+    },
+)
+
+ROWS = (_FILESYSTEM, _GROUP, _NFS)
