@@ -503,6 +503,7 @@ cluster:
     safe_to_destroy: [7]
     mirroring: {}
     files: {}
+    rados_namespaces: {}
     gateways_with_peers: null
     request_states: {host/store-a: {objection: "", lacks_noout: false, restarted: false}}
     osd_usage: {"0": {size: 960193626112, used: 412316860416}}
