@@ -82,7 +82,13 @@ def plan(
     there = existing(child, facts)
     due = list(_due(child, wanted, there, may_restart=may_restart))
     surplus = there.keys() - {one["name"] for one in wanted}
-    due += [_removal(child, name) for name in sorted(surplus) if not there[name].held]
+    # A surplus pod that serves goes only when those that stay serve as described.
+    served = not due and not any(_is_starting(there[entry["name"]]) for entry in wanted)
+    due += [
+        _removal(child, name)
+        for name in sorted(surplus)
+        if not there[name].held and (served or there[name].problem)
+    ]
     return ObjectPlan(
         changes=tuple(change for change, _ in due),
         roles=_roles([entry for _, entry in due]),

@@ -163,6 +163,10 @@ class Workloads:
     def _gateway(self, workload: Mapping[str, Any]) -> list[Object]:
         identity, _ = kubernetes_client_conf.load_and_write_conf(self._api)
         settings = workload["settings"]
+        if (name := settings.get("config_map")) and not self._api.get("ConfigMap", name):
+            raise KubernetesError(
+                f"no pod can start without ConfigMap {name}. Create it, or correct configMapRef"
+            )
         settings = {**settings, "image": settings["image"] or _default_image(identity.user)}
         keyring = self._api.get("Secret", kubernetes_identity.ADMIN_KEYRING)
         return kubernetes_nvmeof.objects(

@@ -78,6 +78,11 @@ def _drift(api: Api, deployment: Object) -> Iterator[str]:
         live = api.get(kind, needed)
         found = {needed: live} if live else {}
         yield from kubernetes_drift.describe_missing_or_edited(kind, [needed], found)
+    for volume in template["spec"].get("volumes") or ():
+        source = volume.get("configMap") or {}
+        is_foreign = source and source["name"] != kubernetes_nvmeof.config_map_name(name)
+        if is_foreign and not source.get("optional") and not api.get("ConfigMap", source["name"]):
+            yield f"its next pod needs ConfigMap {source['name']}, which is missing"
     if mark != kubernetes_nvmeof.key_mark(api.get("Secret", kubernetes_identity.ADMIN_KEYRING)):
         yield "the admin's key has changed"
 

@@ -150,3 +150,11 @@ def test_a_second_driver_is_refused_and_the_running_one_stays():
     found = plan(edited(DRIVER, "another"), DRIVER, on=room(*running(DRIVER)))
     assert found.changes == ()
     assert [one.message.split(":")[0] for one in found.blocked] == ["CephCOSIDriver another"]
+
+
+def test_a_surplus_gateway_serves_until_the_one_that_stays_does():
+    changed = edited(GATEWAYS, image="other", instances=1)
+    (old_a, b), (new_a,) = running(GATEWAYS), running(changed)
+    assert lines(plan(changed, on=room(old_a, b))) == [f"update {A}"]
+    assert lines(plan(changed, on=room(replace(new_a, problem="ErrImagePull"), b))) == []
+    assert lines(plan(changed, on=room(new_a, b))) == [f"remove {B}"]
