@@ -39,6 +39,7 @@ def config_variables(step: ConfigStep) -> dict[str, Any]:
         "config_muted": list(step.mutes),
         "config_unmuted": list(step.unmutes),
         "config_full_ratios": dict(step.full_ratios),
+        "config_released_ratios": list(step.released_ratios),
         "config_osd_release": step.osd_release,
         "config_osd_classes": [
             {"id": int(osd), "device_class": name} for osd, name in step.device_classes.items()
@@ -82,7 +83,8 @@ def _plain_setting(setting: ConfigSetting) -> dict[str, Any]:
 
 def _module(module: ModuleSetting) -> dict[str, Any]:
     serves = {"serves": _drop_empty_keep_false(asdict(module.serves))} if module.serves else {}
-    return {"name": module.name, "enabled": module.enabled, **serves}
+    released = {"released": True} if module.released else {}
+    return {"name": module.name, "enabled": module.enabled, **serves, **released}
 
 
 def _drop_empty_keep_false(values: Mapping[str, Any]) -> dict[str, Any]:

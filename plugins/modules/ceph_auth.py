@@ -412,6 +412,8 @@ def _record_adopted_users(
     for entity in (user["entity"] for user in users if user["taken_over"]):
         text = f"{made_objects.TAKEN}{owned.digest(current[entity].key)}"
         made_objects.write_record(client, "CephClient", entity, text)
+    for entity in (user["entity"] for user in users if user["noted"] and user["state"] == "absent"):
+        made_objects.delete_record(client, "CephClient", entity)
 
 
 def _allow_ciphers(client: CephClient, ciphers: Sequence[str]) -> None:

@@ -39,6 +39,14 @@ options:
         description: Whether to turn an active module off and on again in any case.
         type: bool
         default: false
+      released:
+        description: Whether the mons forget its earlier state afterwards.
+        type: bool
+        default: false
+  record:
+    description: Whether the mons store earlier states, so that the orchestrator can undo a change.
+    type: bool
+    default: false
   patience:
     description: Seconds to wait for a mgr that does not know a module yet.
     type: float
@@ -90,14 +98,20 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
     CephError,
     read_until,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    cluster,
+    earlier_values,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
+    from contextlib import AbstractContextManager
 
 
 _PAUSE = 1.0
 _MOVING_SECONDS = 8.0
+_ALWAYS_NAMED = ("dashboard", "prometheus")
+"""Every manifest decides about these modules, so they need no record."""
 
 
 class Modules(NamedTuple):
@@ -256,6 +270,15 @@ def _try_enable(client: CephClient, name: str, *, last: bool) -> bool:
     return True
 
 
+def _recording(
+    client: CephClient, changes: Mapping[str, bool], wanted: Sequence[Mapping[str, Any]]
+) -> AbstractContextManager[None]:
+    after = {name: int(on) for name, on in changes.items() if name not in _ALWAYS_NAMED}
+    before = {name: 1 - state for name, state in after.items()}
+    released = [entry["name"] for entry in wanted if entry["released"]]
+    return earlier_values.recording(client, "mgr-modules", before, after, released)
+
+
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted = module.params["modules"]
     current = Modules(available=False, enabled=frozenset(), always_on=frozenset())
@@ -268,7 +291,8 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             changes, restarts = difference(current, wanted), modules_to_restart(current, wanted)
             if not module.check_mode:
                 force, patience = not current.available, module.params["patience"]
-                apply(client, changes, force=force, patience=patience)
+                with _recording(client, changes if module.params["record"] else {}, wanted):
+                    apply(client, changes, force=force, patience=patience)
                 restart(client, restarts, current, patience=patience)
     return {
         "changed": bool(changes or restarts),
@@ -286,12 +310,14 @@ def main() -> None:
     entry = {
         "name": {"type": "str", "required": True},
         "enabled": {"type": "bool", "default": True},
+        "released": {"type": "bool", "default": False},
         "serves": {"type": "dict"},
         "restart": {"type": "bool", "default": False},
     }
     module = AnsibleModule(
         argument_spec={
             **cluster.ARGUMENTS,
+            "record": {"type": "bool", "default": False},
             "modules": {"type": "list", "elements": "dict", "required": True, "options": entry},
             "patience": {"type": "float", "default": 20.0},
         },

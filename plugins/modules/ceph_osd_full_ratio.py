@@ -21,6 +21,15 @@ options:
   full:
     description: Clients can no longer write when an OSD has used this part of its capacity.
     type: float
+  record:
+    description: Whether the mons store earlier values, so that the orchestrator can undo a change.
+    type: bool
+    default: false
+  released:
+    description: Ratios whose earlier values the mons forget afterwards.
+    type: list
+    elements: str
+    default: []
 attributes:
   diff_mode:
     description: Shows the ratios.
@@ -53,7 +62,10 @@ from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import full_ratios
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    cluster,
+    earlier_values,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -98,7 +110,9 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         current = observe(client)
         kinds = difference(current, wanted)
         if not module.check_mode:
-            apply(client, kinds, wanted)
+            ours, released = wanted if module.params["record"] else {}, module.params["released"]
+            with earlier_values.recording(client, "full-ratios", current, ours, released):
+                apply(client, kinds, wanted)
     return result(current, kinds, wanted)
 
 
@@ -118,6 +132,8 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             **cluster.ARGUMENTS,
+            "record": {"type": "bool", "default": False},
+            "released": {"type": "list", "elements": "str", "default": []},
             **{kind: {"type": "float"} for kind in full_ratios.KINDS},
         },
         supports_check_mode=True,

@@ -20,6 +20,10 @@ options:
     type: list
     elements: str
     default: []
+  record:
+    description: Whether the mons store earlier values, so that the orchestrator can undo a change.
+    type: bool
+    default: false
   rule_roots:
     description: Existing CRUSH rules, each with the root that it must take. Their pools move there.
     type: dict
@@ -113,6 +117,11 @@ options:
         description: Values for C(ceph osd pool set).
         type: dict
         default: {}
+      released:
+        description: Parameters and quotas whose earlier values the mons forget afterwards.
+        type: list
+        elements: str
+        default: []
       statistics:
         description: Whether Prometheus gets statistics of each image. No value leaves it as it is.
         type: bool
@@ -159,8 +168,10 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     cluster,
     commands,
     crush_text,
+    earlier_values,
     made_objects,
     pool_emptying,
+    pool_records,
     pool_removal,
     pool_setup,
     pool_statistics,
@@ -198,6 +209,7 @@ _POOL: dict[str, dict[str, Any]] = {
     "application": {"type": "str", "default": ""},
     "owner": {"type": "str", "default": ""},
     "parameters": {"type": "dict", "default": {}},
+    "released": {"type": "list", "elements": "str", "default": []},
     "statistics": {"type": "bool"},
     "max_bytes": {"type": "int"},
     "max_objects": {"type": "int"},
@@ -255,9 +267,18 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             pool["name"]: list(pool_setup.commands(pool, found.get(pool["name"]), rules, begun))
             for pool in wanted
         }
+        recorded = bool(wanted) and module.params["record"] and not module.check_mode
+        if recorded:
+            _record_earlier_values(client, wanted, found)
+        steps = {name: {command.shown for command in due[name]} for name in due}
         failures = list(_add_crush_rules(client, due, done, check=module.check_mode))
         failures += _set_roots(client, module.params["rule_roots"], done, check=module.check_mode)
         failures += _send_commands(client, due, done, check=module.check_mode)
+        if recorded:
+            sent = set(done)
+            failures += _record_pools(
+                client, [pool for pool in wanted if steps[pool["name"]] <= sent]
+            )
         if not module.check_mode:
             failures += _start_emptying_pools(client, set(module.params["emptied"]) & found.keys())
         failures += _remove_pools(
@@ -267,6 +288,27 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         gone = [name for name in module.params["removed"] if f"pool {name}" not in stay]
         failures += _set_rbd_statistics(client, wanted, gone, done, check=module.check_mode)
     return commands.result_or_fail(module, done, failures)
+
+
+def _record_earlier_values(
+    client: CephClient,
+    wanted: Iterable[Mapping[str, Any]],
+    existing_pools: Mapping[str, Mapping[str, Any]],
+) -> None:
+    stored = earlier_values.read(client)
+    earlier_values.write(
+        client, stored, pool_records.before_changes(stored, wanted, existing_pools)
+    )
+
+
+def _record_pools(client: CephClient, finished: Iterable[Mapping[str, Any]]) -> Iterator[str]:
+    """Record which pools there are now. Yield a message if that fails."""
+    try:
+        stored, (existing_pools, _) = earlier_values.read(client), observe(client)
+        records = pool_records.after_changes(stored, finished, existing_pools)
+        earlier_values.write(client, stored, records)
+    except CephError as error:
+        yield f"the record of the pools: {error}"
 
 
 def _add_crush_rules(
@@ -409,6 +451,7 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             **cluster.ARGUMENTS,
+            "record": {"type": "bool", "default": False},
             "removed": {"type": "list", "elements": "str", "default": []},
             "rule_roots": {"type": "dict", "default": {}},
             "emptied": {"type": "list", "elements": "str", "default": []},

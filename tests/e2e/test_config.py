@@ -205,7 +205,7 @@ def test_an_empty_workstation_removes_only_our_own_settings(
     assert option(site, "osd", "osd_max_scrubs") != "2"
     assert float(option(site, "osd", "osd_scrub_sleep")) == 0.5
     assert muted(site) == {KEPT}
-    assert ratios(site) == (0.7, 0.9, 0.96)  # as in Rook, they stay
+    assert ratios(site) == (0.85, 0.9, 0.95)
     served(site, "prometheus", r"http://.*:9283/")
     assert "dashboard" not in site.ceph("mgr", "services")
     site.ssh("ceph-1", "ceph", "config", "rm", "osd", "osd_scrub_sleep")

@@ -19,9 +19,8 @@ def watched(built: Site) -> Iterator[Site]:
     """Yield the cluster, and restore its monitoring settings afterwards."""
     before = built.get("cephcluster/rook-ceph")["spec"].get("monitoring")
     yield built
-    built.patch({"monitoring": before, "storage": {"nearFullRatio": 0.85}})
+    built.patch({"monitoring": before, "storage": {"nearFullRatio": None}})
     until(lambda: ratio(built) == 0.85, 120, "the ratio is Ceph's own again")
-    built.patch({"storage": {"nearFullRatio": None}})
     built.kubectl("delete", KIND, "--ignore-not-found")
     built.healthy()
 

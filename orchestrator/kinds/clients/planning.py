@@ -13,6 +13,7 @@ from orchestrator.kinds import takeover
 from orchestrator.kinds.clients import access, keyrings, rotation, rules, secrets
 from orchestrator.kinds.clients.keyrings import Files
 from orchestrator.kinds.clients.spec import ClientSpec
+from orchestrator.model import losses
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import AuthEntity, Cluster, Facts
 from orchestrator.model.names import HostName
@@ -27,6 +28,8 @@ UNKNOWN = Reason(
 
 
 NO_FILES = Files()
+NEW_KEY = "its old key no longer works, and applications need the new one"
+"""A lost user never gets its old key back: removing the user is how an admin revokes a key."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -88,6 +91,11 @@ def is_managed(user: AuthEntity, cluster: Cluster) -> bool:
     return user.entity in _created_users(cluster) or record == f"{takeover.TAKEN}{user.key_digest}"
 
 
+def _was_ours(entity: str, cluster: Cluster | None) -> bool:
+    created = cluster is not None and entity in _created_users(cluster)
+    return created or takeover.was_taken_over(f"{access.KIND}/{entity}", cluster)
+
+
 @derived
 def _created_users(cluster: Cluster) -> frozenset[str]:
     return frozenset(cluster.owned.clients)
@@ -126,6 +134,11 @@ def _plan_client(
     entity, spec = access.ceph_user_name(client), client.spec
     found = users.get(entity)
     own = tuple(_changes(spec, entity, found))
+    if found is None and _was_ours(entity, facts.cluster):
+        own = tuple(
+            losses.mark(change, access.KIND, entity.removeprefix("client."), NEW_KEY)
+            for change in own
+        )
     entry: dict[str, Any] = {"entity": entity, "caps": dict(spec.caps)}
     if found and facts.cluster and not is_managed(found, facts.cluster):
         if own and not takeover.is_allowed(client):

@@ -156,7 +156,7 @@ def parameters(spec: PoolSpec) -> Mapping[str, str]:
 def _parameter_changes(spec: PoolSpec, existing: Pool) -> Iterator[tuple[str, str]]:
     present = {**existing.parameters, "crush_rule": existing.rule}
     for name, value in sorted(parameters(spec).items()):
-        current = present.get(name, "0")
+        current = present.get(name, "unset" if value == "unset" else "0")
         if not option_values.are_equivalent(current, value):
             moved = _data_movement_text(existing, name, value)
             yield name, f"{value} instead of {present.get(name) or 'nothing'}{moved}"
@@ -179,7 +179,7 @@ def _application_change(application: str, existing: Pool) -> Iterator[tuple[str,
 def _quota_changes(spec: PoolSpec, existing: Pool) -> Iterator[tuple[str, str]]:
     """Yield the changes to the pool's quotas.
 
-    If the manifest omits a quota, that quota is not changed. The value 0 removes the quota.
+    If the spec omits a quota, that quota is not changed. The value 0 removes the quota.
     """
     most = quota_bytes(spec)
     if most is not None and most != existing.max_bytes:

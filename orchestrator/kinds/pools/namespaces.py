@@ -1,7 +1,7 @@
 """Plans the work for CephBlockPoolRadosNamespaces. A pool is created before its namespaces.
 
-We store a record in the mons for each RADOS namespace that we create. Fact gathering reads
-these records. It avoids `rbd namespace list`, because that command must read from the pool.
+We store a record in the mons for each RADOS namespace that we create. It says that the
+namespace is ours. Whether it is still there, its pool tells.
 """
 
 from collections.abc import Iterator
@@ -12,7 +12,7 @@ from orchestrator.kinds.pools import mirroring, planning
 from orchestrator.kinds.pools.namespace_spec import NamespaceSpec
 from orchestrator.kinds.pools.removal import force_obstacles, is_forced
 from orchestrator.kinds.pools.spec import BlockPoolSpec
-from orchestrator.model import client_profiles
+from orchestrator.model import client_profiles, losses
 from orchestrator.model.client_profiles import ClientProfile
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Facts
@@ -45,9 +45,10 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     }
     entries = [{"pool": pool, "name": name} for pool, name in due]
     stored = ObjectPlan(
-        changes=tuple(_change(pool, name) for pool, name in due),
+        changes=tuple(_change(pool, name, facts.cluster) for pool, name in due),
         roles={ROLE: {"rados_namespaces_wanted": entries}} if due else {},
         blocked=tuple(reason for reasons in blocked.values() for reason in reasons),
+        notices=tuple(_unread_pools(children, facts.cluster)),
     )
     usable = [child for child in children if not blocked[child.key]]
     return join((stored, *mirroring.plan_namespaces(usable, wanted, facts)))
@@ -125,7 +126,25 @@ def _is_named(child: Child[NamespaceSpec]) -> bool:
 
 @derived
 def _finished_namespaces(cluster: Cluster | None) -> frozenset[tuple[str, str]]:
-    return _managed_namespaces(cluster) if cluster else frozenset()
+    """Return our namespaces that are there. A pool that did not answer has lost none."""
+    if cluster is None:
+        return frozenset()
+    listed = {
+        pool: set(names) for pool, names in cluster.rados_namespaces.items() if names is not None
+    }
+    ours = _managed_namespaces(cluster)
+    return frozenset(
+        (pool, name) for pool, name in ours if pool not in listed or name in listed[pool]
+    )
+
+
+def _unread_pools(
+    children: list[Child[NamespaceSpec]], cluster: Cluster | None
+) -> Iterator[Reason]:
+    for pool in dict.fromkeys(child.spec.block_pool_name for child in children):
+        if cluster and cluster.rados_namespaces.get(pool, ()) is None:
+            text = f"pool {pool} could not be read, so it is unknown if its namespaces are there"
+            yield Reason(code=UNKNOWN.code, message=text)
 
 
 def _managed_namespaces(
@@ -178,6 +197,10 @@ def _subject(pool: str, name: str) -> str:
     return f"namespace {name} of pool {pool}"
 
 
-def _change(pool: str, name: str) -> Change:
+def _change(pool: str, name: str, cluster: Cluster | None) -> Change:
     reason = "it separates the images of one tenant from others"
-    return Change(action=Action.CREATE, subject=_subject(pool, name), reason=reason)
+    creation = Change(action=Action.CREATE, subject=_subject(pool, name), reason=reason)
+    record = takeover.stored_record(f"{KIND}/{pool}/{name}", cluster)
+    is_there = cluster and name in (cluster.rados_namespaces.get(pool) or ())
+    is_lost = record and not record.startswith(takeover.NEW) and not is_there
+    return losses.mark(creation, KIND, f"{pool}/{name}") if is_lost else creation

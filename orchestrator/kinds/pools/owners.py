@@ -44,7 +44,7 @@ def current_tag(pool: Pool, cluster: Cluster) -> str:
     A CephBlockPool must have the same name as its pool. So a renamed block pool has no owner.
     """
     found = pool.owner or interrupted_creation_tag(pool, cluster)
-    kind, name = _parse_owner(found)
+    kind, name = parse_owner(found)
     return "" if kind == "CephBlockPool" and name != pool.name else found
 
 
@@ -53,9 +53,9 @@ def is_foreign(expected_tag: str, pool: Pool, cluster: Cluster) -> bool:
 
     Ceph's built-in pools, such as `.mgr`, also give False, because any resource may configure them.
     """
-    return not pool.name.startswith(".") and _parse_owner(
-        current_tag(pool, cluster)
-    ) != _parse_owner(expected_tag)
+    return not pool.name.startswith(".") and parse_owner(current_tag(pool, cluster)) != parse_owner(
+        expected_tag
+    )
 
 
 def next_tag(resource_tag: str, pool: Pool, cluster: Cluster) -> str:
@@ -65,7 +65,7 @@ def next_tag(resource_tag: str, pool: Pool, cluster: Cluster) -> str:
     If the pool already has a different owner, the pool keeps its current tag.
     """
     found, taken = current_tag(pool, cluster), f"{resource_tag}={_TAKEN}"
-    if _parse_owner(found) == _parse_owner(resource_tag):
+    if parse_owner(found) == parse_owner(resource_tag):
         return taken if _has_flag(found, _TAKEN) else resource_tag
     return taken if not found and is_foreign(resource_tag, pool, cluster) else found
 
@@ -79,7 +79,7 @@ def managed_pools(kind: str, name: str, cluster: Cluster) -> tuple[Pool, ...]:
 
 @derived
 def _pools_by_owner(cluster: Cluster) -> Mapping[tuple[str, str], Sequence[Pool]]:
-    return grouped(cluster.pools or (), lambda pool: _parse_owner(current_tag(pool, cluster)))
+    return grouped(cluster.pools or (), lambda pool: parse_owner(current_tag(pool, cluster)))
 
 
 def created_pools(kind: str, name: str, cluster: Cluster) -> tuple[Pool, ...]:
@@ -108,7 +108,7 @@ def creator_names(kind: str, cluster: Cluster) -> Iterator[str]:
     tag `CephFilesystem=files` gives `files`.
     """
     found = (
-        _parse_owner(current_tag(pool, cluster))
+        parse_owner(current_tag(pool, cluster))
         for pool in cluster.pools or ()
         if not was_taken_over(pool)
     )
@@ -120,7 +120,7 @@ def must_preserve(pools: tuple[Pool, ...]) -> bool:
     return any(_has_flag(pool.owner, _STAYS) for pool in pools)
 
 
-def _parse_owner(text: str) -> tuple[str, str]:
+def parse_owner(text: str) -> tuple[str, str]:
     kind, _, rest = text.partition("=")
     return kind, rest.partition("=")[0]
 

@@ -15,6 +15,7 @@ from orchestrator.kinds.pools import (
     crush_roots,
     crush_steps,
     feasible,
+    history,
     mirroring,
     owners,
     statistics,
@@ -25,6 +26,7 @@ from orchestrator.model import quantities
 from orchestrator.model.facts import Cluster, Facts, Pool
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Change, ObjectPlan, Reason
+from orchestrator.planning.options import earlier_values
 
 KIND = "CephBlockPool"
 ROLE, VARIABLE = "pools", "pools_wanted"
@@ -57,6 +59,7 @@ class WantedPool:
     statistics: bool | None = None
     take_over: bool = False
     """Whether we may change the pool's settings even if somebody else created the pool."""
+    dropped: earlier_values.Dropped = earlier_values.NOTHING
 
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
@@ -135,7 +138,10 @@ def resolve(
     if spec.is_replicated and (size := parameters.pop("size", "")):
         values["replicated"] = spec.replicated.model_copy(update={"size": int(size)})
         values["parameters"] = parameters
-    return replace(wanted, spec=spec.model_copy(update=values))
+    spec, dropped = spec.model_copy(update=values), earlier_values.NOTHING
+    if existing and cluster:
+        dropped = history.dropped_settings(spec, existing, cluster)
+    return replace(wanted, spec=history.with_earlier_values(spec, dropped), dropped=dropped)
 
 
 def _reserve_placement_groups(
@@ -170,6 +176,10 @@ class _Judged:
         )
         if existing and cluster:
             self._compare(existing, cluster)
+        elif cluster:
+            self.changes = tuple(
+                history.mark_if_lost(change, name, wanted.owner, cluster) for change in self.changes
+            )
 
     def _compare(self, existing: Pool, cluster: Cluster) -> None:
         """Compare the existing pool with the manifest, and update the planned changes.
@@ -185,6 +195,7 @@ class _Judged:
         self.changes += (
             *changes.owner_tag_changes(owner, existing, cluster),
             *statistics.changes(wanted.name, wanted.statistics),
+            *wanted.dropped.releases(f"of pool {wanted.name}"),
         )
         if not self.rule:
             self.notices, self.blocked = (*self.blocked, *self.notices), ()
@@ -240,6 +251,7 @@ def module_input(wanted: WantedPool, rule: str = "") -> dict[str, Any]:
         "application": wanted.application,
         "owner": wanted.owner,
         "parameters": changes.parameters(spec),
+        "released": list(wanted.dropped.names),
     }
     limits = {
         "max_bytes": changes.quota_bytes(spec),

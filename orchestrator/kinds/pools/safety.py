@@ -47,7 +47,7 @@ def risks(spec: PoolSpec, pool: Pool, cluster: Cluster, *, moves: bool) -> dict[
 
 def _predict(spec: PoolSpec, pool: Pool, cluster: Cluster, *, moves: bool) -> Redundancy:
     size = pool.size if pool.erasure_coded or spec.is_erasure_coded else spec.replicated.size
-    min_size = pool.min_size if size == pool.size else _default_min_size(size, cluster)
+    min_size = pool.min_size if size == pool.size else default_min_size(size, cluster)
     asked = spec.parameters.get("min_size", "")
     rule = (
         CrushRule(name="", failure_domain=spec.failure_domain, steps=crush_steps.rule_steps(spec))
@@ -62,7 +62,7 @@ def _predict(spec: PoolSpec, pool: Pool, cluster: Cluster, *, moves: bool) -> Re
     )
 
 
-def _default_min_size(size: int, cluster: Cluster) -> int:
+def default_min_size(size: int, cluster: Cluster) -> int:
     """Return the `min_size` that the mons give a pool whenever its size is set."""
     values = {
         option.section: int(option.value)

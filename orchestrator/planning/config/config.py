@@ -37,7 +37,7 @@ from orchestrator.planning.config import (
 )
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import mon_release
-from orchestrator.planning.network import network_options
+from orchestrator.planning.network import network_options, osd_networks
 from orchestrator.planning.options import (
     full_ratios,
     mgr_ports,
@@ -156,6 +156,7 @@ def steps(context: Context) -> Iterator[ConfigStep]:
     changed = {one.name for one in differing} | {one.name for one in left}
     restarts = _modules_to_restart(context, changed)
     ratios = full_ratios.ratios_to_set(context.spec, cluster) if cluster else {}
+    dropped_ratios = full_ratios.dropped(context.spec, cluster)
     release = "" if context.facts.upgrade else osd_release.release_to_require(cluster)
     updates = osd_updates.Updates(context=context)
     changes = (
@@ -165,7 +166,7 @@ def steps(context: Context) -> Iterator[ConfigStep]:
         *(_release_change(option, current) for option in released),
         *(_restart(name) for name in restarts),
         *muting.changes,
-        *full_ratios.changes(ratios, cluster),
+        *full_ratios.changes(ratios, cluster, dropped_ratios),
         *osd_release.changes(release, cluster),
         *updates.changes,
         *(change for change, _ in repaired),
@@ -183,6 +184,7 @@ def steps(context: Context) -> Iterator[ConfigStep]:
             mutes=muting.on,
             unmutes=muting.off,
             full_ratios=ratios,
+            released_ratios=full_ratios.released(dropped_ratios, ratios),
             osd_release=release,
             device_classes=updates.classes,
             weights=updates.weights,
@@ -209,6 +211,8 @@ def notices(context: Context) -> Iterator[Reason]:
     yield from moved_options.remembered(context)
     yield from mon_release.notices(context)
     cluster = context.facts.cluster
+    asked = {_key(setting): setting.value for setting in manifest_settings(context)}
+    yield from osd_networks.restart_notices(context.facts, {**_current_values(cluster), **asked})
     yield from mclock.notices(
         mclock.settings_removed_by_osds(
             _required_settings(context), cluster, _current_values(cluster)

@@ -9,7 +9,7 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.config import config
 from orchestrator.planning.context import Context
 from orchestrator.planning.mgrs import failed_modules
-from orchestrator.planning.options import module_options
+from orchestrator.planning.options import earlier_values, module_options
 from orchestrator.planning.placement import host_choice
 
 BUILT_IN_OF_ROOK = "rook"
@@ -25,6 +25,9 @@ ROOKS_MODULE = Reason(
 FIELDS: Mapping[str, str] = {"dashboard": "spec.dashboard", "prometheus": "spec.monitoring"}
 """Modules that have their own field in the manifest. `spec.mgr.modules` has no effect on them."""
 
+OF_RESOURCES = ("nfs", "mirroring", "snap_schedule")
+"""A CephNFS or CephFilesystem may need these modules, so only `enabled: false` turns them off."""
+
 FAULTS = ("MGR_MODULE_DEPENDENCY", "MGR_MODULE_ERROR")
 """Ceph's health checks for mgr modules that cannot run until an admin fixes them."""
 
@@ -32,7 +35,7 @@ FAULTS = ("MGR_MODULE_DEPENDENCY", "MGR_MODULE_ERROR")
 def desired_states(spec: CephClusterSpec) -> dict[str, bool]:
     """Return a map from each mgr module's name to whether the module must be on.
 
-    Modules that are not in the map stay as they are.
+    The manifest says nothing about modules that are not in the map.
     """
     named = {module.name: module.enabled for module in spec.mgr.modules}
     return {
@@ -58,6 +61,19 @@ def modules_to_change(context: Context, restarted: Collection[str] = ()) -> Iter
             yield ModuleSetting(name=name, enabled=on)
         elif cluster and on and name not in restarted:
             yield from _restart_if_url_differs(context, cluster, name)
+    yield from _dropped_modules(context, known)
+
+
+def _dropped_modules(context: Context, known: MgrModules) -> Iterator[ModuleSetting]:
+    """Yield the modules that we turned on or off, and that the manifest no longer names."""
+    record = earlier_values.record("mgr-modules", context.facts.cluster)
+    states = dict.fromkeys(known.enabled, 1)
+    dropped = earlier_values.dropped(record, desired_states(context.spec), states)
+    for name in dropped.names:
+        on = name in known.enabled
+        unusable = name in known.failed or _is_not_installed(context.facts, name)
+        stays = name not in dropped.back or (name in OF_RESOURCES if on else unusable)
+        yield ModuleSetting(name=name, enabled=on if stays else not on, released=True)
 
 
 def _restart_if_url_differs(
@@ -126,11 +142,18 @@ def change(context: Context, module: ModuleSetting) -> Change:
         url = cluster.mgr.services.get(module.name, "")
         reason = f"it serves at {url}, and {field} wants {_format_endpoint(module.serves)}"
         return Change(action=Action.RESTART, subject=subject, reason=reason)
+    if (
+        module.released
+        and cluster
+        and module.enabled == (module.name in cluster.mgr_modules.enabled)
+    ):
+        return earlier_values.release(subject)
+    asked = f"{field} has it {'on' if module.enabled else 'off'}"
     restarting = RESTARTING if cluster and cluster.mgr.available else ""
     return Change(
         action=Action.ENABLE if module.enabled else Action.DISABLE,
         subject=subject,
-        reason=f"{field} has it {'on' if module.enabled else 'off'}{restarting}",
+        reason=f"{earlier_values.WHY if module.released else asked}{restarting}",
     )
 
 

@@ -4,9 +4,12 @@ An OSD needs an address of each IP family that it uses, in both the public netwo
 the cluster network. If an address is missing, the OSD exits when it starts.
 """
 
-from collections.abc import Iterator
+import ipaddress
+import re
+from collections.abc import Iterator, Mapping
 
 from orchestrator.model.facts import DaemonType, Facts, Host
+from orchestrator.model.option_spelling import with_underscores
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.network import addresses, network_options
@@ -37,6 +40,46 @@ def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
         if host.daemons_of(DaemonType.OSD) and (why := missing_address(spec, facts, host)):
             text = f"nothing is done, because the OSDs of this host would not start again: {why}"
             yield Reason(code="NoOsdAddress", host=host.name, message=text)
+
+
+def restart_notices(facts: Facts, options: Mapping[tuple[str, str], str]) -> Iterator[Reason]:
+    """Name the hosts whose OSDs serve only because they have not read a network option yet.
+
+    `options` has Ceph's options as they are after the run, whoever has set them.
+    """
+    for network in ("public", "cluster"):
+        name, single = f"{network}_network", f"{network}_addr"
+        ranges = options.get(("osd", name), options.get((network_options.GLOBAL, name), ""))
+        if not ranges or any(
+            option == single or (option == name and (who.startswith("osd.") or "/" in who))
+            for who, option in options
+        ):
+            continue
+        for host in facts.hosts.values():
+            own = {
+                with_underscores(line) for lines in host.conf.sections.values() for line in lines
+            }
+            if _runs_osds(host) and not own & {name, single} and _is_outside(host, ranges):
+                text = (
+                    "the OSDs of this host run, but would not start again: it has no address in "
+                    f"Ceph's option {name} ({ranges}); give it one, or correct the option"
+                )
+                yield Reason(code="NoOsdAddress", host=host.name, message=text)
+
+
+def _runs_osds(host: Host) -> bool:
+    return not host.pods and any(osd.running for osd in host.daemons_of(DaemonType.OSD))
+
+
+def _is_outside(host: Host, ranges: str) -> bool:
+    try:
+        networks = [
+            ipaddress.ip_network(word, strict=False) for word in re.findall(r"[^,;\s]+", ranges)
+        ]
+        ips = [ipaddress.ip_interface(address).ip for address in host.addresses]
+    except ValueError:
+        return False  # Ceph may read more forms than Python does
+    return bool(ips) and not any(ip in network for ip in ips for network in networks)
 
 
 def _missing_family(spec: CephClusterSpec, host: Host, ranges: tuple[str, ...]) -> str:

@@ -1,7 +1,7 @@
 """Sets the ratios at which OSDs count as full, if the manifest has values for them.
 
 As in Rook, the ratios are stored in the OSD map, with commands such as
-`ceph osd set-full-ratio`. A ratio that is removed from the manifest keeps its last value.
+`ceph osd set-full-ratio`. A ratio that is removed from the manifest gets its earlier value back.
 """
 
 from collections.abc import Iterator, Mapping
@@ -12,6 +12,8 @@ from orchestrator.model.facts import Cluster
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.storage import FULL_RATIOS
+from orchestrator.planning.options import earlier_values
+from orchestrator.planning.options.earlier_values import Dropped
 
 DIGITS = 6
 """Ratios are rounded to this many decimal digits, because Ceph does not store them exactly."""
@@ -28,13 +30,30 @@ def ratios_from_spec(spec: CephClusterSpec) -> dict[str, float]:
     return {kind: round(value, DIGITS) for kind, value in named.items() if value is not None}
 
 
+def dropped(spec: CephClusterSpec, cluster: Cluster | None) -> Dropped:
+    if cluster is None or not cluster.full_ratios:
+        return earlier_values.NOTHING
+    record = earlier_values.record("full-ratios", cluster)
+    return earlier_values.dropped(record, ratios_from_spec(spec), cluster.full_ratios)
+
+
+def released(left: Dropped, due: Ratios) -> tuple[str, ...]:
+    """Return the ratios whose record ends. One that cannot go back yet keeps its record."""
+    return tuple(kind for kind in left.names if kind in due or kind not in left.back)
+
+
+def _wanted_ratios(spec: CephClusterSpec, cluster: Cluster | None) -> dict[str, float]:
+    earlier = {kind: float(value) for kind, value in dropped(spec, cluster).back.items()}
+    return ratios_from_spec(spec) | earlier
+
+
 def ratios_to_set(spec: CephClusterSpec, cluster: Cluster | None) -> dict[str, float]:
     """Return the ratios that must be set.
 
     For a new cluster, these are all ratios in the manifest. Nothing is set if the ratios
     would be in the wrong order, for example `nearfull` above `full`.
     """
-    asked = ratios_from_spec(spec)
+    asked = _wanted_ratios(spec, cluster)
     if cluster is None:
         return asked
     if not cluster.full_ratios or _misordered_pairs(asked, cluster.full_ratios):
@@ -44,12 +63,16 @@ def ratios_to_set(spec: CephClusterSpec, cluster: Cluster | None) -> dict[str, f
     return {kind: value for kind, value in asked.items() if cluster.full_ratios[kind] != value}
 
 
-def changes(ratios: Ratios, cluster: Cluster | None) -> Iterator[Change]:
+def changes(
+    ratios: Ratios, cluster: Cluster | None, left: Dropped = earlier_values.NOTHING
+) -> Iterator[Change]:
     for kind, value in ratios.items():
         before = cluster.full_ratios[kind] if cluster else None
         was = "new cluster" if before is None else f"instead of {before:g}"
         reason = f"{value:g} ({was})" if before is None else f"{value:g} {was}"
+        reason += f": {earlier_values.WHY}" if kind in left.back else ""
         yield Change(action=Action.SET, subject=f"{kind} ratio of OSDs", reason=reason)
+    yield from left.releases("ratio of OSDs")
 
 
 def notices(cluster: Cluster | None) -> Iterator[Reason]:
@@ -62,16 +85,21 @@ def blocking_reasons(spec: CephClusterSpec, cluster: Cluster | None) -> Iterator
 
     For example, `nearfull` must not be above `full`.
     """
-    found = _misordered_pairs(ratios_from_spec(spec), cluster.full_ratios) if cluster else ()
+    asked = _wanted_ratios(spec, cluster)
+    found = _misordered_pairs(asked, cluster.full_ratios) if cluster else ()
     for lower, higher, values in found:
         text = (
             f"the {lower} ratio would be {values[lower]:g} and the {higher} ratio "
             f"{values[higher]:g}, which Ceph calls an error; give both in spec.storage"
         )
         yield Reason(code="RatiosOutOfOrder", message=text)
-    if cluster and _would_stop_writes(ratios_from_spec(spec), cluster):
+    if cluster and _would_stop_writes(asked, cluster):
+        is_named = spec.storage.full_ratio is not None
+        what = (
+            "spec.storage.fullRatio" if is_named else "without spec.storage.fullRatio, the earlier"
+        )
         text = (
-            f"spec.storage.fullRatio {spec.storage.full_ratio:g} would stop all writes, because an "
+            f"{what} {asked['full']:g} would stop all writes, because an "
             f"OSD is {_highest_use(cluster):.1%} full already. Choose a higher ratio, or make room"
         )
         yield Reason(code="FullRatioTooLow", message=text)

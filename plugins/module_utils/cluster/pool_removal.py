@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 from typing import TYPE_CHECKING, Any
 
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import pool_records
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.commands import Command
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.made_objects import (
     NEW_POOL,
@@ -48,6 +49,7 @@ def commands(
         yield Command("osd pool delete", {"pool": name, "pool2": name, **sure})
         if not existing.get("owner"):  # its creation may never have been finished
             yield Command("config-key rm", {"key": f"{NEW_POOL}{name}"})
+    yield Command("config-key rm", {"key": pool_records.key(name)})
     yield Command("osd erasure-code-profile rm", {"name": f"{name}_ecprofile"})
     if name not in {*rules_in_use, OWN_RULE}:
         yield Command("osd crush rule rm", {"name": name})

@@ -63,15 +63,28 @@ def commands(
         yield creation
     if new and (existing["erasure_coded"] if existing else wanted["data_chunks"]):
         yield _pool_set_command(wanted["name"], "allow_ec_overwrites", "true")
-    yield from _size_commands(wanted, existing)
-    yield from _rule_commands(wanted, existing, existing_rules)
     set_before = {} if existing else _initial_parameters(wanted["parameters"])
-    yield from _parameter_commands(wanted, existing or {"parameters": set_before})
+    settings = (
+        *_size_commands(wanted, existing),
+        *_rule_commands(wanted, existing, existing_rules),
+        *_parameter_commands(wanted, existing or {"parameters": set_before}),
+    )
+    yield from sorted(settings, key=_turn)
     yield from _application_commands(wanted, existing or {})
     yield from _quota_commands(wanted, existing or {})
     yield from _owner_tag_commands(wanted, existing or {}, new=new)
     if key in creation_markers or (new and wanted["owner"]):
         yield Command("config-key rm", {"key": key})
+
+
+def _turn(command: Command) -> int:
+    """A parameter that forbids other changes is cleared before them, or set after them."""
+    name = command.arguments.get("var")
+    if name not in {"nosizechange", "nopgchange", "pg_num_min", "pg_num_max"}:
+        return 0
+    if config_value.are_equivalent("0", command.arguments["val"]):
+        return -1
+    return int(name in {"nosizechange", "nopgchange"})
 
 
 def _has_our_rule_or_profile(existing: Pool) -> bool:

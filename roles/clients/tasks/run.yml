@@ -4,8 +4,8 @@
   ceph_orchestrator.ceph.ceph_auth:
     fsid: "{{ ceph_fsid | default('') }}"
     users: >-
-      {{ clients_wanted | map('combine', {'noted': true}) | list
-         + clients_removed | ceph_orchestrator.ceph.absent_users }}
+      {{ (clients_wanted + clients_removed | ceph_orchestrator.ceph.absent_users)
+         | map('combine', {'noted': true}) | list }}
   register: _clients_auth
   delegate_to: "{{ ceph_admin_host | default((groups['mons'] | default([inventory_hostname]))[0]) }}"
   run_once: true

@@ -18,6 +18,8 @@ config_unmuted: []
 
 # The ratios at which OSDs count as full: `nearfull`, `backfillfull` and `full`. Others stay as they are.
 config_full_ratios: {}
+# Ratios whose earlier values the mons forget.
+config_released_ratios: []
 
 # The release that all OSDs run, such as `tentacle`. OSDs of older releases can then no longer join. An empty text
 # changes nothing.

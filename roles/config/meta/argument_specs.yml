@@ -125,6 +125,11 @@ argument_specs:
           full:
             description: Clients can no longer write when an OSD has used this part of its capacity.
             type: float
+      config_released_ratios:
+        description: Ratios whose earlier values the mons forget.
+        type: list
+        elements: str
+        default: []
       config_osd_release:
         description:
           - The release that all OSDs run. OSDs of older releases can then no longer join. An empty text changes

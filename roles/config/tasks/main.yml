@@ -52,9 +52,11 @@
     nearfull: "{{ config_full_ratios.nearfull | default(omit) }}"
     backfillfull: "{{ config_full_ratios.backfillfull | default(omit) }}"
     full: "{{ config_full_ratios.full | default(omit) }}"
+    record: true
+    released: "{{ config_released_ratios }}"
   delegate_to: "{{ _config_admin_host }}"
   run_once: true
-  when: config_full_ratios | length > 0
+  when: config_full_ratios | length > 0 or config_released_ratios | length > 0
   tags: config_run
 
 - name: Keep OSDs of older releases out of the cluster

@@ -4,6 +4,7 @@
   ceph_orchestrator.ceph.ceph_mgr_module:
     fsid: "{{ _mgr_fsid }}"
     modules: "{{ mgr_modules }}"
+    record: true
   delegate_to: "{{ _mgr_admin_host }}"
   run_once: true
   when: mgr_modules | length > 0

@@ -96,6 +96,7 @@
     nearfull: "{{ config_full_ratios.nearfull | default(omit) }}"
     backfillfull: "{{ config_full_ratios.backfillfull | default(omit) }}"
     full: "{{ config_full_ratios.full | default(omit) }}"
+    record: true
   delegate_to: "{{ _mon_admin_host }}"
   run_once: true
   when: config_full_ratios | default({}) | length > 0

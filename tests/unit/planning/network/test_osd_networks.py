@@ -86,3 +86,21 @@ def test_only_hosts_with_the_address_get_new_osds():
     assert [(one.code, one.host, one.message) for one in plan.blocked] == [
         ("NoOsdAddress", "store-c", f"no OSD is made on this host: {LACKS}")
     ]
+
+
+@pytest.mark.parametrize(
+    ("options", "warned"),
+    [
+        ({("global", "cluster_network"): BACK}, True),
+        ({("global", "public_network"): PUBLIC, ("osd", "public_network"): BACK}, True),
+        ({("global", "cluster_network"): f"{BACK}, {PUBLIC}"}, False),
+        ({("global", "cluster_network"): BACK, ("osd/host:a", "cluster_network"): PUBLIC}, False),
+    ],
+)
+def test_a_note_says_that_running_osds_would_not_start_again(options, warned):
+    config = tuple(
+        Setting(section=who, name=name, value=options[who, name]) for who, name in options
+    )
+    running = facts.changed(facts.healthy(), cluster=facts.view(config=config))
+    notices = planning.plan(facts.spec(), running).notices
+    assert any(notice.code == "NoOsdAddress" for notice in notices) is warned

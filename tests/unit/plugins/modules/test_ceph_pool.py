@@ -4,6 +4,7 @@ It never deletes a pool.
 """
 
 import errno
+import json
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
@@ -188,3 +189,24 @@ def test_min_size_is_set_again_after_a_new_size_has_reset_it(run, ceph):
     ceph.answers["osd dump"] = {"pools": [{**REPLICATED, "size": 3, "min_size": 2}]}
     run(ceph_pool, pools=[{**IMAGES, "size": 2, "parameters": {"min_size": "2"}}])
     assert [given["var"] for _, given in sent(ceph) if "var" in given] == ["size", "min_size"]
+
+
+def test_a_flag_that_forbids_a_change_is_cleared_before_it_and_set_after_it(run, ceph):
+    ceph.answers["osd dump"]["pools"] = [{**REPLICATED, "flags_names": "nosizechange"}]
+    parameters = {"nopgchange": "true", "nosizechange": "false", "pg_num": "128"}
+    run(ceph_pool, pools=[{**IMAGES, "size": 4, "parameters": parameters}])
+    order = [given["var"] for _, given in sent(ceph)]
+    assert order == ["nosizechange", "size", "pg_num", "nopgchange"]
+
+
+def test_an_earlier_value_is_stored_before_the_change_and_forgotten_only_after_it(run, ceph):
+    store = ceph.answers["config-key dump"] = {}
+    ceph.answers["config-key set"] = lambda key, inbuf: store.update({key: inbuf})
+    key = "ceph-orchestrator/intents/earlier/pool/images"
+    pool = {**IMAGES, "max_bytes": 9, "released": ["max_bytes"]}
+    ceph.answers["osd pool set-quota"] = CephError(errno.ETIMEDOUT, "no answer")
+    assert run(ceph_pool, pools=[pool], record=True)["failed"]
+    assert json.loads(store[key])["values"] == {"max_bytes": {"before": "4096", "ours": ["9"]}}
+    del ceph.answers["osd pool set-quota"]
+    run(ceph_pool, pools=[pool], record=True)
+    assert json.loads(store[key]) == {"id": REPLICATED["pool"], "values": {}}

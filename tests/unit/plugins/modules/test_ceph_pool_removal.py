@@ -52,6 +52,7 @@ def test_an_empty_pool_goes_with_its_profile_and_its_rule(run, ceph, answers):
     assert result["changed"] is True
     assert sent(ceph) == [
         ("osd pool delete", {"pool": "images", "pool2": "images", **sure}),
+        ("config-key rm", {"key": "ceph-orchestrator/intents/earlier/pool/images"}),
         ("osd erasure-code-profile rm", {"name": "images_ecprofile"}),
         ("osd crush rule rm", {"name": "images"}),
     ]
@@ -60,8 +61,10 @@ def test_an_empty_pool_goes_with_its_profile_and_its_rule(run, ceph, answers):
 def test_the_rule_of_a_pool_that_is_gone_already_goes_too(run, ceph, answers):
     run(ceph_pool, removed=["old", "replicated_rule"])
     assert [name for name, _ in sent(ceph)] == [
+        "config-key rm",
         "osd erasure-code-profile rm",
         "osd crush rule rm",
+        "config-key rm",
         "osd erasure-code-profile rm",
     ]
 

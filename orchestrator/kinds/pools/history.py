@@ -1,0 +1,99 @@
+"""What our record of a pool adds to its plan: that it was lost, and which settings go back."""
+
+from dataclasses import replace
+
+from orchestrator.kinds import takeover
+from orchestrator.kinds.pools import changes, owners, safety
+from orchestrator.kinds.pools.spec import PoolSpec
+from orchestrator.model import losses
+from orchestrator.model.derived import derived
+from orchestrator.model.facts import Cluster, Pool
+from orchestrator.model.plan import Change
+from orchestrator.planning.options import earlier_values, option_values
+from orchestrator.planning.options.earlier_values import Dropped
+
+_SCOPE = "pool/"
+_QUOTAS = ("max_bytes", "max_objects")
+_WORDS = (
+    *("compression_mode", "compression_algorithm", "csum_type"),
+    *("fingerprint_algorithm", "dedup_chunk_algorithm"),
+)
+"""The parameters that Ceph clears with `unset`. It clears numbers and flags with 0."""
+
+
+def mark_if_lost(creation: Change, name: str, owner_tag: str, cluster: Cluster) -> Change:
+    """Mark the creation of a pool if Ceph has had this pool before."""
+    pool_id = earlier_values.record(f"{_SCOPE}{name}", cluster).get("id")
+    if pool_id is None and name not in _lost_without_record(cluster):
+        return creation
+    kind, owner = owners.parse_owner(owner_tag)
+    if renamed := next((pool.name for pool in cluster.pools or () if pool.id == pool_id), ""):
+        return losses.mark(creation, kind, owner, f"its data is in the pool now named {renamed}")
+    return losses.mark(creation, kind, owner)
+
+
+@derived
+def _lost_without_record(cluster: Cluster) -> frozenset[str]:
+    """Earlier versions recorded no pools. But a lost pool leaves the CRUSH rule of its name."""
+    prefix = f"{earlier_values.TOPIC}{_SCOPE}"
+    if cluster.intents is None or any(name.startswith(prefix) for name in cluster.intents):
+        return frozenset()
+    unused = {rule.name for rule in cluster.crush_rules} - {
+        pool.rule for pool in cluster.pools or ()
+    }
+    return frozenset(
+        name for name in unused if not takeover.stored_record(f"NewPool/{name}", cluster)
+    )
+
+
+def dropped_settings(spec: PoolSpec, pool: Pool, cluster: Cluster) -> Dropped:
+    """Return the quotas and parameters that we have set, and that the spec no longer has."""
+    record = earlier_values.record(f"{_SCOPE}{pool.name}", cluster)
+    if not record.get("values") or record.get("id", pool.id) != pool.id:
+        return earlier_values.NOTHING
+    quotas = {"max_bytes": changes.quota_bytes(spec), "max_objects": spec.quotas.max_objects}
+    named = {*changes.parameters(spec), *(name for name in quotas if quotas[name] is not None)}
+    current = {**pool.parameters, "crush_rule": pool.rule}
+    current |= {"max_bytes": str(pool.max_bytes), "max_objects": str(pool.max_objects)}
+    dropped = earlier_values.dropped(record, named, current)
+    back = {
+        name: value
+        for name, before in dropped.back.items()
+        for value in [_value_to_restore(name, before, spec, pool, cluster)]
+        if not option_values.are_equivalent(current.get(name, "0"), value)
+    }
+    return replace(dropped, back=back)
+
+
+def with_earlier_values(spec: PoolSpec, dropped: Dropped) -> PoolSpec:
+    """Return the spec as if it named the earlier values. So they get all checks of an edit."""
+    if not dropped.back:
+        return spec
+    quotas = {name: int(value) for name, value in dropped.back.items() if name in _QUOTAS}
+    parameters = {name: value for name, value in dropped.back.items() if name not in _QUOTAS}
+    return spec.model_copy(
+        update={
+            "quotas": spec.quotas.model_copy(update=quotas),
+            "parameters": {**parameters, **spec.parameters},
+        }
+    )
+
+
+def _value_to_restore(name: str, before: str, spec: PoolSpec, pool: Pool, cluster: Cluster) -> str:
+    if name == "min_size":
+        return str(_min_size(before, spec, pool, cluster))
+    if name == "crush_rule":
+        earlier = before or pool.name
+        return earlier if any(rule.name == earlier for rule in cluster.crush_rules) else pool.rule
+    if name == "pg_autoscale_mode" and not before:
+        option = "osd_pool_default_pg_autoscale_mode"
+        modes = {setting.who: setting.value for setting in cluster.config if setting.name == option}
+        return modes.get("mon", modes.get("global", "on"))
+    return before or ("unset" if name in _WORDS else "0")
+
+
+def _min_size(before: str, spec: PoolSpec, pool: Pool, cluster: Cluster) -> int:
+    """The earlier `min_size` of a replicated pool may be that of another size, and unsafe now."""
+    if not pool.erasure_coded:
+        return safety.default_min_size(spec.replicated.size or pool.size, cluster)
+    return int(before) if before else min(pool.data_chunks + 1, pool.size - 1)

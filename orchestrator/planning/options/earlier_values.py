@@ -1,0 +1,57 @@
+"""Decides what becomes of a full ratio, mgr module or pool setting that has left the manifest.
+
+The rule is that of Ceph's options: if the setting still has the value that we gave it, it gets its
+earlier value back. Otherwise it stays. Without a record it was never ours.
+"""
+
+from collections.abc import Collection, Iterator, Mapping
+from dataclasses import dataclass, field
+from typing import Any
+
+from orchestrator.model.facts import Cluster
+from orchestrator.model.plan import Action, Change
+from orchestrator.planning.options import option_values
+
+TOPIC = "earlier/"
+WHY = "the manifest no longer sets it"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Dropped:
+    """The settings that were ours. `back` has those that change, with "" for "it had no value"."""
+
+    names: tuple[str, ...] = ()
+    back: Mapping[str, str] = field(default_factory=dict)
+
+    def releases(self, of_what: str) -> Iterator[Change]:
+        """Yield a change for each setting of which only our record ends."""
+        return (release(f"{name} {of_what}") for name in self.names if name not in self.back)
+
+
+NOTHING = Dropped()
+
+
+def release(subject: str) -> Change:
+    return Change(action=Action.RELEASE, subject=subject, reason=f"{WHY}, and it stays as it is")
+
+
+def record(scope: str, cluster: Cluster | None) -> Mapping[str, Any]:
+    return ((cluster.intents if cluster else None) or {}).get(f"{TOPIC}{scope}", {})
+
+
+def dropped(
+    stored: Mapping[str, Any], in_manifest: Collection[str], current: Mapping[str, object]
+) -> Dropped:
+    values = stored.get("values", {})
+    names = tuple(name for name in sorted(values) if name not in in_manifest)
+    back = {
+        name: values[name]["before"]
+        for name in names
+        if _goes_back(values[name], str(current.get(name, "0")))
+    }
+    return Dropped(names=names, back=back)
+
+
+def _goes_back(entry: Mapping[str, Any], present: str) -> bool:
+    is_ours = any(option_values.are_equivalent(present, ours) for ours in entry["ours"])
+    return is_ours and not option_values.are_equivalent(present, entry["before"])

@@ -1,0 +1,86 @@
+"""Records which value a setting had before we changed it, so that it can go back.
+
+There is one record for the full ratios, one for the mgr modules, and one for each pool. The options
+of the config database have their own, in `owned`.
+"""
+
+from __future__ import annotations
+
+import json
+from contextlib import contextmanager
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_value
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import intents
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterator, Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+    Record = Mapping[str, Any]
+
+_TOPIC = "earlier/"
+PREFIX = f"{intents.PREFIX}{_TOPIC}"
+
+
+def noted(
+    record: Record, current: Mapping[str, object], wanted: Mapping[str, object]
+) -> dict[str, Any]:
+    """Return the record that must be stored before the settings get the `wanted` values.
+
+    Ceph may refuse a new value. So the value that we set before it still counts as ours.
+    """
+    values = dict(record.get("values", {}))
+    for name, value in wanted.items():
+        present = str(current.get(name, ""))
+        if not config_value.are_equivalent(present, str(value)):
+            entry = values.get(name, {"before": present, "ours": []})
+            in_force = [
+                ours for ours in entry["ours"] if config_value.are_equivalent(present, ours)
+            ]
+            values[name] = {**entry, "ours": [*in_force, str(value)]}
+    return {**record, "values": values} if values else dict(record)
+
+
+def without(record: Record, names: Collection[str]) -> dict[str, Any]:
+    values = {name: entry for name, entry in record.get("values", {}).items() if name not in names}
+    return {**record, "values": values} if "values" in record else dict(record)
+
+
+def read(client: CephClient) -> dict[str, Record]:
+    stored = intents.parse(client.command("config-key dump", key=PREFIX))
+    return {name.removeprefix(_TOPIC): record for name, record in stored.items()}
+
+
+def write(client: CephClient, before: Mapping[str, Record], after: Mapping[str, Record]) -> None:
+    """Store the records that have changed, all at the same time."""
+    due = [
+        ("config-key set", {"key": f"{PREFIX}{scope}", "inbuf": json.dumps(record).encode()})
+        for scope, record in after.items()
+        if record != before.get(scope, {})
+    ]
+    for answer in client.together(due):
+        if isinstance(answer, Exception):
+            raise answer
+
+
+@contextmanager
+def recording(
+    client: CephClient,
+    scope: str,
+    current: Mapping[str, object],
+    wanted: Mapping[str, object],
+    released: Collection[str],
+) -> Iterator[None]:
+    """Record the changes that the block makes. If it succeeds, forget the `released` settings."""
+    if not wanted and not released:
+        yield
+        return
+    stored = read(client)
+    during = noted(stored.get(scope, {}), current, wanted)
+    write(client, stored, {scope: during})
+    yield
+    write(client, {scope: during}, {scope: without(during, released)})

@@ -1,0 +1,68 @@
+"""Keeps a record of each of our pools: its id, and the earlier values of its settings.
+
+The owner tag is lost with its pool. Only this record tells a lost pool from one that never was.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import earlier_values
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Mapping
+
+    Pool = Mapping[str, Any]
+    Records = Mapping[str, Mapping[str, Any]]
+
+_QUOTAS = ("max_bytes", "max_objects")
+_LASTING = ("pg_num", "pgp_num", "hashpspool", "allow_ec_overwrites", "allow_ec_optimizations")
+"""These never go back: Ceph does not allow it, or all data would move for nothing."""
+
+
+def key(pool: str) -> str:
+    return f"{earlier_values.PREFIX}{_scope(pool)}"
+
+
+def before_changes(
+    stored: Records, wanted: Iterable[Pool], existing: Mapping[str, Pool]
+) -> Records:
+    """Return all records as they must be before the pools are made or changed."""
+    records = dict(stored)
+    for pool in wanted:
+        present = existing.get(pool["name"])
+        records[_scope(pool["name"])] = earlier_values.noted(
+            _valid_record(stored, present) if present else {},
+            {**_settings(present), "crush_rule": present["rule"]} if present else {},
+            _settings(pool),
+        )
+    return records
+
+
+def after_changes(stored: Records, done: Iterable[Pool], existing: Mapping[str, Pool]) -> Records:
+    """Return the records of the pools that are `done`, and of all others with an owner tag."""
+    released = {pool["name"]: pool["released"] for pool in done}
+    return {
+        _scope(name): {
+            **earlier_values.without(_valid_record(stored, pool), released.get(name, ())),
+            "id": pool["id"],
+        }
+        for name, pool in existing.items()
+        if pool["owner"] or name in released
+    }
+
+
+def _scope(pool: str) -> str:
+    return f"pool/{pool}"
+
+
+def _valid_record(stored: Records, pool: Pool) -> Mapping[str, Any]:
+    record = stored.get(_scope(pool["name"]), {})
+    return record if record.get("id", pool["id"]) == pool["id"] else {}
+
+
+def _settings(pool: Pool) -> dict[str, object]:
+    return {
+        **{name: value for name, value in pool["parameters"].items() if name not in _LASTING},
+        **{name: pool[name] for name in _QUOTAS if pool[name] is not None},
+    }

@@ -1,0 +1,93 @@
+"""Lost pools, namespaces and users are called new, and dropped settings of a pool go back."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.kinds import planning
+from orchestrator.kinds.clients.spec import ClientSpec
+from orchestrator.kinds.pools.namespace_spec import NamespaceSpec
+from orchestrator.model import losses
+from orchestrator.model.facts import AuthEntity, Owned
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Child
+from tests.fakes.pools import IMAGES, OWNERS, described, stored
+
+POOL = described("CephBlockPool", {})
+
+
+def lost(wanted, facts):
+    changes = (change for plan in planning.plan_each_kind(wanted, facts) for change in plan.changes)
+    return {loss.owner: loss.cost for loss in losses.planned(changes)}
+
+
+def beside_the_pool(kind, spec):
+    child = Child(key=ObjectKey(kind, "rook-ceph", "team"), spec=spec)
+    return replace(POOL, children=(*POOL.children, child))
+
+
+@pytest.mark.parametrize(("kind", "pool"), OWNERS.items())
+def test_a_pool_is_lost_only_if_its_creation_had_succeeded(kind, pool):
+    wanted, key = described(kind, {}), f"earlier/pool/{pool}"
+    assert list(lost(wanted, stored(intents={key: {"id": 4}}))) == [f"{kind}/images"]
+    assert not lost(wanted, stored(intents={key: {"values": {}}}))
+
+
+def test_without_records_the_crush_rule_tells_of_a_lost_pool():
+    assert lost(POOL, stored(intents={}))
+    assert not lost(POOL, stored(intents={}, crush_rules=()))
+    assert not lost(POOL, stored(intents={}, made={"NewPool/images": "CephBlockPool=images"}))
+
+
+def test_the_data_of_a_renamed_pool_is_not_called_lost():
+    facts = stored(replace(IMAGES, name="old"), intents={"earlier/pool/images": {"id": 1}})
+    assert lost(POOL, facts) == {"CephBlockPool/images": "its data is in the pool now named old"}
+
+
+@pytest.mark.parametrize(
+    ("record", "listed", "is_lost"),
+    [("1", (), True), ("1", ("team",), False), ("1", None, False), ("new-1", (), False)],
+)
+def test_the_pool_tells_whether_a_namespace_is_there(record, listed, is_lost):
+    kind = "CephBlockPoolRadosNamespace"
+    facts = stored(
+        IMAGES, made={f"{kind}/images/team": record}, rados_namespaces={"images": listed}
+    )
+    wanted = beside_the_pool(kind, NamespaceSpec(block_pool_name="images"))
+    assert list(lost(wanted, facts)) == [f"{kind}/images/team"] * is_lost
+
+
+def test_a_lost_user_has_a_new_key():
+    wanted = beside_the_pool("CephClient", ClientSpec(caps={"mon": "allow r"}))
+    auth = (AuthEntity(entity="client.admin", caps={}),)
+    assert not lost(wanted, stored(IMAGES, auth=auth))
+    assert lost(wanted, stored(IMAGES, auth=auth, owned=Owned(clients=("client.team",)))) == {
+        "CephClient/team": "its old key no longer works, and applications need the new one"
+    }
+
+
+def after_dropping(name, before, ours, pool):
+    record = {"id": 1, "values": {name: {"before": before, "ours": [ours]}}}
+    (plan,) = planning.plan_each_kind(POOL, stored(pool, intents={"earlier/pool/images": record}))
+    return plan.roles["pools"]["pools_wanted"][0] if plan.changes else None
+
+
+@pytest.mark.parametrize(
+    ("name", "before", "ours", "back"),
+    [
+        ("compression_mode", "", "force", "unset"),
+        ("compression_mode", "passive", "force", "passive"),
+        ("target_size_ratio", "", "0.5", "0"),
+        ("pg_autoscale_mode", "", "off", "on"),
+        ("min_size", "1", "3", "2"),
+    ],
+)
+def test_a_dropped_parameter_goes_back(name, before, ours, back):
+    given = after_dropping(name, before, ours, replace(IMAGES, parameters={name: ours}))
+    assert (given["parameters"], given["released"]) == ({name: back}, [name])
+
+
+def test_a_dropped_quota_goes_back_only_if_it_is_ours():
+    assert after_dropping("max_bytes", "", "9", replace(IMAGES, max_bytes=9))["max_bytes"] == 0
+    assert "max_bytes" not in after_dropping("max_bytes", "", "9", replace(IMAGES, max_bytes=8))
+    assert after_dropping("max_bytes", "", "9", replace(IMAGES, id=2, max_bytes=9)) is None

@@ -1,0 +1,66 @@
+"""A setting that leaves the manifest goes back if we have set it. The modules write the records."""
+
+from dataclasses import replace
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.earlier_values import (
+    noted,
+)
+
+from orchestrator import planning
+from orchestrator.model.facts import OsdUsage
+from tests.fakes import facts
+
+USUAL = {"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95}
+RAISED = noted({}, USUAL, {"full": 0.98})
+BACK = "set full ratio of OSDs: 0.95 instead of 0.98: the manifest no longer sets it"
+STAYS = "the manifest no longer sets it, and it stays as it is"
+
+
+def planned(scope, record, **view):
+    cluster = facts.view(intents={f"earlier/{scope}": record}, **view)
+    spec = facts.spec(mgr={"count": 2}, storage={"useAllNodes": True})
+    return planning.plan(spec, facts.changed(facts.healthy(), cluster=cluster))
+
+
+def lines(plan):
+    return [f"{change.action} {change.subject}: {change.reason}" for change in plan.changes]
+
+
+@pytest.mark.parametrize(
+    ("record", "present", "expected"),
+    [
+        pytest.param(RAISED, 0.98, [BACK], id="ours"),
+        pytest.param(noted(RAISED, {"full": 0.98}, {"full": 0.99}), 0.98, [BACK], id="failed edit"),
+        pytest.param(RAISED, 0.97, [f"release full ratio of OSDs: {STAYS}"], id="changed by hand"),
+        pytest.param(noted({}, {"full": 0.98}, {"full": 0.98}), 0.98, [], id="adopted"),
+    ],
+)
+def test_a_dropped_ratio(record, present, expected):
+    plan = planned("full-ratios", record, full_ratios=USUAL | {"full": present})
+    assert lines(plan) == expected
+    assert [step.released_ratios for step in plan.steps] == [("full",)] * len(expected)
+
+
+def test_the_full_ratio_does_not_go_back_while_that_would_stop_all_writes():
+    usage = {0: OsdUsage(size=100, used=96)}
+    plan = planned("full-ratios", RAISED, full_ratios=USUAL | {"full": 0.98}, osd_usage=usage)
+    assert (lines(plan), [reason.code for reason in plan.blocked]) == ([], ["FullRatioTooLow"])
+
+
+@pytest.mark.parametrize(
+    ("name", "ours", "present", "action"),
+    [
+        ("alerts", 1, 1, "disable"),
+        ("iostat", 0, 0, "enable"),
+        ("alerts", 1, 0, "release"),
+        ("snap_schedule", 1, 1, "release"),
+    ],
+)
+def test_a_dropped_mgr_module(name, ours, present, action):
+    known = facts.view().mgr_modules
+    enabled = ("prometheus", *[name] * present)
+    modules = replace(known, enabled=enabled, available=("prometheus", name))
+    plan = planned("mgr-modules", noted({}, {name: 1 - ours}, {name: ours}), mgr_modules=modules)
+    assert [line.partition(":")[0] for line in lines(plan)] == [f"{action} mgr module {name}"]
+    assert plan.first.modules[0].released
