@@ -1,0 +1,66 @@
+"""The CephCluster: its options, mgr modules and daemons. The client needs mon, mgr and OSD."""
+
+from tests.laws.cases import ByHand, Edit, Mistake, Row, document
+from tests.laws.rows.pools import SHARED
+
+ROWS = [
+    Row(
+        manifest=document(
+            "CephCluster",
+            "laws",
+            cephConfig={"osd": {"osd_max_scrubs": "2"}},
+            storage={"backfillFullRatio": 0.91},
+        ),
+        needs=[SHARED],
+        fill="printf kept | rados --pool law-shared put note -",
+        empty="rados --pool law-shared rm note",
+        use="""ceph osd df > /dev/null; rados --pool law-shared setxattr note used yes
+            rados --pool law-shared get note -""",
+        sees="kept",
+        shape="""ceph osd dump | grep full_ratio
+            ceph config get osd osd_max_scrubs; ceph config get osd osd_scrub_begin_hour
+            ceph mgr module ls | grep -E '^(alerts|iostat|prometheus) '
+            ceph health --format json | grep -c OSD_NEARFULL || true
+            ceph auth get mgr.a | grep caps; ceph auth get osd.0 | grep caps""",
+        daemons=["mon", "mgr", "osd"],
+        edits={
+            "settings": Edit(
+                spec={
+                    "cephConfig": {"osd": {"osd_max_scrubs": None, "osd_scrub_begin_hour": "3"}},
+                    "storage": {"nearFullRatio": 0.8, "backfillFullRatio": None},
+                    "healthCheck": {"muteHealthWarning": {"OSD_NEARFULL": {"policy": "mute"}}},
+                }
+            ),
+            "modules": Edit(
+                spec={
+                    "mgr": {
+                        "modules": [
+                            {"name": "alerts", "enabled": True},
+                            {"name": "iostat", "enabled": False},
+                        ]
+                    }
+                }
+            ),
+        },
+        mistakes={
+            "good and bad option": Mistake(
+                spec={
+                    "cephConfig": {"osd": {"osd_max_scrubs": "few", "osd_scrub_begin_hour": "3"}}
+                },
+                says="osd_max_scrubs",
+            ),
+            "ratios out of order": Mistake(
+                spec={"storage": {"backfillFullRatio": 0.99}}, says="0.99"
+            ),
+        },
+        by_hand={
+            "settings": ByHand(
+                do="""ceph config rm osd osd_max_scrubs; ceph osd set-backfillfull-ratio 0.93
+                    ceph mgr module disable prometheus""",
+                says="0.91 instead of 0.93",
+            ),
+            "user of a mgr": ByHand(do="ceph auth rm mgr.a", says="mgr.a"),
+            "stopped OSD": ByHand(do="systemctl stop ceph-osd@0", says="osd.0", only="hosts"),
+        },
+    )
+]

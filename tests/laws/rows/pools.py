@@ -1,0 +1,128 @@
+"""Pools, their namespaces and their users, each with a client that writes and reads an image."""
+
+from tests.laws.cases import ByHand, Client, Edit, Mistake, Row, document
+
+SHARED = document("CephBlockPool", "law-shared", replicated={"size": 1})
+SURE = "--yes-i-really-really-mean-it"
+CAPS = {"mon": "profile rbd", "osd": "profile rbd pool=law-shared"}
+
+
+def with_image(place: str) -> dict[str, str]:
+    return {
+        "fill": f"echo kept | rbd import --no-progress - {place}/kept",
+        "empty": f"rbd rm --no-progress {place}/kept",
+        "use": f"rbd image-meta set {place}/kept used yes; rbd export {place}/kept - | head -c 4",
+        "sees": "kept",
+    }
+
+
+def read_and_write(client: Client) -> str:
+    given = client.credentials("CephClient/law-app", "rook-ceph-client-law-app")
+    key = given.get("userKey") or given["CEPH_KEY"]
+    return client.sh(
+        f"""printf '[client.law-app]\\nkey = {key}\\n' > /tmp/law-app.keyring
+        app='rados --id law-app --keyring /tmp/law-app.keyring --pool law-shared'
+        $app get note -
+        if $app setxattr note used yes 2>/dev/null; then echo ' and writes'; fi"""
+    ).strip()
+
+
+ROWS = [
+    Row(
+        manifest=document(
+            "CephBlockPool",
+            "law-images",
+            replicated={"size": 1},
+            parameters={"compression_mode": "passive"},
+        ),
+        **with_image("law-images"),
+        # The autoscaler chooses the number of placement groups.
+        shape="""ceph osd pool get law-images all | grep -vE '^pgp?_num:'
+            ceph osd pool get-quota law-images | sed 's/(current.*//'
+            ceph osd pool application get law-images
+            ceph config dump | grep -c 'rbd_stats_pools.*law-images' || true""",
+        daemons=["osd"],
+        edits={
+            "more fields": Edit(
+                spec={
+                    "quotas": {"maxSize": "1Gi", "maxObjects": 1000},
+                    "enableRBDStats": True,
+                    "parameters": {
+                        "csum_type": "xxhash32",
+                        "compression_required_ratio": "0.7",
+                        "nosizechange": "true",
+                        "pg_autoscale_mode": "warn",
+                    },
+                }
+            ),
+            "fewer fields": Edit(spec={"parameters": None}),
+        },
+        mistakes={
+            "good and bad parameter": Mistake(
+                spec={"parameters": {"compression_algorithm": "zstd", "csum_type": "crc33"}},
+                says="crc33",
+            ),
+            "class without disks": Mistake(
+                spec={"deviceClass": "tape", "enableCrushUpdates": True}, says="tape"
+            ),
+        },
+        by_hand={
+            "parameter": ByHand(
+                do="ceph osd pool set law-images compression_mode force",
+                says="passive instead of force",
+            ),
+            "removed": ByHand(
+                do=f"ceph osd pool rm law-images law-images {SURE}",
+                says="pool law-images",
+                loses_data=True,
+            ),
+        },
+    ),
+    Row(
+        manifest=document("CephBlockPoolRadosNamespace", "law-team", blockPoolName="law-shared"),
+        needs=[SHARED],
+        **with_image("law-shared/law-team"),
+        shape="rbd namespace ls law-shared",
+        daemons=["osd"],
+        mistakes={
+            "unknown pool": Mistake(spec={"blockPoolName": "law-typo"}, says="blockPoolName")
+        },
+        by_hand={
+            "removed": ByHand(
+                do="rbd rm law-shared/law-team/kept; rbd namespace remove law-shared/law-team",
+                says="namespace law-team",
+                loses_data=True,
+            ),
+            "pool removed": ByHand(
+                do=f"ceph osd pool rm law-shared law-shared {SURE}",
+                says="namespace law-team of pool law-shared is gone",
+                loses_data=True,
+            ),
+        },
+        lacks={"edits": "only its mirroring can change, and that needs a second cluster"},
+    ),
+    Row(
+        manifest=document("CephClient", "law-app", caps=CAPS),
+        needs=[SHARED],
+        fill="printf reads | rados --pool law-shared put note -",
+        empty="rm -f /tmp/law-app.keyring; rados --pool law-shared rm note",
+        use=read_and_write,
+        sees="reads and writes",
+        shape="ceph auth get client.law-app | grep caps",
+        daemons=["mon"],
+        edits={
+            "other caps": Edit(
+                spec={"caps": {"osd": "allow r pool=law-shared", "mgr": "allow r"}}, sees="reads"
+            )
+        },
+        mistakes={
+            "misspelt cap": Mistake(spec={"caps": {"osd": "allow rw pol=law-shared"}}, says="pol=")
+        },
+        by_hand={
+            "caps": ByHand(do="ceph auth caps client.law-app mon 'allow r'", says="caps of user"),
+            "removed": ByHand(
+                do="ceph auth rm client.law-app", says="old key no longer works", loses_data=True
+            ),
+        },
+    ),
+]
