@@ -82,6 +82,7 @@ nav:
       - Every command: commands.md
       - Packages on hosts: packages.md
       - Daily operations: operations.md
+      - Edits and changes by hand: laws.md
       - Replace disks, take hosts out: disks-and-hosts.md
       - Files and folders: files.md
       - Watching, as a service: watch.md

@@ -126,7 +126,7 @@ model.spec.mgr.Mgr:
   allowMultiplePerNode: Allows several mgrs on one host.
   count: The number of mgrs. One is active, and the others stand by to take over.
   hostNetwork: Whether mgrs use the network of their node. Without it `spec.network` decides.
-  modules: Modules to turn on or off. Those that are not listed stay as they are.
+  modules: Modules to turn on or off. One that leaves the list gets its earlier state back.
 
 model.spec.mgr.Module:
   name: The module's name, as in `ceph mgr module ls`.

@@ -15,7 +15,7 @@ kinds.pools.spec.PoolSpec:
   failureDomain: The CRUSH type over which copies or chunks are spread, such as `osd`, `host` or `rack`.
   mirroring: Mirroring of RBD images to another cluster.
   parameters: Pool settings as for `ceph osd pool set`. All values are strings.
-  quotas: Limits for the pool. If a field is missing, the pool keeps its present limit.
+  quotas: Limits for the pool. If you remove a field, the pool gets its earlier limit back.
   replicated: Stores whole copies of the data. Use either this or `erasureCoded`.
   statusCheck: Periodic checks of the pool.
 
