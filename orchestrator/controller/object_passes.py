@@ -15,8 +15,8 @@ from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.object_changes import cluster_view
 from orchestrator.controller.passes import Tell
 from orchestrator.controller.verdict import RESYNC_SECONDS
+from orchestrator.kinds import dependents, replicated, states, upgrading
 from orchestrator.kinds import planning as beside
-from orchestrator.kinds import replicated, states, upgrading
 from orchestrator.kinds.states import Phase, State
 from orchestrator.model import key_generations, losses
 from orchestrator.model.derived import grouped
@@ -258,7 +258,8 @@ class ObjectPasses:
                 text = "; ".join(dict.fromkeys(failure.message for failure in outcome.failures))
                 self._write_status(resource, states.held_state(resource.kind, text))
                 return False
-        for notice in plan.notices:
+        affected = dependents.notices(resource.kind, resource.child, facts) if plan.changes else ()
+        for notice in (*plan.notices, *affected):
             self.tell(resource.raw, WARNING, notice.code, notice.message)
         return True
 
@@ -317,13 +318,13 @@ class ObjectPasses:
 
         The dependents are also written to the status of `resource`.
         """
-        dependents = self.objects.dependents(resource, every)
-        if dependents:
+        blocking = self.objects.dependents(resource, every)
+        if blocking:
             self._write_status(
                 resource,
-                states.blocked_by_dependents_state(resource.kind, resource.child, dependents),
+                states.blocked_by_dependents_state(resource.kind, resource.child, blocking),
             )
-        return bool(dependents)
+        return bool(blocking)
 
     def _validate(self, resource: Found) -> bool:
         """Return True if the resource is valid. Otherwise write the problems to its status."""

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
-from orchestrator.kinds import planning
+from orchestrator.kinds import dependents, planning
 from orchestrator.kinds.references import referenced_names
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.facts import Facts
@@ -89,11 +89,17 @@ def plan_deletion(
     )
     work = planning.merge_into_step([one for _, one in found], cluster_plan)
     blocked = tuple(reason for _, one in found for reason in one.blocked)
+    going = [child for child, removal in found if removal.changes]
     return Plan(
         steps=(work,) if work and not refused else (),
         blocked=(*refused, *blocked),
-        notices=tuple(
-            _still_in_manifest_notice(child) for child, one in found if one.changes and child.source
+        notices=(
+            *(
+                notice
+                for child in going
+                for notice in dependents.notices(_kind(child), child, facts)
+            ),
+            *(_still_in_manifest_notice(child) for child in going if child.source),
         ),
         fsid=cluster_plan.fsid,
         mons=cluster_plan.mons,

@@ -121,7 +121,9 @@ def _exports(client: Client) -> dict[str, object]:
 _NFS = Row(
     manifest=document("CephNFS", "office", server={"active": 1}, exports=[DOCS, NESTED]),
     needs=[FILESYSTEM],
-    fill=in_filesystem("write('/docs/note', b'new '); write('/archive/note', b'old ')"),
+    fill=in_filesystem("write('/docs/note', b'new '); write('/archive/note', b'old ')")
+    + "; "
+    + in_filesystem("fs.symlink('archive', '/fresh'); fs.rename('/fresh', '/link')"),
     use=partial(
         _nfs,
         """
@@ -146,6 +148,9 @@ _NFS = Row(
             spec={"exports": [DOCS | {"path": "/docs/note"}, NESTED]},
             says="a file is in its place",
             short=True,
+        ),
+        "path of a link": Mistake(
+            spec={"exports": [DOCS, NESTED | {"path": "/link"}]}, says="is not a dir"
         ),
         "renamed onto a file": Mistake(
             spec={"exports": [DOCS, NESTED | {"pseudoPath": "/docs/note"}]},

@@ -1,0 +1,122 @@
+"""Names what stops working when a resource is deleted, although it does not prevent that.
+
+The names come from Ceph, so they include what no manifest describes. What prevents a deletion is in
+`Kind.needed_by`, and what goes with the resource is in its own plan.
+"""
+
+import re
+from collections.abc import Callable, Iterator, Mapping
+from functools import partial
+from typing import Any
+
+from orchestrator.kinds import takeover
+from orchestrator.kinds.buckets import bindings
+from orchestrator.kinds.mirroring.target import FILESYSTEM, POOL, Target
+from orchestrator.kinds.nfs import exports
+from orchestrator.kinds.nfs.drift import InCeph
+from orchestrator.kinds.notifications import records
+from orchestrator.model import wording
+from orchestrator.model.facts import Facts
+from orchestrator.model.file_facts import Files
+from orchestrator.model.manifest.kind import Kind
+from orchestrator.model.objects import Child
+from orchestrator.model.plan import Reason
+
+_MOST_NAMES = 20
+
+
+def notices(kind: Kind, child: Child[Any], facts: Facts) -> tuple[Reason, ...]:
+    name, find = kind.called(child), _FINDERS.get(kind.name)
+    if not find or not (names := tuple(find(name, child, facts))):
+        return ()
+    listed = wording.join_limited(names, _MOST_NAMES)
+    text = f"these depend on {kind.name}/{name}, and lose it: {listed}"
+    return (Reason(code="DeletionAffects", message=text),)
+
+
+def _of_filesystem(name: str, _child: Child[Any], facts: Facts) -> Iterator[str]:
+    files = _files(facts)
+    if (tree := files.trees.get(name)) and tree.sender:
+        yield f"the cluster {tree.sender} that mirrors into it (first remove the peer there)"
+    elif name in files.tree_errors:
+        yield f"any cluster that mirrors into it (unknown: {files.tree_errors[name]})"
+    yield from _peers(Target(FILESYSTEM, name), facts)
+    yield from _exports(name, "", facts)
+    yield from _users(facts, f"data={name}")
+
+
+def _of_group(name: str, _child: Child[Any], facts: Facts) -> Iterator[str]:
+    filesystem, _, group = name.partition("/")
+    yield from _exports(filesystem, f"/volumes/{group}", facts)
+    yield from _users(facts, f"data={filesystem}", f"path=/volumes/{group}")
+
+
+def _of_pool_or_namespace(name: str, _child: Child[Any], facts: Facts) -> Iterator[str]:
+    pool, _, namespace = name.partition("/")
+    if Target(POOL, pool, namespace).record(facts):
+        yield f"the clusters that take part in the {Target(POOL, pool, namespace).subject}"
+    yield from _users(facts, f"pool={pool}", *([f"namespace={namespace}"] if namespace else []))
+
+
+def _of_nfs(name: str, _child: Child[Any], facts: Facts) -> Iterator[str]:
+    ours = exports.records(name, facts)
+    for path in InCeph(name, facts).exports:
+        if path not in ours or ours[path].startswith(takeover.TAKEN):
+            yield f"export {path} of {name}"
+
+
+def _of_mirror_daemons(kind: str, _name: str, _child: Child[Any], facts: Facts) -> Iterator[str]:
+    for key in facts.cluster.mirroring if facts.cluster else ():
+        if key.startswith(f"{kind}/"):
+            yield Target(*key.split("/", 2)).subject
+
+
+def _of_claim(_name: str, claim: Child[Any], facts: Facts) -> Iterator[str]:
+    own = bindings.existing(claim, facts)
+    if own is None or own.retain or own.granted:
+        return  # the bucket stays
+    for namespace, name, other in bindings.all_recorded(facts):
+        if other.granted and (other.store, other.bucket) == (own.store, own.bucket):
+            yield f"claim {namespace}/{name}"
+    for notification in records.read(records.NOTIFICATION, facts):
+        if (notification.store, notification.bucket) == (own.store, own.bucket):
+            yield notification.subject
+
+
+def _files(facts: Facts) -> Files:
+    return facts.cluster.files if facts.cluster else Files()
+
+
+def _peers(target: Target, facts: Facts) -> Iterator[str]:
+    return (f"the mirror peer {peer['secret']}" for peer in target.record(facts).get("peers") or ())
+
+
+def _exports(filesystem: str, below: str, facts: Facts) -> Iterator[str]:
+    if why := _files(facts).nfs_error:
+        yield f"any NFS export of it (unknown: {why})"
+    for name, nfs in _files(facts).nfs.items():
+        for path, export in nfs.exports.items():
+            if export.filesystem == filesystem and f"{export.path}/".startswith(f"{below}/"):
+                yield f"export {path} of {name}"
+
+
+def _users(facts: Facts, *restrictions: str) -> Iterator[str]:
+    """Yield the users whose caps have all these words. Those of exports are named as exports."""
+    listed = (export for nfs in _files(facts).nfs.values() for export in nfs.exports.values())
+    of_exports = {export.user for export in listed}
+    for user in facts.cluster.auth if facts.cluster else ():
+        words = re.split(r"[\s,;]", re.sub("[\"']", "", " ".join(user.caps.values())))
+        if user.entity not in of_exports and set(restrictions) <= set(words):
+            yield f"user {user.entity}"
+
+
+_FINDERS: Mapping[str, Callable[[str, Child[Any], Facts], Iterator[str]]] = {
+    "CephBlockPool": _of_pool_or_namespace,
+    "CephBlockPoolRadosNamespace": _of_pool_or_namespace,
+    "CephFilesystem": _of_filesystem,
+    "CephFilesystemSubVolumeGroup": _of_group,
+    "CephFilesystemMirror": partial(_of_mirror_daemons, FILESYSTEM),
+    "CephRBDMirror": partial(_of_mirror_daemons, POOL),
+    "CephNFS": _of_nfs,
+    "ObjectBucketClaim": _of_claim,
+}
