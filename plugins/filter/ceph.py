@@ -10,6 +10,10 @@ from ansible.errors import AnsibleFilterError
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.letters import letter
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import mon_election
+from ansible_collections.ceph_orchestrator.ceph.plugins.plugin_utils.members import (
+    placed_mgrs,
+    placed_mons,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -360,6 +364,8 @@ class FilterModule:
             "mon_host": mon_host,
             "mon_members": mon_members,
             "peer_tokens": peer_tokens,
+            "placed_mgrs": placed_mgrs,
+            "placed_mons": placed_mons,
             "present_mons": present_mons,
             "monmap_arguments": monmap_arguments,
             "owned_by_nobody": owned_by_nobody,

@@ -47,14 +47,14 @@ def observe() -> list[MonStore]:
 def _inspect_store(mon_id: str) -> MonStore:
     path = str(DATA / f"{_PREFIX}{mon_id}")
     try:
-        view = _read_monmap(mon_id)
+        view = read_monmap(mon_id)
     except CephError as error:
         return MonStore(mon_id, path, problem=error.message)
     members = tuple(member.name for member in view.members)
     return MonStore(mon_id, path, view.fsid, view.epoch, members)
 
 
-def _read_monmap(mon_id: str) -> monmap.MonView:
+def read_monmap(mon_id: str) -> monmap.MonView:
     """Read the monmap from the mon's admin socket or, if that fails, from its store."""
     try:
         return monmap.read_from_socket(mon_id)

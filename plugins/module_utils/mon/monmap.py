@@ -51,6 +51,11 @@ class Member:
         """Return the IP without port."""
         return ip_of(self.addrs[0]) if self.addrs else ""
 
+    @property
+    def vector(self) -> str:
+        """Return all addresses as `mon_host` has them."""
+        return f"[{','.join(address.partition('/')[0] for address in self.addrs)}]"
+
 
 @dataclass(frozen=True)
 class MonView:

@@ -64,12 +64,8 @@ def _mon_host() -> str:
         except CephError:
             continue
         if view.quorum:
-            return ",".join(_address_vector(member.addrs) for member in view.members)
+            return ",".join(member.vector for member in view.members)
     return ""
-
-
-def _address_vector(addrs: tuple[str, ...]) -> str:
-    return f"[{','.join(address.partition('/')[0] for address in addrs)}]"
 
 
 def _keyring() -> str:

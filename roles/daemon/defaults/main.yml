@@ -59,3 +59,6 @@ daemon_cluster: {}
 
 # Ports to open besides the usual ones of the daemons' types, with `ceph_firewall: managed`.
 daemon_ports: []
+
+# Hosts that should have a mgr (entry point members).
+daemon_mgr_hosts: []

@@ -204,6 +204,38 @@ argument_specs:
         description: The inventory host on which cluster commands run.
         type: str
         required: true
+  members:
+    short_description: Find the mons and mgrs, and name new ones
+    description:
+      - Sets daemon_members, with mons and admin_host, and daemon_mgrs, with the mgrs of each host. It changes no host.
+    options:
+      daemon_supervisor:
+        description: The supervisor that runs the daemons.
+        type: str
+        choices: [systemd, kubernetes]
+        default: systemd
+      daemon_cluster:
+        description: In Kubernetes, the CephCluster that the daemons belong to.
+        type: dict
+        default: {}
+      ceph_admin_host:
+        description: The inventory host on which cluster commands run.
+        type: str
+      ceph_fsid:
+        description: The cluster's fsid. By default it is read from the hosts.
+        type: str
+      ceph_mons:
+        description: All mons of the cluster. If they are given, only mgrs are named.
+        type: list
+        elements: dict
+      ceph_public_network:
+        description: The network in which a new mon gets its address, if the inventory has none for its host.
+        type: str
+      daemon_mgr_hosts:
+        description: Hosts that should have a mgr.
+        type: list
+        elements: str
+        default: []
   identity:
     short_description: Write the cluster's identity
     description:

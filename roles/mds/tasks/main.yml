@@ -1,4 +1,12 @@
 ---
+- name: Find the mons
+  ansible.builtin.import_role:
+    name: ceph_orchestrator.ceph.daemon
+    tasks_from: members
+    rolespec_validate: false
+  when: ceph_mons is not defined
+  tags: always
+
 - name: Make the MDS's keys
   ansible.builtin.import_tasks: prepare.yml
   tags: mds_prepare

@@ -1,8 +1,7 @@
 ---
-_mds_mon_group: "{{ groups['mons'] | default([]) }}"
-_mds_by_hand: "{{ dict(_mds_mon_group | zip(_mds_mon_group | map('extract', hostvars, 'ansible_host'))) }}"
-_mds_mons: "{{ (ceph_mons | default(_mds_by_hand)) | ceph_orchestrator.ceph.mon_members }}"
-_mds_admin_host: "{{ ceph_admin_host | default(_mds_mons[0].host) }}"
+_mds_mons: "{{ ceph_mons | default(daemon_members.mons) | ceph_orchestrator.ceph.mon_members }}"
+_mds_admin_host: >-
+  {{ ceph_admin_host | default(ceph_mons[0].host) | default(daemon_members.admin_host) | default(groups.mons[0]) }}
 
 # An MDS's caps, and the path of its keyring.
 _mds_user:

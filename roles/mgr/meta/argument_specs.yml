@@ -39,7 +39,7 @@ argument_specs:
         type: str
       mgr_daemons:
         description:
-          - The mgrs of this host. By default there is one on each host of the group mgrs, named a, b, c and so on.
+          - The mgrs of this host. By default it keeps those that it has, or gets one with a free name.
         type: list
         elements: dict
         options:
@@ -72,6 +72,9 @@ argument_specs:
             description:
               - The address that it must have (I(port), I(scheme), I(path)). A module with another address is restarted.
             type: dict
+          released:
+            description: Whether the mons forget its earlier state afterwards.
+            type: bool
       mgr_ports:
         description:
           - Ports of the dashboard and the metrics to open, such as C(9283/tcp).

@@ -1,14 +1,11 @@
 ---
-_mgr_mon_group: "{{ groups['mons'] | default([]) }}"
-_mgr_by_hand: "{{ dict(_mgr_mon_group | zip(_mgr_mon_group | map('extract', hostvars, 'ansible_host'))) }}"
-_mgr_mons: "{{ (ceph_mons | default(_mgr_by_hand)) | ceph_orchestrator.ceph.mon_members }}"
-_mgr_admin_host: "{{ ceph_admin_host | default(_mgr_mons[0].host) }}"
+_mgr_mons: "{{ ceph_mons | default(daemon_members.mons) | ceph_orchestrator.ceph.mon_members }}"
+_mgr_admin_host: >-
+  {{ ceph_admin_host | default(ceph_mons[0].host) | default(daemon_members.admin_host) | default(groups.mons[0]) }}
 
-# By default each host of the group has one mgr, named a, b, c and so on. An orchestrator gives its own list.
-_mgr_group: "{{ groups['mgrs'] | default([inventory_hostname]) }}"
-_mgr_letter: "{{ _mgr_group.index(inventory_hostname) | ceph_orchestrator.ceph.letter }}"
-_mgr_daemons: "{{ mgr_daemons | default([] if ceph_targets is defined else [{'id': _mgr_letter}]) }}"
-
+# By default a host keeps its mgrs, or gets one with a free name. An orchestrator gives its own list.
+_mgr_group: "{{ (groups['mgrs'] | default([]) + ansible_play_hosts_all) | unique }}"
+_mgr_daemons: "{{ mgr_daemons | default([] if ceph_targets is defined else daemon_mgrs[inventory_hostname]) }}"
 
 # A mgr's caps, and the path of its keyring.
 _mgr_user:

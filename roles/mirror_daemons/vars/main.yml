@@ -1,9 +1,7 @@
 ---
-_mirror_daemons_mon_group: "{{ groups['mons'] | default([]) }}"
-_mirror_daemons_by_hand: >-
-  {{ dict(_mirror_daemons_mon_group | zip(_mirror_daemons_mon_group | map('extract', hostvars, 'ansible_host'))) }}
-_mirror_daemons_mons: "{{ (ceph_mons | default(_mirror_daemons_by_hand)) | ceph_orchestrator.ceph.mon_members }}"
-_mirror_daemons_admin_host: "{{ ceph_admin_host | default(_mirror_daemons_mons[0].host) }}"
+_mirror_daemons_mons: "{{ ceph_mons | default(daemon_members.mons) | ceph_orchestrator.ceph.mon_members }}"
+_mirror_daemons_admin_host: >-
+  {{ ceph_admin_host | default(ceph_mons[0].host) | default(daemon_members.admin_host) | default(groups.mons[0]) }}
 
 _mirror_daemons_conf:
   global:

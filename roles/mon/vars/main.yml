@@ -1,12 +1,11 @@
 ---
-# All present and new mons of the cluster. By default each host of the group has one, named a, b, c and so on.
-_mon_group: "{{ groups['mons'] | default([]) }}"
-_mon_by_hand: "{{ dict(_mon_group | zip(_mon_group | map('extract', hostvars, 'ansible_host'))) }}"
-_mon_given: "{{ (ceph_mons | default(_mon_by_hand)) | ceph_orchestrator.ceph.mon_members }}"
+# All present and new mons of the cluster. By default those of the monmap, and one for each new host of the group.
+_mon_given: "{{ ceph_mons | default(daemon_members.mons) | ceph_orchestrator.ceph.mon_members }}"
 _mon_members: "{{ _mon_given | ceph_orchestrator.ceph.addressed(daemon_addresses.mons | default({})) }}"
 _mon_here: "{{ _mon_members | selectattr('host', 'eq', inventory_hostname) | list }}"
 _mon_daemons: "{{ mon_daemons | default([] if ceph_targets is defined else _mon_here) }}"
-_mon_admin_host: "{{ ceph_admin_host | default(_mon_members[0].host) }}"
+_mon_admin_host: >-
+  {{ ceph_admin_host | default(ceph_mons[0].host) | default(daemon_members.admin_host) | default(groups.mons[0]) }}
 
 # The hosts' first answers. The admin host comes last if it is not in the play. A host that fails later stays in this
 # list, because the identity must be the same from the first task to the last.

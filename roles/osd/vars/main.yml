@@ -1,12 +1,11 @@
 ---
-_osd_mon_group: "{{ groups['mons'] | default([]) }}"
-_osd_by_hand: "{{ dict(_osd_mon_group | zip(_osd_mon_group | map('extract', hostvars, 'ansible_host'))) }}"
 # If the supervisor gave the mons their addresses, only the cluster knows them.
 _osd_met: "{{ _osd_cluster.mons | default([]) | ceph_orchestrator.ceph.mon_members }}"
 _osd_mons: >-
-  {{ (ceph_mons | default(_osd_by_hand)) | ceph_orchestrator.ceph.mon_members
+  {{ ceph_mons | default(daemon_members.mons) | ceph_orchestrator.ceph.mon_members
      | ceph_orchestrator.ceph.addressed(dict(_osd_met | map(attribute='id') | zip(_osd_met))) }}
-_osd_admin_host: "{{ ceph_admin_host | default(_osd_mons[0].host) }}"
+_osd_admin_host: >-
+  {{ ceph_admin_host | default(ceph_mons[0].host) | default(daemon_members.admin_host) | default(groups.mons[0]) }}
 
 _osd_fsid: "{{ ceph_fsid | default(_osd_cluster.fsid, true) }}"
 _osd_conf:

@@ -1,8 +1,7 @@
 ---
-_rgw_mon_group: "{{ groups['mons'] | default([]) }}"
-_rgw_by_hand: "{{ dict(_rgw_mon_group | zip(_rgw_mon_group | map('extract', hostvars, 'ansible_host'))) }}"
-_rgw_mons: "{{ (ceph_mons | default(_rgw_by_hand)) | ceph_orchestrator.ceph.mon_members }}"
-_rgw_admin_host: "{{ ceph_admin_host | default(_rgw_mons[0].host) }}"
+_rgw_mons: "{{ ceph_mons | default(daemon_members.mons) | ceph_orchestrator.ceph.mon_members }}"
+_rgw_admin_host: >-
+  {{ ceph_admin_host | default(ceph_mons[0].host) | default(daemon_members.admin_host) | default(groups.mons[0]) }}
 
 # A gateway cannot start without its zone. The role `zones` names the zones that it could not make in this run.
 _rgw_without_zone: >-

@@ -1,0 +1,170 @@
+"""Names the mons and mgrs of a playbook that runs without a plan.
+
+A host keeps the names that it has, and a new host gets a free one. The order of the inventory
+decides only among new hosts.
+
+`answers` are the results of a loop over hosts with the module `ceph_members_info`.
+"""
+
+from __future__ import annotations
+
+import ipaddress
+import re
+from contextlib import suppress
+from itertools import count
+from typing import TYPE_CHECKING, Any
+
+from ansible.errors import AnsibleFilterError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.letters import letter
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+
+    Report = Mapping[str, Any]
+
+
+def placed_mons(
+    answers: Iterable[Report], group: Mapping[str, str], fsid: str = "", networks: str = ""
+) -> dict[str, Any]:
+    """Return all present and new `mons`, and an `admin_host` that can ask the cluster.
+
+    `group` maps each host that should have a mon to its `ansible_host`, or to "".
+    """
+    if not group:
+        raise AnsibleFilterError("no mons are named: fill the group mons, or set ceph_mons")
+    reports = _reports(answers)
+    monmap = _newest_monmap(reports, fsid.lower())
+    candidates = {host: reports[host] for host in group if host in reports}
+    mapped = [{**mon, "host": _host_of(mon, candidates)} for mon in monmap["mons"]]
+    formed = monmap["epoch"] > 0
+    if not formed and (silent := [host for host in group if host not in reports]):
+        raise AnsibleFilterError(
+            "cluster state unknown: a new cluster needs an answer from all its mon hosts, and "
+            f"these gave none: {', '.join(silent)}"
+        )
+    # Before the first quorum, the monmap only reserves names: the inventory may still change.
+    mons = {mon["name"]: mon for mon in mapped if formed}
+    free = _free_names({mon["name"] for mon in mapped} | _all_ids(reports, "mons"))
+    for host, report in candidates.items():
+        reserved = [mon["name"] for mon in mapped if mon["host"] == host]
+        if not (formed and reserved):
+            name = next(iter(reserved or _ids(report, "mons")), "") or next(free)
+            if name in mons:
+                raise AnsibleFilterError(
+                    f"{host} has data of mon.{name}, but not its address {mons[name]['address']}. "
+                    "Give the host that address again. If the data is left over, run `systemctl "
+                    f"disable --now ceph-mon@{name}` there, and move /var/lib/ceph/mon/ceph-{name} "
+                    "out of its folder"
+                )
+            address = _new_address(host, group[host], report, networks)
+            mons[name] = {"name": name, "host": host, "address": address}
+    return {
+        "mons": [mons[name] for name in sorted(mons, key=lambda name: (len(name), name))],
+        "admin_host": max(reports, key=lambda host: _fitness(reports[host], monmap)),
+    }
+
+
+def placed_mgrs(answers: Iterable[Report], group: Sequence[str]) -> dict[str, list[dict[str, str]]]:
+    """Map each host of `group` that has answered to its present mgrs, or to a new one."""
+    reports = _reports(answers)
+    _refuse_doubled_mgrs(reports)
+    # A mgr's user keeps its name taken while its host is off, or has left the inventory.
+    user_lists = [report["mgr_users"] for report in reports.values() if "mgr_users" in report]
+    if not user_lists and any("monmap" in report for report in reports.values()):
+        raise AnsibleFilterError(
+            "the names of the mgrs are unknown, because no host reaches a quorum of mons. Start "
+            "the mons with the playbook mon, and run again"
+        )
+    free = _free_names(_all_ids(reports, "mgrs").union(*user_lists))
+    return {
+        host: [{"id": name} for name in _ids(reports[host], "mgrs") or [next(free)]]
+        for host in group
+        if host in reports
+    }
+
+
+def _reports(answers: Iterable[Report]) -> dict[str, Report]:
+    return {
+        answer[answer.get("ansible_loop_var", "item")]: answer
+        for answer in answers
+        if not answer.get("unreachable") and not answer.get("failed")
+    }
+
+
+def _ids(report: Report, kind: str) -> list[str]:
+    return [daemon["id"] for daemon in report.get(kind, ())]
+
+
+def _all_ids(reports: Mapping[str, Report], kind: str) -> set[str]:
+    return {name for report in reports.values() for name in _ids(report, kind)}
+
+
+def _free_names(taken: Collection[str]) -> Iterator[str]:
+    return (name for name in map(letter, count()) if name not in taken)
+
+
+def _newest_monmap(reports: Mapping[str, Report], fsid: str) -> Report:
+    monmaps: dict[str, Report] = {
+        host: report["monmap"]
+        for host, report in reports.items()
+        if "monmap" in report and fsid in ("", report["monmap"]["fsid"])
+    }
+    if len({monmap["fsid"] for monmap in monmaps.values()}) > 1:
+        owners = ", ".join(f"{host} to {monmap['fsid']}" for host, monmap in monmaps.items())
+        raise AnsibleFilterError(
+            f"the hosts belong to several clusters: {owners}. Take the wrong hosts out of the "
+            "groups, or set ceph_fsid"
+        )
+    empty: Report = {"fsid": "", "epoch": 0, "mons": []}
+    return max(monmaps.values(), key=lambda monmap: monmap["epoch"], default=empty)
+
+
+def _host_of(mon: Report, reports: Mapping[str, Report]) -> str:
+    """Return the host that has the mon's address, or "".
+
+    A store with the mon's name is no proof: it may be left over, while the mon runs elsewhere.
+    """
+    hosts = (host for host in reports if mon["address"] in reports[host].get("addresses", ()))
+    return next(hosts, "")
+
+
+def _fitness(report: Report, monmap: Report) -> tuple[bool, bool]:
+    """Rank a host as admin host. The best has a mon of this cluster, and reaches the quorum."""
+    has_mon = any(
+        mon["name"] in _ids(report, "mons") and mon["address"] in report["addresses"]
+        for mon in monmap["mons"]
+    )
+    return has_mon, "mgr_users" in report
+
+
+def _new_address(host: str, ansible_host: str, report: Report, networks: str) -> str:
+    """Choose a new mon's address. The inventory may have a DNS name, or a NAT router's address."""
+    if "addresses" not in report:  # a pod gets an address from its supervisor if it has none
+        return ansible_host
+    own = [ipaddress.ip_address(text) for text in report["addresses"]]
+    with suppress(ValueError):
+        if (named := ipaddress.ip_address(ansible_host or host)) in own:
+            return str(named)
+    try:
+        public = [
+            ipaddress.ip_network(text, strict=False) for text in re.findall(r"[^,;\s]+", networks)
+        ]
+    except ValueError:
+        text = f"ceph_public_network is {networks!r}; write networks such as 192.0.2.0/24"
+        raise AnsibleFilterError(text) from None
+    for address in own:
+        if not public or any(address in network for network in public):
+            return str(address)
+    where = f" in ceph_public_network ({networks})" if public else ""
+    raise AnsibleFilterError(f"{host} has no address{where}: give it one, or set ceph_mons")
+
+
+def _refuse_doubled_mgrs(reports: Mapping[str, Report]) -> None:
+    for name in sorted(_all_ids(reports, "mgrs")):
+        hosts = [host for host, report in reports.items() if name in _ids(report, "mgrs")]
+        if len(hosts) > 1:
+            raise AnsibleFilterError(
+                f"mgr.{name} is on {' and '.join(hosts)}, and mgrs of one name displace each "
+                f"other. On all but one of them, run `systemctl disable --now ceph-mgr@{name}` "
+                f"and remove /var/lib/ceph/mgr/ceph-{name}"
+            )

@@ -1,0 +1,17 @@
+---
+# Only mons are looked up. A mgr belongs to no node, and its name can have only one Deployment.
+- name: Read which mons the nodes have
+  ceph_orchestrator.ceph.ceph_kubernetes_identity_info:
+    cluster: "{{ daemon_cluster }}"
+    node: "{{ _daemon_host }}"
+  loop: "{{ _daemon_asked_hosts }}"
+  loop_control:
+    loop_var: _daemon_host
+  register: _daemon_answers
+  delegate_to: "{{ ceph_admin_host }}"
+  run_once: true
+  no_log: true
+  when: ceph_mons is not defined
+
+- name: Name the daemons
+  ansible.builtin.import_tasks: names.yml

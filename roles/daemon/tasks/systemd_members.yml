@@ -1,0 +1,26 @@
+---
+# Hosts outside the play and outside --limit are asked too, because their names are taken.
+- name: Read which mons and mgrs the hosts have
+  ceph_orchestrator.ceph.ceph_members_info:
+    fsid: "{{ ceph_fsid | default('') | lower }}"
+  loop: "{{ _daemon_asked_hosts }}"
+  loop_control:
+    loop_var: _daemon_host
+  register: _daemon_answers
+  delegate_to: "{{ _daemon_host }}"
+  run_once: true
+  ignore_errors: true
+  ignore_unreachable: true
+
+- name: Go on without the hosts that gave no answer
+  when: _daemon_own_silence | length > 0
+  block:
+    - name: Let Ansible count the host as unreachable
+      ansible.builtin.ping:
+
+    - name: Report why the host gave no answer
+      ansible.builtin.fail:
+        msg: "its mons and mgrs are unknown: {{ _daemon_own_silence[0].msg }}"
+
+- name: Name the daemons
+  ansible.builtin.import_tasks: names.yml

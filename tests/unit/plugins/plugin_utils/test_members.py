@@ -1,0 +1,100 @@
+"""Test that hosts keep the names of their mons and mgrs, whatever happens to the inventory."""
+
+import pytest
+from ansible.errors import AnsibleFilterError
+from ansible_collections.ceph_orchestrator.ceph.plugins.plugin_utils import members
+
+from tests.fakes.members import MONMAP, NEW, ONE, TWO
+
+OFF = {"item": "one", "unreachable": True}
+BOTH = [{"id": "a"}, {"id": "b"}]
+
+
+def placed(*answers, **options):
+    return members.placed_mons(answers, {answer["item"]: "" for answer in answers}, **options)
+
+
+def mons(*answers, **options):
+    return " ".join(f"{mon['name']}:{mon['host']}" for mon in placed(*answers, **options)["mons"])
+
+
+def mgrs(*answers):
+    named = members.placed_mgrs(answers, [answer["item"] for answer in answers])
+    return " ".join(sorted(f"{mgr['id']}:{host}" for host in named for mgr in named[host]))
+
+
+def blank(answer):
+    return {"item": answer["item"], "addresses": answer["addresses"]}
+
+
+def without_quorum(answer):
+    return {key: value for key, value in answer.items() if key != "mgr_users"}
+
+
+@pytest.mark.parametrize(
+    ("answers", "expected_mons", "expected_mgrs"),
+    [
+        pytest.param((blank(TWO), blank(ONE)), "a:two b:one", "a:two b:one", id="new cluster"),
+        pytest.param((TWO, ONE), "a:one b:two", "a:one b:two", id="swapped"),
+        pytest.param((NEW, ONE, TWO), "a:one b:two c:new", "a:one b:two c:new", id="in front"),
+        pytest.param((NEW, TWO), "a: b:two c:new", "b:two c:new", id="removed"),
+        pytest.param((OFF, NEW, TWO), "a: b:two c:new", "b:two c:new", id="unreachable"),
+        pytest.param((TWO, blank(ONE)), "a:one b:two", "b:two c:one", id="installed again"),
+    ],
+)
+def test_a_host_keeps_its_names(answers, expected_mons, expected_mgrs):
+    assert (mons(*answers), mgrs(*answers)) == (expected_mons, expected_mgrs)
+
+
+def test_an_interrupted_run_goes_on_with_its_names():
+    assert mons(blank(TWO), {**ONE, "monmap": {**MONMAP, "epoch": 0}}) == "a:one b:two"
+    assert mons({**NEW, "mons": [{"id": "e"}]}, ONE, TWO) == "a:one b:two e:new"
+
+
+def test_commands_run_on_a_host_in_quorum():
+    assert placed(NEW, without_quorum(ONE), TWO)["admin_host"] == "two"
+    assert placed(NEW, without_quorum(ONE))["admin_host"] == "one"
+
+
+def test_doubled_mons_are_told_apart_by_their_addresses():
+    assert mons({**TWO, "mons": BOTH}, {**ONE, "mons": BOTH}) == "a:one b:two"
+
+
+def test_a_host_of_another_cluster_does_not_name_the_mons():
+    foreign = {**NEW, "monmap": {"fsid": "theirs", "epoch": 9, "mons": []}}
+    with pytest.raises(AnsibleFilterError, match="several clusters: new to theirs"):
+        mons(foreign, ONE)
+    assert placed(foreign, ONE, fsid=MONMAP["fsid"])["admin_host"] == "one"
+
+
+@pytest.mark.parametrize(
+    ("name", "answers", "why"),
+    [
+        (mons, (), "fill the group mons"),
+        (mons, (NEW, OFF), "these gave none: one"),
+        (mons, ({**NEW, "mons": [{"id": "a"}]}, TWO), "mon.a, but not its address 192.0.2.1"),
+        (mons, ({**NEW, "addresses": []},), "new has no address"),
+        (mgrs, (ONE, {**TWO, "mgrs": BOTH}), "mgr.a is on one and two"),
+        (mgrs, (NEW, without_quorum(TWO)), "no host reaches a quorum"),
+    ],
+)
+def test_names_are_never_guessed(name, answers, why):
+    with pytest.raises(AnsibleFilterError, match=why):
+        name(*answers)
+
+
+@pytest.mark.parametrize(
+    ("host", "ansible_host", "networks", "expected"),
+    [
+        ("store", "198.51.100.1", "", "198.51.100.1"),
+        ("198.51.100.1", "", "", "198.51.100.1"),
+        ("store", "", "", "192.0.2.1"),
+        ("store", "store.example.org", "", "192.0.2.1"),
+        ("store", "203.0.113.9", "", "192.0.2.1"),
+        ("store", "", "203.0.113.0/24, 2001:db8::/64", "2001:db8::1"),
+    ],
+)
+def test_a_new_mon_gets_an_address_of_its_host(host, ansible_host, networks, expected):
+    answer = {"item": host, "addresses": ["192.0.2.1", "198.51.100.1", "2001:db8::1"]}
+    (mon,) = members.placed_mons([answer], {host: ansible_host}, "", networks)["mons"]
+    assert mon["address"] == expected
