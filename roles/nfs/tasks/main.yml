@@ -1,4 +1,12 @@
 ---
+- name: Find the mons
+  ansible.builtin.import_role:
+    name: ceph_orchestrator.ceph.daemon
+    tasks_from: members
+    rolespec_validate: false
+  when: ceph_mons is not defined
+  tags: always
+
 - name: Prepare the NFS clusters
   ansible.builtin.import_tasks: clusters.yml
   tags: nfs_prepare

@@ -1,8 +1,7 @@
 ---
-_nfs_mon_group: "{{ groups['mons'] | default([]) }}"
-_nfs_by_hand: "{{ dict(_nfs_mon_group | zip(_nfs_mon_group | map('extract', hostvars, 'ansible_host'))) }}"
-_nfs_mons: "{{ (ceph_mons | default(_nfs_by_hand)) | ceph_orchestrator.ceph.mon_members }}"
-_nfs_admin_host: "{{ ceph_admin_host | default(_nfs_mons[0].host) }}"
+_nfs_mons: "{{ ceph_mons | default(daemon_members.mons) | ceph_orchestrator.ceph.mon_members }}"
+_nfs_admin_host: >-
+  {{ ceph_admin_host | default(ceph_mons[0].host) | default(daemon_members.admin_host) | default(groups.mons[0]) }}
 
 # A server reads files with the users of its exports. Its own user only needs the objects of its NFS cluster.
 _nfs_user:
