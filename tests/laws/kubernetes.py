@@ -77,6 +77,8 @@ class Kubernetes:
 
     def repair(self, *, thorough: bool) -> None:
         """Start a pass now. The operator's own comes within ten minutes."""
+        flag = f"ceph-orchestrator/thorough={str(thorough).lower()}"
+        self._site.kubectl("annotate", "--overwrite", demo.NAME, flag)
         annotation = f"test/changed={time.time()}"
         self._kubectl(self._manifests[-1:], "annotate", "--overwrite", annotation)
 
