@@ -143,9 +143,7 @@ def test_a_filesystem_with_subvolumes_stays_and_they_are_named(run, ceph, holdin
 def test_an_empty_filesystem_goes_before_its_pools(run, ceph, holding):
     holding()
     done = run(ceph_filesystem, removed=[GONE])["commands"]
-    assert [
-        one.split(" yes")[0] for one in done if "erasure" not in one and "crush" not in one
-    ] == [
+    assert [one.split(" yes")[0] for one in done if one.startswith(("fs ", "osd pool "))] == [
         "fs fail fs_name=files",
         "fs rm fs_name=files",
         "osd pool delete pool=files-metadata pool2=files-metadata",
