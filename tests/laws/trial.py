@@ -19,6 +19,8 @@ from tests.waiting import eventually
 SEED = os.environ.get("LAWS_SEED", "1")
 SEQUENCE_LENGTH = int(os.environ.get("LAWS_STEPS", "3"))
 NEW_AND_EMPTY = "new and empty"
+FORGET_LOSSES = """ceph config-key ls | grep -o 'ceph-orchestrator/intents/lost/[^"]*' |
+    xargs -r -n 1 ceph config-key rm"""
 SPREAD_SECONDS = 20
 """The time in which a new map or export reaches the daemons."""
 RESTART_SECONDS = 200
@@ -108,6 +110,7 @@ class Trial:
             self._wait_for_status(seconds, NEW_AND_EMPTY)
             self._fill(seconds)
         self._assert_served(seconds)
+        self._do(FORGET_LOSSES)  # or this loss would pass for the next one
 
     def make_mistake(self, mistake: Mistake) -> None:
         """Law 2: a refused edit leaves the client as it was. Law 3: undo works."""
