@@ -7,6 +7,7 @@ each role. `ansible_host` therefore picks one node as the Ansible host for all o
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from orchestrator.kinds import known
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.names import HostName
@@ -87,8 +88,10 @@ def plan_change(
         return
     if turns.is_image_ahead(facts):  # mons, mgrs and OSDs get the new image first
         return
+    host, daemon = found
     repair = needed_repair(
-        *found,
+        host,
+        known.with_lost_user(daemon, facts.cluster),
         record=wanted["record"],
         fsid=facts.cluster.fsid if facts.cluster else None,
         mons=mon_members.members(facts),

@@ -82,6 +82,12 @@ written:
   type: list
   elements: str
   sample: [/var/lib/ceph/mgr/ceph-a/keyring]
+rekeyed:
+  description: Users of daemons that had another key. These daemons must restart.
+  returned: always
+  type: list
+  elements: str
+  sample: []
 removed:
   description: Files that were removed.
   returned: always
@@ -124,6 +130,10 @@ def _keyring_file(entry: dict[str, Any]) -> managed_file.ManagedFile:
         text = keyring.render(entry["entity"], entry["key"])
     keep = as_found.had_keyring(entry["path"])
     return managed_file.ManagedFile(entry["path"], text, 0o600, entry["owner"], keep=keep)
+
+
+def _replaces_key(entry: dict[str, Any]) -> bool:
+    return keyring.outdates_daemon(managed_file.read(entry["path"]), entry["entity"], entry["key"])
 
 
 def application_keyrings(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
@@ -238,6 +248,7 @@ def main() -> None:
         files = [one for one in files if one.path not in emptied]
         changes = managed_file.outdated_files([*files, *keyrings_to_restore(entries)])
         removals = emptied if noted else paths_to_remove(entries)
+        rekeyed = [entry["entity"] for entry in filter(_replaces_key, entries)]
         diff = managed_file.diff(changes)
         if not module.check_mode:
             if noted:
@@ -249,6 +260,7 @@ def main() -> None:
     module.exit_json(
         changed=bool(records or changes or removals),
         written=[file.path for file in (*records, *changes)],
+        rekeyed=rekeyed,
         removed=removals,
         diff=diff,
     )

@@ -68,6 +68,12 @@ written:
   type: list
   elements: str
   sample: [rook-ceph-mgr-a-keyring]
+rekeyed:
+  description: Users of daemons that had another key. These daemons must restart.
+  returned: always
+  type: list
+  elements: str
+  sample: []
 removed:
   description: Secrets that were removed.
   returned: always
@@ -106,6 +112,7 @@ class Keyrings:
     def __init__(self, cluster: kubernetes_cluster.Cluster, *, check: bool) -> None:
         self._cluster, self._check = cluster, check
         self._api = kubernetes_api.Api(cluster.namespace)
+        self.rekeyed: list[str] = []
 
     def written(self, entry: dict[str, Any]) -> bool:
         entity, key = entry["entity"], entry["key"]
@@ -118,6 +125,8 @@ class Keyrings:
             else _has_key(held, entity, key)
         ):
             return False
+        if keyring.outdates_daemon(held.get("keyring", ""), entity, key):
+            self.rekeyed.append(entity)
         cluster = self._cluster.seen_by({"type": "", "object": entry.get("object")})
         if drivers:
             values = kubernetes_csi.user_secret_data(entity, key)
@@ -157,7 +166,12 @@ def _reconcile(parameters: dict[str, Any], *, check: bool) -> dict[str, Any]:
     absent = [one for one in _keyring_entries(parameters) if one["state"] == "absent"]
     written = [names[one["entity"]] for one in present if secrets.written(one)]
     removed = [names[one["entity"]] for one in absent if secrets.removed(one)]
-    return {"changed": bool(written or removed), "written": written, "removed": removed}
+    return {
+        "changed": bool(written or removed),
+        "written": written,
+        "rekeyed": secrets.rekeyed,
+        "removed": removed,
+    }
 
 
 def _keyring_entries(parameters: dict[str, Any]) -> list[dict[str, Any]]:

@@ -245,6 +245,7 @@ class HostSet:
     def _repair(self, host: Host, daemon: Daemon) -> Repair | None:
         fsid = self.facts.cluster.fsid if self.facts.cluster else None
         record, mons = self.wanted.describe(daemon.id)["record"], mon_members.members(self.facts)
+        daemon = known.with_lost_user(daemon, self.facts.cluster)
         repair = needed_repair(host, daemon, record=record, fsid=fsid, mons=mons)
         if daemon.left_alone:
             return None  # even for ceph.conf, its role would start it

@@ -20,6 +20,11 @@ if TYPE_CHECKING:
 
 _SECONDS = 20.0
 
+_RESTARTED = (
+    *("mgr.", "mds.", "client.rgw."),
+    *("client.rbd-mirror.", "client.fs-mirror", "client.nfs-ganesha."),
+)
+
 
 def new_key() -> str:
     """Generate a key with `ceph-authtool`, which picks the right key type for its Ceph release."""
@@ -56,3 +61,8 @@ def render(entity: str, key: str, caps: Mapping[str, str] | None = None) -> str:
     lines = [f"[{entity}]", f"\tkey = {key}"]
     lines += [f'\tcaps {service} = "{cap}"' for service, cap in sorted((caps or {}).items())]
     return "\n".join(lines) + "\n"
+
+
+def outdates_daemon(text: str, entity: str, key: str) -> bool:
+    """Return whether a daemon that has read this keyring must restart to log in with `key`."""
+    return entity.startswith(_RESTARTED) and (key_of(text, entity) or key) != key and bool(key)

@@ -115,3 +115,10 @@ def test_a_deletion_removes_only_our_daemons():
     (made,) = RBD_MIRROR.made(found)
     assert lines(RBD_MIRROR.remove(made, found)) == ["remove rbd-mirror.a store-a"]
     assert list(RBD_MIRROR.made(running(c=mirror("theirs", record="")))) == []
+
+
+def test_a_daemon_whose_user_was_removed_is_repaired():
+    seen = running(a=mirror("a"))
+    cluster = replace(seen.cluster, auth=(AuthEntity(entity="client.rbd-mirror.ab", caps={}),))
+    plan = planned(replace(seen, cluster=cluster), child(count=1))
+    assert lines(plan) == ["repair rbd-mirror.a store-a"]

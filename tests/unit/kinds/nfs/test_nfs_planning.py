@@ -149,6 +149,8 @@ def test_a_server_leaves_a_forbidden_host_after_its_successor_runs():
     record = planned(found).hosts["store-c"]["nfs_servers"][0]["record"]
     successor = facts.daemon(DaemonType.NFS, "shares.b", record=record)
     found = with_host(found, "store-c", daemons=(*found.hosts["store-c"].daemons, successor))
+    user = AuthEntity(entity="client.nfs-ganesha.shares.b", caps={})
+    found = with_view(found, auth=(*found.cluster.auth, user))
     assert lines(planned(found)) == ["remove nfs.shares.a store-a"]
 
 

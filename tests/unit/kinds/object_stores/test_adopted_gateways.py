@@ -20,6 +20,8 @@ REALM = {"rgw_realm": "gold", "rgw_zonegroup": "us"}
 
 def with_gateway(seen, letter, name, **values):
     gateway = replace(facts.daemon(model.DaemonType.RGW, name), **values)
+    auth = (*seen.cluster.auth, model.AuthEntity(entity=f"client.rgw.{name}", caps={}))
+    seen = replace(seen, cluster=replace(seen.cluster, auth=auth))
     return on_hosts(seen, letter, daemons=(*seen.hosts[f"store-{letter}"].daemons, gateway))
 
 

@@ -199,3 +199,9 @@ def test_a_missing_program_is_an_error(
     result = run(ceph_keyring, keyrings=[entry(tmp_path)], programs=["ceph-mgr"])
     assert "install ceph-mgr" in result["msg"]
     assert list(tmp_path.iterdir()) == []
+
+
+def test_only_a_daemon_whose_key_is_replaced_must_restart(run, tmp_path: Path) -> None:
+    keys = (KEY, KEY, KEY.replace("AQAA", "AQAB"))
+    results = [run(ceph_keyring, keyrings=[entry(tmp_path, key=key)]) for key in keys]
+    assert [result["rekeyed"] for result in results] == [[], [], ["mgr.a"]]
