@@ -271,3 +271,23 @@ def test_a_description_that_breaks_osds_breaks_only_one(together: int, cuts: lis
     machines.deadly = False
     assert settled(the_world).plan.converged
     assert all(osd["up"] for osd in machines.osds)
+
+
+@settings(max_examples=15)
+@given(order=st.permutations([f"store-{number}" for number in range(1, 6)]))
+def test_daemons_stay_when_the_inventory_gets_another_order_and_a_host(order: list[str]) -> None:
+    machines = room(5, 1)
+    hosts = dict(machines.machines)
+    del machines.machines["store-1"]
+    the_world = world(cluster(mon={"count": 3}, mgr={"count": 2}), machines)
+
+    def places() -> set[tuple[str, str, str]]:
+        kinds = ("mon", "mgr")
+        return {(host.name, kind, unit.id) for kind in kinds for host, unit in machines.units(kind)}
+
+    settled(the_world)
+    before = places()
+    machines.machines = {name: hosts[name] for name in order}
+    the_world.facts.clear()
+    assert settled(the_world).plan.converged
+    assert places() == before
