@@ -32,7 +32,7 @@ COLLECTION := .venv/collections/ansible_collections/ceph_orchestrator/ceph
 # The name has a hash of pyproject.toml, so that a change installs the packages again.
 READY := .venv/ready-$(firstword $(shell sha256sum pyproject.toml))
 CLUSTER := -f examples/demo.yaml -i .lab/inventory.yml
-SCENARIOS := default mon mgr osd kubernetes
+SCENARIOS := default mon mgr osd manifests kubernetes
 IMAGES := image-20 image-16 image-node image-plain image-older image-guest
 # pytest needs time to read a folder, so each command leaves out the folders that have no tests for it.
 WITHOUT_HOSTS := pytest -m 'not e2e and not kubernetes and not packaging and not long' --numprocesses auto \

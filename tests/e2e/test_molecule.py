@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
+import yaml
 
 from tests.e2e.site import BIN, ROOT
 
@@ -44,9 +45,9 @@ def lab(folder: Path, *words: str) -> None:
     subprocess.run([sys.executable, "-m", "lab", "--dir", folder, *words], cwd=ROOT, check=True)
 
 
-def seen_through(scenario: str, text: str) -> None:
+def seen_through(scenario: str, text: str, steps: tuple[str, ...] = STEPS) -> None:
     """Check that Molecule took every step and left no hosts."""
-    for step in STEPS:
+    for step in steps:
         assert f"{scenario} ➜ {step}: Executed: Successful" in text, text
 
 
@@ -102,3 +103,68 @@ def test_verify_fails_where_a_daemon_is_missing(project: Path) -> None:
         file.write("      all: {verify_retries: 0}\n")
     text = molecule(*BASE, "verify", "-s", "mine", cwd=project, fails=True)
     assert "failed=1" in text
+
+
+SITE = (*BASE, "--base-config", str(SHARED / "../manifests/molecule.yml"))
+POOL = """\
+apiVersion: ceph.rook.io/v1
+kind: CephBlockPool
+metadata: {name: images, namespace: rook-ceph}
+spec:
+  replicated: {size: 1, requireSafeReplicaSize: false}
+"""
+
+
+@pytest.fixture
+def storage(monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
+    """Yield a user's project with the docs' scenario. Its change adds a pool."""
+    page = (ROOT / "docs" / "molecule.md").read_text()
+    scenario = page.split("`molecule/site/molecule.yml`:\n\n```yaml\n")[1].partition("```")[0]
+    cluster = yaml.safe_load((ROOT / "examples" / "cluster.yaml").read_text())
+    nodes = [{"name": "store-1", "devices": [{"name": "/dev/sdb"}]}]
+    cluster["spec"].update(mon={"count": 1}, mgr={"count": 1}, storage={"nodes": nodes})
+    cluster["spec"]["cephConfig"]["global"]["osd_pool_default_size"] = "1"
+    files = {
+        "molecule/site/molecule.yml": scenario,
+        "manifests/cluster.yaml": yaml.safe_dump(cluster),
+        "manifests/pool.yaml": POOL,
+    }
+    with tempfile.TemporaryDirectory() as folder:
+        path = Path(folder)
+        for name, text in files.items():
+            (path / name).parent.mkdir(parents=True, exist_ok=True)
+            (path / name).write_text(text)
+        monkeypatch.setenv("CEPH_MANIFESTS", "manifests")
+        monkeypatch.setenv("CEPH_MANIFESTS_BEFORE", "manifests/cluster.yaml")
+        monkeypatch.setenv("XDG_STATE_HOME", str(path / "real-state"))
+        yield path
+        lab(path / ".lab-molecule-site", "down")
+
+
+@pytest.mark.long
+def test_a_users_change_of_manifests_is_tried(storage: Path) -> None:
+    text = molecule(*SITE, "test", "-s", "site", "--destroy", "never", cwd=storage)
+    seen_through("site", text, ("prepare", "converge", "idempotence", "verify"))
+    assert "changed=1" in text.split("site ➜ converge: Executing")[1].split("➜ idempotence")[0]
+    assert "(item=images)" in text
+    assert not (storage / "real-state" / "orchestrator").exists()
+
+    (storage / "manifests/more.yaml").write_text(POOL.replace("images", "backups"))
+    assert "backups" in molecule(*SITE, "verify", "-s", "site", cwd=storage, fails=True)
+
+    molecule(*SITE, "destroy", "-s", "site", cwd=storage)
+    assert not (storage / ".lab-molecule-site").exists()
+
+
+@pytest.mark.long
+def test_the_demos_manifests_are_the_default() -> None:
+    text = molecule("test", "-s", "manifests")
+    seen_through("manifests", text, ("converge", "idempotence", "verify"))
+
+
+@pytest.mark.long
+def test_no_host_is_made_for_missing_manifests(storage: Path) -> None:
+    (storage / "manifests").rename(storage / "elsewhere")
+    text = molecule(*SITE, "create", "-s", "site", cwd=storage, fails=True)
+    assert "CEPH_MANIFESTS is 'manifests'" in text
+    assert not (storage / ".lab-molecule-site").exists()
