@@ -42,6 +42,10 @@ options:
         description: Whether an earlier run has chosen this bucket for a claim.
         type: bool
         default: false
+      grant_again:
+        description: Whether to let the user into the bucket, although I(binding) says it is done.
+        type: bool
+        default: false
       config:
         description:
           - C(maxObjects), C(maxSize), C(bucketMaxObjects) and C(bucketMaxSize) as numbers,
@@ -146,6 +150,7 @@ _REMOVED: dict[str, dict[str, Any]] = {
 _CLAIM: dict[str, dict[str, Any]] = {
     **_REMOVED,
     "known": {"type": "bool", "default": False},
+    "grant_again": {"type": "bool", "default": False},
     "config": {"type": "dict", "default": {}},
     "digests": {"type": "dict", "default": {}},
 }
@@ -207,13 +212,18 @@ class Claims:
         return self._stores[name]
 
 
+def _is_guest(entry: Entry) -> bool:
+    return bool(entry["binding"].get("granted"))
+
+
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     if module.check_mode and cluster.lacks_connection_files():
         new = [f"serve bucket claim {one['claim']}" for one in module.params["claims"]]
         return {**commands.result(new), "secrets": {}, "variables": {}, "reclaimed": []}
     with cluster.connect(module.params) as ceph:
         claims = Claims(ceph, module.params["namespace"], check=module.check_mode)
-        for entry in module.params["claims"]:
+        # A guest comes after the claim that makes its bucket.
+        for entry in sorted(module.params["claims"], key=_is_guest):
             claims.attempt(claims.serve, entry)
         for entry in module.params["removed"]:
             claims.attempt(claims.reclaim, entry)

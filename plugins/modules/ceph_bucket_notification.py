@@ -234,6 +234,7 @@ class Work:
         self._pools = {one["pool_name"]: one["pool"] for one in ceph.command("osd dump")["pools"]}
         self._stores: dict[str, store_events.StoreEvents] = {}
         self._failed_topics: set[tuple[str, str]] = set()
+        self.written: set[tuple[str, ...]] = set()
         self.done: list[str] = []
         self.failures: list[str] = []
 
@@ -310,18 +311,28 @@ class Work:
             return True
         store, place = self._store(entry), (entry["user"], entry["bucket"])
         wanted = notifications.configuration(entry, store.arn(entry["topic"]))
-        found = store.notification(*place, entry["name"])
-        differing = [] if found is None else notifications.differences(wanted, found)
-        record = self._claim(NOTIFICATION, entry, exists=found is not None, differing=differing)
+        present = store.namesakes(*place, entry["name"])
+        # What we made for its earlier topic is ours, and needs no takeover.
+        others = [old for old in present if not self._had_topic(entry, notifications.topic_of(old))]
+        differing = [name for old in others for name in notifications.differences(wanted, old)]
+        record = self._claim(NOTIFICATION, entry, exists=bool(others), differing=differing)
+        moves = any(notifications.topic_of(old) != entry["topic"] for old in present)
         # Before Ceph 19, a bucket stores its own copy of the topic. So also write the notification
         # if its hash (`record`) has changed.
-        changed = found is None or bool(differing) or not self._is_recorded(entry)
+        changed = not present or moves or bool(differing) or not self._is_recorded(entry)
         if changed and not self._check:
-            if "topic" in differing:
-                store.remove_notification(*place, entry["name"])
             store.write_notification(*place, wanted)
+            if moves:  # Ceph has accepted the new one, but removes only by the id that all share
+                for _ in store.namesakes(*place, entry["name"]):
+                    store.remove_notification(*place, entry["name"])
+                store.write_notification(*place, wanted)
         record.write(entry["record"])
+        self.written.add(_place(entry))
         return changed
+
+    def _had_topic(self, entry: Entry, topic: str) -> bool:
+        earlier = {**entry, "topic": topic}
+        return topic != entry["topic"] and bool(self._record_text(NOTIFICATION, earlier))
 
     def remove_notification(self, entry: Entry) -> bool:
         """Remove a notification from its bucket. Return whether there was one to remove.
@@ -331,8 +342,8 @@ class Work:
         """
         bucket, name = entry["bucket"], entry["name"]
         owner = self._store(entry).bucket_owner(bucket) if self._pool(entry) else ""
-        found = self._store(entry).notification(owner, bucket, name) if owner else None
-        ours = found is not None and notifications.topic_of(found) == entry["topic"]
+        present = self._store(entry).namesakes(owner, bucket, name) if owner else []
+        ours = bool(present) and notifications.topic_of(present[0]) == entry["topic"]
         if not self._check:
             if ours:
                 self._store(entry).remove_notification(owner, bucket, name)
@@ -394,6 +405,10 @@ def _record_name(entry: Entry) -> str:
     return "/".join(entry[part] for part in parts if part in entry)
 
 
+def _place(entry: Entry) -> tuple[str, ...]:
+    return entry["store"], entry["bucket"], entry["namespace"], entry["name"]
+
+
 def _subject(entry: Entry) -> str:
     name = f"{entry['namespace']}/{entry['name']}"
     if "bucket" in entry:
@@ -410,10 +425,16 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         )
     with cluster.connect(given) as ceph:
         work = Work(ceph, given, check=module.check_mode)
-        work.apply(given["notifications"], "absent", work.remove_notification)
+        entries = given["notifications"]
+        staying = {_place(entry) for entry in entries if entry["state"] == "present"}
+        ending = [entry for entry in entries if _place(entry) not in staying]
+        work.apply(ending, "absent", work.remove_notification)
         work.apply(given["topics"], "absent", work.remove_topic)
         work.apply(given["topics"], "present", work.write_topic)
-        work.apply(given["notifications"], "present", work.write_notification)
+        work.apply(entries, "present", work.write_notification)
+        # A notification leaves its earlier topic only when the new one has taken it.
+        moved = [entry for entry in entries if _place(entry) in work.written]
+        work.apply(moved, "absent", work.remove_notification)
     return commands.result_or_fail(module, work.done, work.failures)
 
 

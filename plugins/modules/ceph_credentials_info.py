@@ -125,11 +125,12 @@ def read_cephx_keys(client: CephClient, users: Sequence[str]) -> dict[str, dict[
 
 
 def read_s3_keys(user: Mapping[str, str]) -> dict[str, str]:
-    """Return the first S3 access key and secret key of an object store user."""
+    """Return the first active S3 access key and secret key of an object store user."""
     try:
         found = user_commands.read_user(user)["keys"]
     except HostError as error:
         raise CephError(errno.ENOENT, str(error)) from error
+    found = [key for key in found if key.get("active", True)]
     if not found:
         raise CephError(errno.ENOENT, f"user {user['name']} of {user['store']} has no key")
     return {name: str(found[0][name]) for name in ("access_key", "secret_key")}

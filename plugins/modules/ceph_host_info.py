@@ -444,6 +444,8 @@ cluster:
       host in maintenance whether it lacks noout and whether its OSDs have restarted.
     - C(osd_usage) has the size and the used bytes of each OSD. It is null while all pools are
       nearly empty, and empty if no mgr answers.
+    - C(object_stores) has the settings of the users, accounts, buckets and topics that were made
+      here, or null for each that Ceph has lost. Keys and passwords appear only as digests.
     - C(grown_osds) lists OSDs that are larger than their CRUSH weight says, both in TiB. It needs
       O(grown_osds), and is null if no mgr answers.
     - C(full_ratios) has the limits at which OSDs count as full. C(required_osd_release) is the
@@ -500,6 +502,7 @@ cluster:
         active: [files-a]
     intents: {}
     made: {CephObjectStoreUser/objects/alice: 41f484b412b23624}
+    object_stores: {names: [zone objects], stores: {objects: {users: {alice: null}}}}
     safe_to_destroy: [7]
     mirroring: {}
     files: {}

@@ -163,6 +163,7 @@ foreign:
 """
 
 
+import time
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
@@ -194,6 +195,7 @@ if TYPE_CHECKING:
     )
 
 KIND = "CephObjectStoreUser"
+UNFINISHED = "unfinished"
 _USER: dict[str, dict[str, Any]] = {
     "name": {"type": "str", "required": True},
     **arguments.STORE,
@@ -277,6 +279,7 @@ def _keep_account(
             made_objects.delete_record(client, accounts.KIND, key)
         elif account.get("record"):
             record.write(account["record"])
+            _note_sync(client, account, check=check)
     except (CephError, HostError) as error:
         yield f"{subject}: {error}"
 
@@ -309,9 +312,22 @@ def _ensure_user(
     if user["record"]:
         differing = object_users.differences(user, found) if found and not user["take_over"] else []
         record.claim(exists=found is not None, differences=differing)
-    _run(user, object_users.commands(user, found), command_log, check=check)
+    due = list(object_users.commands(user, found))
+    if user["record"] and found:
+        due += () if record.taken else object_users.key_commands(name, found)
+        if due:  # if one of them fails, the earlier manifest must not look applied
+            record.write(UNFINISHED)
+    _run(user, due, command_log, check=check)
     if user["record"]:
         record.write(user["record"])
+        _note_sync(client, user, check=check)
+
+
+def _note_sync(client: CephClient, entry: Mapping[str, Any], *, check: bool) -> None:
+    """Keep the next looks from taking a user for lost who is still on the way to this zone."""
+    if not check and user_commands.goes_to_master(entry):
+        now = str(int(time.time()))
+        made_objects.write_record(client, object_users.SENT_TO_MASTER, entry["store"], now)
 
 
 def _remove_user(

@@ -6,4 +6,4 @@ from orchestrator.kinds.buckets import bindings
 
 
 def test_both_have_rooks_prefixes() -> None:
-    assert policies._OF_CLAIMS == bindings._ROOKS_USERS == ("obc-", "ceph-user-")
+    assert policies._OF_CLAIMS == bindings.USERS_OF_CLAIMS == ("obc-", "ceph-user-")

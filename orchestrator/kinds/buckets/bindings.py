@@ -23,7 +23,7 @@ RETAINED = "RetainedBucket"
 A retained bucket still exists, although its claim was deleted.
 """
 
-_ROOKS_USERS = ("obc-", "ceph-user-")
+USERS_OF_CLAIMS = ("obc-", "ceph-user-")
 """The name prefixes of the users that Rook creates for claims.
 
 Old releases of Rook use the second prefix.
@@ -42,6 +42,7 @@ class Binding:
     - `config`: the digest of each value of `additionalConfig` that was applied
     - `host`, `port`: the bucket's address, as it was given to applications
     - `file`: the digest of the file that gives applications the bucket's address and keys
+    - `lifecycle`: the digest of what Ceph made of `bucketLifecycle`
     """
 
     store: str
@@ -58,6 +59,7 @@ class Binding:
     host: str = ""
     port: str = ""
     file: str = ""
+    lifecycle: str = ""
 
 
 _RECORD = TypeAdapter(Binding)
@@ -159,7 +161,7 @@ def _of_object_bucket(found: ObjectBucket, asked: BucketClass | None) -> Binding
        only if this user owns it.
     """
     user = found.state["cephUser"]
-    own_user = user.startswith(_ROOKS_USERS) and not found.state.get(additional_config.OWNER)
+    own_user = user.startswith(USERS_OF_CLAIMS) and not found.state.get(additional_config.OWNER)
     guessed = asked.bucket == found.bucket if asked else not own_user
     return Binding(
         store=found.state.get("objectStoreName") or (asked.store if asked else ""),

@@ -11,6 +11,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 
 from orchestrator.kinds.buckets import names
+from orchestrator.kinds.object_stores import contents
 from orchestrator.model.manifest.support import Platform
 from orchestrator.model.manifest.surroundings import Raw, Surroundings, text_at, texts_at, value_at
 from orchestrator.model.operator_settings import OperatorSettings
@@ -63,6 +64,7 @@ class Context:
     - `taken`: the kinds with a name conflict. For example, it contains "Secret" if an
       unrelated Secret already has the claim's name.
     - `has_keys`: whether the claim's Secret exists and is unchanged
+    - `key_digest`: the digest of the secret key in it
     - `config_map`: the data of the claim's ConfigMap
     """
 
@@ -72,6 +74,7 @@ class Context:
     object_bucket: ObjectBucket | None = None
     taken: tuple[str, ...] = ()
     has_keys: bool = False
+    key_digest: str = ""
     config_map: Mapping[str, str] = field(default_factory=dict)
 
 
@@ -121,6 +124,7 @@ def read(claim: Raw, around: Surroundings) -> Context:
         object_bucket=_object_bucket(own["ObjectBucket"]) if "ObjectBucket" in own else None,
         taken=tuple(kind for kind, one in found.items() if one and kind not in own),
         has_keys=_has_keys(own.get("Secret")),
+        key_digest=contents.digest_of_data(_data(own.get("Secret")).get(KEYS[1], "")),
         config_map=_data(own.get("ConfigMap")),
     )
 

@@ -46,13 +46,15 @@ def variables(binding: Binding) -> dict[str, str]:
     }
 
 
-def plan(claim: Claim, binding: Binding, facts: Facts, *, due: bool) -> Delivery:
+def plan(
+    claim: Claim, binding: Binding, facts: Facts, *, due: bool, new_keys: bool = False
+) -> Delivery:
     """Plan the Secret and ConfigMap of a claim in Kubernetes, or its file on hosts.
 
     `due` is true if this run changes the bucket, the user or the endpoint.
     """
     if facts.in_kubernetes:
-        return _plan_objects(claim, binding, facts, due=due)
+        return _plan_objects(claim, binding, facts, due=due, new_keys=new_keys)
     return _plan_files(claim, binding, facts, due=due)
 
 
@@ -60,8 +62,10 @@ def plan_removal(claim: Claim, facts: Facts) -> Delivery:
     return _file_removals(claim, facts, ())
 
 
-def _plan_objects(claim: Claim, binding: Binding, facts: Facts, *, due: bool) -> Delivery:
-    outdated = list(_outdated_kinds(claim, binding))
+def _plan_objects(
+    claim: Claim, binding: Binding, facts: Facts, *, due: bool, new_keys: bool
+) -> Delivery:
+    outdated = list(_outdated_kinds(claim, binding, new_keys=new_keys))
     changes = tuple(
         Change(
             action=Action.UPDATE if binding.ready else Action.CREATE,
@@ -76,9 +80,9 @@ def _plan_objects(claim: Claim, binding: Binding, facts: Facts, *, due: bool) ->
     )
 
 
-def _outdated_kinds(claim: Claim, binding: Binding) -> Iterator[str]:
+def _outdated_kinds(claim: Claim, binding: Binding, *, new_keys: bool) -> Iterator[str]:
     context = context_of(claim)
-    if not context.has_keys:
+    if new_keys or not context.has_keys:
         yield "Secret"
     wanted = variables(binding)
     if any(context.config_map.get(f"BUCKET_{n}") != wanted[f"BUCKET_{n}"] for n in _COMPARED):

@@ -4,13 +4,21 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace
 from typing import Any
 
-from orchestrator.kinds.buckets import additional_config, bindings, delivery, endpoints, names
+from orchestrator.kinds.buckets import (
+    additional_config,
+    bindings,
+    delivery,
+    drift,
+    endpoints,
+    names,
+)
 from orchestrator.kinds.buckets.bindings import Binding, Claim, context_of
 from orchestrator.kinds.buckets.delivery import Delivery
-from orchestrator.kinds.object_stores import found_gateways
+from orchestrator.kinds.object_stores import contents, found_gateways
 from orchestrator.kinds.object_stores import planning as stores
 from orchestrator.kinds.object_stores.reported import is_external
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.model import losses
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import HostName, ObjectKey
 from orchestrator.model.objects import Child, Objects
@@ -49,7 +57,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         roles={ROLE: _role_variables(work, facts)} if changes else {},
         hosts=file_variables([(one.claim, one.delivered) for one in work]),
         blocked=tuple(reason for one in work for reason in (*one.blocked, *one.delivered.blocked)),
-        notices=tuple(notice for one in claims for notice in _notices(one)),
+        notices=tuple(notice for one in claims for notice in _notices(one, facts)),
     )
 
 
@@ -130,8 +138,15 @@ def _compare(claim: Claim, binding: Binding, before: Binding | None, facts: Fact
     digests = additional_config.digests(claim.spec.additional_config)
     keys = sorted({*digests, *binding.config})
     changed = [key for key in keys if digests.get(key) != binding.config.get(key)]
-    changes = tuple(_changes(claim, binding, before, changed))
-    delivered = delivery.plan(claim, binding, facts, due=bool(changes))
+    drifted = drift.find(claim, binding, facts)
+    if drifted.stranger:
+        text = f"bucket {binding.bucket} now belongs to the user {drifted.stranger}, and stays "
+        text += "there. Delete the claim, or give the bucket back: `radosgw-admin bucket link "
+        text += f"--bucket {binding.bucket} --uid {binding.user}`"
+        return _Work(claim=claim, blocked=(_impossible(claim, text),))
+    changes = tuple(_changes(claim, binding, before, changed, drifted))
+    binding = replace(binding, config={**binding.config, **dict.fromkeys(drifted.config, "")})
+    delivered = delivery.plan(claim, binding, facts, due=bool(changes), new_keys=drifted.lost_keys)
     if not (changes or delivered.objects or any(delivered.files.values())):
         return _Work(claim=claim, delivered=delivered)
     retained = bindings.retained(claim, binding.store, binding.bucket, facts)
@@ -140,6 +155,7 @@ def _compare(claim: Claim, binding: Binding, before: Binding | None, facts: Fact
         "known": bool(before or retained),
         "config": additional_config.converted(claim.spec.additional_config),
         "digests": digests,
+        **({"grant_again": True} if drifted.lost_grant else {}),
     }
     return _Work(claim=claim, binding=binding, changes=changes, entry=entry, delivered=delivered)
 
@@ -152,7 +168,11 @@ def module_input(claim: Claim, binding: Binding) -> dict[str, Any]:
 
 
 def _changes(
-    claim: Claim, binding: Binding, before: Binding | None, changed_keys: list[str]
+    claim: Claim,
+    binding: Binding,
+    before: Binding | None,
+    changed_keys: list[str],
+    drifted: drift.Drift,
 ) -> Iterator[Change]:
     subject, bucket = names.subject(claim), f"bucket {binding.bucket} in {binding.store}"
     if before is None or not before.ready:
@@ -161,14 +181,22 @@ def _changes(
         )
         yield Change(action=Action.CREATE, subject=subject, reason=reason)
         return
+    if drifted.lost_bucket:
+        again = Change(action=Action.CREATE, subject=subject, reason=f"{bucket} is gone from Ceph")
+        cost = f"the objects of bucket {binding.bucket} are lost"
+        yield losses.mark(again, names.KIND, names.qualified(claim), cost)
+        return
     moved = (before.host, before.port) != (binding.host, binding.port)
     parts = [
         *changed_keys,
         *(["the endpoint"] if moved else []),
         *(["reclaimPolicy"] if before.retain != binding.retain else []),
     ]
-    if parts:
-        yield Change(action=Action.UPDATE, subject=subject, reason=f"{', '.join(parts)} changed")
+    reasons = [f"{', '.join(parts)} changed"] if parts else []
+    if by_hand := [name for name in drifted.fields if name not in parts]:
+        reasons.append(contents.differs(by_hand))
+    if reasons:
+        yield Change(action=Action.UPDATE, subject=subject, reason="; ".join(reasons))
 
 
 def _refusals(claim: Claim, binding: Binding, before: Binding | None) -> Iterator[str]:
@@ -231,7 +259,9 @@ def _impossible(claim: Claim, text: str) -> Reason:
     return Reason(code="BucketClaimImpossible", message=f"{names.subject(claim)}: {text}")
 
 
-def _notices(claim: Claim) -> Iterator[Reason]:
+def _notices(claim: Claim, facts: Facts) -> Iterator[Reason]:
+    if binding := bindings.bound(claim, facts):
+        yield from contents.suspension_notices(binding.user, binding.store, facts)
     config, asked = claim.spec.additional_config, claim.context.storage_class
     unused = [key for key in additional_config.OF_USER if key in config]
     if unused and additional_config.OWNER in config:

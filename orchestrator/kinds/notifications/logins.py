@@ -8,6 +8,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 
 from orchestrator.kinds.notifications.topic_spec import TopicSpec
+from orchestrator.kinds.object_stores import contents
 from orchestrator.kinds.object_stores.spec import SecretValue
 from orchestrator.model.facts import Facts
 from orchestrator.model.manifest.support import Platform
@@ -19,11 +20,12 @@ _PARTS = ("user", "password")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Seen:
-    """A value in a Secret of Kubernetes."""
+    """A value in a Secret of Kubernetes. `digest` is for our record, `in_ceph` for a look."""
 
     digest: str
     uid: str
     version: str
+    in_ceph: str = ""
 
 
 def read_secrets(raw: Raw, around: Surroundings) -> Mapping[str, Seen]:
@@ -42,7 +44,12 @@ def _seen(raw: Raw, around: Surroundings) -> Iterator[tuple[str, Seen]]:
         if value := text_at(secret, "data", key):
             uid, version = (text_at(secret, "metadata", one) for one in ("uid", "resourceVersion"))
             digest = hashlib.sha256(f"{uid}/{value}".encode()).hexdigest()
-            yield part, Seen(digest=digest, uid=uid, version=version)
+            yield (
+                part,
+                Seen(
+                    digest=digest, uid=uid, version=version, in_ceph=contents.digest_of_data(value)
+                ),
+            )
 
 
 def _secrets_of(topic: Child[TopicSpec]) -> Mapping[str, Seen]:
@@ -70,6 +77,13 @@ def digests(topic: Child[TopicSpec], facts: Facts) -> dict[str, str]:
         for host in facts.hosts.values()
         if (digest := host.secrets.get(source.name, {}).get(source.key))
     }
+
+
+def digests_in_ceph(topic: Child[TopicSpec], facts: Facts) -> dict[str, str]:
+    """Return the digests that a look reports if the topic has this user name and password."""
+    if facts.in_kubernetes:
+        return {part: seen.in_ceph for part, seen in _secrets_of(topic).items()}
+    return digests(topic, facts)
 
 
 def for_status(topic: Child[TopicSpec]) -> list[dict[str, str]]:

@@ -11,14 +11,16 @@ from typing import Any
 from orchestrator.kinds.buckets import bindings
 from orchestrator.kinds.buckets import names as claim_names
 from orchestrator.kinds.buckets.bindings import Binding, Claim
-from orchestrator.kinds.notifications import records, topics, work
+from orchestrator.kinds.notifications import drift, records, topics, work
 from orchestrator.kinds.notifications.records import NOTIFICATION, TOPIC, Record
 from orchestrator.kinds.notifications.spec import NotificationSpec
 from orchestrator.kinds.notifications.work import Work
+from orchestrator.kinds.object_stores import contents
 from orchestrator.model.derived import derived, grouped
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import ObjectPlan, Reason
+from orchestrator.model.plan import Action, ObjectPlan, Reason
+from orchestrator.model.store_contents import Bucket
 from orchestrator.planning.options.records import config_hash
 
 
@@ -118,7 +120,7 @@ class _Notification:
     @cached_property
     def _ready_topic(self) -> Record | None:
         """Our record of the notification's topic, or None if the topic is not up to date."""
-        if self._topic is None:
+        if self._topic is None or topics.is_gone(self._topic, self.facts):
             return None
         found = topics.recorded(self._topic, self.facts)
         settings = topics.wanted_record(self._topic, self.facts).settings
@@ -136,7 +138,7 @@ class _Notification:
 
     def _plan_claim(self, claim: Claim, topic: Record) -> Iterator[Work | Reason]:
         bound, name = bindings.bound(claim, self.facts), claim.key.name
-        if bound is None:
+        if bound is None or contents.is_gone(bound.bucket, self._buckets_in(bound.store)):
             yield self._waits(f"the bucket of claim {name}")
         elif bound.store != topic.store:
             stores = f"is in object store {bound.store}, and the topic is in {topic.store}"
@@ -160,9 +162,19 @@ class _Notification:
             settings=config_hash(**settings, topic=topic.settings, claim=claim.uid),
         )
         before = self._records.get((after.store, after.topic, after.bucket))
+        entry = {**after.module_input(self.facts), **settings}
+        due = work.writing(self.child, before, after, entry, f"events go to topic {topic.name}")
         if before is None or before.settings != after.settings:
-            entry = {**after.module_input(self.facts), **settings}
-            yield work.writing(self.child, before, after, entry, f"events go to topic {topic.name}")
+            yield due
+        elif bucket := self._buckets_in(bound.store).get(bound.bucket):
+            namesakes = [present for present in bucket.notifications if present.name == after.name]
+            if not namesakes:
+                yield due.because(Action.CREATE, contents.GONE)
+            elif differing := drift.of_notification(self.child.spec, namesakes):
+                yield due.because(Action.UPDATE, contents.differs(differing))
+
+    def _buckets_in(self, store: str) -> Mapping[str, Bucket | None]:
+        return contents.of_store(store, self.facts).buckets
 
     def removals(self) -> Iterator[Work]:
         """Yield the changes that remove this notification from buckets that no longer need it.
@@ -175,7 +187,8 @@ class _Notification:
         for record in self._records.values():
             place = (record.store, record.bucket)
             if place in joined:
-                if self._ready_topic and record.topic != self._ready_topic.name:
+                new = self._ready_topic
+                if new and new.store == record.store and new.name != record.topic:
                     yield work.removal(record, f"it leaves topic {record.topic}", self.facts)
             elif place in _described_buckets(self.neighbours, self.facts):
                 yield work.removal(record, f"the claim lacks the label {self._label}", self.facts)

@@ -6,15 +6,16 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from orchestrator.kinds import sites
-from orchestrator.kinds.notifications import logins, records, work
+from orchestrator.kinds.notifications import drift, logins, records, work
 from orchestrator.kinds.notifications.records import TOPIC, Record
 from orchestrator.kinds.notifications.topic_spec import Amqp, Http, Kafka, Target, TopicSpec
-from orchestrator.kinds.object_stores import found_gateways
+from orchestrator.kinds.object_stores import contents, found_gateways
 from orchestrator.kinds.object_stores import planning as stores
 from orchestrator.kinds.object_stores.reported import is_external
+from orchestrator.model import losses
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import ObjectPlan, Reason
+from orchestrator.model.plan import Action, ObjectPlan, Reason
 from orchestrator.planning.options.records import config_hash
 
 Topic = Child[TopicSpec]
@@ -36,14 +37,36 @@ def _plan_topic(
     before, after = recorded(topic, facts), wanted_record(topic, facts)
     if missing := list(_missing_secrets(topic, facts)):
         return missing
-    if before and before.settings == after.settings:
+    gone, differing = is_gone(topic, facts), _drift(topic, facts)
+    applied = before is not None and before.settings == after.settings
+    if applied and not gone and not differing:
         return []
     obstacles = [*_store_obstacles(topic, usable, wanted, facts), *_rivals(topic, wanted, facts)]
     entry = {**after.module_input(facts, wanted), **_settings(topic, facts)}
     purpose = f"events go to {_public_address(topic.spec)}"
     if facts.in_kubernetes and topic.key.namespace != wanted.cluster.key.namespace:
         topic = replace(topic, annotations={})  # a tenant cannot allow a takeover
-    return obstacles or [work.writing(topic, before, after, entry, purpose)]
+    due = work.writing(topic, before, after, entry, purpose)
+    if gone and due.change.action is Action.UPDATE:
+        due = due.because(Action.CREATE, f"{contents.GONE}; {purpose}")
+        if topic.spec.persistent:
+            name, cost = f"{after.store}/{after.namespace}/{after.name}", "queued events are lost"
+            due = replace(due, change=losses.mark(due.change, TOPIC, name, cost))
+    elif applied:
+        due = due.because(Action.UPDATE, f"{contents.differs(differing)}; {purpose}")
+    return obstacles or [due]
+
+
+def is_gone(topic: Topic, facts: Facts) -> bool:
+    store = contents.of_store(topic.spec.object_store_name, facts)
+    return contents.is_gone(topic.key.name, store.topics)
+
+
+def _drift(topic: Topic, facts: Facts) -> list[str]:
+    present = contents.of_store(topic.spec.object_store_name, facts).topics.get(topic.key.name)
+    if present is None:
+        return []
+    return drift.of_topic(_settings(topic, facts), logins.digests_in_ceph(topic, facts), present)
 
 
 def identity(topic: Topic) -> Record:

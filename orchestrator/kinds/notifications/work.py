@@ -1,7 +1,7 @@
 """Joins the changes of topics and notifications into a plan for the role `notifications`."""
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from orchestrator.kinds import takeover
@@ -17,6 +17,9 @@ class Work:
 
     change: Change
     entry: Mapping[str, Any]
+
+    def because(self, action: Action, reason: str) -> "Work":
+        return replace(self, change=replace(self.change, action=action, reason=reason))
 
 
 def writing(

@@ -5,11 +5,11 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from orchestrator.kinds import sites, takeover, user_secrets
-from orchestrator.kinds.object_stores import found_gateways, planning, secrets
+from orchestrator.kinds.object_stores import contents, found_gateways, planning, secrets
 from orchestrator.kinds.object_stores.account_spec import AccountSpec
 from orchestrator.kinds.sites import Record
 from orchestrator.kinds.user_secrets import Wanted, Work
-from orchestrator.model import kube_names
+from orchestrator.model import kube_names, losses
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.names import ObjectKey
@@ -76,6 +76,13 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         changes=tuple(changes),
         roles={ROLE: variables} if variables else {},
         blocked=tuple(reason for reasons in blocked.values() for reason in reasons),
+        notices=tuple(
+            notice
+            for account in children
+            for notice in contents.suspension_notices(
+                ids(account, facts)[1], account.spec.store, facts
+            )
+        ),
     )
 
 
@@ -102,7 +109,7 @@ def _plan_account(
     place = {"store": account.spec.store}
     place |= found_gateways.realm_input(account.spec.store, facts, wanted)
     entry = {**_module_input(account, facts), **place, **takeover.module_option(account)}
-    changes = list(_changes(account, entry["record"], facts))
+    changes = list(_changes(account, entry, facts))
     secret = _plan_secret(account, wanted, facts, renewed=bool(changes))
     shown = secret.entries and entry["root_display_name"]
     return [*changes, *secret.changes], {
@@ -128,14 +135,34 @@ def _subject(account: Account) -> str:
     return f"account {account.key.name} of object store {account.spec.store}"
 
 
-def _changes(account: Account, record: str, facts: Facts) -> Iterator[Change]:
+def _changes(account: Account, entry: Mapping[str, Any], facts: Facts) -> Iterator[Change]:
     stored = records(facts.cluster).get(qualified_name(account))
     if not (stored and stored.finished):
         reason = f"it was not made by this manifest yet; {takeover.if_exists_message(account)}"
         yield Change(action=Action.CREATE, subject=_subject(account), reason=reason)
-    elif stored.text != record:
+    elif contents.is_gone(entry["id"], contents.of_store(account.spec.store, facts).accounts):
+        again = Change(action=Action.CREATE, subject=_subject(account), reason=contents.GONE)
+        yield losses.mark(again, KIND, qualified_name(account), contents.NEW_KEYS)
+    elif stored.text != entry["record"]:
         reason = "its description changed"
         yield Change(action=Action.UPDATE, subject=_subject(account), reason=reason)
+    elif reason := "; ".join(_drift(entry, facts, taken=stored.taken)):
+        yield Change(action=Action.UPDATE, subject=_subject(account), reason=reason)
+
+
+def _drift(entry: Mapping[str, Any], facts: Facts, *, taken: bool) -> Iterator[str]:
+    store = contents.of_store(entry["store"], facts)
+    account, root = store.accounts.get(entry["id"]), store.users.get(entry["root_user"])
+    if account and account.name != entry["display_name"]:
+        yield contents.differs(["name"])
+    if not entry["root_display_name"]:
+        return
+    if contents.is_gone(entry["root_user"], store.users):
+        yield "its root user is gone from Ceph, and comes back with new keys"
+    if root and root.display_name != entry["root_display_name"]:
+        yield contents.differs(["rootUser.displayName"])
+    if root and not root.keys and not taken:
+        yield "its root user has no key left, and gets a new one"
 
 
 def _secret_name(account: Account) -> str:
@@ -151,6 +178,7 @@ def _plan_secret(account: Account, wanted: Objects, facts: Facts, *, renewed: bo
         name=_secret_name(account),
         texts=secrets.public_values(store),
         keys={"AccessKey": f"{user}/access_key", "SecretKey": f"{user}/secret_key"},
+        digests=secrets.key_digests(account, user, facts),
         labels={
             "cephObjectStoreAccountName": kube_names.label_value(account.key.name),
             "cephObjectStoreName": kube_names.label_value(store.key.name),

@@ -9,6 +9,7 @@ from orchestrator.kinds import known, sites, takeover
 from orchestrator.kinds.daemon_sets.wanted import host_variables
 from orchestrator.kinds.object_stores import (
     addresses,
+    contents,
     found_gateways,
     options,
     secrets,
@@ -192,6 +193,17 @@ class _Store:
         elif self.site and not sites.of_store(self.name, self._facts.cluster):
             reason = f"it serves the zone {self.site.zone}, and the mons have no record of that"
             yield Change(action=Action.UPDATE, subject=f"object store {self.name}", reason=reason)
+        elif lost := self._lost_parts():
+            reason = f"Ceph lacks its {' and its '.join(lost)}, so no gateway could start again"
+            yield Change(action=Action.REPAIR, subject=f"object store {self.name}", reason=reason)
+
+    def _lost_parts(self) -> list[str]:
+        names = self._facts.cluster.object_stores.names if self._facts.cluster else None
+        if names is None or self.adopted or self.spec.zone.name:
+            return []
+        return [
+            part for part in ("realm", "zone group", "zone") if f"{part} {self.name}" not in names
+        ]
 
     @property
     def endpoints(self) -> list[str] | None:
@@ -214,6 +226,7 @@ class _Store:
     def notices(self) -> Iterator[Reason]:
         yield from self._api_notices()
         yield from self.stored.notices
+        yield from contents.unread_notices(self.name, self._facts)
         yield from unbuilt.ignored_field_notices(self.name, self.spec, pods=self._pods)
         if self.gateways.lacking < self.gateways.count:
             yield from self.gateways.shortfall()

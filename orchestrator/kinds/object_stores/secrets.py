@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from orchestrator.kinds import user_secrets
-from orchestrator.kinds.object_stores import options, reported
+from orchestrator.kinds.object_stores import contents, options, reported
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
 from orchestrator.kinds.user_secrets import Wanted, Work
@@ -31,6 +31,7 @@ def plan_secret(
         name=secret_name(user),
         texts=public_values(store),
         keys={"AccessKey": f"{name}/access_key", "SecretKey": f"{name}/secret_key"},
+        digests=key_digests(user, name, facts),
         labels={
             "app": "rook-ceph-rgw",
             "user": kube_names.label_value(name),
@@ -38,6 +39,15 @@ def plan_secret(
         },
     )
     return user_secrets.plan_secret(user, secret, facts, renewed=renewed)
+
+
+def key_digests(owner: Child[Any], user: str, facts: Facts) -> dict[str, str]:
+    """Return the digest of the key that a Secret must have. Any valid key may stay there."""
+    present = contents.of_store(owner.spec.store, facts).users.get(user)
+    given = {secret.values.get("SecretKey") for secret in user_secrets.owned_secrets(owner, facts)}
+    if present and present.keys and given.isdisjoint(present.keys):
+        return {f"{user}/secret_key": present.keys[0]}
+    return {}
 
 
 def public_values(store: Child[ObjectStoreSpec]) -> dict[str, str]:

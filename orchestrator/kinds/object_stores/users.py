@@ -2,14 +2,16 @@
 
 import re
 from collections.abc import Iterator, Mapping
+from functools import partial
 from typing import Any
 
 from orchestrator.kinds import sites, takeover
-from orchestrator.kinds.object_stores import accounts, found_gateways, planning, secrets
+from orchestrator.kinds.object_stores import accounts, contents, found_gateways, planning, secrets
 from orchestrator.kinds.object_stores.account_spec import IAM_NAME
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
 from orchestrator.kinds.user_secrets import Work
+from orchestrator.model import losses
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.objects import Child, Objects
@@ -50,9 +52,8 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         for one in children
     }
     free = [one for one in children if not blocked[one.key.name]]
-    due = [
-        one for one in free if known.get(record_key(one)) != _entry(one, wanted, facts)["record"]
-    ]
+    changes = {user.key: _change(user, _entry(user, wanted, facts), known, facts) for user in free}
+    due = [user for user in free if changes[user.key]]
     renewed = {one.key for one in due}
     work = [
         (one, secrets.plan_secret(one, stores[one.spec.store], facts, renewed=one.key in renewed))
@@ -61,11 +62,12 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     variables = _variables(due, work, wanted, facts)
     return ObjectPlan(
         changes=(
-            *(_change(one, known) for one in due),
+            *filter(None, changes.values()),
             *(change for _, one in work for change in one.changes),
         ),
         roles={"object_users": variables} if variables else {},
         blocked=tuple(reason for reasons in blocked.values() for reason in reasons),
+        notices=tuple(notice for user in free for notice in _notices(user, facts)),
     )
 
 
@@ -115,15 +117,39 @@ def record_key(child: Child[ObjectStoreUserSpec]) -> str:
     return f"{KIND}/{child.spec.store}/{child.key.name}"
 
 
-def _change(child: Child[ObjectStoreUserSpec], records: Mapping[str, str]) -> Change:
-    known = records.get(record_key(child), takeover.NEW) != takeover.NEW
-    return Change(
-        action=Action.UPDATE if known else Action.CREATE,
-        subject=f"user {child.key.name} of object store {child.spec.store}",
-        reason="its description changed"
-        if known
-        else f"it was not made by this manifest yet; {takeover.if_exists_message(child)}",
-    )
+def _change(
+    child: Child[ObjectStoreUserSpec],
+    entry: Mapping[str, Any],
+    records: Mapping[str, str],
+    facts: Facts,
+) -> Change | None:
+    name, store = child.key.name, child.spec.store
+    change = partial(Change, subject=f"user {name} of object store {store}")
+    record, present = records.get(record_key(child), takeover.NEW), contents.of_store(store, facts)
+    if record == takeover.NEW:
+        reason = f"it was not made by this manifest yet; {takeover.if_exists_message(child)}"
+        return change(action=Action.CREATE, reason=reason)
+    if contents.is_gone(name, present.users):
+        again = change(action=Action.CREATE, reason=contents.GONE)
+        return losses.mark(again, KIND, f"{store}/{name}", contents.NEW_KEYS)
+    if record != entry["record"]:
+        return change(action=Action.UPDATE, reason="its description changed")
+    user = present.users.get(name)
+    if user and (fields := contents.user_differences(entry, user)):
+        return change(action=Action.UPDATE, reason=contents.differs(fields))
+    if user and not user.keys and not takeover.was_taken_over(record_key(child), facts.cluster):
+        return change(action=Action.UPDATE, reason="it has no key left, and gets a new one")
+    return None
+
+
+def _notices(child: Child[ObjectStoreUserSpec], facts: Facts) -> Iterator[Reason]:
+    name, store = child.key.name, child.spec.store
+    yield from contents.suspension_notices(name, store, facts)
+    user = contents.of_store(store, facts).users.get(name)
+    if user and user.account_id and not child.spec.account_ref:
+        text = f"user {name} of object store {store} stays in the account {user.account_id}, "
+        text += "because Ceph lets no user leave one; name the account in spec.accountRef"
+        yield Reason(code="ObjectUserInAccount", message=text)
 
 
 def _blocking_reasons(

@@ -87,7 +87,7 @@ def replaced(policy: Policy, text: str, guests: Collection[str] = ()) -> Policy:
 
 def update(owner: Client, bucket: str, change: Callable[[Policy], Policy]) -> bool:
     """Apply `change` to the bucket's policy. Return whether the policy has changed."""
-    before = _read(owner, bucket)
+    before = read(owner, bucket)
     after = change(before)
     if after == before or not (_statements(before) or _statements(after)):
         return False
@@ -98,7 +98,7 @@ def update(owner: Client, bucket: str, change: Callable[[Policy], Policy]) -> bo
     return True
 
 
-def _read(owner: Client, bucket: str) -> Policy:
+def read(owner: Client, bucket: str) -> Policy:
     try:
         return dict(json.loads(owner.bucket("GET", bucket, _QUERY)))
     except S3Error as error:

@@ -5,12 +5,15 @@ A claim can also get access to an existing bucket instead.
 
 from __future__ import annotations
 
+from contextlib import ExitStack
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.buckets import policies
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import owned
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import object_stores
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    object_stores,
+    object_users,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
 )
@@ -83,11 +86,12 @@ class Provisioning:
         # values.
         unsure = {**self._binding["config"], **dict.fromkeys(changed, "")}
         self._records.begin({**self._binding, "config": unsure})
-        user = found or self._create_user()
+        user = self._with_key(found) if found else self._create_user()
+        has_grant = found and self._binding["ready"] and not self._entry.get("grant_again")
         if owner is None:
             self._store.s3(user).bucket("PUT", self._bucket)
             self._store.note(f"create bucket {self._bucket}")
-        elif owner != self._user and (found is None or not self._binding["ready"]):
+        elif owner != self._user and not has_grant:
             self._grant(owner)
         self._configure(user, changed)
         return self._finish(user)
@@ -103,6 +107,12 @@ class Provisioning:
         output = self._store.change("user", "create", *named, f"--max-buckets={most}")
         return dict(object_stores.parse_json(output))
 
+    def _with_key(self, user: User) -> User:
+        if self._binding["own_user"]:
+            for words in object_users.key_commands(self._user, user):
+                user = object_stores.parse_json(self._store.change(*words))
+        return user
+
     def _grant(self, owner: str) -> None:
         found = self._store.user(owner)
         if found is None:
@@ -112,22 +122,32 @@ class Provisioning:
             self._store.note(f"grant {self._user} access to bucket {self._bucket}")
 
     def _configure(self, user: User, changed: Collection[str]) -> None:
+        """Quotas come last, because the gateway may refuse a policy or a lifecycle."""
+        if not self._binding["granted"]:
+            with ExitStack() as undo:
+                if "bucketPolicy" in changed:
+                    self._set_policy(user, undo)
+                if "bucketLifecycle" in changed:
+                    self._set_lifecycle(user)
+                undo.pop_all()
+            self._set_quota("bucket", changed, f"--bucket={self._bucket}")
         if self._binding["own_user"]:
             self._set_quota("user", changed, f"--uid={self._user}")
-        if self._binding["granted"]:
-            return
-        self._set_quota("bucket", changed, f"--bucket={self._bucket}")
-        config = self._entry["config"]
-        if "bucketPolicy" in changed:
-            guests = self._records.guests(self._binding["store"], self._bucket)
-            change = partial(policies.replaced, text=config.get("bucketPolicy", ""), guests=guests)
-            if policies.update(self._store.s3(user), self._bucket, change):
-                self._store.note(f"set the policy of bucket {self._bucket}")
-        if "bucketLifecycle" in changed:
-            body = config.get("bucketLifecycle", "").encode()
-            method = "PUT" if body else "DELETE"
-            self._store.s3(user).bucket(method, self._bucket, {"lifecycle": ""}, body)
-            self._store.note(f"set the lifecycle of bucket {self._bucket}")
+
+    def _set_policy(self, user: User, undo: ExitStack) -> None:
+        s3, text = self._store.s3(user), self._entry["config"].get("bucketPolicy", "")
+        guests = self._records.guests(self._binding["store"], self._bucket)
+        before = policies.read(s3, self._bucket)
+        if policies.update(s3, self._bucket, partial(policies.replaced, text=text, guests=guests)):
+            undo.callback(policies.update, s3, self._bucket, lambda _refused: before)
+            self._store.note(f"set the policy of bucket {self._bucket}")
+
+    def _set_lifecycle(self, user: User) -> None:
+        body = self._entry["config"].get("bucketLifecycle", "").encode()
+        method = "PUT" if body else "DELETE"
+        self._store.s3(user).bucket(method, self._bucket, {"lifecycle": ""}, body)
+        self._store.note(f"set the lifecycle of bucket {self._bucket}")
+        self._binding["lifecycle"] = self._store.lifecycle_digest(self._bucket)
 
     def _set_quota(self, scope: str, changed: Collection[str], target: str) -> None:
         options = _QUOTAS[scope]
@@ -144,15 +164,8 @@ class Provisioning:
             found = self._store.endpoint()
             self._binding.update(host=found.host, port=str(found.port))
         pair = access.keys_in(user)
-        keys = {"AWS_ACCESS_KEY_ID": pair.access, "AWS_SECRET_ACCESS_KEY": pair.secret}
-        variables = {
-            "BUCKET_HOST": self._binding["host"],
-            "BUCKET_NAME": self._bucket,
-            "BUCKET_PORT": self._binding["port"],
-            "BUCKET_REGION": self._binding["region"],
-            "BUCKET_SUBREGION": "",
-        }
-        file = owned.digest(bucket_files.content({**keys, **variables}))
+        file = bucket_files.digest(self._binding, pair.access, pair.secret)
         done = {"ready": True, "config": self._entry["digests"], "file": file}
         self._records.write({**self._binding, **done})
-        return keys, variables
+        keys = bucket_files.key_variables(pair.access, pair.secret)
+        return keys, bucket_files.public_variables(self._binding)

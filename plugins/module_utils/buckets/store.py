@@ -5,6 +5,9 @@ from __future__ import annotations
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
     object_stores,
     object_users,
@@ -12,7 +15,11 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import access, client
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import (
+    access,
+    client,
+    zone_reader,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.admin import Admin
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.periods import Period
 
@@ -79,6 +86,18 @@ class Store:
             if any(words in str(error) for words in _NO_BUCKET):
                 return None
             raise
+
+    def lifecycle_digest(self, bucket: str) -> str:
+        """Return the digest that a look will see, or "" if the zone cannot be read."""
+
+        def read(connection: object) -> Any:  # noqa: ANN401 - JSON
+            zone = self._location.get("zone") or self.name
+            return zone_reader.ZoneReader(zone_reader.Pools(connection), zone).bucket(bucket)
+
+        try:
+            return str((self._ceph.call(read) or {}).get("lifecycle", ""))
+        except CephError:
+            return ""
 
     def has_buckets(self, user: str) -> bool:
         answer = self._query("bucket", "list", "--max-entries=1", f"--uid={user}")

@@ -42,6 +42,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     zone_peers,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import own_mon
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import store_view
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
@@ -72,6 +73,7 @@ INTENTS = "intents"
 NAMESPACES = "rados namespaces"
 PEERS = "zone peers"
 FILES = "files"
+STORES = "object stores"
 MIRRORING = "mirroring"
 OWNED = f"config-key get {owned.KEY}"
 _REFUSED = (errno.EACCES, errno.EPERM, errno.ENOENT)
@@ -196,6 +198,8 @@ def run_queries(
                 until = 0.0
     if USAGE not in answers and "df" in answers:  # unknown room must not look like empty pools
         answers[USAGE] = osd_usage.query(client, answers["df"], {"available": False})
+    if MADE in answers:  # this needs no mgr, and has its own time
+        answers[STORES] = store_view.query(client, answers, answers[MADE], thorough=thorough)
     return answers
 
 
@@ -467,5 +471,6 @@ _SECTIONS: Mapping[str, tuple[tuple[str, ...], Any]] = {
     "gateways_with_peers": ((PEERS,), pass_through),
     "mirroring": ((MIRRORING,), pass_through),
     "files": ((FILES,), pass_through),
+    "object_stores": ((STORES,), pass_through),
     "made": ((MADE,), made_objects.parse_records),
 }

@@ -13,9 +13,23 @@ if TYPE_CHECKING:
     Words = tuple[str, ...]
 
 EVERY = "read, write, delete"
-_BOTH = ("read, write", "read,write")
 UNKNOWN = "no user info saved"
 """If a user does not exist, the output of `radosgw-admin user info` has these words."""
+SENT_TO_MASTER = "SentToMaster"
+"""The record of when a store's users were last changed in the master zone, and not in its own."""
+
+
+def key_commands(name: str, existing: Mapping[str, Any] | None) -> Iterator[Words]:
+    """List the command that gives a new key to a user who has lost the last one."""
+    if existing and not any(key.get("active", True) for key in existing.get("keys") or ()):
+        yield (
+            "key",
+            "create",
+            f"--uid={name}",
+            "--key-type=s3",
+            "--gen-access-key",
+            "--gen-secret",
+        )
 
 
 def commands(wanted: Mapping[str, Any], existing: Mapping[str, Any] | None) -> Iterator[Words]:
@@ -29,11 +43,15 @@ def commands(wanted: Mapping[str, Any], existing: Mapping[str, Any] | None) -> I
         values = (f"--{name}={value}" for name, value in plain.items())
         account = [f"--account-id={wanted['account_id']}"] if wanted.get("account_id") else []
         yield ("user", "create", uid, *values, *account)
-    elif changed := {
-        name: value for name, value in plain.items() if _current_value(existing, name) != value
-    }:
+    # Ceph may refuse a type of caps or a display name. Nothing is taken away before that.
+    yield from _caps_commands("add", uid, wanted["caps"], _caps(existing))
+    if existing and (
+        changed := {
+            name: value for name, value in plain.items() if _current_value(existing, name) != value
+        }
+    ):
         yield ("user", "modify", uid, *(f"--{name}={value}" for name, value in changed.items()))
-    yield from _caps_commands(uid, wanted["caps"], existing or {})
+    yield from _caps_commands("rm", uid, _caps(existing), wanted["caps"])
     yield from _quota_commands(uid, wanted, (existing or {}).get("user_quota") or {})
 
 
@@ -45,9 +63,11 @@ def differences(wanted: Mapping[str, Any], existing: Mapping[str, Any]) -> list[
         for name, value in plain
         if _current_value(existing, name) != value
     ]
-    told += [
-        " ".join(filter(None, words)) for words in _caps_commands("", wanted["caps"], existing)
-    ]
+    caps = (
+        *_caps_commands("rm", "", _caps(existing), wanted["caps"]),
+        *_caps_commands("add", "", wanted["caps"], _caps(existing)),
+    )
+    told += [" ".join(filter(None, words)) for words in caps]
     quota = existing.get("user_quota") or {}
     for name in ("max_size", "max_objects"):
         present = max(-1, quota.get(name, -1)) if quota.get("enabled") else -1
@@ -68,16 +88,26 @@ def _current_value(existing: Mapping[str, Any], name: str) -> str:
     return str(existing.get(name.replace("-", "_")))
 
 
+def _caps(user: Mapping[str, Any] | None) -> dict[str, str]:
+    return {str(cap["type"]): str(cap["perm"]) for cap in (user or {}).get("caps") or ()}
+
+
 def _caps_commands(
-    uid: str, caps: Mapping[str, str], existing: Mapping[str, Any]
+    verb: str, uid: str, caps: Mapping[str, str], others: Mapping[str, str]
 ) -> Iterator[Words]:
-    """List the commands that first remove the user's wrong caps and then add the missing caps."""
-    wanted = {name: "*" if perm in _BOTH else perm for name, perm in caps.items()}
-    present = {str(one["type"]): str(one["perm"]) for one in existing.get("caps") or ()}
-    for verb, these, others in (("rm", present, wanted), ("add", wanted, present)):
-        differing = [f"{name}={perm}" for name, perm in these.items() if others.get(name) != perm]
-        if differing:
-            yield ("caps", verb, uid, f"--caps={';'.join(differing)}")
+    """List the command that adds or removes the rights which `caps` has and `others` lacks."""
+    surplus = {name: _rights(text) - _rights(others.get(name, "")) for name, text in caps.items()}
+    words = [
+        f"{name}={'*' if len(rights) > 1 else min(rights)}"
+        for name, rights in surplus.items()
+        if rights
+    ]
+    if words:
+        yield ("caps", verb, uid, f"--caps={';'.join(words)}")
+
+
+def _rights(text: str) -> set[str]:
+    return {"read", "write"} if text == "*" else set(text.replace(",", " ").split())
 
 
 def _quota_commands(

@@ -8,7 +8,7 @@ from __future__ import annotations
 import shlex
 import stat
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import owned
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
@@ -18,6 +18,25 @@ if TYPE_CHECKING:
 
 FOLDER = Path("/etc/ceph/buckets")
 MODE = 0o600
+
+
+def key_variables(access_key: str, secret_key: str) -> dict[str, str]:
+    return {"AWS_ACCESS_KEY_ID": access_key, "AWS_SECRET_ACCESS_KEY": secret_key}
+
+
+def public_variables(binding: Mapping[str, Any]) -> dict[str, str]:
+    return {
+        "BUCKET_HOST": binding["host"],
+        "BUCKET_NAME": binding["bucket"],
+        "BUCKET_PORT": binding["port"],
+        "BUCKET_REGION": binding["region"],
+        "BUCKET_SUBREGION": "",
+    }
+
+
+def digest(binding: Mapping[str, Any], access_key: str, secret_key: str) -> str:
+    """Return the digest of a claim's file with these keys."""
+    return owned.digest(content(key_variables(access_key, secret_key) | public_variables(binding)))
 
 
 def content(variables: Mapping[str, str]) -> str:

@@ -41,10 +41,10 @@ def body(one: ET.Element) -> bytes:
     return ET.tostring(root, encoding="unicode").encode()
 
 
-def find(answer: ET.Element, name: str) -> ET.Element | None:
-    """Find the notification with the id `name` in a bucket's XML list of notifications."""
+def find(answer: ET.Element, name: str) -> list[ET.Element]:
+    """Find a bucket's notifications with the id `name`. Ceph keeps one for each topic."""
     every = answer.iter("TopicConfiguration")
-    return next((one for one in every if one.findtext("Id") == name), None)
+    return [one for one in every if one.findtext("Id") == name]
 
 
 def topic_of(one: ET.Element) -> str:

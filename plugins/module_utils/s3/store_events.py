@@ -106,7 +106,7 @@ class StoreEvents:
         found = self._query_if_exists("metadata", "get", f"bucket:{bucket}")
         return str(found["data"]["owner"]) if found else ""
 
-    def notification(self, user: str, bucket: str, name: str) -> ET.Element | None:
+    def namesakes(self, user: str, bucket: str, name: str) -> list[ET.Element]:
         answer = self._as_user(user).bucket("GET", bucket, {"notification": ""})
         return notifications.find(client.parse_xml(answer), name)
 

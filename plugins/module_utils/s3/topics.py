@@ -6,8 +6,11 @@ may contain a password.
 
 from __future__ import annotations
 
+from contextlib import suppress
 from typing import TYPE_CHECKING, Any
-from urllib.parse import quote, urlsplit
+from urllib.parse import quote, unquote, urlsplit
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import owned
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -64,14 +67,30 @@ def differences(wanted: Mapping[str, str], existing: Mapping[str, Any]) -> list[
 
     `existing` is the output of `radosgw-admin topic get`.
     """
+    present = _present(existing)
+    changed = [name for name, value in wanted.items() if present.get(name) != value]
+    return [*changed, *(["Policy"] if existing.get("policy") else [])]
+
+
+def without_secrets(existing: Mapping[str, Any]) -> dict[str, str]:
+    """Return the digest of each setting that a manifest can name."""
+    present = _present(existing)
+    texts = {name: present.get(name, "") for name in (*_DEFAULTS, "amqp-exchange", "persistent")}
+    texts["opaqueData"] = present["OpaqueData"]
+    with suppress(ValueError):  # what is no URI differs from every manifest
+        uri = urlsplit(present["push-endpoint"])
+        texts["uri"] = uri._replace(netloc=uri.netloc.rpartition("@")[2]).geturl()
+        texts |= {"user": unquote(uri.username or ""), "password": unquote(uri.password or "")}
+    return {name: owned.digest(text) for name, text in texts.items()}
+
+
+def _present(existing: Mapping[str, Any]) -> dict[str, str]:
     target = existing.get("dest") or {}
     pairs = (one.partition("=") for one in str(target.get("push_endpoint_args")).split("&"))
-    present = {
+    return {
         **_DEFAULTS,
         **{name: value for name, _, value in pairs},
         "push-endpoint": target.get("push_endpoint") or "",
         "persistent": str(bool(target.get("persistent"))).lower(),
         "OpaqueData": existing.get("opaqueData") or "",
     }
-    changed = [name for name, value in wanted.items() if present.get(name) != value]
-    return [*changed, *(["Policy"] if existing.get("policy") else [])]

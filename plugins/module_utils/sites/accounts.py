@@ -33,6 +33,8 @@ def plan(account: Raw, record: made_objects.Record) -> list[Words]:
     refused = [] if account["take_over"] else [" ".join(one) for one in words]
     if account["record"] and found:
         record.claim(exists=True, differences=refused)
+        if account["root_display_name"] and not record.taken:
+            words += object_users.key_commands(account["root_user"], root)
     elif account["record"]:
         record.write(f"{made_objects.NEW}/{account['record'].partition('/')[2]}")
     return words

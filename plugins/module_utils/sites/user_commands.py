@@ -34,6 +34,7 @@ _REQUESTS: Mapping[tuple[str, ...], tuple[str, str, Mapping[str, str]]] = {
     ("user", "create"): ("PUT", "user", {}),
     ("user", "modify"): ("POST", "user", {}),
     ("user", "rm"): ("DELETE", "user", {}),
+    ("key", "create"): ("PUT", "user", {"key": "", "generate-key": "true"}),
     ("caps", "add"): ("PUT", "user", {"caps": ""}),
     ("caps", "rm"): ("DELETE", "user", {"caps": ""}),
     ("quota", "set"): ("PUT", "user", {"quota": ""}),
@@ -61,6 +62,11 @@ def run(user: Mapping[str, Any], words: Sequence[str]) -> str:
         if error.status == HTTPStatus.NOT_FOUND:
             raise HostError(f"the master zone has {object_users.UNKNOWN}") from None
         raise
+
+
+def goes_to_master(user: Mapping[str, Any]) -> bool:
+    """Return whether another zone makes the changes, so that they arrive only with the sync."""
+    return bool(user.get("zone") and _other_master(user["realm"], user["zonegroup"], user["zone"]))
 
 
 def query(user: Mapping[str, Any], words: Sequence[str]) -> Any:  # noqa: ANN401 - JSON

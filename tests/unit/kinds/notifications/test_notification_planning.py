@@ -192,3 +192,22 @@ def test_the_plan_promises_a_tenant_no_takeover(documents, pods, namespace, allo
     hosts = {name: replace(host, pods=pods) for name, host in found.hosts.items()}
     (change,) = topics.plan(wanted(documents), replace(found, hosts=hosts)).changes
     assert ("taken over and changed" in change.reason) is allowed
+
+
+def test_a_topic_of_another_store_does_not_end_the_working_notification(documents):
+    made = applied(documents)
+    documents["far"] = copy.deepcopy(documents["hook"])
+    documents["far"]["metadata"]["name"] = documents["changes"]["spec"]["topic"] = "far"
+    documents["far"]["spec"]["objectStoreName"] = "other"
+    made["CephBucketTopic/other/default/far"] = made["CephBucketTopic/objects/default/hook"]
+    seen = facts(made)
+    pools = (*POOLS, replace(META, name="other.rgw.meta"))
+
+    plan = planning.plan(
+        wanted(documents), replace(seen, cluster=replace(seen.cluster, pools=pools))
+    )
+
+    assert (plan.changes, [reason.code for reason in plan.blocked]) == (
+        (),
+        ["NotificationImpossible"],
+    )

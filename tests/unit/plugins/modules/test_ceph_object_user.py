@@ -82,9 +82,9 @@ def test_only_what_differs_is_changed(run, ceph, there, sent):
     there["alice"] = {**FOUND, "user_quota": {"enabled": True, "max_size": 5, "max_objects": -1}}
     run(ceph_object_user, users=[{**ALICE, "max_buckets": 5, "caps": {"usage": "read"}}])
     assert sent == [
+        "caps add --uid=alice --caps=usage=read",
         "user modify --uid=alice --max-buckets=5",
         "caps rm --uid=alice --caps=users=*",
-        "caps add --uid=alice --caps=usage=read",
         "quota disable --uid=alice --quota-scope=user",
     ]
 
@@ -146,3 +146,22 @@ def test_an_interrupted_creation_is_ours(run, ceph, there):
     there["alice"], ceph.answers["config-key get"] = FOUND, "new-3"
     run(ceph_object_user, users=[ALICE])
     assert ceph.changes()[-1][1]["inbuf"] == b'"5e-3"'
+
+
+def test_a_right_that_stays_is_never_taken_away(run, ceph, there, sent):
+    ceph.answers["config-key get"], there["alice"] = "4d-3", FOUND
+    run(ceph_object_user, users=[{**ALICE, "caps": {"users": "read"}}])
+    assert sent == ["caps rm --uid=alice --caps=users=write"]
+
+
+def test_a_refused_edit_takes_nothing_away_and_voids_the_record(run, ceph, there, sent):
+    ceph.answers["config-key get"], there["bad"] = "4d-3", FOUND
+    run(ceph_object_user, users=[{**ALICE, "name": "bad", "caps": {"accounts": "*"}}])
+    assert sent == ["caps add --uid=bad --caps=accounts=*"]
+    assert ceph.changes()[-1][1]["inbuf"] == b'"unfinished-3"'
+
+
+@pytest.mark.parametrize(("record", "made"), [("5e-3", 1), ("taken-5e-3", 0)])
+def test_only_a_user_of_ours_gets_a_new_key(run, ceph, there, record, made):
+    ceph.answers["config-key get"], there["alice"] = record, {**FOUND, "keys": [], "caps": []}
+    assert str(run(ceph_object_user, users=[ALICE])["commands"]).count("key create") == made

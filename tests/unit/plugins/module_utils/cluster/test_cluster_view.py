@@ -46,6 +46,7 @@ CODED = {
 }
 ANSWERS: dict[str, Any] = {
     cluster_view.PEERS: None,
+    cluster_view.STORES: {"error": "the mons did not answer"},
     cluster_view.NAMESPACES: {},
     "status": {"health": {"status": "HEALTH_OK"}},
     "versions": {"mon": {"ceph version 20.2.4": 1}},

@@ -1,0 +1,111 @@
+"""Finds what somebody has changed in the bucket or the user of a bound claim.
+
+Only what the claim names is compared. Its application may set a policy or a lifecycle of its own.
+"""
+
+import json
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from orchestrator.kinds.buckets import additional_config, bindings, names
+from orchestrator.kinds.buckets.bindings import Binding, Claim
+from orchestrator.kinds.object_stores import contents
+from orchestrator.model.derived import derived, grouped
+from orchestrator.model.facts import Facts
+from orchestrator.model.store_contents import Bucket, User
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Drift:
+    """`config` has keys of `additionalConfig`. `stranger` is a user who now owns the bucket."""
+
+    lost_bucket: bool = False
+    lost_keys: bool = False
+    lost_grant: bool = False
+    config: tuple[str, ...] = ()
+    stranger: str = ""
+
+    @property
+    def fields(self) -> list[str]:
+        lost = {"keys": self.lost_keys, "the access to the bucket": self.lost_grant}
+        return [*self.config, *filter(lost.get, lost)]
+
+
+def find(claim: Claim, binding: Binding, facts: Facts) -> Drift:
+    if not binding.ready:
+        return Drift()
+    store = contents.of_store(binding.store, facts)
+    user, bucket = store.users.get(binding.user), store.buckets.get(binding.bucket)
+    gone = contents.is_gone(binding.bucket, store.buckets)
+    given = bindings.context_of(claim).key_digest
+    revoked = user and given not in user.keys if given else names.qualified(claim) in store.revoked
+    return Drift(
+        lost_bucket=gone and not binding.granted,
+        lost_keys=bool(revoked) or contents.is_gone(binding.user, store.users),
+        lost_grant=binding.granted and (gone or bool(bucket and _shuts_out(bucket, binding.user))),
+        config=tuple(_changed_keys(claim, binding, user, bucket, facts)),
+        stranger=bucket.owner
+        if bucket and not binding.granted and bucket.owner != binding.user
+        else "",
+    )
+
+
+def _changed_keys(
+    claim: Claim, binding: Binding, user: User | None, bucket: Bucket | None, facts: Facts
+) -> Iterator[str]:
+    wanted = additional_config.converted(claim.spec.additional_config)
+    user, bucket = user if binding.own_user else None, None if binding.granted else bucket
+    for holder, size, objects in (
+        (user, "maxSize", "maxObjects"),
+        (bucket, "bucketMaxSize", "bucketMaxObjects"),
+    ):
+        if (
+            holder
+            and size in wanted
+            and not contents.is_same_size(holder.max_size, int(wanted[size]))
+        ):
+            yield size
+        if holder and objects in wanted and holder.max_objects != wanted[objects]:
+            yield objects
+    if bucket is None:
+        return
+    if policy := wanted.get("bucketPolicy"):
+        guests = [guest.user for guest in _guests(facts).get((binding.store, binding.bucket), ())]
+        if not _is_same_policy(bucket.policy, str(policy), guests):
+            yield "bucketPolicy"
+    # Records of earlier releases have no digest.
+    intact = bucket.lifecycle and binding.lifecycle in {"", bucket.lifecycle}
+    if "bucketLifecycle" in wanted and not intact:
+        yield "bucketLifecycle"
+
+
+def _is_same_policy(present: str, wanted: str, guests: Sequence[str]) -> bool:
+    """The statements that let other claims in do not count."""
+
+    def is_grant(name: str) -> bool:
+        return name.startswith(bindings.USERS_OF_CLAIMS) or name in guests
+
+    own, every = _statements(wanted), _statements(present)
+    return own == [rule for rule in every if rule in own or not is_grant(str(rule.get("Sid")))]
+
+
+def _shuts_out(bucket: Bucket, user: str) -> bool:
+    rules = ((rule.get("Sid"), rule.get("Effect")) for rule in _statements(bucket.policy))
+    return bucket.owner != user and (user, "Allow") not in rules
+
+
+def _statements(policy: str) -> list[Mapping[str, Any]]:
+    try:
+        rules = json.loads(policy)["Statement"]
+    except (KeyError, RecursionError, TypeError, ValueError):  # any application may write it
+        return []
+    return [
+        rule for rule in (rules if isinstance(rules, list) else [rules]) if isinstance(rule, dict)
+    ]
+
+
+@derived
+def _guests(facts: Facts) -> Mapping[tuple[str, str], Sequence[Binding]]:
+    granted = (binding for _, _, binding in bindings.all_recorded(facts) if binding.granted)
+    return grouped(granted, lambda binding: (binding.store, binding.bucket))

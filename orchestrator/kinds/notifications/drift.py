@@ -1,0 +1,52 @@
+"""Compares a topic or a notification in Ceph with its manifest."""
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+from urllib.parse import unquote, urlsplit
+
+from orchestrator.kinds.notifications.spec import NotificationSpec
+from orchestrator.kinds.object_stores import contents
+from orchestrator.model.store_contents import Notification
+
+_DEFAULT_EVENTS = ("s3:ObjectCreated:*", "s3:ObjectRemoved:*")
+_GARBLED = ("s3:ObjectLifecycle:Expiration:Abort", "s3:UnknownEvent")
+"""Ceph stores this event under a name that it cannot read back."""
+
+
+def of_topic(
+    settings: Mapping[str, Any], login: Mapping[str, str], present: Mapping[str, str]
+) -> list[str]:
+    """Name the settings that differ. `login` has the digests of what comes from Secrets."""
+    uri = urlsplit(settings["uri"])
+    texts = {
+        "uri": uri._replace(netloc=uri.netloc.rpartition("@")[2]).geturl(),
+        "user": unquote(uri.username or ""),
+        "password": unquote(uri.password or ""),
+        "persistent": str(settings["persistent"]).lower(),
+        "opaqueData": settings["opaque_data"],
+        **{name: text for name, text in settings["attributes"].items() if text},
+    }
+    wanted = {name: contents.digest(text) for name, text in texts.items()} | dict(login)
+    return [name for name, digest in wanted.items() if present.get(name) != digest]
+
+
+def of_notification(spec: NotificationSpec, namesakes: Sequence[Notification]) -> list[str]:
+    """Name the fields that differ. A bucket can have the same id once for each topic."""
+    if [present.topic for present in namesakes] != [spec.topic]:
+        return ["topic"]
+    (present,), wanted = namesakes, spec.filter
+    filters = (
+        {rule.name: rule.value for rule in wanted.key_filters if rule.value},
+        {rule.name: rule.value for rule in wanted.metadata_filters},
+        {rule.name: rule.value for rule in wanted.tag_filters},
+    )
+    agrees = {
+        "events": _events(present.events) == _events(spec.events),
+        "filter": filters == (present.key_filters, present.metadata_filters, present.tag_filters),
+    }
+    return [name for name, same in agrees.items() if not same]
+
+
+def _events(names: Sequence[str]) -> set[str]:
+    """Releases differ in `NonCurrent` and `Noncurrent`."""
+    return {name.lower() for name in names or _DEFAULT_EVENTS if not name.startswith(_GARBLED)}

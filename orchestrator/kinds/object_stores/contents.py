@@ -1,0 +1,76 @@
+"""Looks up what Ceph has in an object store, and compares a user with its manifest."""
+
+import base64
+import hashlib
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from orchestrator.model.facts import Facts
+from orchestrator.model.plan import Reason
+from orchestrator.model.store_contents import Contents, User
+
+GONE = "it is gone from Ceph"
+NEW_KEYS = "its keys are new, and it has no buckets"
+_UNREAD = Contents()
+_KIB = 1024
+
+
+def of_store(store: str, facts: Facts) -> Contents:
+    return facts.cluster.object_stores.stores.get(store, _UNREAD) if facts.cluster else _UNREAD
+
+
+def is_gone(name: str, things: Mapping[str, object]) -> bool:
+    return name in things and things[name] is None
+
+
+def digest(secret: str) -> str:
+    return f"sha256:{hashlib.sha256(secret.encode('utf-8', 'replace')).hexdigest()}"
+
+
+def digest_of_data(encoded: str) -> str:
+    """Return the digest of a value in the `data` of a Secret, or "" if it has none."""
+    try:
+        return encoded and digest(base64.b64decode(encoded).decode())
+    except ValueError:
+        return ""
+
+
+def differs(fields: list[str]) -> str:
+    """Return the reason for a change that puts these fields back."""
+    return f"Ceph differs in {', '.join(fields)}"
+
+
+def is_same_size(present: int, wanted: int) -> bool:
+    """`radosgw-admin` rounds a quota up to whole KiB."""
+    return present in ({wanted, wanted + -wanted % _KIB} if wanted >= 0 else {-1})
+
+
+def user_differences(wanted: Mapping[str, Any], user: User) -> list[str]:
+    """Name the fields in which a user differs from its input for `ceph_object_user`."""
+    caps = {name: "*" if "," in right else right for name, right in wanted["caps"].items()}
+    agrees = {
+        "displayName": user.display_name == wanted["display_name"],
+        "capabilities": user.caps == caps,
+        "opMask": user.operations == wanted["operations"],
+        "maxBuckets": max(-1, user.max_buckets) == max(-1, wanted["max_buckets"]),
+        "maxSize": is_same_size(user.max_size, wanted["max_size"]),
+        "maxObjects": user.max_objects == max(-1, wanted["max_objects"]),
+        "accountRef": user.account_id == wanted.get("account_id", user.account_id),
+    }
+    return [name for name, same in agrees.items() if not same]
+
+
+def suspension_notices(name: str, store: str, facts: Facts) -> Iterator[Reason]:
+    """No manifest speaks of this, and an admin who locks a user out has a reason."""
+    user = of_store(store, facts).users.get(name)
+    if user and user.suspended:
+        text = f"user {name} of object store {store} is suspended, so its requests are refused; "
+        text += "`radosgw-admin user enable` ends that"
+        yield Reason(code="ObjectUserSuspended", message=text)
+
+
+def unread_notices(store: str, facts: Facts) -> Iterator[Reason]:
+    if facts.cluster and (why := facts.cluster.object_stores.error or of_store(store, facts).error):
+        text = f"object store {store}: its users, buckets and topics could not be read, so what "
+        text += f"was changed there by hand is not in this plan: {why}"
+        yield Reason(code="ObjectStoreUnread", message=text)

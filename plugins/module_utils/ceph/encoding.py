@@ -1,0 +1,64 @@
+"""Reads the binary form in which Ceph stores its structures in RADOS objects.
+
+A structure begins with its version, the oldest version that a reader must know, and its length.
+Releases only add fields at the end. If one does more, it raises the second number, and we refuse.
+"""
+
+from __future__ import annotations
+
+import struct
+from typing import TYPE_CHECKING, TypeVar
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+_Value = TypeVar("_Value")
+_ANY_VERSION = 255
+
+
+class EncodingError(ValueError):
+    """The bytes are not in a form that we know. The message never has any of them."""
+
+
+class Reader:
+    """Reads the fields of one structure, in order."""
+
+    def __init__(self, data: bytes, version: int = 0) -> None:
+        self._data, self._at, self.version = data, 0, version
+
+    def number(self, code: str) -> int:
+        """Read an integer. `code` is its letter in the module `struct`."""
+        return int(struct.unpack(f"<{code}", self._take(struct.calcsize(f"<{code}")))[0])
+
+    def flag(self) -> bool:
+        return bool(self.number("B"))
+
+    def text(self) -> str:
+        return self._take(self.number("I")).decode("utf-8", "replace")
+
+    def structure(self, newest: int = _ANY_VERSION) -> Reader:
+        """Enter a structure, of which the caller knows the versions up to `newest`."""
+        version, needed = self._take(2)
+        if needed > newest:
+            raise EncodingError(
+                f"Ceph stores version {needed} of a structure, and {newest} is known"
+            )
+        return Reader(self._take(self.number("I")), version)
+
+    def texts(self) -> list[str]:
+        return [self.text() for _ in range(self.number("I"))]
+
+    def mapping(self, value: Callable[[Reader], _Value]) -> dict[str, _Value]:
+        return {self.text(): value(self) for _ in range(self.number("I"))}
+
+    def skip(self, *, texts: int = 0, structures: int = 0) -> None:
+        for _ in range(texts):
+            self.text()
+        for _ in range(structures):
+            self.structure()
+
+    def _take(self, count: int) -> bytes:
+        start, self._at = self._at, self._at + count
+        if self._at > len(self._data):
+            raise EncodingError("a structure of Ceph ends too early")
+        return self._data[start : self._at]

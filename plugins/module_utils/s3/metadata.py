@@ -1,0 +1,165 @@
+"""Decodes what gateways store about zones, users, accounts, buckets, topics and notifications.
+
+Each function names the structure in Ceph's sources that it reads.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.encoding import Reader
+
+Place = tuple[str, str]
+"""A pool, and a namespace in it."""
+
+_RIGHTS = {1: "read", 2: "write", 3: "*"}
+_OPERATIONS = {1: "read", 2: "write", 4: "delete"}
+_ZONE_WITH_ACCOUNTS, _USER_WITH_ACCOUNT, _KEY_WITH_STATE, _QUOTA_IN_BYTES = 15, 23, 3, 2
+_PERSISTENT_TOPICS = 5
+
+
+def zone_id(data: bytes) -> str:
+    """RGWNameToId."""
+    return Reader(data).structure(1).text()
+
+
+def zone_places(data: bytes, name: str) -> dict[str, Place]:
+    """RGWZoneParams: where the zone keeps each type of thing."""
+    zone = Reader(data).structure(18)
+    buckets, _control, _gc, log, *_others, users = (_place(zone) for _ in range(10))
+    places = {"buckets": buckets, "log": log, "users": users}
+    if zone.version < _ZONE_WITH_ACCOUNTS:
+        return places | {part: (f"{name}.rgw.meta", part) for part in ("topics", "accounts")}
+    zone.skip(structures=2)  # name, system key
+    zone.mapping(Reader.structure)  # placements
+    zone.skip(structures=1)  # heap
+    zone.skip(texts=1, structures=1)  # realm, lifecycle pool
+    zone.mapping(Reader.text)  # old settings of tiers
+    zone.skip(structures=6)  # five pools, settings of tiers
+    return places | {"topics": _place(zone), "accounts": _place(zone)}
+
+
+def _place(outer: Reader) -> Place:
+    pool = outer.structure(10)
+    return pool.text(), pool.text()
+
+
+def user(data: bytes) -> dict[str, Any]:
+    """RGWUID and RGWUserInfo. `keys` has the secret of each active access key: never show it."""
+    outer = Reader(data)
+    outer.skip(texts=1)
+    info = outer.structure(23)
+    info.number("Q")
+    info.skip(texts=2)  # the first key
+    fields: dict[str, Any] = {"display_name": info.text()}
+    info.skip(texts=4)  # email, the first key for Swift, id
+    fields["keys"] = {name: secret for name, secret in info.mapping(_secret).items() if secret}
+    info.mapping(Reader.structure)  # subusers
+    fields["suspended"] = info.flag()
+    info.mapping(Reader.structure)  # keys for Swift
+    fields["max_buckets"] = info.number("i")
+    fields["caps"] = info.structure(1).mapping(lambda cap: _RIGHTS.get(cap.number("I"), ""))
+    mask = info.number("I")
+    fields["operations"] = ", ".join(name for bit, name in _OPERATIONS.items() if mask & bit)
+    info.flag()  # system
+    info.skip(texts=1)  # placement
+    info.texts()  # its tags
+    info.skip(structures=1)  # quota of each bucket
+    for _ in range(info.number("I")):  # keys for temporary URLs
+        info.number("i")
+        info.skip(texts=1)
+    fields |= _quota(info)
+    if info.version >= _USER_WITH_ACCOUNT:
+        info.skip(texts=1)  # tenant
+        info.flag()  # admin
+        info.number("I")  # type
+        info.texts()  # MFA devices
+        info.skip(texts=2)  # role, namespace
+        fields["account_id"] = info.text()
+    return fields
+
+
+def _secret(outer: Reader) -> str:
+    key = outer.structure(4)
+    _name, secret, _subuser = key.text(), key.text(), key.text()
+    return secret if key.version < _KEY_WITH_STATE or key.flag() else ""
+
+
+def _quota(outer: Reader) -> dict[str, int]:
+    quota = outer.structure(3)
+    kibibytes, objects, enabled = quota.number("q"), quota.number("q"), quota.flag()
+    size = quota.number("q") if quota.version >= _QUOTA_IN_BYTES else kibibytes * 1024
+    return {"max_size": max(-1, size), "max_objects": max(-1, objects)} if enabled else {}
+
+
+def account(data: bytes) -> dict[str, Any]:
+    """RGWAccountInfo."""
+    info = Reader(data).structure(2)
+    info.skip(texts=2)  # id, tenant
+    return {"name": info.text()}
+
+
+def bucket_ids(data: bytes) -> tuple[str, str]:
+    """RGWBucketEntryPoint: the bucket's marker, and the id of its present instance."""
+    names = Reader(data).structure(10).structure(10)
+    names.skip(texts=1)
+    return names.text(), names.text()
+
+
+def bucket(data: bytes) -> dict[str, Any]:
+    """RGWBucketInfo. `owner` is empty if an account owns the bucket."""
+    info = Reader(data).structure(24)
+    info.skip(structures=1)  # names
+    owner = info.text()
+    info.number("I")  # flags
+    info.skip(texts=1)  # zone group
+    info.number("Q")  # time of creation
+    info.skip(texts=1)  # placement
+    info.flag()
+    return {"owner": owner, **_quota(info)}
+
+
+def topic(outer: Reader) -> dict[str, Any]:
+    """rgw_pubsub_topic, in the form of `radosgw-admin topic get`. It may have a password."""
+    info = outer.structure(4)
+    info.skip(structures=1)  # owner
+    name, target, _arn, opaque = info.text(), info.structure(7), info.text(), info.text()
+    target.skip(texts=2)
+    endpoint, arguments, _topic, _secret = (
+        target.text(),
+        target.text(),
+        target.text(),
+        target.flag(),
+    )
+    persistent = target.version >= _PERSISTENT_TOPICS and target.flag()
+    dest = {"push_endpoint": endpoint, "push_endpoint_args": arguments, "persistent": persistent}
+    return {"name": name, "dest": dest, "opaqueData": opaque}
+
+
+def topics(data: bytes) -> dict[str, dict[str, Any]]:
+    """rgw_pubsub_topics: all topics in one object, as before Ceph 19."""
+    every = Reader(data).structure(2)
+    return every.mapping(lambda entry: topic(entry if every.version > 1 else entry.structure(1)))
+
+
+def notifications(data: bytes) -> list[dict[str, Any]]:
+    """rgw_pubsub_bucket_topics."""
+    entries = Reader(data).structure(1).mapping(_notification)
+    return [
+        {**entry, "topic": key.removeprefix(f"{entry['name']}_")} for key, entry in entries.items()
+    ]
+
+
+def _notification(outer: Reader) -> dict[str, Any]:
+    entry = outer.structure(3)
+    entry.skip(structures=1)  # a copy of the topic
+    events, name, filters = entry.texts(), entry.text(), entry.structure(2)
+    of_keys = filters.structure(1)
+    rules = {rule: of_keys.text() for rule in ("prefix", "suffix", "regex")}
+    return {
+        "name": name,
+        "events": events,
+        "key_filters": {rule: value for rule, value in rules.items() if value},
+        "metadata_filters": filters.structure(1).mapping(Reader.text),
+        "tag_filters": filters.structure(1).mapping(Reader.text),
+    }

@@ -1,0 +1,157 @@
+"""Looks at what our records name in the object stores. The result has no key and no password.
+
+A thing is None if Ceph lacks it, and left out if it exists and another turn reads its settings.
+"""
+
+from __future__ import annotations
+
+import json
+import time
+from collections import defaultdict
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from dataclasses import dataclass, field
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import ceph_client, owned
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    made_objects,
+    object_users,
+    turns,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import bucket_files
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import topics, zone_reader
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping
+
+    Raw = Mapping[str, Any]
+
+IN_ONE_TURN = 500
+"""Of how many users of a store a look reads the settings. It is the same for the other kinds."""
+SYNC_SECONDS = 300
+"""The time that a change of a user gets to come back from the master zone."""
+_UNAVAILABLE_SECONDS = 1.0
+_AT_ONCE = 8
+_NAMES = {"realms_names": "realm", "zonegroups_names": "zone group", "zone_names": "zone"}
+
+
+@dataclass
+class _Recorded:
+    """What our records name in one store."""
+
+    zone: str = ""
+    awaits_sync: bool = False
+    names: dict[str, set[str]] = field(default_factory=lambda: defaultdict(set))
+    claims: dict[str, Raw] = field(default_factory=dict)
+
+
+def query(
+    client: ceph_client.CephClient,
+    answers: Raw,
+    made: object,
+    *,
+    thorough: bool,
+) -> dict[str, Any]:
+    """Return the section `object_stores`. `answers` are those of the mons so far."""
+    try:
+        pools = {pool["pool_name"] for pool in answers["osd dump"]["pools"]}
+        stores = _by_store(made_objects.parse_records(made))
+        unavailable = "PG_AVAILABILITY" in answers["status"]["health"]["checks"]
+    except (AttributeError, KeyError, TypeError):
+        return {"error": "the mons did not answer"}
+    if zone_reader.ROOT[0] not in pools:
+        return {"names": []}
+    # A read from an inactive placement group hangs, and must not delay the repair of its OSDs.
+    seconds = turns.THOROUGH_SECONDS if thorough else _UNAVAILABLE_SECONDS if unavailable else 0
+    try:
+        return dict(client.call(partial(_read, stores, thorough=thorough), seconds))
+    except ceph_client.CephError as error:
+        return {"error": error.message}
+
+
+def _by_store(records: Mapping[str, str]) -> dict[str, _Recorded]:
+    stores: dict[str, _Recorded] = defaultdict(_Recorded)
+    for key, text in records.items():
+        with suppress(LookupError, TypeError, ValueError):  # a broken record names nothing
+            _add_record(stores, key, text)
+    return {name: store for name, store in stores.items() if store.names}
+
+
+def _add_record(stores: Mapping[str, _Recorded], key: str, text: str) -> None:
+    kind, store, *path = key.split("/")
+    words = text.rpartition("-")[0].split("/")
+    if kind == "ZoneStore":
+        stores[store].zone = words[2]
+    elif kind == object_users.SENT_TO_MASTER:
+        stores[store].awaits_sync = abs(time.time() - float(text)) < SYNC_SECONDS
+    elif kind == "CephObjectStoreUser":
+        stores[store].names["users"].add(path[0])
+    elif kind == "CephObjectStoreAccount":
+        stores[store].names["accounts"].add(words[1])
+        stores[store].names["users"].add(words[2])
+    elif kind == "CephBucketTopic":
+        stores[store].names["topics"].add(path[1])
+    elif kind == "CephBucketNotification":
+        stores[store].names["buckets"].add(path[3])
+    elif kind == "ObjectBucketClaim":
+        binding = json.loads(text)
+        recorded = stores[binding["store"]]
+        recorded.names["users"].add(binding["user"])
+        recorded.names["buckets"].add(binding["bucket"])
+        recorded.claims[key.partition("/")[2]] = binding
+
+
+def _read(stores: Mapping[str, _Recorded], connection: object, *, thorough: bool) -> Raw:
+    pools = zone_reader.Pools(connection)
+    in_root = (name.partition(".") for name in pools.names(zone_reader.ROOT))
+    return {
+        "names": sorted(f"{_NAMES[noun]} {name}" for noun, _, name in in_root if noun in _NAMES),
+        "stores": {
+            name: _read_store(pools, name, recorded, thorough=thorough)
+            for name, recorded in stores.items()
+        },
+    }
+
+
+def _read_store(
+    pools: zone_reader.Pools, store: str, recorded: _Recorded, *, thorough: bool
+) -> Raw:
+    def section(title: str, read: Callable[[str], Raw | None]) -> dict[str, Raw | None]:
+        names = recorded.names[title]
+        due = turns.due(names, IN_ONE_TURN, thorough=thorough)
+        # If this turn reads them all, the list is needless. It may have millions of other names.
+        gone = names - zone.names(title) if len(due) < len(names) else ()
+        with ThreadPoolExecutor(_AT_ONCE) as threads:
+            return {**dict.fromkeys(gone), **dict(zip(due, threads.map(read, due)))}
+
+    try:
+        zone = zone_reader.ZoneReader(pools, recorded.zone or store)
+        users = {} if recorded.awaits_sync else section("users", zone.user)
+        return {
+            "users": {name: user and _without_keys(user) for name, user in users.items()},
+            "accounts": {} if recorded.awaits_sync else section("accounts", zone.account),
+            "buckets": section("buckets", zone.bucket),
+            "topics": {
+                name: topic and topics.without_secrets(topic)
+                for name, topic in section("topics", zone.topic).items()
+            },
+            "revoked": [
+                claim
+                for claim, binding in recorded.claims.items()
+                if (user := users.get(binding["user"])) and _is_revoked(binding, user)
+            ],
+        }
+    except (LookupError, ValueError) as error:
+        return {"error": str(error)}
+
+
+def _without_keys(user: Raw) -> Raw:
+    return {**user, "keys": [owned.digest(secret) for secret in user["keys"].values()]}
+
+
+def _is_revoked(binding: Raw, user: Raw) -> bool:
+    """Return whether the user has lost the keys that the claim's applications were given."""
+    valid = (bucket_files.digest(binding, *pair) for pair in user["keys"].items())
+    return binding.get("file") not in valid

@@ -1,0 +1,111 @@
+"""Reads a zone's users, accounts, buckets and topics from its pools.
+
+`radosgw-admin` lists only names, needs a process for each user's settings, and creates the pools
+that it misses. This reader needs no gateway, and cannot change anything.
+"""
+
+from __future__ import annotations
+
+import errno
+import hashlib
+from functools import cached_property
+from typing import TYPE_CHECKING, Any, TypeVar
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.encoding import Reader
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import metadata
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+_Value = TypeVar("_Value")
+
+ROOT = (".rgw.root", "")
+_PREFIXES = {"users": "", "buckets": "", "accounts": "account.", "topics": "topic.:"}
+_USUAL_BYTES = 8192
+
+
+class Pools:
+    """Reads RADOS objects. A missing pool has none. Every other error is raised."""
+
+    def __init__(self, connection: Any) -> None:  # noqa: ANN401 - rados.Rados
+        self._connection = connection
+        self._opened: dict[metadata.Place, Any] = {}
+
+    def names(self, place: metadata.Place, prefix: str = "") -> set[str]:
+        every = _unless_missing(lambda: [entry.key for entry in self._open(place).list_objects()])
+        return {name[len(prefix) :] for name in every or () if name.startswith(prefix)}
+
+    def read(self, place: metadata.Place, name: str, most: int = _USUAL_BYTES) -> bytes | None:
+        data = _unless_missing(lambda: bytes(self._open(place).read(name, most)))
+        return self.read(place, name, most * 16) if data and len(data) == most else data
+
+    def attributes(self, place: metadata.Place, name: str) -> dict[str, bytes]:
+        return _unless_missing(lambda: dict(self._open(place).get_xattrs(name))) or {}
+
+    def _open(self, place: metadata.Place) -> Any:  # noqa: ANN401 - rados.Ioctx
+        if place not in self._opened:
+            pool = self._connection.open_ioctx(place[0])
+            pool.set_namespace(place[1])
+            self._opened.setdefault(place, pool)
+        return self._opened[place]
+
+
+def _unless_missing(read: Callable[[], _Value]) -> _Value | None:
+    try:
+        return read()
+    except Exception as error:  # rados' classes of errors are only known after its import
+        if abs(getattr(error, "errno", 0) or 0) == errno.ENOENT:
+            return None
+        raise
+
+
+class ZoneReader:
+    """Each method for one thing returns None if the zone does not have it."""
+
+    def __init__(self, pools: Pools, zone: str) -> None:
+        named = pools.read(ROOT, f"zone_names.{zone}")
+        data = named and pools.read(ROOT, f"zone_info.{metadata.zone_id(named)}")
+        if not data:
+            raise LookupError(f"Ceph has no zone {zone}")
+        self._pools, self._places = pools, metadata.zone_places(data, zone)
+
+    def names(self, section: str) -> set[str]:
+        """List the `users`, `accounts`, `buckets` or `topics`, among other names."""
+        listed = self._pools.names(self._places[section], _PREFIXES[section])
+        return listed | set(self._older_topics) if section == "topics" else listed
+
+    def user(self, name: str) -> dict[str, Any] | None:
+        data = self._read("users", name)
+        return metadata.user(data) if data else None
+
+    def account(self, number: str) -> dict[str, Any] | None:
+        data = self._read("accounts", number)
+        return metadata.account(data) if data else None
+
+    def topic(self, name: str) -> dict[str, Any] | None:
+        data = self._read("topics", name)
+        return metadata.topic(Reader(data)) if data else self._older_topics.get(name)
+
+    def bucket(self, name: str) -> dict[str, Any] | None:
+        if not (entry := self._read("buckets", name)):
+            return None
+        marker, number = metadata.bucket_ids(entry)
+        instance = f".bucket.meta.{name}:{number}"
+        attributes = self._pools.attributes(self._places["buckets"], instance)
+        lifecycle = attributes.get("user.rgw.lc")
+        events = attributes.get("user.rgw.bucket-notification")
+        events = events or self._pools.read(self._places["log"], f"pubsub..bucket.{name}/{marker}")
+        return {
+            **metadata.bucket(self._read("buckets", instance) or b""),
+            "policy": attributes.get("user.rgw.iam-policy", b"").decode("utf-8", "replace"),
+            "lifecycle": hashlib.sha256(lifecycle).hexdigest()[:16] if lifecycle else "",
+            "notifications": metadata.notifications(events) if events else [],
+        }
+
+    @cached_property
+    def _older_topics(self) -> dict[str, dict[str, Any]]:
+        data = self._pools.read(self._places["log"], "pubsub.")
+        return metadata.topics(data) if data else {}
+
+    def _read(self, section: str, name: str) -> bytes | None:
+        return self._pools.read(self._places[section], f"{_PREFIXES[section]}{name}")

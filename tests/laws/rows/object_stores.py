@@ -1,0 +1,409 @@
+"""Object stores, and what is in them. The client is boto3."""
+
+import json
+import uuid
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Any
+
+from tests.applications.buckets import claim
+from tests.laws.cases import ByHand, Client, Edit, Mistake, Row, document, patched
+
+PORT = 8080
+"""Gateways in pods listen here too, whatever port their Service has."""
+ADMIN = "radosgw-admin --rgw-realm=laws --rgw-zonegroup=laws --rgw-zone=laws"
+ACCOUNT_ID = "RGW00000000000000042"
+PRELUDE = """
+import boto3, botocore.config, botocore.exceptions, json
+config = botocore.config.Config(
+    proxies={{}}, retries={{"max_attempts": 0}}, connect_timeout=5,
+    s3={{"addressing_style": "path"}}
+)
+s3, sns = (
+    boto3.client(
+        api, "laws", endpoint_url={url!r}, config=config,
+        aws_access_key_id={keys[0]!r}, aws_secret_access_key={keys[1]!r},
+    )
+    for api in ("s3", "sns")
+)
+def put(bucket, key, body):
+    try:
+        return s3.put_object(Bucket=bucket, Key=key, Body=body) and "stored"
+    except botocore.exceptions.ClientError as error:
+        return error.response["Error"]["Code"]
+"""
+
+
+def admin(client: Client, words: str) -> Any:
+    return json.loads(client.sh(f"{ADMIN} {words}"))
+
+
+@dataclass(frozen=True)
+class Application:
+    """Has the keys that `resource` and its Secret give out, or else those of `user` in Ceph."""
+
+    bucket: str = ""
+    resource: str = ""
+    secret: str = ""
+    user: str = ""
+
+    def _keys(self, client: Client) -> list[str]:
+        if self.user:
+            key = admin(client, f"user info --uid={self.user}")["keys"][0]
+            return [key["access_key"], key["secret_key"]]
+        given = client.credentials(self.resource, self.secret)
+        names = ("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AccessKey", "SecretKey")
+        return [given[name] for name in names if name in given]
+
+    def does(self, program: str) -> Callable[[Client], str]:
+        def run(client: Client) -> str:
+            url = f"http://{client.address('rook-ceph-rgw-laws')}:{PORT}"
+            prelude = PRELUDE.format(url=url, keys=self._keys(client))
+            return client.python(f"{prelude}bucket = {self.bucket!r}\n{program}").strip()
+
+        return run
+
+    @property
+    def purge(self) -> str:
+        return f"{ADMIN} bucket rm --bucket={self.bucket} --purge-objects"
+
+
+KEEP = "assert put(bucket, 'kept', b'kept') == 'stored'"
+FILL = f"s3.create_bucket(Bucket=bucket); {KEEP}"
+USE = """
+kept = s3.get_object(Bucket=bucket, Key="kept")["Body"].read().decode()
+print(kept, put(bucket, "large", bytes(200_000)))
+"""
+SERVED = "kept stored"
+
+
+def fields(found: dict[str, Any], *names: str) -> list[Any]:
+    """Ceph keeps the numbers of a quota that is off, and they mean nothing."""
+    return [
+        found[name]["enabled"] and found[name] if name.endswith("quota") else found[name]
+        for name in names
+    ]
+
+
+def user_shape(client: Client, name: str) -> list[Any]:
+    user = admin(client, f"user info --uid={name}")
+    return fields(user, "display_name", "caps", "op_mask", "max_buckets", "user_quota")
+
+
+def revoke_key(client: Client, name: str) -> None:
+    (key,) = admin(client, f"user info --uid={name}")["keys"]
+    client.sh(f"{ADMIN} key rm --uid={name} --key-type=s3 --access-key={key['access_key']}")
+
+
+POOL = {"replicated": {"size": 3, "requireSafeReplicaSize": True}}
+STORE = document(
+    "CephObjectStore",
+    "laws",
+    metadataPool=POOL,
+    dataPool=POOL,
+    gateway={"port": PORT, "rgwConfig": {"rgw_topic_persistency_sleep_duration": "600"}},
+)
+VISITOR = Application("visited", user="visitor")
+
+
+def fill_store(client: Client) -> None:
+    client.sh(f"{ADMIN} user create --uid=visitor --display-name=visitor || true")
+    VISITOR.does(FILL)(client)
+
+
+STORES = Row(
+    manifest=STORE,
+    fill=fill_store,
+    empty=f"{ADMIN} user rm --uid=visitor --purge-data",
+    use=VISITOR.does(USE),
+    sees=SERVED,
+    shape=lambda client: [
+        fields(admin(client, "zone get"), "domain_root", "placement_pools"),
+        [zone["name"] for zone in admin(client, "zonegroup get")["zones"]],
+        client.sh(
+            "ceph osd pool get-quota laws.rgw.buckets.data -f json | grep -o 'max_bytes[^,]*'"
+        ),
+    ],
+    daemons=["rgw"],
+    edits={
+        "option": Edit(
+            spec={"gateway": {"rgwConfig": {"rgw_max_put_size": "4096"}}},
+            sees="kept EntityTooLarge",
+        ),
+        "quota": Edit(spec={"dataPool": {"quotas": {"maxSize": "1Gi"}}}),
+    },
+    mistakes={
+        "port of ssh": Mistake(spec={"gateway": {"port": 22}}, says="port 22", only="hosts"),
+        "other zone": Mistake(spec={"zone": {"name": "nowhere"}}, says="zone"),
+    },
+    by_hand={
+        "zone removed": ByHand(do=f"{ADMIN} zone delete", says="Ceph lacks its zone"),
+        "zone group removed": ByHand(do=f"{ADMIN} zonegroup delete", says="lacks its zone group"),
+        "realm removed": ByHand(do=f"{ADMIN} realm rm", says="Ceph lacks its realm"),
+    },
+)
+
+ALICE = Application("of-alice", "CephObjectStoreUser/alice", "rook-ceph-object-user-laws-alice")
+USERS = Row(
+    manifest=document("CephObjectStoreUser", "alice", store="laws", capabilities={"usage": "*"}),
+    needs=[STORE],
+    fill=ALICE.does(FILL),
+    empty=ALICE.purge,
+    use=ALICE.does(USE),
+    sees=SERVED,
+    shape=lambda client: user_shape(client, "alice"),
+    daemons=["rgw"],
+    edits={
+        "quota": Edit(spec={"quotas": {"maxSize": "100k"}}, sees="kept QuotaExceeded"),
+        "rights": Edit(
+            spec={"opMask": ["read"], "capabilities": {"usage": "read", "bucket": "read, write"}},
+            sees="kept AccessDenied",
+        ),
+    },
+    mistakes={
+        "unknown account": Mistake(spec={"accountRef": {"name": "nobody"}}, says="accountRef"),
+        "unknown store": Mistake(spec={"store": "lwas"}, says="lwas"),
+    },
+    by_hand={
+        "removed": ByHand(
+            do=f"{ADMIN} user rm --uid=alice --purge-data", says="user alice", loses_data=True
+        ),
+        "made read-only": ByHand(
+            do=f"{ADMIN} user modify --uid=alice --op-mask=read", says="opMask", thorough=True
+        ),
+        "key revoked": ByHand(do=lambda client: revoke_key(client, "alice"), says="no key left"),
+    },
+)
+
+SALES = Application("of-sales", "CephObjectStoreAccount/sales", "rook-ceph-object-root-user-sales")
+OF_SALES = f"--account-id={ACCOUNT_ID}"
+
+
+def root_user(client: Client) -> str:
+    names = admin(client, f"user list {OF_SALES}")
+    assert names, "the account has no user"
+    return str(names[0])
+
+
+def remove_root_user(client: Client) -> None:
+    client.sh(f"{ADMIN} user rm --uid={root_user(client)}")
+
+
+def remove_account(client: Client) -> None:
+    user = f"{ADMIN} user rm --uid={root_user(client)}"
+    client.sh(f"{SALES.purge}; {user}; {ADMIN} account rm {OF_SALES}")
+
+
+ACCOUNTS = Row(
+    manifest=document("CephObjectStoreAccount", "sales", store="laws", accountID=ACCOUNT_ID),
+    needs=[STORE, document("CephObjectStoreAccount", "rivals", store="laws")],
+    fill=SALES.does(FILL),
+    empty=SALES.purge,
+    use=SALES.does(USE),
+    sees=SERVED,
+    shape=lambda client: [
+        admin(client, f"account get {OF_SALES}"),
+        user_shape(client, root_user(client)),
+    ],
+    daemons=["rgw"],
+    edits={"names": Edit(spec={"name": "trade", "rootUser": {"displayName": "boss"}})},
+    mistakes={
+        "name of another": Mistake(
+            spec={"name": "rivals", "rootUser": {"skipCreate": True}}, says="account sales"
+        ),
+    },
+    by_hand={
+        "removed": ByHand(do=remove_account, says="account sales", loses_data=True),
+        "root user removed": ByHand(do=remove_root_user, says="its root user is gone"),
+        "renamed": ByHand(
+            do=f"{ADMIN} account modify {OF_SALES} --account-name=x", says="differs in name"
+        ),
+    },
+)
+
+
+def denying(key: str, action: str = "s3:PutObject") -> str:
+    rule = {"Effect": "Deny", "Principal": "*", "Action": action}
+    return json.dumps(
+        {"Version": "2012-10-17", "Statement": [rule | {"Resource": f"arn:aws:s3:::claimed/{key}"}]}
+    )
+
+
+def expiring(days: int) -> dict[str, Any]:
+    return {
+        "Rules": [
+            {"ID": "old", "Status": "Enabled", "Prefix": "tmp/", "Expiration": {"Days": days}}
+        ]
+    }
+
+
+CLASS = {
+    "apiVersion": "storage.k8s.io/v1",
+    "kind": "StorageClass",
+    "metadata": {"name": "laws"},
+    "provisioner": "rook-ceph.ceph.rook.io/bucket",
+    "reclaimPolicy": "Delete",
+    "parameters": {"objectStoreName": "laws", "objectStoreNamespace": "rook-ceph"},
+}
+CLAIMED = Application("claimed", "ObjectBucketClaim/claimed", "claimed")
+CONFIG = {
+    "bucketMaxSize": "1G",
+    "bucketPolicy": denying("locked"),
+    "bucketLifecycle": json.dumps(expiring(30)),
+}
+
+
+def claimed(client: Client) -> Any:
+    return admin(client, "bucket stats --bucket=claimed")
+
+
+def claim_shape(client: Client) -> list[Any]:
+    read = """
+print(s3.get_bucket_policy(Bucket=bucket)["Policy"])
+print(s3.get_bucket_lifecycle_configuration(Bucket=bucket)["Rules"])
+"""
+    bucket = claimed(client)
+    of_user = user_shape(client, bucket["owner"])[1:]  # its name has the claim's uid
+    return [CLAIMED.does(read)(client), fields(bucket, "bucket_quota"), of_user]
+
+
+def change_bucket(client: Client) -> None:
+    CLAIMED.does(f"""
+s3.put_bucket_policy(Bucket=bucket, Policy={denying("large")!r})
+s3.put_bucket_lifecycle_configuration(Bucket=bucket, LifecycleConfiguration={expiring(1)})
+""")(client)
+    client.sh(f"{ADMIN} quota set --bucket=claimed --quota-scope=bucket --max-size=1024")
+
+
+def remove_claims_user(client: Client) -> None:
+    client.sh(f"{ADMIN} user rm --uid={claimed(client)['owner']} --purge-data")
+
+
+CLAIMS = Row(
+    manifest=claim("claimed", "laws", "rook-ceph", bucketName="claimed", additionalConfig=CONFIG),
+    needs=[STORE, CLASS],
+    fill=CLAIMED.does(KEEP),
+    use=CLAIMED.does(USE),
+    sees=SERVED,
+    shape=claim_shape,
+    daemons=["rgw"],
+    edits={
+        "quota": Edit(spec={"additionalConfig": {"maxSize": "100k"}}, sees="kept QuotaExceeded"),
+        "policy": Edit(
+            spec={"additionalConfig": {"bucketPolicy": denying("large")}}, sees="kept AccessDenied"
+        ),
+    },
+    mistakes={
+        "misspelt action": Mistake(
+            spec={"additionalConfig": {"maxSize": "1k", "bucketPolicy": denying("x", "s3:Putt")}},
+            says="bucket claim rook-ceph/claimed",
+        ),
+        "no days": Mistake(
+            spec={
+                "additionalConfig": {
+                    "bucketPolicy": denying("large"),
+                    "bucketLifecycle": json.dumps(expiring(0)),
+                }
+            },
+            says="bucket claim rook-ceph/claimed",
+        ),
+    },
+    by_hand={
+        "bucket and user removed": ByHand(do=remove_claims_user, says="is gone", loses_data=True),
+        "settings": ByHand(do=change_bucket, says="bucketMaxSize, bucketPolicy, bucketLifecycle"),
+        "key revoked": ByHand(
+            do=lambda client: revoke_key(client, claimed(client)["owner"]), says="differs in keys"
+        ),
+    },
+)
+
+
+def topic(name: str) -> dict[str, Any]:
+    """The gateway sends to itself and refuses the events, so they stay in the topic's queue."""
+    return document(
+        "CephBucketTopic",
+        name,
+        objectStoreName="laws",
+        objectStoreNamespace="rook-ceph",
+        persistent=True,
+        opaqueData=name,
+        endpoint={"http": {"uri": f"http://127.0.0.1:{PORT}/no-bucket?a=b%20c+d&e"}},
+    )
+
+
+def events(client: Client, *topics: str) -> list[str]:
+    """Store an object, and return the opaque data of each event about it."""
+    key = f"{uuid.uuid4()}.jpg"
+    WATCHED.does(f"assert put(bucket, {key!r}, b'x') == 'stored'")(client)
+    queues = (admin(client, f"topic dump --topic={name}") for name in topics)
+    queued = (entry["entry"]["event"] for queue in queues for entry in queue)
+    return [event["opaqueData"] for event in queued if event["s3"]["object"]["key"] == key]
+
+
+def subscription(name: str, event: str) -> Callable[[Client], str]:
+    own = {"Id": name, "TopicArn": "arn:aws:sns:laws::first", "Events": [event]}
+    return WATCHED.does(f"""s3.put_bucket_notification_configuration(
+    Bucket=bucket, NotificationConfiguration={{"TopicConfigurations": [{own}]}})""")
+
+
+WATCHED = Application("watched", "ObjectBucketClaim/watched", "watched")
+WATCHED_CLAIM = patched(
+    claim("watched", "laws", "rook-ceph", bucketName="watched"),
+    {"metadata": {"labels": {"bucket-notification-uploads": "uploads"}}},
+)
+UNSUBSCRIBE = f"{ADMIN} notification rm --bucket=watched"
+TOPICS = Row(
+    manifest=topic("first"),
+    needs=[STORE, CLASS, WATCHED_CLAIM],
+    fill=subscription("own", "s3:ObjectCreated:*"),
+    empty=UNSUBSCRIBE,
+    use=lambda client: events(client, "first"),
+    sees=["first"],
+    shape=lambda client: fields(admin(client, "topic get --topic=first"), "dest", "opaqueData"),
+    daemons=["rgw"],
+    edits={"opaque data": Edit(spec={"opaqueData": "a&b=%41 +"}, sees=["a&b=%41 +"])},
+    mistakes={
+        "password without TLS": Mistake(
+            spec={"endpoint": {"http": {"uri": f"http://me:word@127.0.0.1:{PORT}/no-bucket"}}},
+            says="only over HTTPS",
+        ),
+    },
+    by_hand={
+        "removed": ByHand(do=f"{ADMIN} topic rm --topic=first", says="is gone", loses_data=True),
+        "changed": ByHand(
+            do=Application(user="rgw-admin-ops-user").does("""sns.set_topic_attributes(
+    TopicArn="arn:aws:sns:laws::first", AttributeName="OpaqueData", AttributeValue="other")"""),
+            says="opaqueData",
+        ),
+    },
+)
+
+NOTIFICATIONS = Row(
+    manifest=document("CephBucketNotification", "uploads", topic="first"),
+    needs=[STORE, CLASS, WATCHED_CLAIM, topic("first"), topic("second")],
+    use=lambda client: events(client, "first", "second"),
+    sees=["first"],
+    shape=f"{ADMIN} notification list --bucket=watched",
+    daemons=["rgw"],
+    edits={
+        "topic": Edit(spec={"topic": "second"}, sees=["second"]),
+        "filter": Edit(
+            spec={"filter": {"keyFilters": [{"name": "suffix", "value": ".png"}]}}, sees=[]
+        ),
+    },
+    mistakes={
+        "unknown topic": Mistake(spec={"topic": "third"}, says="third"),
+        "event of a later Ceph": Mistake(
+            spec={"topic": "second", "events": ["s3:ObjectRestore:*"]},
+            says="notification rook-ceph/uploads",
+        ),
+    },
+    by_hand={
+        "removed": ByHand(do=UNSUBSCRIBE, says="is gone"),
+        "changed": ByHand(
+            do=subscription("uploads", "s3:ObjectRemoved:*"), says="differs in events"
+        ),
+    },
+)
+
+ROWS = [STORES, USERS, ACCOUNTS, CLAIMS, TOPICS, NOTIFICATIONS]

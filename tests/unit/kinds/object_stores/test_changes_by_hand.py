@@ -1,0 +1,115 @@
+"""What somebody changed in an object store is in the plan, although our records are right."""
+
+import json
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.kinds.buckets import additional_config
+from orchestrator.kinds.buckets import planning as claims
+from orchestrator.kinds.object_stores import contents, planning, secrets, users
+from orchestrator.model.facts import UserSecret
+from orchestrator.model.objects import Objects
+from orchestrator.model.store_contents import Bucket, Contents, ObjectStores, User
+from tests.fakes.bucket_claims import HOST, UID, USER, bound_by_rook
+from tests.fakes.clusters import cluster
+from tests.unit.kinds.buckets import test_claim_planning as in_pods
+from tests.unit.kinds.object_stores.test_object_store_planning import POOLS, SMALLEST, child, room
+from tests.unit.kinds.object_stores.test_object_users import META, alice
+
+ALICE = User(display_name="alice", keys=("sha256:1",), max_size=1024, caps={"usage": "*"})
+TENANT = User(display_name=USER, keys=(contents.digest("S"),), max_objects=1000)
+BUCKET = Bucket(owner=USER, max_size=1_000_000_512)
+
+
+def holding(facts, **things):
+    stores = ObjectStores(stores={"objects": Contents(**things)})
+    return replace(facts, cluster=replace(facts.cluster, object_stores=stores))
+
+
+def with_store(*children):
+    return Objects(cluster=cluster(), children=(child("objects", SMALLEST), *children))
+
+
+def user_plan(**present):
+    user = alice(quotas={"maxSize": "1k"}, capabilities={"usage": "read, write"})
+    facts = holding(room(*POOLS), users=present)
+    made = {users.record_key(user): f"{users.module_input(user)['record']}-{META.id}"}
+    return users.plan(with_store(user), replace(facts, cluster=replace(facts.cluster, made=made)))
+
+
+@pytest.mark.parametrize(
+    ("fields", "reasons", "notices"),
+    [
+        ({}, [], []),
+        ({"caps": {}, "max_size": -1}, ["Ceph differs in capabilities, maxSize"], []),
+        ({"keys": ()}, ["it has no key left, and gets a new one"], []),
+        ({"suspended": True}, [], ["ObjectUserSuspended"]),
+        ({"account_id": "RGW1"}, [], ["ObjectUserInAccount"]),
+    ],
+)
+def test_a_user_is_compared_with_ceph(fields, reasons, notices):
+    plan = user_plan(alice=replace(ALICE, **fields))
+    assert [change.reason for change in plan.changes] == reasons
+    assert [notice.code for notice in plan.notices] == notices
+
+
+def test_a_user_is_lost_only_if_the_look_says_so():
+    assert user_plan().changes == ()
+    assert user_plan(alice=None).changes[0].loss.owner == "CephObjectStoreUser/objects/alice"
+
+
+def test_the_plan_says_that_a_store_could_not_be_read():
+    plan = planning.plan(with_store(), holding(room(*POOLS), error="no answer"))
+    assert "ObjectStoreUnread" in [notice.code for notice in plan.notices]
+
+
+@pytest.mark.parametrize(
+    ("given", "wanted"), [("sha256:2", {}), ("sha256:3", {"alice/secret_key": "sha256:1"})]
+)
+def test_a_secret_keeps_its_key_while_ceph_knows_it(given, wanted):
+    facts = holding(room(), users={"alice": replace(ALICE, keys=("sha256:1", "sha256:2"))})
+    secret = UserSecret(name="s", owner="u", values={"SecretKey": given})
+    hosts = {name: replace(host, user_secrets=(secret,)) for name, host in facts.hosts.items()}
+    owner = replace(alice(), uid="u")
+    assert secrets.key_digests(owner, "alice", replace(facts, hosts=hosts)) == wanted
+
+
+def claim_plan(user=TENANT, bucket=BUCKET, **fields):
+    (claim,) = in_pods.found(bound_by_rook())
+    binding = {"store": "objects", "bucket": "old1", "user": USER, "uid": UID, "ready": True}
+    binding |= {"storage_class": "bucket", "host": HOST, "port": "80", **fields}
+    binding["config"] = additional_config.digests(claim.child.spec.additional_config)
+    facts = in_pods.facts({in_pods.RECORD: binding})
+    facts = holding(facts, users={USER: user}, buckets={"old1": bucket})
+    return claims.plan(with_store(claim.child), facts)
+
+
+def test_what_a_claim_does_not_name_is_left_to_its_application():
+    plan = claim_plan(bucket=replace(BUCKET, policy="{}", lifecycle="1", max_objects=5))
+    assert (plan.changes, plan.blocked) == ((), ())
+
+
+def test_a_changed_quota_is_set_again():
+    assert in_pods.binding(claim_plan(bucket=Bucket(owner=USER)))["config"]["bucketMaxSize"] == ""
+
+
+def test_a_lost_bucket_comes_back_new_and_empty():
+    assert claim_plan(bucket=None).changes[0].loss.cost == "the objects of bucket old1 are lost"
+
+
+@pytest.mark.parametrize("user", [None, replace(TENANT, keys=("sha256:1",))])
+def test_new_keys_reach_the_secret_of_a_claim(user):
+    assert claim_plan(user).roles["buckets"]["buckets_objects"][0]["outdated"] == ["Secret"]
+
+
+def test_a_bucket_is_not_taken_from_its_new_owner():
+    plan = claim_plan(bucket=Bucket(owner="bob"))
+    assert (plan.changes, plan.blocked[0].code) == ((), "BucketClaimImpossible")
+
+
+def test_a_guest_is_let_in_again():
+    policy = json.dumps({"Statement": [{"Sid": USER, "Effect": "Allow"}]})
+    assert claim_plan(bucket=Bucket(owner="bob", policy=policy), granted=True).changes == ()
+    plan = claim_plan(bucket=Bucket(owner="bob"), granted=True)
+    assert plan.roles["buckets"]["buckets_wanted"][0]["grant_again"] is True
