@@ -23,6 +23,7 @@ from orchestrator.model.file_facts import Files
 from orchestrator.model.mirroring import Mirrored
 from orchestrator.model.names import DaemonName, Fsid, HostName, OsdId
 from orchestrator.model.packages import Packages, Policy
+from orchestrator.model.realms import Realm
 from orchestrator.model.store_contents import ObjectStores
 from orchestrator.model.upgrade import Upgrade
 from orchestrator.model.volume_claims import VolumeClaim
@@ -778,6 +779,7 @@ class Cluster:
       such resources. Maps kind and name to a hash of the settings. None if unknown.
     - `rados_namespaces`: those of each pool in which we manage some; None if it could not be read
     - `object_stores`: what Ceph has of the users, buckets and topics in `made`
+    - `realms`: those of CephObjectRealms; one that could not be read is left out
     - `gateways_with_peers`: the zone of each gateway whose realm has further zones; None if
       unknown. Ceph is asked only near the end of an upgrade.
     - `files`: NFS exports, their directories, and subvolume groups
@@ -814,6 +816,7 @@ class Cluster:
     made: Mapping[str, str] | None = None
     rados_namespaces: Mapping[str, tuple[str, ...] | None] = field(default_factory=dict)
     object_stores: ObjectStores = field(default_factory=ObjectStores)
+    realms: Mapping[str, Realm] = field(default_factory=dict)
     gateways_with_peers: Mapping[str, str] | None = None
     files: Files = field(default_factory=Files)
     mirroring: Mapping[str, Mirrored] = field(default_factory=dict)

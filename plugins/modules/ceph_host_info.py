@@ -508,6 +508,7 @@ cluster:
     files: {}
     rados_namespaces: {}
     gateways_with_peers: null
+    realms: {}
     request_states: {host/store-a: {objection: "", lacks_noout: false, restarted: false}}
     osd_usage: {"0": {size: 960193626112, used: 412316860416}}
     grown_osds: [{id: 0, weight: 0.4366, size: 0.8732}]

@@ -43,6 +43,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import own_mon
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import store_view
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import realm_view
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
@@ -71,6 +72,7 @@ USAGE = "osd usage"
 MADE = "made objects"
 INTENTS = "intents"
 NAMESPACES = "rados namespaces"
+REALMS = "realms"
 PEERS = "zone peers"
 FILES = "files"
 STORES = "object stores"
@@ -186,6 +188,9 @@ def run_queries(
     questions[USAGE] = lambda: osd_usage.query(client, answers.get("df"), answers.get("mgr dump"))
     questions[NAMESPACES] = lambda: rados_namespaces.query(client, answers.get(MADE))
     questions[FILES] = lambda: file_view.query(client, answers, timeout)
+    questions[REALMS] = lambda: realm_view.query(  # the last, because it waits for other sites
+        client, answers.get(MADE), answers.get("osd dump"), max(timeout, until - time.monotonic())
+    )
     for command, question in questions.items():
         if time.monotonic() > until:
             errors.append(f"{command}: not asked, the cluster is too slow")
@@ -468,6 +473,7 @@ _SECTIONS: Mapping[str, tuple[tuple[str, ...], Any]] = {
     "locks": ((_LOCKS,), lock_holders),
     "intents": ((INTENTS,), intents.parse),
     "rados_namespaces": ((NAMESPACES,), pass_through),
+    "realms": ((REALMS,), pass_through),
     "gateways_with_peers": ((PEERS,), pass_through),
     "mirroring": ((MIRRORING,), pass_through),
     "files": ((FILES,), pass_through),

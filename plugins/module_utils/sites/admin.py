@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import json
 import os
+import time
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 
@@ -26,7 +27,8 @@ class Admin:
     """Runs `radosgw-admin` commands for one realm, zone group and zone.
 
     Each command gets these three names as options, unless a name is empty. `log` collects
-    the commands that change something. In check mode, these commands are not run.
+    the commands that change something. In check mode, these commands are not run. No command
+    runs beyond `deadline`, a time of the monotonic clock.
     """
 
     realm: str
@@ -34,6 +36,11 @@ class Admin:
     zone: str = ""
     check: bool = False
     log: list[str] = field(default_factory=list)
+    deadline: float = float("inf")
+
+    @property
+    def seconds(self) -> float:
+        return max(0.0, min(object_stores.SECONDS, self.deadline - time.monotonic()))
 
     def at(self, zonegroup: str, zone: str = "") -> Admin:
         return replace(self, zonegroup=zonegroup, zone=zone)
@@ -63,7 +70,7 @@ class Admin:
         self.log.append(f"{self.zone or self.zonegroup or self.realm}: {' '.join(words)}")
 
     def run(self, *words: str) -> str:
-        return object_stores.run_admin(self.zone, words, self.realm, self.zonegroup)
+        return object_stores.run_admin(self.zone, words, self.realm, self.zonegroup, self.seconds)
 
     def _run_with(self, document: Mapping[str, Any], words: tuple[str, ...]) -> str:
         with os.fdopen(os.memfd_create("document"), "w") as file:

@@ -49,14 +49,16 @@ def pull(admin: Admin, master: MasterZone) -> None:
     """Pull the realm. The period of the master zone replaces the local zone groups."""
     realm = fetch_realm(master, admin.realm)
     asked = {"realm_id": realm["id"], "period_id": realm["current_period"]}
-    documents = {
-        "/admin/realm": json.dumps(realm).encode(),
-        "/admin/realm/period": master.request("GET", "realm/period", asked),
-    }
+    install(admin, realm, master.request("GET", "realm/period", asked))
+    admin.note("realm", "pull", f"--url={master.gateway.endpoint.url}")
+
+
+def install(admin: Admin, realm: dict[str, Any], period: bytes) -> None:
+    """Store a realm and its current period in this cluster, with their ids."""
+    documents = {"/admin/realm": json.dumps(realm).encode(), "/admin/realm/period": period}
     if not admin.check:
         with _served_once(documents) as url:
             admin.run("realm", "pull", f"--url={url}", "--access-key=none", "--secret=none")
-    admin.note("realm", "pull", f"--url={master.gateway.endpoint.url}")
 
 
 @contextmanager

@@ -31,7 +31,6 @@ if TYPE_CHECKING:
     )
 
 _PREFIX = "ceph-orchestrator/realm-keys/"
-_SECONDS = 60.0
 
 
 def generate() -> Keys:
@@ -96,7 +95,9 @@ def ensure_system_user(admin: Admin, keys: Keys) -> None:
     uid = f"{admin.realm}-system-user"
     found = admin.find("metadata", "get", f"user:{uid}")
     older = list(found["data"]["keys"]) if found else []
-    if keys in map(parse, older) or (not found and _has_owner(admin, keys)):
+    if keys in map(parse, older) or (
+        not found and has_owner(admin, admin.query("zone", "get"), keys)
+    ):
         return
     if not found:
         admin.change("user", "create", f"--uid={uid}", f"--display-name={uid}", "--system")
@@ -108,11 +109,11 @@ def ensure_system_user(admin: Admin, keys: Keys) -> None:
     admin.change("metadata", "put", f"user:{uid}", document={**found, "data": data})
 
 
-def _has_owner(admin: Admin, keys: Keys) -> bool:
+def has_owner(admin: Admin, zone: Mapping[str, Any], keys: Keys) -> bool:
     """Return whether an RGW user already has this access key.
 
     For example, another tool may have created the realm's system user under a different name.
     """
-    pool, _, namespace = admin.query("zone", "get")["user_keys_pool"].partition(":")
-    listed = program.run(["rados", "--pool", pool, "--namespace", namespace, "ls"], _SECONDS)
+    pool, _, namespace = zone["user_keys_pool"].partition(":")
+    listed = program.run(["rados", "--pool", pool, "--namespace", namespace, "ls"], admin.seconds)
     return keys.access in listed.splitlines()

@@ -12,6 +12,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites impor
     periods,
     pulling,
     realm_keys,
+    restoring,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.records import (
     GROUP,
@@ -28,15 +29,20 @@ if TYPE_CHECKING:
         Records,
     )
 
+_EPOCH_OF_FIRST_MASTER = 2
+
 
 def ensure_realm(
     admin: Admin, records: Records, entry: Mapping[str, Any], given: Keys | None
 ) -> None:
     """Create or pull the realm, and store its keys. `given` are the keys that the user chose."""
     work, found = Work(records, REALM, entry), admin.find("realm", "get")
+    if not found and work.was_finished and restoring.realm(admin, records.groups_of(admin.realm)):
+        found = admin.find("realm", "get")
     used = realm_keys.in_use(admin) if found else None
     keys = given or used or realm_keys.stored(records.client, admin.realm)
-    master = _master_to_pull(entry, keys, found)
+    promoted = entry["pull"] and found and work.was_finished and _was_promoted(admin)
+    master = None if promoted else _master_to_pull(entry, keys, found)
     default = entry["default"] and not (found and _is_default(admin, found))
     differences = {"other keys": used and keys != used, "the default realm": default}
     work.claim(exists=bool(found), differences=[text for text, so in differences.items() if so])
@@ -48,6 +54,13 @@ def ensure_realm(
         admin.change("realm", "default")
     realm_keys.store(records.client, admin, keys or realm_keys.generate())
     work.finish()
+
+
+def _was_promoted(admin: Admin) -> bool:
+    """Return whether a zone of this cluster has replaced the master, which may be gone for good."""
+    period = periods.Period(admin.query("period", "get"))
+    replaced = period.raw["realm_epoch"] > _EPOCH_OF_FIRST_MASTER
+    return bool(replaced) and period.master.get("name") in admin.names("zone")
 
 
 def _master_to_pull(
@@ -62,7 +75,8 @@ def _master_to_pull(
         return None
     if keys is None:
         raise HostError("it cannot be pulled without its keys")
-    master = master_zone.reach([entry["pull"]], keys)
+    remedy = "Check host and port in spec.pull.endpoint, and that a gateway runs there"
+    master = master_zone.reach([entry["pull"]], keys, remedy)
     if pulling.fetch_realm(master, entry["name"])["id"] != (local or {}).get("id") and local:
         raise HostError(
             f"this cluster has another realm of this name than {entry['pull']} has. Remove "
@@ -83,6 +97,8 @@ def ensure_group(admin: Admin, records: Records, entry: Mapping[str, Any]) -> No
     if not realm:
         raise HostError(f"its realm {admin.realm} is not there")
     work, found = Work(records, GROUP, entry), admin.find("zonegroup", "get")
+    if not found and work.was_finished and restoring.group(admin):
+        found = admin.find("zonegroup", "get")
     if found and found["realm_id"] != realm["id"]:
         raise HostError(f"a zone group of this name exists outside the realm {admin.realm}")
     came_with_realm = records.is_ours(REALM, admin.realm)

@@ -51,11 +51,17 @@ class Records:
             made_objects.delete_record(self.client, kind, name)
 
     def stores_of(self, zone: str) -> list[str]:
+        return self._children(STORE, zone)
+
+    def groups_of(self, realm: str) -> list[str]:
+        return self._children(GROUP, realm)
+
+    def _children(self, kind: str, parent: str) -> list[str]:
         found = made_objects.parse_records(made_objects.dump_records(self.client))
         return [
             key.partition("/")[2]
             for key, text in found.items()
-            if key.startswith(f"{STORE}/") and text.endswith(f"/{zone}-{self.root}")
+            if key.startswith(f"{kind}/") and text.endswith(f"/{parent}-{self.root}")
         ]
 
 
@@ -69,6 +75,7 @@ class Work:
         )
         word = records.text(kind, name).removeprefix(made_objects.TAKEN).partition("/")[0]
         self.unfinished = word == made_objects.NEW
+        self.was_finished = bool(word) and not self.unfinished
 
     def claim(self, *, exists: bool, differences: Sequence[str] = ()) -> None:
         """Mark an RGW realm, zone group or zone as managed by us.

@@ -16,6 +16,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites impor
     periods,
     pulling,
     realm_keys,
+    restoring,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.periods import Period
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.records import ZONE, Work
@@ -37,6 +38,8 @@ def ensure_zone(admin: Admin, records: Records, entry: Raw, given: Keys | None) 
     if admin.check and not (group and zone):
         return admin.note("zone", "create")
     work = Work(records, ZONE, entry)
+    if not zone and work.was_finished and _restore(admin, records, entry, given):
+        group, zone = admin.find("zonegroup", "get"), admin.find("zone", "get")
     if not zone:
         work.begin()  # its pools are there, and a deletion finds them only with a record
     if not group:
@@ -52,10 +55,22 @@ def ensure_zone(admin: Admin, records: Records, entry: Raw, given: Keys | None) 
     differences = list(_differences(entry, zone or {}, period.group(admin.zonegroup), keys))
     if zone:
         work.claim(exists=True, differences=differences)
+    if zone and period.is_master(admin.zone):
+        realm_keys.ensure_system_user(admin, keys)  # before the zone signs with new keys
     if differences or work.unfinished:
+        # If the master refuses, nothing has begun, so the earlier manifest needs no master.
+        group = _newest_group(admin, entry, zone, group, period, keys)
         work.begin()
         _apply(admin, entry, zone, group, period, keys)
     return work.finish()
+
+
+def _restore(admin: Admin, records: Records, entry: Raw, given: Keys | None) -> bool:
+    keys = given or realm_keys.current(records.client, admin)
+    if keys is None or not restoring.zone(admin):
+        return False
+    _configure(admin, entry["layout"], keys, used=False)
+    return True
 
 
 def has_joined(admin: Admin) -> bool:
@@ -109,14 +124,21 @@ def _lacks(thing: Raw, endpoints: Sequence[str]) -> bool:
     return bool(endpoints) and set(thing["endpoints"]) != set(endpoints)
 
 
+def _newest_group(  # noqa: PLR0913, PLR0917 - as for _apply
+    admin: Admin, entry: Raw, zone: Raw | None, group: Raw, period: Period, keys: Keys
+) -> Raw:
+    """Return the zone group as the master zone has it."""
+    if period.master and not _leads_realm(admin, group):
+        refresh(admin, period, keys, entry["pull"])
+        group = admin.query("zonegroup", "get")
+        _refuse_other_place(admin, period, zone, group)
+    return group
+
+
 def _apply(  # noqa: PLR0913, PLR0917 - what was read, so that nothing is read twice
     admin: Admin, entry: Raw, zone: Raw | None, group: Raw, period: Period, keys: Keys
 ) -> None:
     leads = _leads_realm(admin, group)
-    if period.master and not leads:
-        refresh(admin, period, keys, entry["pull"])
-        group = admin.query("zonegroup", "get")
-        _refuse_other_place(admin, period, zone, group)
     _join(admin, group, entry["endpoints"], exists=bool(zone))
     used = any(one["id"] == (zone or {}).get("id") for one in period.zones)
     _configure(admin, entry["layout"], keys, used=used)

@@ -1,0 +1,63 @@
+"""What Ceph has of the realms and zones that we have set up."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from enum import StrEnum
+
+
+class Sync(StrEnum):
+    CAUGHT_UP = "caught up"
+    BEHIND = "behind"
+    RETRYING = "retrying"
+    NOT_STARTED = "not started"
+    OTHER_PERIOD = "other period"
+    FAILED = "failed"
+    UNREACHABLE = "unreachable"
+    UNUSED = "unused"
+    UNKNOWN = "unknown"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Source:
+    """Another zone, from which a zone copies objects, or users and buckets (`metadata`).
+
+    `copied_until` is the time of the oldest change that waits. If the zone is unreachable, it is
+    that of the last change that came.
+    """
+
+    zone: str
+    metadata: bool = False
+    state: Sync = Sync.UNKNOWN
+    copied_until: str = ""
+    error: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Zone:
+    """A zone that exists in this cluster and is in the period of its realm.
+
+    - `other_keys`: its keys are not those that we last stored for the realm
+    - `lacks_user`: it is the master, and no user has its keys
+    - `storage_classes`: their names, for each placement
+    - `sources`: None if the zone lacks the keys or the pools to ask
+    """
+
+    checked: str = ""
+    endpoints: tuple[str, ...] = ()
+    read_only: bool = False
+    has_keys: bool = True
+    other_keys: bool = False
+    lacks_user: bool = False
+    storage_classes: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    sources: tuple[Source, ...] | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Realm:
+    """`groups` exist in this cluster. `members` has the zone group of each zone, at all sites."""
+
+    exists: bool = True
+    default: bool = False
+    groups: tuple[str, ...] = ()
+    members: Mapping[str, str] = field(default_factory=dict)
+    zones: Mapping[str, Zone] = field(default_factory=dict)

@@ -1,0 +1,107 @@
+"""Gathers facts about the realms and zones that we have set up. Without any, it asks nothing."""
+
+from __future__ import annotations
+
+import time
+from concurrent.futures import ThreadPoolExecutor
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    made_objects,
+    object_store_removal,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import (
+    periods,
+    realm_keys,
+    sources,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.admin import Admin
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.records import REALM
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.signing import Keys
+
+    Raw = Mapping[str, Any]
+
+_AT_ONCE = 4
+_ODD = (KeyError, TypeError, ValueError, AttributeError)
+
+
+def query(
+    client: CephClient, records: Raw | None, osd_map: Raw | None, seconds: float
+) -> dict[str, Any]:
+    """Describe each of our realms. One that cannot be read in time is left out."""
+    try:
+        made = (key.partition("/") for key in made_objects.parse_records(records))
+        names = [name for kind, _, name in made if kind == REALM]
+        pools = {pool["pool_name"] for pool in (osd_map or {})["pools"]}
+    except _ODD:
+        return {}  # the sections of these answers report the problem
+    if object_store_removal.ROOT not in pools:
+        return {}  # radosgw-admin would create it
+    keys = {name: realm_keys.stored(client, name) for name in names}
+    deadline = time.monotonic() + seconds
+
+    def describe(name: str) -> dict[str, Any]:
+        try:
+            return _realm(Admin(name, deadline=deadline), keys[name], pools)
+        except (HostError, *_ODD):
+            return {}
+
+    with ThreadPoolExecutor(_AT_ONCE) as threads:
+        return {name: realm for name, realm in zip(names, threads.map(describe, names)) if realm}
+
+
+def _realm(admin: Admin, keys: Keys | None, pools: Collection[str]) -> dict[str, Any]:
+    with ThreadPoolExecutor(_AT_ONCE) as threads:
+        groups, zones = (threads.submit(admin.names, noun) for noun in ("zonegroup", "zone"))
+        realms = admin.find("realm", "list") or {}
+        if admin.realm not in realms.get("realms", ()):
+            return {"exists": False}
+        period = periods.Period(admin.query("period", "get"))
+        members = {
+            zone["name"]: group["name"] for group in period.groups for zone in group["zones"]
+        }
+        local = {
+            name: threads.submit(_zone, admin.at(group, name), period, keys, pools)
+            for name, group in members.items()
+            if name in zones.result() and group in groups.result()
+        }
+    return {
+        "default": realms.get("default_info") == period.raw["realm_id"],
+        "groups": groups.result(),
+        "members": members,
+        "zones": {name: zone.result() for name, zone in local.items()},
+    }
+
+
+def _zone(
+    admin: Admin, period: periods.Period, stored: Keys | None, pools: Collection[str]
+) -> dict[str, Any]:
+    zone = admin.query("zone", "get")
+    keys = realm_keys.parse(zone.get("system_key"))
+    member = periods.member(period.group(admin.zonegroup), admin.zone) or {}
+    facts = {
+        "checked": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime()),
+        "endpoints": member["endpoints"],
+        "read_only": str(member.get("read_only")).lower() == "true",
+        "has_keys": keys is not None,
+        "other_keys": keys != stored,
+        "storage_classes": {
+            place["key"]: sorted(place["val"]["storage_classes"])
+            for place in zone["placement_pools"]
+        },
+    }
+    needed = (zone[field] for field in ("control_pool", "log_pool", "user_keys_pool"))
+    if keys is None or any(place.partition(":")[0] not in pools for place in needed):
+        return facts  # `sync status` would create the missing pools
+    lacks_user = period.is_master(admin.zone) and not realm_keys.has_owner(admin, zone, keys)
+    return {**facts, "lacks_user": lacks_user, "sources": sources.describe(admin, period, keys)}

@@ -1,0 +1,53 @@
+"""Brings back a realm, a zone group or a zone that somebody deleted with `radosgw-admin`.
+
+Buckets and other sites refer to them by id, so a new one of the same name would not do. The period
+survives each of these deletions, and has the ids. Each function returns whether it found them.
+"""
+
+from __future__ import annotations
+
+import json
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import periods, pulling
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.admin import Admin
+
+
+def realm(admin: Admin, groups: Sequence[str]) -> bool:
+    """`groups` are the realm's zone groups. A period has only the id of its realm, not the name."""
+    cluster = replace(admin, realm="")
+    ids = {(cluster.at(name).find("zonegroup", "get") or {}).get("realm_id") for name in groups}
+    committed = (name for name in cluster.names("period") if not name.endswith(":staging"))
+    stored = (cluster.find("period", "get", f"--period={name}") for name in committed)
+    own = [period for period in stored if period and period["realm_id"] in ids]
+    if not own:
+        return False
+    period = max(own, key=lambda period: period["realm_epoch"])
+    current = {"current_period": period["id"], "epoch": period["realm_epoch"]}
+    document = {"id": period["realm_id"], "name": admin.realm, **current}
+    pulling.install(admin, document, json.dumps(period).encode())
+    admin.note("realm", "pull", f"--period={period['id']}")
+    return True
+
+
+def group(admin: Admin) -> bool:
+    committed = periods.Period(admin.query("period", "get")).group(admin.zonegroup)
+    if committed:
+        admin.change("zonegroup", "set", document=committed)
+    return bool(committed)
+
+
+def zone(admin: Admin) -> bool:
+    """The zone gets Ceph's usual pools and no keys. The caller must set both."""
+    committed = periods.Period(admin.query("period", "get")).group(admin.zonegroup)
+    member = periods.member(committed, admin.zone)
+    if member:
+        # `zone delete` took it out of its group, and may have made another zone the master there.
+        admin.change("zonegroup", "set", document=committed)
+        admin.change("zone", "create", f"--zone-id={member['id']}")
+    return bool(member)

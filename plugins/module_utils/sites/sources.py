@@ -1,0 +1,88 @@
+"""Finds out how far a zone has copied the changes of the other zones.
+
+`radosgw-admin sync status` waits for minutes if a zone is off. So it runs only after each zone has
+answered a quick request.
+"""
+
+from __future__ import annotations
+
+import json
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import (
+    gateways,
+    periods,
+    sync_status,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.client import Client
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.signing import Keys
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.admin import Admin
+
+    Raw = Mapping[str, Any]
+
+_PROBE_SECONDS = 2.0
+
+
+def describe(admin: Admin, period: periods.Period, keys: Keys) -> list[dict[str, Any]]:
+    """Return an entry for the objects of each peer, and one for the metadata of the master."""
+    peers = period.peers(admin.zonegroup, admin.zone)
+    # An archive or a cloud zone only receives.
+    sources = [(peer, False) for peer in peers if peer.get("tier_type", "") in ("", "rgw")]
+    sources += [(period.master, True)] if period.master and not period.is_master(admin.zone) else []
+    if not sources:
+        return []
+    zones = {zone["name"]: zone for zone, _ in sources}
+    zones[admin.zone] = periods.member(period.group(admin.zonegroup), admin.zone) or {}
+    with ThreadPoolExecutor(len(zones)) as threads:
+        answers = dict(zip(zones, threads.map(lambda zone: _probe(zone, keys), zones.values())))
+    own = answers.pop(admin.zone)
+    silent = [
+        {
+            "zone": name,
+            "state": "unreachable",
+            "error": answer,
+            "copied_until": "" if isinstance(own, str) else _last_change(own, zones[name]),
+        }
+        for name, answer in answers.items()
+        if isinstance(answer, str)
+    ]
+    return silent or _ask_ceph(admin, [(zone["name"], metadata) for zone, metadata in sources])
+
+
+def _probe(zone: Raw, keys: Keys) -> Client | str:
+    """Return a client for the zone, or say why there is none."""
+    try:
+        return replace(gateways.reach(zone, keys, _PROBE_SECONDS), seconds=_PROBE_SECONDS)
+    except HostError as error:
+        return str(error)
+
+
+def _last_change(own: Client, source: Raw) -> str:
+    """Ask our gateway for the time of the last change that it got from a zone, or return ""."""
+    query = {"type": "data", "status": "", "source-zone": source["id"]}
+    try:
+        shards = json.loads(own.bucket("GET", "admin/log", query))["markers"]
+        newest = max(str(shard["val"]["timestamp"]) for shard in shards)
+    except (HostError, KeyError, TypeError, ValueError):
+        return ""
+    return f"{newest.partition('.')[0]}Z" if newest.startswith("2") else ""
+
+
+def _ask_ceph(admin: Admin, sources: list[tuple[str, bool]]) -> list[dict[str, Any]]:
+    try:
+        of_metadata, of_data = sync_status.parse(admin.run("sync", "status"))
+    except HostError:
+        of_metadata, of_data = {}, {}
+    return [
+        {"zone": zone, "metadata": metadata, **(of_metadata if metadata else of_data.get(zone, {}))}
+        for zone, metadata in sources
+    ]

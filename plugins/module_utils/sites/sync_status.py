@@ -1,0 +1,35 @@
+"""Reads the output of `radosgw-admin sync status`, which has no JSON form."""
+
+from __future__ import annotations
+
+import re
+from datetime import datetime, timezone
+
+_SOURCE = re.compile(r"source: [\w-]{1,200} \(([^()\n]{1,300})\)")
+_OLDEST = re.compile(r"change not applied: (2[\d:T-]{18})\.\d{1,9}([+-]\d{4})")
+_STATES = {
+    "zone is master": "unused",
+    "not syncing from zone": "unused",
+    "failed": "failed",
+    " init\n": "not started",
+    "different period": "other period",
+    "is behind": "behind",
+    "are recovering": "retrying",
+    "preparing for full sync": "behind",
+    "is caught up": "caught up",
+}
+"""Ceph's words for each state. The first match counts: a sync that never began is "caught up"."""
+
+
+def parse(output: str) -> tuple[dict[str, str], dict[str, dict[str, str]]]:
+    """Return the state of the metadata, and that of the data from each zone."""
+    metadata, *sources = _SOURCE.split(output.partition("metadata sync")[2])
+    return _progress(metadata), dict(zip(sources[::2], map(_progress, sources[1::2])))
+
+
+def _progress(section: str) -> dict[str, str]:
+    state = next((state for words, state in _STATES.items() if words in section), "unknown")
+    if not (oldest := _OLDEST.search(section)):
+        return {"state": state}
+    since = datetime.strptime("".join(oldest.groups()), "%Y-%m-%dT%H:%M:%S%z")
+    return {"state": state, "copied_until": f"{since.astimezone(timezone.utc):%Y-%m-%dT%H:%M:%SZ}"}
