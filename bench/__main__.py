@@ -46,6 +46,8 @@ def main(folder: str, ceph: str, rounds: int, keep: bool) -> None:  # noqa: FBT0
         with _lab(folder, int(ceph), keep=keep) as hosts:
             turns = [_round(hosts, number) for number in range(1, rounds + 1)]
             beside = replacement.measure(hosts) | objects.measure(hosts)
+            hosts.wipe()
+            beside |= objects.measure_users_and_exports(hosts)
         others = {**beside, **planning.measure(), **operators.measure(), **nodes.measure()}
         others |= fleet.measure(f"{folder}-fleet")
         others |= upgrades.measure(f"{folder}-upgrade")

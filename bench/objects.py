@@ -5,7 +5,7 @@ host of the same cluster. They do not compare the desired state with the current
 """
 
 import tempfile
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 from statistics import median
@@ -17,6 +17,8 @@ from bench import orchestrator
 from bench.floor import Hosts
 
 CLUSTER = Path(__file__).with_name("cluster.yaml")
+DEMO = Path(__file__).parents[1] / "examples" / "demo.yaml"
+MANY_USERS, USERS_IN_ONE_RUN, MANY_EXPORTS = 1000, 250, 100
 TURNS = 3
 FEW_CLIENTS, MANY_CLIENTS, MANY_POOLS = 50, 500, 50
 STORE = "bench"
@@ -64,6 +66,35 @@ def measure(hosts: Hosts) -> dict[str, float]:
         site.run(*map(pool, _names("many", MANY_POOLS)), *map(client, _names("many", MANY_CLIENTS)))
         found["unchanged_many"] = site.unchanged_run()
     return ratios(found)
+
+
+def measure_users_and_exports(hosts: Hosts) -> dict[str, float]:
+    """Compare an unchanged run of the demo with one that also has many S3 users and exports."""
+    with tempfile.TemporaryDirectory(prefix="bench-users-") as folder:
+        site = _Site(hosts, Path(folder))
+        site.run(*demo())
+        few = site.unchanged_run()
+        for more in users_and_exports():
+            site.run(*more)
+        many = site.unchanged_run()
+    return {"noop_users_exports_ratio": many / few, "noop_users_exports_seconds": many}
+
+
+def demo() -> list[dict[str, Any]]:
+    documents = filter(None, yaml.safe_load_all(DEMO.read_text()))
+    return [document for document in documents if document["kind"] != "CephCluster"]
+
+
+def users_and_exports() -> Iterator[list[dict[str, Any]]]:
+    """Yield what each run adds to the demo. One run for all would pass its time limit."""
+    users = [object_user(name, "objects") for name in _names("user", MANY_USERS)]
+    for first in range(0, MANY_USERS, USERS_IN_ONE_RUN):
+        yield users[first : first + USERS_IN_ONE_RUN]
+    exports = [
+        {"pseudoPath": path, "path": path, "filesystemName": "files"}
+        for path in _names("/share", MANY_EXPORTS)
+    ]
+    yield [_child("CephNFS", "shares", {"server": {"active": 1}, "exports": exports})]
 
 
 def ratios(seconds: Mapping[str, float]) -> dict[str, float]:
@@ -115,8 +146,8 @@ def client(name: str) -> dict[str, Any]:
     return _child("CephClient", name, {"caps": CAPS})
 
 
-def object_user(name: str) -> dict[str, Any]:
-    return _child("CephObjectStoreUser", name, {"store": STORE})
+def object_user(name: str, of_store: str = STORE) -> dict[str, Any]:
+    return _child("CephObjectStoreUser", name, {"store": of_store})
 
 
 def store() -> dict[str, Any]:
@@ -124,7 +155,11 @@ def store() -> dict[str, Any]:
     return _child("CephObjectStore", STORE, {**pools, "gateway": {"port": 8000, "instances": 1}})
 
 
-KINDS = {"pool": pool, "client": client, "object_user": object_user}
+KINDS: Mapping[str, Callable[[str], dict[str, Any]]] = {
+    "pool": pool,
+    "client": client,
+    "object_user": object_user,
+}
 
 
 def _child(kind: str, name: str, spec: Mapping[str, Any]) -> dict[str, Any]:

@@ -13,6 +13,7 @@ LIMITS = {
     "object_user_ratio": 3.0,
     "clients_50_ratio": 3.0,
     "noop_many_ratio": 1.3,
+    "noop_users_exports_ratio": 2.0,
     "upgrade_ratio": 2.0,
     "disk_replacement_seconds": 60.0,
     "mon_failover_seconds": 60.0,

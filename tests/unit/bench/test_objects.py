@@ -2,6 +2,8 @@
 
 from pathlib import Path
 
+import yaml
+
 from bench import objects
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.manifest import parse_manifest
@@ -38,3 +40,11 @@ def test_the_manifest_has_the_cluster_and_every_object_so_far(tmp_path, monkeypa
     site.run(objects.store())
     assert site.run(*(make("one") for make in objects.KINDS.values())) == 1.5
     assert read == ["bench", "bench one one one"]
+
+
+def test_the_demo_gets_a_thousand_users_and_a_hundred_exports():
+    more = [document for run in objects.users_and_exports() for document in run]
+    text = f"{objects.CLUSTER.read_text()}---\n{yaml.safe_dump_all([*objects.demo(), *more])}"
+    children = parse_manifest(text, source="bench", kinds=CHILDREN).children
+    assert [child.key.kind for child in children].count("CephObjectStoreUser") == 1001
+    assert [len(child.spec.exports) for child in children if child.key.kind == "CephNFS"] == [100]

@@ -22,6 +22,7 @@ OTHERS = {
     "client_ratio": 2.5,
     "object_user_ratio": 2.0,
     "clients_50_ratio": 1.4,
+    "noop_users_exports_ratio": 1.5,
     "noop_many_ratio": 1.1,
 }
 ROUNDS = [
