@@ -7,7 +7,9 @@ import shlex
 from collections.abc import Iterator
 from typing import Any
 
+import boto3
 import pytest
+from botocore.config import Config
 
 from tests import guides
 from tests.applications import buckets, events
@@ -162,3 +164,31 @@ def test_a_deleted_notification_and_a_deleted_topic_leave_ceph(east, uploads):
     delete(east, "cephbn/changes", "cephbt/stream")
     assert configured(uploads) == ["of-the-application"]
     assert topic_names(east) == ["hook"]
+
+
+def test_the_topic_of_another_user_is_never_changed_or_deleted(east, manifests, uploads):
+    """Our record still names the topic, but an application has made its own under that name."""
+    east.ssh("radosgw-admin", "topic", "rm", "--topic=hook", *ZONE)
+    sns = boto3.client(
+        "sns",
+        "buckets",
+        endpoint_url=uploads.s3.meta.endpoint_url,
+        aws_access_key_id=uploads.variables["AWS_ACCESS_KEY_ID"],
+        aws_secret_access_key=uploads.variables["AWS_SECRET_ACCESS_KEY"],
+        config=Config(proxies={}),
+    )
+    sns.create_topic(
+        Name="hook", Attributes={"push-endpoint": f"http://{east.address}:{events.PORT}"}
+    )
+    theirs = admin(east, "topic", "get", "--topic=hook")
+    key = "ceph-orchestrator/made/CephBucketTopic/buckets/default/hook"
+    record = east.ssh("ceph", "config-key", "get", key)
+    try:
+        refused = east.orchestrator("run", documents=[manifests["buckets"], manifests["hook"]])
+        assert refused.code != 0
+        assert "it exists already and was not created here" in " ".join(refused.text.split())
+        east.ssh("ceph", "config-key", "set", key, shlex.quote(record))  # the run has dropped it
+        delete(east, "cephbt/hook")
+        assert admin(east, "topic", "get", "--topic=hook") == theirs
+    finally:
+        sns.delete_topic(TopicArn=HOOK)

@@ -3,7 +3,7 @@
 import json
 import uuid
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from tests.applications.buckets import claim
@@ -286,6 +286,7 @@ CLAIMS = Row(
     use=CLAIMED.does(USE),
     sees=SERVED,
     shape=claim_shape,
+    only="hosts",
     daemons=["rgw"],
     edits={
         "quota": Edit(spec={"additionalConfig": {"maxSize": "100k"}}, sees="kept QuotaExceeded"),
@@ -315,6 +316,16 @@ CLAIMS = Row(
             do=lambda client: revoke_key(client, claimed(client)["owner"]), says="differs in keys"
         ),
     },
+)
+# By default, the operator allows only the quotas of the user.
+CLAIMS_OF_TENANTS = replace(
+    CLAIMS,
+    only="kubernetes",
+    manifest=claim("claimed", "laws", "rook-ceph", bucketName="claimed"),
+    shape=lambda client: user_shape(client, claimed(client)["owner"])[1:],
+    edits={"quota": CLAIMS.edits["quota"]},
+    mistakes={"other bucket": Mistake(spec={"bucketName": "other"}, says="cannot change")},
+    by_hand={name: case for name, case in CLAIMS.by_hand.items() if name != "settings"},
 )
 
 
@@ -406,4 +417,4 @@ NOTIFICATIONS = Row(
     },
 )
 
-ROWS = [STORES, USERS, ACCOUNTS, CLAIMS, TOPICS, NOTIFICATIONS]
+ROWS = [STORES, USERS, ACCOUNTS, CLAIMS, CLAIMS_OF_TENANTS, TOPICS, NOTIFICATIONS]
