@@ -5,10 +5,11 @@
   gather_facts: false
   vars_files: [vars/manifests.yml]
   tasks:
-    - name: Remove the orchestrator's state
+    - name: Remove the orchestrator's state and the hosts' addresses
       ansible.builtin.file:
-        path: "{{ manifests_environment.XDG_STATE_HOME }}"
+        path: "{{ item }}"
         state: absent
+      loop: ["{{ manifests_environment.XDG_STATE_HOME }}", "{{ molecule_instance_config }}"]
 
 - name: Remove the hosts
   ansible.builtin.import_playbook: ../shared/destroy.yml

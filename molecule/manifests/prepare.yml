@@ -1,4 +1,7 @@
 ---
+- name: Check the inventory
+  ansible.builtin.import_playbook: guard.yml
+
 - name: Give the lab's disks the paths that the manifests name
   hosts: all
   gather_facts: false

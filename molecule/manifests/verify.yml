@@ -1,4 +1,7 @@
 ---
+- name: Check the inventory
+  ansible.builtin.import_playbook: guard.yml
+
 - name: Compare the cluster with the manifests
   hosts: localhost
   connection: local

@@ -168,3 +168,11 @@ def test_no_host_is_made_for_missing_manifests(storage: Path) -> None:
     text = molecule(*SITE, "create", "-s", "site", cwd=storage, fails=True)
     assert "CEPH_MANIFESTS is 'manifests'" in text
     assert not (storage / ".lab-molecule-site").exists()
+
+
+def test_a_host_that_the_scenario_has_not_made_is_refused(storage: Path) -> None:
+    with (storage / "molecule/site/molecule.yml").open("a") as file:
+        file.write("        ansible_ssh_executable: /bin/false\n")  # in case the guard fails
+    text = molecule(*SITE, "verify", "-s", "site", cwd=storage, fails=True)
+    assert "store-1 is no throw-away host" in text
+    assert "See that the plan is empty" not in text
