@@ -188,9 +188,6 @@ def run_queries(
     questions[USAGE] = lambda: osd_usage.query(client, answers.get("df"), answers.get("mgr dump"))
     questions[NAMESPACES] = lambda: rados_namespaces.query(client, answers.get(MADE))
     questions[FILES] = lambda: file_view.query(client, answers, timeout)
-    questions[REALMS] = lambda: realm_view.query(  # the last, because it waits for other sites
-        client, answers.get(MADE), answers.get("osd dump"), max(timeout, until - time.monotonic())
-    )
     for command, question in questions.items():
         if time.monotonic() > until:
             errors.append(f"{command}: not asked, the cluster is too slow")
@@ -205,6 +202,8 @@ def run_queries(
         answers[USAGE] = osd_usage.query(client, answers["df"], {"available": False})
     if MADE in answers:  # this needs no mgr, and has its own time
         answers[STORES] = store_view.query(client, answers, answers[MADE], thorough=thorough)
+        seconds = max(timeout, until - time.monotonic())
+        answers[REALMS] = realm_view.query(client, answers[MADE], answers.get("osd dump"), seconds)
     return answers
 
 

@@ -6,6 +6,9 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from typing import TYPE_CHECKING, Any
 
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
     made_objects,
     object_store_removal,
@@ -35,19 +38,17 @@ _AT_ONCE = 4
 _ODD = (KeyError, TypeError, ValueError, AttributeError)
 
 
-def query(
-    client: CephClient, records: Raw | None, osd_map: Raw | None, seconds: float
-) -> dict[str, Any]:
+def query(client: CephClient, records: Raw, osd_map: Raw | None, seconds: float) -> dict[str, Any]:
     """Describe each of our realms. One that cannot be read in time is left out."""
     try:
         made = (key.partition("/") for key in made_objects.parse_records(records))
         names = [name for kind, _, name in made if kind == REALM]
         pools = {pool["pool_name"] for pool in (osd_map or {})["pools"]}
-    except _ODD:
-        return {}  # the sections of these answers report the problem
+        keys = {name: realm_keys.stored(client, name) for name in names}
+    except (CephError, *_ODD):
+        return {}
     if object_store_removal.ROOT not in pools:
         return {}  # radosgw-admin would create it
-    keys = {name: realm_keys.stored(client, name) for name in names}
     deadline = time.monotonic() + seconds
 
     def describe(name: str) -> dict[str, Any]:

@@ -45,6 +45,7 @@ CODED = {
     "options": {},
 }
 ANSWERS: dict[str, Any] = {
+    "realms": {},
     cluster_view.PEERS: None,
     cluster_view.STORES: {"error": "the mons did not answer"},
     cluster_view.NAMESPACES: {},
