@@ -50,7 +50,18 @@ class Gateways:
 
     @property
     def _conf_options(self) -> dict[str, str]:
-        return options.ceph_conf_options(self.store, self.spec, self.site)
+        return self._sync_on | options.ceph_conf_options(self.store, self.spec, self.site)
+
+    @cached_property
+    def _sync_on(self) -> dict[str, str]:
+        """Overrule a `false` that the mons hold for these gateways, as Rook stores it."""
+        config = self.facts.cluster.config if self.site and self.facts.cluster else ()
+        return {
+            setting.name: "true"
+            for setting in config
+            if (setting.name, setting.value) == ("rgw_run_sync_thread", "false")
+            and belongs_to_store(self.store, setting.section.removeprefix(RGW.about.entity("")))
+        }
 
     @property
     def _grows(self) -> bool:

@@ -3,7 +3,7 @@
 from orchestrator.kinds import field_effects, sites
 from orchestrator.kinds.object_stores import rules as store_rules
 from orchestrator.kinds.object_stores import zone_obstacles
-from orchestrator.kinds.zones import planning, realms, removal, rules
+from orchestrator.kinds.zones import planning, realms, removal, replication, rules
 from orchestrator.kinds.zones.spec import RealmSpec, SiteStatus, ZoneGroupSpec, ZoneSpec
 from orchestrator.model.manifest.kind import AGE, PHASE, RECONCILE_PHASES, Kind
 from orchestrator.model.manifest.support import FieldEffects
@@ -64,6 +64,8 @@ ZONE = Kind(
     effects=field_effects.OBJECT_ZONE,
     phases=RECONCILE_PHASES,
     plan=planning.plan,
+    replicated=replication.of_zone,
+    poll_seconds=lambda _zone: replication.POLL_SECONDS,
     remove=removal.plan,
     made=removal.created_zones,
     needed_by={"CephObjectStore": "zone"},

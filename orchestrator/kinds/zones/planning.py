@@ -8,11 +8,11 @@ from orchestrator.kinds.object_stores import shared_pools, zone_obstacles
 from orchestrator.kinds.pools import crush_roots
 from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.sites import GROUP, REALM, ZONE
-from orchestrator.kinds.zones import realms
+from orchestrator.kinds.zones import drift, realms
 from orchestrator.kinds.zones.spec import RealmSpec, ZoneSpec
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import ObjectPlan
+from orchestrator.model.plan import ObjectPlan, Reason
 from orchestrator.planning.options.records import config_hash
 
 
@@ -40,7 +40,8 @@ def _plan_zone(
     entry = _module_input(zone, site, realm, urls, facts)
     why = f"in zone group {site.zonegroup}"
     why += f", reached at {' '.join(entry['endpoints'])}" if entry["endpoints"] else ""
-    changes = tuple(realms.changes_for(zone, entry["record"], why, facts))
+    drifted = drift.of_zone(entry, facts)
+    changes = tuple(realms.changes_for(zone, entry["record"], why, drifted, facts))
     return [
         pools.plan_pools(
             zone_obstacles.described_pools(zone), facts.cluster, crush_roots.of_cluster(wanted)
@@ -48,7 +49,19 @@ def _plan_zone(
         ObjectPlan(
             changes=changes, roles={realms.ROLE: {"zones_wanted": [entry] if changes else []}}
         ),
+        ObjectPlan(notices=_read_only_notices(site, facts)),
     ]
+
+
+def _read_only_notices(site: sites.Site, facts: Facts) -> tuple[Reason, ...]:
+    """A run must not undo this: it is how a lost master is locked out."""
+    realm = drift.realm_in_ceph(site.realm, facts)
+    zone = realm.zones.get(site.zone) if realm else None
+    text = (
+        f"zone {site.zone} is read-only, so its gateways refuse the writes of clients. When it has "
+        "caught up, run `radosgw-admin zone modify --read-only=false` and commit the period"
+    )
+    return (Reason(code="ZoneReadOnly", message=text),) if zone and zone.read_only else ()
 
 
 def _module_input(

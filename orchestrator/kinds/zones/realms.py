@@ -9,7 +9,7 @@ from orchestrator.kinds.object_stores import zone_obstacles
 from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.sites import GROUP, REALM
 from orchestrator.kinds.user_secrets import Wanted, Work
-from orchestrator.kinds.zones import root_pool
+from orchestrator.kinds.zones import drift, root_pool
 from orchestrator.kinds.zones.spec import RealmSpec, ZoneGroupSpec
 from orchestrator.model.access import Access
 from orchestrator.model.facts import Facts
@@ -36,7 +36,7 @@ def _plan_realm(realm: Child[RealmSpec], wanted: Objects, facts: Facts) -> Objec
     record = config_hash(**values, keys=dict(given))
     entry = {"name": realm.key.name, **values, **keys_input(realm, facts), "record": record}
     why = f"pulled from {spec.pull.endpoint}" if spec.pull.endpoint else "with keys for its zones"
-    changes = tuple(changes_for(realm, record, why, facts))
+    changes = tuple(changes_for(realm, record, why, drift.of_realm(realm, wanted, facts), facts))
     secret = Work() if given else _plan_secret(realm, facts)
     variables = {
         "zones_realms": [entry | takeover.module_option(realm)] if changes else [],
@@ -75,15 +75,18 @@ def _plan_group(group: Child[ZoneGroupSpec], wanted: Objects, facts: Facts) -> O
         return ObjectPlan(blocked=blocked)
     realm = group.spec.realm
     entry = {"name": group.key.name, "realm": realm, "record": f"made/{realm}"}
-    changes = tuple(changes_for(group, entry["record"], f"in realm {realm}", facts))
+    drifted = drift.of_group(group, facts)
+    changes = tuple(changes_for(group, entry["record"], f"in realm {realm}", drifted, facts))
     return ObjectPlan(changes=changes, roles={ROLE: {"zones_groups": [entry] if changes else []}})
 
 
-def changes_for(child: Child[Any], record: str, why_new: str, facts: Facts) -> Iterator[Change]:
+def changes_for(
+    child: Child[Any], record: str, why_new: str, drifted: str, facts: Facts
+) -> Iterator[Change]:
     """Yield the change that creates or updates a realm, zone group or zone.
 
     `record` is the desired settings as text. The mons store this text for the settings that
-    were last applied. If the two texts are equal, yield nothing.
+    were last applied. `drifted` says what somebody has changed in Ceph since then.
     """
     subject = f"{zone_obstacles.NOUNS[child.key.kind]} {child.key.name}"
     stored = sites.records(child.key.kind, facts.cluster).get(child.key.name)
@@ -93,6 +96,9 @@ def changes_for(child: Child[Any], record: str, why_new: str, facts: Facts) -> I
     elif stored.text != record:
         reason = why_new if stored.finished else "its last change is not finished"
         yield Change(action=Action.UPDATE, subject=subject, reason=reason)
+    elif drifted:
+        action = Action.CREATE if drifted == drift.GONE else Action.UPDATE
+        yield Change(action=action, subject=subject, reason=drifted)
 
 
 def join(plans: Sequence[ObjectPlan]) -> ObjectPlan:

@@ -17,6 +17,7 @@ from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan
+from orchestrator.model.realms import Realm
 
 LOSE_BUCKETS = "ceph-orchestrator/lose-buckets"
 """The annotation that names the buckets which may go although no other zone has their objects."""
@@ -37,14 +38,28 @@ def plan(child: Child[Any], facts: Facts) -> ObjectPlan:
         return takeover.leave_in_ceph(subject)
     names = (*record.words[1:3], name)
     entry: dict[str, Any] = dict(zip(("realm", "zonegroup", "zone"), names, strict=False))
-    reason = "other clusters keep it"
+    reason = "this cluster forgets it"
     if kind == ZONE:
         entry["pools"] = pools = _pools_to_delete(child, cluster, taken=facts.in_kubernetes)
         given_up = child.annotations.get(LOSE_BUCKETS, "").replace(",", " ").split()
         entry |= {"lose_buckets": given_up} if given_up else {}
         reason = _loss(pools, given_up, cluster)
+    if others := ", ".join(_other_zones(entry, cluster)):
+        effect = "these zones lose a copy and a peer" if kind == ZONE else "other sites keep it for"
+        reason += f"; {effect}: {others}"
     change = Change(action=Action.REMOVE, subject=subject, reason=reason)
     return ObjectPlan(changes=(change,), roles={ROLE: {"zones_removed": [entry]}})
+
+
+def _other_zones(entry: dict[str, Any], cluster: Cluster) -> list[str]:
+    """Return the peers of a zone, or the zones that a zone group or realm has at other sites."""
+    realm = cluster.realms.get(entry["realm"], Realm())
+    own = {entry["zone"]} if "zone" in entry else set(realm.zones)
+    return sorted(
+        zone
+        for zone, group in realm.members.items()
+        if zone not in own and group == entry.get("zonegroup", group)
+    )
 
 
 def _loss(pools: list[str], given_up: list[str], cluster: Cluster) -> str:

@@ -1,0 +1,58 @@
+"""Says how a realm, a zone group or a zone in Ceph differs from its manifest.
+
+Each function returns "" if nothing differs, or if the realm could not be read.
+"""
+
+from collections.abc import Mapping
+from typing import Any
+
+from orchestrator.kinds import sites
+from orchestrator.kinds.zones.spec import RealmSpec, ZoneGroupSpec
+from orchestrator.model.facts import Facts
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.realms import Realm
+
+GONE = "it is gone from Ceph, so its gateways would not start again"
+
+
+def realm_in_ceph(name: str, facts: Facts) -> Realm | None:
+    return facts.cluster.realms.get(name) if facts.cluster else None
+
+
+def of_realm(child: Child[RealmSpec], wanted: Objects, facts: Facts) -> str:
+    realm = realm_in_ceph(child.key.name, facts)
+    if realm is None:
+        return ""
+    if not realm.exists:
+        return GONE
+    # If several ask to be the default, each run would take it from the other.
+    rivals = (*wanted.whole.of(sites.REALM), *wanted.whole.of("CephObjectStore"))
+    alone = [rival.key for rival in rivals if rival.spec.default_realm] == [child.key]
+    return "it is no longer the default realm" if alone and not realm.default else ""
+
+
+def of_group(child: Child[ZoneGroupSpec], facts: Facts) -> str:
+    realm = realm_in_ceph(child.spec.realm, facts)
+    return GONE if realm and realm.exists and child.key.name not in realm.groups else ""
+
+
+def of_zone(entry: Mapping[str, Any], facts: Facts) -> str:
+    """`entry` is the zone as input for the module `ceph_object_zone`."""
+    realm = realm_in_ceph(entry["realm"], facts)
+    if realm is None or entry["zonegroup"] not in realm.groups:
+        return ""
+    zone = realm.zones.get(entry["name"])
+    if zone is None:
+        return GONE if entry["name"] in realm.members else "it was taken out of its zone group"
+    moved = entry["endpoints"] and set(entry["endpoints"]) != set(zone.endpoints)
+    other_keys = not zone.has_keys or (zone.other_keys and "keys_from" in entry)
+    differences = {
+        f"its endpoints were changed to {' '.join(zone.endpoints) or 'none'}": moved,
+        "it does not have the keys of the realm": other_keys,
+        "no user has the keys of the realm": zone.lacks_user,
+        "a placement or a storage class is gone": any(
+            not set(placement["classes"]) <= set(zone.storage_classes.get(name, ()))
+            for name, placement in entry["layout"].get("placements", {}).items()
+        ),
+    }
+    return ", ".join(text for text, differs in differences.items() if differs)

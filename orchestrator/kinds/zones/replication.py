@@ -1,0 +1,68 @@
+"""Judges how well a zone copies from the other zones. Each site tells what it receives."""
+
+from collections.abc import Iterator
+from datetime import datetime, timedelta
+from functools import partial
+
+from orchestrator.kinds import sites
+from orchestrator.kinds.zones import drift
+from orchestrator.kinds.zones.spec import ZoneSpec
+from orchestrator.model.facts import Facts
+from orchestrator.model.objects import Child
+from orchestrator.model.realms import Source, Sync
+from orchestrator.model.replication import Health, Replication
+
+POLL_SECONDS = 60.0
+_STUCK_MINUTES = 15
+"""Gateways ask for changes every 20 seconds, and take over from a dead one after 2 minutes."""
+_CHECK = "Check that a gateway of this zone runs without disableMultisiteSyncTraffic"
+_RESET = "If that stays, run `radosgw-admin metadata sync init` here, and restart the gateways"
+_VERDICTS = {
+    Sync.CAUGHT_UP: (Health.OK, ""),
+    Sync.BEHIND: (Health.SYNCING, "{what} are being copied"),
+    Sync.RETRYING: (
+        Health.SYNCING,
+        "some {what} are tried again; see `radosgw-admin sync error list`",
+    ),
+    Sync.NOT_STARTED: (Health.STUCK, f"no gateway has begun to copy the {{what}}. {_CHECK}"),
+    Sync.OTHER_PERIOD: (Health.STUCK, f"it does not follow the new master yet. {_RESET}"),
+    Sync.FAILED: (Health.STUCK, "`radosgw-admin sync status` has an error for the {what}"),
+    Sync.UNREACHABLE: (Health.STUCK, "{error}. Check its gateways, its endpoints and its keys"),
+    Sync.UNKNOWN: (Health.UNKNOWN, "`radosgw-admin sync status` gave no answer in time"),
+}
+
+
+def of_zone(child: Child[ZoneSpec], facts: Facts) -> Iterator[Replication]:
+    """Yield the state of a zone, unless it has no other zone to copy from."""
+    name = child.key.name
+    record = sites.records(sites.ZONE, facts.cluster).get(name)
+    if record is None:
+        return
+    state = partial(Replication, object=child.key, subject=f"zone {name}")
+    realm = drift.realm_in_ceph(record.words[1], facts)
+    if realm is None:
+        yield state(health=Health.UNKNOWN, why="`radosgw-admin` could not read its realm in time")
+        return
+    zone = realm.zones.get(name)
+    if zone is None or zone.sources is None:
+        if set(realm.members) - {name}:
+            yield state(health=Health.STUCK, why="the zone is incomplete; a run repairs it")
+    elif sources := [source for source in zone.sources if source.state is not Sync.UNUSED]:
+        verdicts = [_judge(source, zone.checked) for source in sources]
+        worst = max((health for health, _ in verdicts), key=lambda health: health.rank)
+        reasons = dict.fromkeys(why for health, why in verdicts if health is worst)
+        last_copy = min(
+            zone.checked if source.state is Sync.CAUGHT_UP else source.copied_until
+            for source in sources
+        )
+        yield state(health=worst, last_copy=last_copy, why="; ".join(reasons))
+
+
+def _judge(source: Source, now: str) -> tuple[Health, str]:
+    what = f"{'users and buckets' if source.metadata else 'objects'} of zone {source.zone}"
+    if source.state is Sync.BEHIND and source.copied_until:
+        waited = datetime.fromisoformat(now) - datetime.fromisoformat(source.copied_until)
+        if waited > timedelta(minutes=_STUCK_MINUTES):
+            return Health.STUCK, f"{what} have waited for over {_STUCK_MINUTES} minutes. {_CHECK}"
+    health, why = _VERDICTS[source.state]
+    return health, why.format(what=what, error=source.error)

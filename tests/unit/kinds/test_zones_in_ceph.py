@@ -1,0 +1,92 @@
+"""Test what plan and status make of the realms and zones that Ceph really has."""
+
+from dataclasses import replace
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import sync_status
+from pydantic import TypeAdapter
+
+from orchestrator.kinds import zones
+from orchestrator.model.facts import Setting
+from orchestrator.model.realms import Realm, Source, Zone
+from tests.applications import sites as guide
+from tests.unit.kinds.test_site_planning import (
+    ZONE_POOLS,
+    objects,
+    planned,
+    recorded,
+    seen,
+    subjects,
+)
+
+NOON = "2026-01-31T12:00:00Z"
+DOCUMENTS = guide.first_site()
+DOCUMENTS[2]["spec"]["customEndpoints"] = ("http://paris",)
+PARIS = Zone(checked=NOON, endpoints=("http://paris",), sources=())
+WORLD = Realm(groups=("europe",), members={"paris": "europe", "berlin": "europe"})
+BEHIND = (
+    "data is behind on 1 shards\noldest incremental change not applied: 2026-01-31T{}:00.1+0100"
+)
+
+
+def world(**changes):
+    return replace(WORLD, zones={"paris": replace(PARIS, **changes)})
+
+
+def facts(realm):
+    return seen(*ZONE_POOLS, made=recorded(DOCUMENTS), realms={"world": realm} if realm else {})
+
+
+@pytest.mark.parametrize(
+    ("realm", "changed"),
+    [
+        (world(), []),
+        (None, []),
+        (world(read_only=True), []),
+        (world(other_keys=True), []),
+        (Realm(exists=False), ["realm world"]),
+        (replace(WORLD, groups=()), ["zone group europe"]),
+        (WORLD, ["zone paris"]),
+        (world(endpoints=()), ["zone paris"]),
+        (world(has_keys=False), ["zone paris"]),
+        (world(lacks_user=True), ["zone paris"]),
+    ],
+)
+def test_a_change_by_hand_is_in_the_plan_although_the_record_agrees(realm, changed):
+    assert subjects(planned(DOCUMENTS, facts(realm))) == changed
+
+
+@pytest.mark.parametrize(
+    ("printed", "expected"),
+    [
+        ("syncing\ndata is caught up with source", [("OK", NOON)]),
+        ("init\nfull sync: 0/0 shards\ndata is caught up with source", [("Stuck", "")]),
+        (BEHIND.format("12:58"), [("Syncing", "2026-01-31T11:58:00Z")]),
+        (BEHIND.format("12:30"), [("Stuck", "2026-01-31T11:30:00Z")]),
+        ("syncing\n2 shards are recovering", [("Syncing", "")]),
+        ("failed to retrieve sync info: (5) Input/output error", [("Stuck", "")]),
+        ("words of a later release", [("Unknown", "")]),
+        ("not syncing from zone", []),
+    ],
+)
+def test_health_and_last_copy_follow_from_sync_status(printed, expected):
+    head = "  metadata sync no sync (zone is master)\n      data sync source: 4f-1a (berlin)\n   "
+    progress = sync_status.parse(head + printed)[1]["berlin"]
+    source = TypeAdapter(Source).validate_python({"zone": "berlin", **progress})
+    states = zones.ZONE.replicated(objects(DOCUMENTS).children[2], facts(world(sources=(source,))))
+    assert [(state.health, state.last_copy) for state in states] == expected
+
+
+def test_a_deletion_names_the_zones_of_other_sites():
+    plans = (zones.ZONE.remove(child, facts(world())) for child in objects(DOCUMENTS[:3]).children)
+    assert [plan.changes[0].reason for plan in plans] == [
+        *["this cluster forgets it; other sites keep it for: berlin"] * 2,
+        "its pools stay with their data; these zones lose a copy and a peer: berlin",
+    ]
+
+
+@pytest.mark.parametrize(("store", "expected"), [("paris-s3", "true"), ("other", None)])
+def test_sync_that_the_mons_switch_off_is_switched_on_in_ceph_conf(store, expected):
+    off = Setting(section=f"client.rgw.{store}.a", name="rgw_run_sync_thread", value="false")
+    (variables,) = planned(DOCUMENTS, seen(config=(off,))).steps[0].hosts.values()
+    assert variables["rgw_daemons"][0]["settings"].get(off.name) == expected
