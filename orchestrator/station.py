@@ -44,7 +44,7 @@ from orchestrator.operator import (
 from orchestrator.reconcile import Result
 from orchestrator.stores import BusyError, StoreError, files
 from orchestrator.stores.kubernetes import children
-from orchestrator.stores.kubernetes.clusters import key_of
+from orchestrator.stores.kubernetes.clusters import annotate, key_of
 from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, Connection, Object, connect
 
 
@@ -188,9 +188,9 @@ class Station(Workstation):
         """
         outcome = self.managed.beside.inner.apply(found, check=check)
         if outcome.ok and not check:
-            key, noted = self.cluster.key, {REQUESTED: self.world.now().isoformat()}
-            body = {"metadata": {"annotations": noted}}
-            self.passes.connection.patch(CEPH_CLUSTER, key.namespace, key.name, body)
+            annotate(
+                self.passes.connection, self.cluster.key, REQUESTED, self.world.now().isoformat()
+            )
         return outcome
 
     def rehearse(self) -> tuple[tuple[Step, Outcome], ...]:
@@ -243,6 +243,7 @@ def build_station(
         managed.world.specs = files.OneSpec(cluster)
         managed.world.children = _merged_children_lister(managed.world.children, selection.children)
     managed.beside.inner.use_secrets(secret_names(managed.world.children(cluster)))
+    managed.world.on_step = recorder.on_step  # without Events, because `--check` writes nothing
     managed.world.on_wait = view.on_wait
     return Station(
         cluster=cluster,

@@ -4,6 +4,7 @@ They import the kubernetes client only when it is needed. The import takes a sec
 without Kubernetes don't have to install the client.
 """
 
+import os
 from collections.abc import Collection
 from types import ModuleType
 from typing import Any
@@ -24,6 +25,27 @@ MISSING = (
     "pip install 'ceph-orchestrator[kubernetes]'"
 )
 HIGHEST_PORT = 65535
+OF_OPERATORS_POD = ("KUBERNETES_SERVICE_HOST", "CEPH_ORCHESTRATOR_TOOLS_DIR")
+
+
+def is_meant(target: Target) -> bool:
+    """Return whether the command is for Kubernetes. In the operator's pod that is the default.
+
+    In any other pod, such as that of a CI job, commands are for hosts.
+    """
+    at_home = all(name in os.environ for name in OF_OPERATORS_POD)
+    return bool(target.kubeconfig) or (at_home and not target.inventories)
+
+
+def served_namespace(operator_namespace: str) -> str:
+    """Return the only namespace that the operator looks after, or "" if it looks after all."""
+    own = os.environ.get("ROOK_CURRENT_NAMESPACE_ONLY", "").lower() == "true"
+    return operator_namespace if own else ""
+
+
+def _namespace(target: Target) -> str:
+    default = "" if target.kubeconfig else served_namespace(target.operator_namespace)
+    return target.namespace or default
 
 
 def import_operator() -> ModuleType:
@@ -47,7 +69,7 @@ def build_workstation(target: Target, view: ProgressView, *, preview: bool) -> W
         home=reading.state_directory(),
         operator_namespace=target.operator_namespace,
         kubeconfig=target.kubeconfig,
-        namespace=target.namespace,
+        namespace=_namespace(target),
     )
     manifest = _manifest(target, CHILDREN if preview else ())
     wanted = stations.Wanted(
@@ -67,7 +89,7 @@ def status(target: Target) -> tuple[ClusterKey, dict[str, Any]]:
 
     manifest = _manifest(target, warn=False)
     wanted = stations.Wanted(key=manifest.cluster.key if manifest else _key(target))
-    raw = wanted.object(connection.connect(target.kubeconfig), target.namespace)
+    raw = wanted.object(connection.connect(target.kubeconfig), _namespace(target))
     return clusters.key_of(raw), dict(raw.get("status") or {})
 
 
@@ -76,10 +98,9 @@ def annotate(target: Target, name: str, value: str | None) -> ClusterKey:
     if target.inventories:
         raise click.UsageError("-i is for hosts, --kubeconfig is for Kubernetes; use only one")
     key, _ = status(target)
-    from orchestrator.stores.kubernetes import connection  # noqa: PLC0415 - see above
+    from orchestrator.stores.kubernetes import clusters, connection  # noqa: PLC0415 - see above
 
-    api, body = connection.connect(target.kubeconfig), {"metadata": {"annotations": {name: value}}}
-    api.patch(connection.CEPH_CLUSTER, key.namespace, key.name, body)
+    clusters.annotate(connection.connect(target.kubeconfig), key, name, value)
     return key
 
 
@@ -98,8 +119,8 @@ def _manifest(
 
 
 def _key(target: Target) -> ClusterKey | None:
-    named = target.namespace and target.name
-    return ClusterKey(target.namespace, target.name) if named else None
+    namespace = _namespace(target)
+    return ClusterKey(namespace, target.name) if namespace and target.name else None
 
 
 def parse_listen_address(text: str) -> tuple[str, int]:

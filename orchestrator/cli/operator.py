@@ -1,6 +1,5 @@
 """`orchestrator operator`: manages the CephClusters of a Kubernetes cluster until SIGTERM."""
 
-import os
 from pathlib import Path
 
 import click
@@ -61,12 +60,11 @@ def operator(  # noqa: PLR0913, PLR0917 - one for each option
 ) -> None:
     """Manage the CephClusters of a Kubernetes cluster. This can run in a pod or outside."""
     composed = kubernetes.import_operator()
-    own = os.environ.get("ROOK_CURRENT_NAMESPACE_ONLY", "").lower() == "true"
     settings = composed.Settings(
         home=reading.state_directory(),
         operator_namespace=operator_namespace,
         kubeconfig=kubeconfig,
-        namespace=namespace or (operator_namespace if own else ""),
+        namespace=namespace or kubernetes.served_namespace(operator_namespace),
         listen=kubernetes.parse_listen_address(listen),
         level=log_level,
         resync_seconds=resync,

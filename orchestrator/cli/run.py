@@ -68,7 +68,7 @@ def run(  # noqa: PLR0913 - one for each option
     if watching:
         watch.watch(target, view, bring, output=output, interval=interval)
     station = stations.build_workstation(target, view)
-    if station.cluster.deleting and target.manifest and not target.kubeconfig:
+    if station.cluster.deleting and target.manifest and target.inventories:
         raise click.UsageError(f"{target.manifest}: {reading.TO_BE_DELETED}")
     if check:
         station.world.thorough = thorough

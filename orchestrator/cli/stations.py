@@ -16,7 +16,7 @@ def build_workstation(
     With `preview=True`, the manifest file may differ from the CephCluster in Kubernetes. On hosts,
     `preview` is ignored.
     """
-    if target.kubeconfig:
+    if kubernetes.is_meant(target):
         if target.inventories:
             raise click.UsageError("-i is for hosts, --kubeconfig is for Kubernetes; use only one")
         if target.asked:

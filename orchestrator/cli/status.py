@@ -38,10 +38,10 @@ def status(target: options.Target, output: str, wait_seconds: float) -> NoReturn
     With -f and -i, it reads the status from the hosts. Without -i, it shows the last saved status.
     With --kubeconfig, it reads the status from Kubernetes.
     """
-    seen = _status_from_kubernetes if target.kubeconfig else _status_from_hosts
+    seen = _status_from_kubernetes if kubernetes.is_meant(target) else _status_from_hosts
     key, found, healthy = seen(target, wait_seconds)
     if not found:
-        where = "in Kubernetes yet" if target.kubeconfig else "here"
+        where = "in Kubernetes yet" if kubernetes.is_meant(target) else "here"
         text = f"Error: nothing is known about {key} {where}; run `orchestrator run`, or give -i"
         ending.print_to_stderr(text)
         sys.exit(ending.FAILED)

@@ -54,7 +54,7 @@ def pause(target: options.Target, before: str | None) -> None:
 
     The pause is stored in the cluster. It also applies to an upgrade that has not begun yet.
     """
-    if target.kubeconfig:
+    if kubernetes.is_meant(target):
         key = kubernetes.annotate(target, PAUSE_ANNOTATION, before or "true")
     else:
         key = _store_pause(target, paused=True, before=before or "").key
@@ -66,7 +66,7 @@ def pause(target: options.Target, before: str | None) -> None:
 @ending.report_user_errors
 def resume(target: options.Target) -> None:
     """End a pause. The next `run`, `run --watch` or the operator goes on with the upgrade."""
-    if target.kubeconfig:
+    if kubernetes.is_meant(target):
         key = kubernetes.annotate(target, PAUSE_ANNOTATION, None)
         click.echo(f"{key}: upgrades are not paused")
         return

@@ -48,11 +48,8 @@ class Site:
         return self.kubectl("exec", TOOLBOX, "--", *words, timeout=timeout)
 
     def orchestrator(self, *words: str, stdin: str = "", code: int = 0) -> str:
-        """Run a command in the operator's pod, from where the mons can be reached."""
-        script = f"""cd $(mktemp -d) && trap "rm -r $PWD" EXIT || exit; export XDG_STATE_HOME=$PWD
-            printf %s {shlex.quote(self.kubeconfig.read_text())} >config
-            printf %s {shlex.quote(stdin)} | orchestrator {shlex.join(words)} --kubeconfig config
-            echo $?"""
+        """Run a command in the operator's pod, with the pod's own account."""
+        script = f"printf %s {shlex.quote(stdin)} | orchestrator {shlex.join(words)}; echo $?"
         command = ("exec", "--stdin", demo.OPERATOR, "--", "sh", "-c", "sh 2>&1")
         output = self.kubectl(*command, stdin=script, timeout=LONGEST)
         assert output.split()[-1] == str(code), output

@@ -223,3 +223,7 @@ def test_two_clusters_in_a_namespace_harm_neither(built: Site) -> None:
 def complains(site: Site, name: str, other: str) -> bool:
     message = (site.get(f"cephcluster/{name}").get("status") or {}).get("message", "")
     return f"the namespace has other CephClusters too: {other}" in message
+
+
+def test_a_command_in_the_operators_pod_needs_no_option(built: Site) -> None:
+    assert "rook-ceph/rook-ceph: upgrades are not paused" in built.orchestrator("upgrade", "resume")

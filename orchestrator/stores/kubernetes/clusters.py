@@ -10,6 +10,7 @@ from orchestrator.model.spec import CephCluster
 from orchestrator.stores.kubernetes.connection import (
     CEPH_CLUSTER,
     Connection,
+    ForbiddenError,
     Kind,
     Object,
     retry_on_conflict,
@@ -124,3 +125,23 @@ def change_finalizers(
         return connection.replace(kind, {**found, "metadata": meta})
 
     retry_on_conflict(changed)
+
+
+def annotate(connection: Connection, key: ClusterKey, name: str, value: str | None) -> None:
+    """Set an annotation of a CephCluster, or remove it if the value is None."""
+
+    def update() -> Object | None:
+        raw = connection.get(CEPH_CLUSTER, key.namespace, key.name)
+        if raw is None:
+            return None
+        merged = {**(metadata(raw).get("annotations") or {}), name: value}
+        raw["metadata"]["annotations"] = {
+            note: text for note, text in merged.items() if text is not None
+        }
+        return connection.replace(CEPH_CLUSTER, raw)
+
+    try:
+        body = {"metadata": {"annotations": {name: value}}}
+        connection.patch(CEPH_CLUSTER, key.namespace, key.name, body)
+    except ForbiddenError:  # the operator's own account may only update
+        retry_on_conflict(update)
