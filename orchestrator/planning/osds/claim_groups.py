@@ -36,9 +36,9 @@ class Group:
 
     @property
     def taken(self) -> bool:
-        """Whether the claims hold an OSD, or a Job is writing one."""
+        """Whether the claims hold an OSD or a part of one, or a Job is writing one."""
         writes = self.job is not None and self.job.state in {JobState.RUNNING, JobState.DONE}
-        return bool(self.osd or self.foreign or writes)
+        return bool(self.osd or writes or any(claim.fsid for claim in self.claims.values()))
 
     @property
     def unbound(self) -> tuple[VolumeClaim, ...]:

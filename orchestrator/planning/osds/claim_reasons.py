@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from orchestrator.model import claim_templates, wording
 from orchestrator.model.facts import DaemonType
 from orchestrator.model.plan import Reason
-from orchestrator.model.volume_claims import ClaimedOsd, ClaimJob, JobState
+from orchestrator.model.volume_claims import DATA, ClaimedOsd, ClaimJob, JobState
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import claim_orders
 from orchestrator.planning.osds import claim_groups, claim_steps
@@ -106,6 +106,11 @@ def _unused(context: Context, groups: Sequence[Group]) -> Iterator[str]:
             yield (
                 f"Ceph no longer has osd.{group.osd.id}, but its claims stay and count for "
                 f"{group.device_set}; {command} removes them"
+            )
+        elif group.taken and DATA not in group.claims:
+            yield (
+                f"the data claim beside {group.names} is gone; once its OSD is removed, {command} "
+                f"frees their place in {group.device_set}"
             )
         elif not group.osd and not group.wanted:
             yield f"the manifest has no device set {group.device_set}; {command} removes its claims"

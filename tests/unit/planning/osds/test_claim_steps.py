@@ -253,3 +253,8 @@ def test_claims_without_a_volume_are_named_once_with_class_and_size():
 )
 def test_a_corrected_template_replaces_only_our_claim_without_a_volume(fields, expected):
     assert lines(cluster(waiting(0, **fields)), storage("5Gi")) == expected
+
+
+def test_the_database_of_a_lost_osd_is_not_given_to_a_new_one():
+    part = planned(cluster(replace(USED, role="metadata", osd=None)), storage())
+    assert (part.claims, notices(part)) == ((), ["ClaimUnused"])
