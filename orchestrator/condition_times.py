@@ -43,6 +43,7 @@ class Cause(StrEnum):
 
     AS_DESCRIBED = "AsDescribed"
     DISKS_REFUSED = "DisksRefused"
+    VOLUMES_AT_RISK = "VolumesAtRisk"
     CHANGES_PENDING = "ChangesPending"
     WAITING = "Waiting"
     BLOCKED = "Blocked"

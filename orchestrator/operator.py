@@ -16,6 +16,7 @@ from orchestrator import condition_times, status
 from orchestrator.ansible.kubernetes import ClusterRunner
 from orchestrator.ansible.run import Callbacks, OnProgress
 from orchestrator.controller import logs, server
+from orchestrator.controller.announcements import Tell, announce_plan
 from orchestrator.controller.guard import Beside, ClusterAnsible, Guarded, UntilCanceled
 from orchestrator.controller.informers import RESYNC_SECONDS
 from orchestrator.controller.leadership import Leadership
@@ -26,7 +27,7 @@ from orchestrator.controller.manager import Manager, ManagerInputs
 from orchestrator.controller.metrics import Metrics
 from orchestrator.controller.object_changes import Raw
 from orchestrator.controller.object_passes import ObjectPasses
-from orchestrator.controller.passes import Passes, Tell
+from orchestrator.controller.passes import Passes
 from orchestrator.controller.server import Pages
 from orchestrator.controller.signals import Signals
 from orchestrator.controller.tokens import CanceledError, Rights
@@ -213,9 +214,9 @@ def event_writer(connection: Connection) -> Tell:
     """
     events = Events(connection, _now)
 
-    def tell(raw: Raw, kind: str, reason: str, message: str) -> None:
+    def tell(raw: Raw, kind: str, reason: str, message: str, topic: str = "") -> None:
         try:
-            events.tell(raw, kind, reason, message)
+            events.tell(raw, kind, reason, message, topic)
         except StoreError as error:
             log.warning("the event could not be written", reason=reason, why=str(error))
 
@@ -253,6 +254,12 @@ class ManagedClusters:
             on_detection=lambda: _report_version_detection(statuses, key),
         )
         ansible = self.ansible_for(source, callbacks)
+        tell = event_writer(self.connection)
+
+        def on_step(plan: Plan, step: Step) -> None:
+            announce_plan(tell, source.latest, plan)  # the end of the pass may be hours away
+            self.listeners.on_step(plan, step)
+
         world = World(
             specs=source,
             statuses=UntilCanceled(inner=statuses, canceled=rights.canceled),
@@ -265,7 +272,7 @@ class ManagedClusters:
             ),
             now=_now,
             owner=_lock_owner(uid),
-            on_step=self.listeners.on_step,
+            on_step=on_step,
             pause=rights.sleep,
             at_work=ansible.at_work,
         )

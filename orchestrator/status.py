@@ -158,7 +158,7 @@ def end_of_pass_condition(
     Temporary obstacles such as a mon election count as progress, not as an error. While a cluster
     is being deleted, the condition stays Deleting.
     """
-    condition = _pass_condition(plan, outcome, deleting=deleting)
+    condition = _with_deleted_claims(_pass_condition(plan, outcome, deleting=deleting), plan)
     condition = replace(condition, lost=losses.planned(plan.changes))
     # If the plan has no step, the condition's message already has all that is blocked.
     untold = (*(plan.blocked if plan.steps else ()), *plan.notices)
@@ -169,6 +169,16 @@ def end_of_pass_condition(
         () if condition.cause is Cause.AS_DESCRIBED else (condition.lacking or condition.message,)
     )
     return replace(condition, lacking="; ".join((*outages, *rest))[:LONGEST_TEXT])
+
+
+def _with_deleted_claims(condition: Condition, plan: Plan) -> Condition:
+    """Let UpToDate say first that a daemon will lose its volume, although all still works."""
+    deleted = [notice.message for notice in plan.notices if notice.code == "ClaimDeleted"]
+    if not deleted:
+        return condition
+    if condition.cause is Cause.AS_DESCRIBED:
+        return replace(condition, cause=Cause.VOLUMES_AT_RISK, lacking="; ".join(deleted))
+    return replace(condition, lacking="; ".join((*deleted, condition.lacking or condition.message)))
 
 
 def _pass_condition(plan: Plan, outcome: Outcome | None, *, deleting: bool) -> Condition:

@@ -137,10 +137,10 @@ rules:
   - apiGroups: [batch]
     resources: [jobs]
     verbs: [list, create, delete]
-  # Mons and OSDs may have their data on claims. Only a confirmed cleanupPolicy deletes them.
+  # Mons and OSDs may have their data on claims. Only a confirmed cleanupPolicy deletes one that has a volume.
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
-    verbs: [get, list, create, update, delete]
+    verbs: [get, list, watch, create, update, delete]
   # A CronJob removes old reports of crashes.
   - apiGroups: [batch]
     resources: [cronjobs]

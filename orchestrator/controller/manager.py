@@ -73,6 +73,10 @@ _PARTS_OF_CLAIMS = tuple(
     for kind in (*claims.DELIVERED.values(), *claims.WITHOUT_NAMESPACE.values())
 )
 
+VOLUME_CLAIM = Kind("v1", "PersistentVolumeClaim")
+OF_DAEMONS = ("app=rook-ceph-mon", "ceph.rook.io/DeviceSet")
+"""The labels of the volume claims of mons and of OSDs. These claims have no owner."""
+
 NODE_SECONDS = 2.0
 """The delay between a change of a node and the reconcile pass that it triggers.
 
@@ -229,8 +233,20 @@ class Manager:
             namespace=self.inputs.operator_namespace or self.inputs.namespace,
             metadata_only=True,
         )
+        volumes = [
+            Subject(
+                kind=VOLUME_CLAIM,
+                view=is_being_deleted,
+                namespace=self.inputs.namespace,
+                labels=labels,
+                metadata_only=True,
+                optional=True,  # the Role of an earlier release does not allow the watch
+            )
+            for labels in OF_DAEMONS
+        ]
         return [
             self._informer(clusters, self._on_cluster),
+            *(self._informer(subject, self._on_volume_claim) for subject in volumes),
             self._informer(settings, self._on_settings),
             self._informer(nodes, self._on_node),
             self._informer(found, self._on_discovery),
@@ -325,6 +341,12 @@ class Manager:
         del change, raw
         for key in tuple(self.managed_clusters):
             self.queue.nudge(key, NODE_SECONDS)
+
+    def _on_volume_claim(self, change: News, raw: Raw) -> None:
+        """Queue a pass for a deleted claim at once: its daemon can be saved only while it runs."""
+        for key in tuple(self.managed_clusters):
+            if change is not News.ADDED and key.namespace == key_of(raw).namespace:
+                self.queue.wake(key, NODE_SECONDS)
 
     def _on_settings(self, change: News, raw: Raw) -> None:
         if raw["metadata"]["name"] == SETTINGS and change is not News.DELETED:

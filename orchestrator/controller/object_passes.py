@@ -10,10 +10,10 @@ from typing import Any
 
 from orchestrator import planning
 from orchestrator.ansible import variables
+from orchestrator.controller.announcements import Tell, announce, notices_by_resource
 from orchestrator.controller.logs import log
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.object_changes import cluster_view
-from orchestrator.controller.passes import Tell
 from orchestrator.controller.verdict import RESYNC_SECONDS
 from orchestrator.kinds import dependents, replicated, states, upgrading
 from orchestrator.kinds import planning as beside
@@ -198,6 +198,7 @@ class ObjectPasses:
             return WAITING_SECONDS
         free = [one for one in free if self._may_go(managed, cluster, one, facts)]
         failures: tuple[Failure, ...] = ()
+        self._announce_notices(managed, valid, wanted, facts)
         step = _plan_step(wanted, free, facts)
         if step:
             self._warn_of_risks(managed, step)
@@ -207,6 +208,7 @@ class ObjectPasses:
             facts = upgrading.mark_daemons(wanted, managed.beside.facts())
             valid, free = self._with_fresh_context(cluster, valid, free)
             wanted = replace(wanted, children=tuple(one.child for one in valid))
+            self._announce_notices(managed, valid, wanted, facts)
             upgraded = before and before != facts.upgrade
             if not failures and (upgraded or _is_new_work(_plan_step(wanted, free, facts), step)):
                 self._release_removed(free, facts)
@@ -262,6 +264,24 @@ class ObjectPasses:
         for notice in (*plan.notices, *affected):
             self.tell(resource.raw, WARNING, notice.code, notice.message)
         return True
+
+    def _announce_notices(
+        self, managed: ManagedCluster, resources: Sequence[Found], wanted: Objects, facts: Facts
+    ) -> None:
+        """Give each resource its notes, and the CephCluster those that concern no single one."""
+        told = {losses.CODE}  # `_warn_of_losses` and a condition tell of these
+        notices = [
+            note for note in beside.plan(wanted, facts, Plan()).notices if note.code not in told
+        ]
+        if not notices:
+            return
+        for of_kind in grouped(resources, lambda resource: resource.kind.name).values():
+            for resource, own in notices_by_resource(of_kind, wanted, facts):
+                announce(self.tell, resource.raw, own)
+                told |= {note.code for note in own}
+        announce(
+            self.tell, managed.source.latest, (note for note in notices if note.code not in told)
+        )
 
     def _warn_of_risks(self, managed: ManagedCluster, step: ObjectStep) -> None:
         key = managed.key

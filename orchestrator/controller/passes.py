@@ -10,7 +10,6 @@ Then the pass calls `converge`, as the command line does, and reports the result
 also adds and removes the finalizer.
 """
 
-from collections.abc import Callable
 from dataclasses import dataclass
 
 import structlog
@@ -18,12 +17,12 @@ import structlog
 from orchestrator import condition_times, status
 from orchestrator.condition_times import Condition
 from orchestrator.controller import external, verdict
+from orchestrator.controller.announcements import Tell, announce_plan
 from orchestrator.controller.logs import log
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.object_changes import (
     OLDER_SKIP_LABEL,
     SKIP_LABEL,
-    Raw,
     cluster_view,
 )
 from orchestrator.controller.tokens import Token
@@ -46,28 +45,7 @@ from orchestrator.stores.kubernetes.clusters import is_being_deleted, key_of, ui
 from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, Connection, Object
 from orchestrator.stores.kubernetes.events import NORMAL, WARNING
 from orchestrator.stores.kubernetes.external_metrics import Metrics
-from orchestrator.stores.kubernetes.identities import owns_ceph_cluster
-
-ANNOUNCED = frozenset(
-    {
-        UNSERVED.code,
-        "ClusterFull",
-        "MgrModuleFailed",
-        "SpareOsd",
-        "NoDevices",
-        "DevicesSkipped",
-        "DeviceNotFound",
-        "NodeNotFound",
-        "ReadAffinityUnsafe",
-    }
-)
-"""The notices of a plan that we also publish as Kubernetes Warning Events.
-
-An example is `NoDevices`. These notices do not stop any work, but users must see them.
-"""
-
-Tell = Callable[[Raw, str, str, str], None]
-"""A function that writes an Event. Its arguments are the object, type, reason and message."""
+from orchestrator.stores.kubernetes.identities import owns_ceph_cluster, owns_daemons
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -180,7 +158,7 @@ class Passes:
 
         If the CephCluster is being deleted and never had any daemons, its finalizer is removed.
         """
-        if is_being_deleted(raw) and managed.world.identities.remembered(managed.key) is None:
+        if is_being_deleted(raw) and not self._was_begun(managed, raw):
             managed.source.release()
             return Verdict(ending=Ending.GONE)
         world = managed.world
@@ -189,6 +167,14 @@ class Passes:
         )
         self._write_failure_event(raw, text)
         return Verdict(ending=Ending.INVALID, text=text)
+
+    def _was_begun(self, managed: ManagedCluster, raw: Object) -> bool:
+        """Return whether there may be daemons or data, even if the mons' Secret is lost."""
+        return bool(
+            managed.world.identities.remembered(managed.key)
+            or ((raw.get("status") or {}).get("ceph") or {}).get("fsid")
+            or owns_daemons(self.connection, managed.key.namespace, managed.uid)
+        )
 
     def _report_blocked(self, managed: ManagedCluster, raw: Object, reason: Reason) -> Verdict:
         result = Result(plan=Plan(blocked=(reason,)))
@@ -252,9 +238,8 @@ class Passes:
     def _write_result_events(
         self, managed: ManagedCluster, raw: Object, pass_result: Verdict
     ) -> None:
-        for notice in pass_result.result.plan.notices if pass_result.result else ():
-            if notice.code in ANNOUNCED:
-                self.tell(raw, WARNING, notice.code, status.format_reason(notice))
+        if pass_result.result:
+            announce_plan(self.tell, raw, pass_result.result.plan)
         if pass_result.text:
             self._write_failure_event(raw, pass_result.text)
         elif pass_result.ending is Ending.CONVERGED:

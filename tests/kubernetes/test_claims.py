@@ -27,9 +27,24 @@ OSDS = "app=rook-ceph-osd"
 
 @pytest.fixture(scope="module")
 def nodes(site: Site) -> Iterator[Cluster]:
+    """The guide's cluster, with a mistake that the first test corrects."""
     wanted = rook_examples.for_lab(GUIDE, demo.EXAMPLE)
+    wanted["spec"]["mon"] = {**wanted["spec"]["mon"], **mon_class("nosuch")}
     with without_cluster(site) as made, cluster_on_volumes(site, made, wanted):
         yield made
+
+
+def mon_class(name: str) -> dict[str, Any]:
+    return {"volumeClaimTemplate": {"spec": {"storageClassName": name}}}
+
+
+def until_status(site: Site, text: str) -> None:
+    until(lambda: text in str(site.status()), 120, f"the status says: {text}")
+
+
+def until_warned(site: Site, code: str, text: str) -> None:
+    chosen = f"--field-selector=type=Warning,reason={code}"
+    until(lambda: text in str(site.get("events", chosen)), 90, f"an Event {code} says: {text}")
 
 
 def template(name: str, storage_class: str, size: str = "10Gi") -> dict[str, Any]:
@@ -60,6 +75,9 @@ def claims(site: Site, selector: str) -> list[dict[str, Any]]:
 
 
 def test_three_mons_and_three_osds_run_on_claims(site: Site, nodes: Cluster) -> None:
+    until_status(site, "from the storage class nosuch")
+    site.patch({"mon": mon_class(volumes.CLASS)})
+
     site.healthy()
     site.kubectl("apply", "--filename", str(MANIFESTS / "toolbox.yaml"))
     site.renew_toolbox()
@@ -73,6 +91,67 @@ def test_three_mons_and_three_osds_run_on_claims(site: Site, nodes: Cluster) -> 
     pod = site.get("deployment/rook-ceph-osd-0")["spec"]["template"]["spec"]
     assert "--osd-delete-sleep=2" in pod["containers"][0]["args"]
     assert site.names("jobs") == []
+
+
+@pytest.mark.usefixtures("nodes")
+def test_a_set_without_volumes_can_be_corrected_and_taken_back(site: Site) -> None:
+    def ask(count: int, storage_class: str) -> None:
+        templates = [template("data", storage_class, "50Gi")]
+        set_sets(site, SET, {"name": "big", "count": count, "volumeClaimTemplates": templates})
+
+    ask(2, "nosuch")
+    until_status(site, "50.0 GiB from the storage class nosuch")
+
+    ask(1, volumes.CLASS)
+    until_status(site, f"50.0 GiB from the storage class {volumes.CLASS}")
+    until_warned(site, "ClaimUnused", "more claims than its count of 1")
+    assert len(site.names("jobs", "ceph.rook.io/DeviceSet=big")) == 1
+
+    set_sets(site, SET)
+    until_status(site, "AsDescribed")
+    assert site.names("jobs", "ceph.rook.io/DeviceSet=big") == []
+    site.kubectl("delete", "pvc", "--selector", "ceph.rook.io/DeviceSet=big")
+
+
+def test_a_mon_whose_claim_is_deleted_comes_back_on_a_new_one(site: Site, nodes: Cluster) -> None:
+    name = "rook-ceph-mon-c"
+    (pod,) = site.get("pods", "--selector", "mon=c")["items"]
+    volumes.add_folder(nodes.lab, site.kubeconfig, pod["spec"]["nodeName"], "spare")
+
+    site.kubectl("delete", "pvc", name, "--wait=false")
+    until_warned(site, "ClaimDeleted", name)
+    until_status(site, "VolumesAtRisk")
+
+    site.kubectl("delete", "pod", pod["metadata"]["name"])
+    until_warned(site, "ClaimLost", name)
+    until_status(site, "AsDescribed")
+    assert site.get("pvc", name)["spec"]["volumeName"].endswith("-spare")
+    assert site.get("deploy", name)["metadata"]["labels"]["pvc_name"] == name
+    assert sorted(site.ceph("quorum_status")["quorum_names"]) == ["a", "b", "c"]
+
+
+@pytest.mark.usefixtures("nodes")
+def test_an_osd_whose_claim_is_gone_is_saved_as_the_guide_says(site: Site) -> None:
+    before = site.names("pvc")
+    name = site.get("deploy", "rook-ceph-osd-0")["metadata"]["labels"]["ceph.rook.io/pvc"]
+    claim = site.get("pvc", name)
+
+    site.kubectl("delete", "pvc", name, "--wait=false")
+    until_warned(site, "ClaimDeleted", "orchestrator osd remove 0")
+    site.kubectl("delete", "pod", "--selector", "ceph-osd-id=0")
+    until_status(site, f"osd.0 cannot start: its claim {name} is gone")
+    assert "running, but" not in str(site.status())
+
+    labels = {**claim["metadata"]["labels"], "ceph.rook.io/setIndex": "9"}
+    again = {**claim, "metadata": {"name": name, "labels": labels}, "status": {}}
+    site.kubectl("create", "--filename", "-", stdin=json.dumps(again))
+    released = json.dumps({"spec": {"claimRef": {"uid": None}}})
+    site.kubectl("patch", "pv", claim["spec"]["volumeName"], "--type=merge", "--patch", released)
+    until_status(site, "AsDescribed")
+    assert site.ceph("osd", "stat")["num_up_osds"] == 3
+    (surplus,) = set(site.names("pvc")) - set(before)
+    until_warned(site, "ClaimUnused", surplus)
+    site.kubectl("delete", "pvc", surplus)
 
 
 def test_a_portable_osd_gets_its_database_and_log_and_a_used_volume_is_refused(
@@ -146,6 +225,15 @@ def test_a_lost_deployment_is_made_again_from_its_claim(site: Site) -> None:
 
     until(lambda: boot() > before, 180, "osd.0 is up again")
     assert site.ceph("osd", "find", "0")["crush_location"] == place
+
+
+@pytest.mark.usefixtures("nodes")
+def test_an_osd_is_removed_from_the_operators_pod(site: Site) -> None:
+    site.orchestrator("osd", "remove", "3", "--yes", "--wait")
+
+    assert site.ceph("osd", "ls") == [0, 1, 2]
+    assert "Ceph no longer has osd.3" in site.orchestrator("plan")
+    until_warned(site, "ClaimUnused", "Ceph no longer has osd.3")
 
 
 @pytest.mark.usefixtures("nodes")

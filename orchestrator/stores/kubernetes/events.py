@@ -2,9 +2,10 @@
 
 import hashlib
 import re
+import threading
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
-from datetime import datetime
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
 from typing import Any
 
 from orchestrator.condition_times import timestamp
@@ -13,6 +14,8 @@ from orchestrator.stores.kubernetes.connection import EVENT, Connection
 
 NORMAL, WARNING = "Normal", "Warning"
 LONGEST_MESSAGE = 1000
+RENEWAL = timedelta(minutes=20)
+"""How often an Event about a lasting state is written again. Kubernetes drops it after an hour."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,18 +24,39 @@ class Events:
 
     connection: Connection
     now: Callable[[], datetime]
+    _recent: dict[str, tuple[str, datetime]] = field(default_factory=dict)
+    _lock: threading.Lock = field(default_factory=threading.Lock)
 
-    def tell(self, raw: Mapping[str, Any], kind: str, reason: str, message: str) -> None:
-        """Write an Event about a Kubernetes object. `kind` is Normal or Warning."""
+    def tell(
+        self, raw: Mapping[str, Any], kind: str, reason: str, message: str, topic: str = ""
+    ) -> None:
+        """Write an Event about a Kubernetes object. `kind` is Normal or Warning.
+
+        An Event with a `topic` tells of a state that every pass finds again. A new text replaces
+        the former one, and the same text is only written after `RENEWAL`.
+        """
         text = message[:LONGEST_MESSAGE]
         key, about = key_of(raw), reference(raw)
-        name = f"{key.name}.{_digest(about['uid'], kind, reason, text)}"
+        name = f"{key.name}.{_digest(about['uid'], kind, reason, topic or text)}"
+        if topic and self._recent_text(name) == text:
+            return
         known = self.connection.get(EVENT, key.namespace, name)
         if known:
             again = {"count": int(known.get("count") or 1) + 1, "lastTimestamp": self._stamp()}
-            self.connection.patch(EVENT, key.namespace, name, again)
+            self.connection.patch(EVENT, key.namespace, name, {**again, "message": text})
         else:
             self.connection.create(EVENT, self._event(about, name, (kind, reason, text)))
+        if topic:
+            with self._lock:
+                self._recent.pop(name, None)  # the oldest stays first
+                self._recent[name] = text, self.now()
+
+    def _recent_text(self, name: str) -> str | None:
+        expired = self.now() - RENEWAL
+        with self._lock:
+            while (oldest := next(iter(self._recent), "")) and self._recent[oldest][1] <= expired:
+                del self._recent[oldest]
+            return self._recent[name][0] if name in self._recent else None
 
     def _event(
         self, involved_object: Mapping[str, Any], name: str, content: tuple[str, str, str]

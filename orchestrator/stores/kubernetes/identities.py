@@ -24,6 +24,7 @@ from orchestrator.stores.kubernetes.clusters import metadata
 from orchestrator.stores.kubernetes.connection import (
     CEPH_CLUSTER,
     CONFIG_MAP,
+    DEPLOYMENT,
     SECRET,
     Connection,
     Kind,
@@ -103,14 +104,23 @@ def owns_ceph_cluster(connection: Connection, namespace: str, uid: str) -> bool:
     """Return whether the CephCluster resource with this uid owns the Ceph cluster in `namespace`.
 
     The owner references of the mons' Secret decide. If the Secret has no owner, the answer is
-    True for every uid. If the Secret is missing, the answer is False.
+    True for every uid. If the Secret is missing, those of the Deployments decide.
     """
     secret = connection.get(SECRET, namespace, mon_objects.SECRET)
     if secret is None:
-        return False
-    references = metadata(secret).get("ownerReferences") or ()
-    owners = [str(one.get("uid") or "") for one in references if isinstance(one, Mapping)]
+        return owns_daemons(connection, namespace, uid)
+    owners = _owners(secret)
     return not owners or uid in owners
+
+
+def owns_daemons(connection: Connection, namespace: str, uid: str) -> bool:
+    """Return whether Kubernetes would delete Deployments with the CephCluster of this uid."""
+    return any(uid in _owners(deployment) for deployment in connection.list(DEPLOYMENT, namespace))
+
+
+def _owners(raw: Mapping[str, Any]) -> list[str]:
+    references = metadata(raw).get("ownerReferences") or ()
+    return [str(one.get("uid") or "") for one in references if isinstance(one, Mapping)]
 
 
 def _data(raw: Mapping[str, Any] | None) -> Mapping[str, Any]:

@@ -7,6 +7,7 @@ import pytest
 
 from orchestrator.stores.kubernetes.clusters import FINALIZER
 from orchestrator.stores.kubernetes.connection import (
+    CEPH_CLUSTER,
     CONFIG_MAP,
     PERSISTENT_VOLUME,
     SECRET,
@@ -192,6 +193,21 @@ def test_a_cluster_that_was_never_understood_can_be_deleted(site: Site) -> None:
         eventually(lambda: site.passes("invalid"))
         site.delete()
         eventually(lambda: not site.get())
+
+
+def test_an_invalid_cluster_that_lost_its_identity_keeps_its_finalizer(built: Site) -> None:
+    wrong = {"spec": {"network": {"addressRanges": {"public": ["10.0.0.0/99"]}}}}
+    built.connection.patch(CEPH_CLUSTER, built.namespace, "c1", wrong)
+    eventually(lambda: built.passes("invalid"))
+    secret = (SECRET, built.namespace, "rook-ceph-mon")
+    built.connection.patch(*secret, {"metadata": {"finalizers": None}})
+    built.connection.delete(*secret)
+    built.delete()
+    wrong["spec"]["network"]["addressRanges"]["public"] = ["10.0.0.0/98"]
+    built.connection.patch(CEPH_CLUSTER, built.namespace, "c1", wrong)
+    eventually(lambda: "10.0.0.0/98" in built.status()["message"])
+
+    assert finalizers(built, CEPH_CLUSTER, "c1") == [FINALIZER]
 
 
 def test_with_two_in_a_namespace_the_one_with_daemons_can_be_deleted(built: Site) -> None:

@@ -154,6 +154,15 @@ def test_images_hold_a_namespace_that_was_never_taken_over(built: Site) -> None:
     assert ("Warning", "LeftInCeph") in [event[:2] for event in built.events("blue")]
 
 
+def test_a_note_is_an_event_of_its_own_object(built: Site) -> None:
+    apply(built, "fits", replicated={"size": 3})
+    apply(built, "wide", replicated={"size": 4})
+    eventually(lambda: is_in(built, "fits", "Ready") and is_in(built, "wide", "Ready"))
+
+    reasons = ([event[1] for event in built.events(name)] for name in ("wide", "fits", "c1"))
+    assert [told.count("PoolUndersized") for told in reasons] == [1, 0, 0]
+
+
 def test_less_safety_gets_a_warning_and_a_condition(built: Site) -> None:
     pools = built.runner().machines.pools
     own = {"name": "images", "size": 3, "application": "rbd", "owner": "CephBlockPool=images"}

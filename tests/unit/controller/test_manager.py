@@ -75,6 +75,7 @@ def test_all_that_a_cluster_is_made_of_is_watched():
         "EndpointSlice",
         "Node",
         "ObjectBucket",
+        "PersistentVolumeClaim",
         "PodDisruptionBudget",
         "Secret",
         "Service",
@@ -82,7 +83,13 @@ def test_all_that_a_cluster_is_made_of_is_watched():
         "StorageClass",
     }
     optional = {name for name, one in watched.items() if one.optional}
-    assert optional == {"ObjectBucket", "ServiceMonitor", "StorageClass", *children}
+    assert optional == {
+        "ObjectBucket",
+        "PersistentVolumeClaim",
+        "ServiceMonitor",
+        "StorageClass",
+        *children,
+    }
     whole = {name for name, one in watched.items() if not one.metadata_only}
     assert whole == {"CephCluster", "Node"}
 

@@ -1,0 +1,70 @@
+"""Turns the notes and reasons of a plan into Events, so that kubectl tells what `plan` tells."""
+
+import textwrap
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Protocol
+
+from orchestrator.controller.object_changes import Raw
+from orchestrator.model.derived import grouped
+from orchestrator.model.facts import Facts
+from orchestrator.model.objects import Objects
+from orchestrator.model.plan import Plan, Reason
+from orchestrator.stores.kubernetes.events import LONGEST_MESSAGE, NORMAL, WARNING
+from orchestrator.stores.kubernetes.objects import Found
+
+ABOUT_THE_PLAN = frozenset({"NoQuorum", "RestartsFollow"})
+"""The only notes that get no Event. They say that the printed plan is not the whole work."""
+
+EXPECTED = frozenset(
+    {
+        "CosiDriverOff",
+        "HostDrained",
+        "HostInMaintenance",
+        "OsdDrained",
+        "TakenOver",
+        "UpgradePaused",
+    }
+)
+"""What a user has asked for is no Warning."""
+
+
+class Tell(Protocol):
+    """A function that writes an Event, like `Events.tell`."""
+
+    def __call__(
+        self, raw: Raw, kind: str, reason: str, message: str, topic: str = "", /
+    ) -> None: ...
+
+
+def announce_plan(tell: Tell, raw: Raw, plan: Plan) -> None:
+    """Announce a plan. What passes by itself is left out while there are steps to run."""
+    notices = (notice for notice in plan.notices if notice.code not in ABOUT_THE_PLAN)
+    blocked = (reason for reason in plan.blocked if not (reason.transient and plan.steps))
+    announce(tell, raw, (*notices, *blocked))
+
+
+def announce(tell: Tell, raw: Raw, reasons: Iterable[Reason]) -> None:
+    """Keep one Event for each code and host, and more only if the texts do not fit into one."""
+    by_topic = grouped(dict.fromkeys(reasons), lambda reason: (reason.code, reason.host))
+    for (code, host), same in by_topic.items():
+        harmless = code in EXPECTED or all(reason.transient for reason in same)
+        start = f"{host}: " if host else ""
+        text = "; ".join(reason.message for reason in same)
+        parts = textwrap.wrap(text, LONGEST_MESSAGE - len(start), break_on_hyphens=False)
+        for number, part in enumerate(parts):
+            tell(raw, NORMAL if harmless else WARNING, code, start + part, f"{start}{number}")
+
+
+def notices_by_resource(
+    resources: Sequence[Found], wanted: Objects, facts: Facts
+) -> Iterator[tuple[Found, Sequence[Reason]]]:
+    """Yield the resources of one kind that have notes. Halving finds a few among thousands."""
+    plan = resources[0].kind.plan
+    children = [resource.child for resource in resources]
+    notices = plan(wanted.only(children), facts).notices if plan else ()
+    if notices and len(resources) == 1:
+        yield resources[0], notices
+    elif notices:
+        middle = len(resources) // 2
+        yield from notices_by_resource(resources[:middle], wanted, facts)
+        yield from notices_by_resource(resources[middle:], wanted, facts)

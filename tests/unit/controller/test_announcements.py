@@ -1,0 +1,56 @@
+"""Test which notes and reasons of a plan become Events, and that they do not flood."""
+
+from datetime import UTC, datetime
+from unittest.mock import Mock
+
+from orchestrator import status
+from orchestrator.controller.announcements import announce_plan
+from orchestrator.model.plan import Plan, Reason
+from orchestrator.stores.kubernetes.events import RENEWAL, Events
+
+RAW = {"metadata": {"namespace": "ns", "name": "c1", "uid": "1"}}
+
+
+def events(**fields):
+    tell = Mock()
+    announce_plan(tell, RAW, Plan(**fields))
+    return [call.args[1:4] for call in tell.call_args_list]
+
+
+def test_a_code_needs_no_list_to_become_a_warning():
+    reasons = (Reason(code="AnyCode", host="node-1", message="sdb is not used"),)
+    expected = [("Warning", "AnyCode", "node-1: sdb is not used")]
+    assert events(notices=reasons) == events(blocked=reasons) == expected
+
+
+def test_what_passes_by_itself_is_told_only_when_the_pass_waits_for_it():
+    reasons = (Reason(code="OsdStarting", message="osd.1", transient=True),)
+    assert events(blocked=reasons) == [("Normal", "OsdStarting", "osd.1")]
+    assert events(blocked=reasons, steps=(Mock(),)) == []
+
+
+def test_many_notes_share_few_events_and_none_is_lost():
+    texts = [f"claim-{number} is unused" for number in range(100)]
+    told = events(notices=tuple(Reason(code="ClaimUnused", message=text) for text in texts))
+    assert len(told) == 2
+    assert " ".join(text for _, _, text in told).split("; ") == texts
+
+
+def test_a_lasting_note_is_one_event_that_is_written_when_it_changes_or_ages():
+    server, now = Mock(), Mock(return_value=datetime(2026, 1, 1, tzinfo=UTC))
+    server.get.return_value = {"count": 1}
+    writer = Events(server, now)
+    for text in ("60 s", "60 s", "30 s", "30 s"):
+        writer.tell(RAW, "Warning", "MonFailoverPending", text, "0")
+    now.return_value += RENEWAL
+    writer.tell(RAW, "Warning", "MonFailoverPending", "30 s", "0")
+
+    writes = [call.args[2:] for call in server.patch.call_args_list]
+    assert [body["message"] for _, body in writes] == ["60 s", "30 s", "30 s"]
+    assert len({name for name, _ in writes}) == 1
+
+
+def test_a_deleted_claim_is_a_condition_too():
+    plan = Plan(notices=(Reason(code="ClaimDeleted", message="save it"),))
+    condition = status.end_of_pass_condition(plan, None)
+    assert (condition.cause, condition.lacking) == ("VolumesAtRisk", "save it")
