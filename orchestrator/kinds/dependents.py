@@ -83,6 +83,13 @@ def _of_claim(_name: str, claim: Child[Any], facts: Facts) -> Iterator[str]:
             yield notification.subject
 
 
+def _of_zone(name: str, _child: Child[Any], facts: Facts) -> Iterator[str]:
+    for realm in facts.cluster.realms.values() if facts.cluster else ():
+        for peer, group in sorted(realm.members.items()):
+            if name in realm.zones and peer != name and group == realm.members[name]:
+                yield f"the peer zone {peer}"
+
+
 def _files(facts: Facts) -> Files:
     return facts.cluster.files if facts.cluster else Files()
 
@@ -118,5 +125,6 @@ _FINDERS: Mapping[str, Callable[[str, Child[Any], Facts], Iterator[str]]] = {
     "CephFilesystemMirror": partial(_of_mirror_daemons, FILESYSTEM),
     "CephRBDMirror": partial(_of_mirror_daemons, POOL),
     "CephNFS": _of_nfs,
+    "CephObjectZone": _of_zone,
     "ObjectBucketClaim": _of_claim,
 }

@@ -44,21 +44,19 @@ def plan(child: Child[Any], facts: Facts) -> ObjectPlan:
         given_up = child.annotations.get(LOSE_BUCKETS, "").replace(",", " ").split()
         entry |= {"lose_buckets": given_up} if given_up else {}
         reason = _loss(pools, given_up, cluster)
-    if others := ", ".join(_other_zones(entry, cluster)):
-        effect = "these zones lose a copy and a peer" if kind == ZONE else "other sites keep it for"
-        reason += f"; {effect}: {others}"
+    elif others := ", ".join(_other_zones(entry, cluster)):
+        reason += f"; other sites keep it for {others}"
     change = Change(action=Action.REMOVE, subject=subject, reason=reason)
     return ObjectPlan(changes=(change,), roles={ROLE: {"zones_removed": [entry]}})
 
 
 def _other_zones(entry: dict[str, Any], cluster: Cluster) -> list[str]:
-    """Return the peers of a zone, or the zones that a zone group or realm has at other sites."""
+    """Return the zones that a zone group or realm has at other sites."""
     realm = cluster.realms.get(entry["realm"], Realm())
-    own = {entry["zone"]} if "zone" in entry else set(realm.zones)
     return sorted(
         zone
         for zone, group in realm.members.items()
-        if zone not in own and group == entry.get("zonegroup", group)
+        if zone not in realm.zones and group == entry.get("zonegroup", group)
     )
 
 

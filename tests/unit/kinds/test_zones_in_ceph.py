@@ -6,7 +6,7 @@ import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import sync_status
 from pydantic import TypeAdapter
 
-from orchestrator.kinds import zones
+from orchestrator.kinds import dependents, zones
 from orchestrator.model.facts import Setting
 from orchestrator.model.realms import Realm, Source, Zone
 from tests.applications import sites as guide
@@ -78,11 +78,11 @@ def test_health_and_last_copy_follow_from_sync_status(printed, expected):
 
 
 def test_a_deletion_names_the_zones_of_other_sites():
-    plans = (zones.ZONE.remove(child, facts(world())) for child in objects(DOCUMENTS[:3]).children)
-    assert [plan.changes[0].reason for plan in plans] == [
-        *["this cluster forgets it; other sites keep it for: berlin"] * 2,
-        "its pools stay with their data; these zones lose a copy and a peer: berlin",
-    ]
+    *parents, zone = objects(DOCUMENTS[:3]).children
+    reasons = {zones.REALM.remove(parent, facts(world())).changes[0].reason for parent in parents}
+    assert reasons == {"this cluster forgets it; other sites keep it for berlin"}
+    (notice,) = dependents.notices(zones.ZONE, zone, facts(world()))
+    assert notice.message.endswith("and lose it: the peer zone berlin")
 
 
 @pytest.mark.parametrize(("store", "expected"), [("paris-s3", "true"), ("other", None)])
