@@ -17,6 +17,7 @@ QUICK = {
     "rgw_data_sync_poll_interval": "1",
     "rgw_md_log_max_shards": "2",
     "rgw_meta_sync_poll_interval": "1",
+    "rgw_sync_lease_period": "30",
 }
 """Options for a faster sync. By default, a change takes up to 20 s to reach the other zone."""
 

@@ -210,3 +210,38 @@ def test_an_object_leaves_kubernetes_through_a_custom_endpoint(
     there = as_marie(host, berlin)
     sites.once_synced(lambda: there.put_object(Bucket="photos", Key="gate", Body=b"from berlin"))
     assert sites.text_of(as_marie(host, paris), "gate") == b"from berlin"
+
+
+def test_sync_that_rook_had_switched_off_is_on_again(
+    built: Site, host: SmallCluster, paris: str, berlin: str
+) -> None:
+    def switch(*, off: bool) -> None:
+        pods = ("get", "pods", "--selector=rgw=berlin-s3", "--output=name")
+        old = built.kubectl(*pods).split()
+        patch = json.dumps({"spec": {"gateway": {"disableMultisiteSyncTraffic": off}}})
+        built.kubectl("patch", "cephobjectstore/berlin-s3", "--type", "merge", "--patch", patch)
+        until(lambda: set(old).isdisjoint(built.kubectl(*pods).split()))
+
+    switch(off=True)
+    # This is where Rook stores it.
+    Toolbox(built).ssh("ceph config set client.rgw.berlin.s3.a rgw_run_sync_thread false")
+    as_marie(host, paris).put_object(Bucket="photos", Key="bridge", Body=b"late")
+    switch(off=False)
+    assert sites.text_of(as_marie(host, berlin), "bridge") == b"late"
+    until(lambda: "ReplicationWorks" in str(built.get("cephobjectzone/berlin")["status"]))
+
+
+def test_a_zone_with_the_only_copy_waits_for_a_confirmation(
+    built: Site, host: SmallCluster, paris: str, berlin: str
+) -> None:
+    zone, there = "cephobjectzone/berlin", as_marie(host, berlin)
+    as_marie(host, paris).create_bucket(Bucket="drafts")
+    host.ssh("radosgw-admin bucket sync disable --bucket=drafts --rgw-realm=world --rgw-zone=paris")
+    sites.once_synced(lambda: there.put_object(Bucket="drafts", Key="novel", Body=b"only here"))
+    try:
+        delete(built, "--wait=false", *names(sites.second_site(paris)[2:]))
+        until(lambda: "[drafts (only here: 'novel')]" in json.dumps(built.get(zone)["status"]))
+        assert "berlin.rgw.buckets.data" in built.ceph("osd", "pool", "ls")
+    finally:
+        built.kubectl("annotate", zone, "ceph-orchestrator/lose-buckets=drafts")
+    until(lambda: "berlin.rgw.buckets.data" not in built.ceph("osd", "pool", "ls"))

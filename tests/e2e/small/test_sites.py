@@ -6,6 +6,7 @@ The tests follow each other, and the last one deletes all resources.
 import copy
 import json
 import re
+import shlex
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from typing import Any
@@ -13,7 +14,10 @@ from typing import Any
 import pytest
 import yaml
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import zone_peers
+from botocore.exceptions import ClientError
 
+from lab import hosts
+from lab.settings import Lab
 from tests import guides
 from tests.applications import sites
 from tests.applications.sites import QUICK, text_of
@@ -49,8 +53,11 @@ class Zone:
         return self.cluster.orchestrator(verb, *words, documents=self.documents)
 
     def admin(self, command: str) -> Any:
+        return json.loads(self.admin_text(command))
+
+    def admin_text(self, command: str) -> str:
         names = f"--rgw-realm=world --rgw-zonegroup=europe --rgw-zone={self.name}"
-        return json.loads(self.cluster.ssh(f"radosgw-admin {command} {names}"))
+        return self.cluster.ssh(f"radosgw-admin {command} {names}")
 
     def endpoints(self) -> dict[str, list[str]]:
         (group,) = self.admin("period get")["period_map"]["zonegroups"]
@@ -58,6 +65,13 @@ class Zone:
 
     def pools(self) -> list[str]:
         return [one for one in self.cluster.ceph("osd", "pool", "ls") if one.startswith(self.name)]
+
+    def replication(self) -> dict[str, str]:
+        (entry,) = json.loads(self.ask("status", "-o", "json").out)["status"]["replication"]
+        return dict(entry)
+
+    def until(self, health: str) -> dict[str, str]:
+        return eventually(self.replication, 300, good=lambda now: now["health"] == health, pause=5)
 
     def s3(self, keys: dict[str, str]) -> Any:
         return sites.s3(self.url, keys["access_key"], keys["secret_key"])
@@ -108,6 +122,7 @@ def test_both_zones_know_each_other_and_a_second_run_has_nothing_to_do(
 ) -> None:
     assert paris.endpoints() == berlin.endpoints() == {"paris": [paris.url], "berlin": [berlin.url]}
     for zone in (paris, berlin):
+        assert zone.until("OK")["lastCopy"]
         assert checked(zone.ask("plan")).strip() == f"rook-ceph/{zone.cluster.name}: nothing to do"
 
 
@@ -126,6 +141,8 @@ def test_users_and_objects_arrive_on_the_other_side(
     assert text_of(there, "tower") == b"from paris"
     there.put_object(Bucket="photos", Key="gate", Body=b"from berlin")
     assert text_of(here, "gate") == b"from berlin"
+    there.create_bucket(Bucket="drafts")
+    here.head_bucket(Bucket="drafts")
 
 
 def test_a_user_of_the_second_site_is_made_by_the_master_zone(paris: Zone, berlin: Zone) -> None:
@@ -182,6 +199,13 @@ def test_wrong_keys_are_named_and_change_nothing(
     west.run(berlin.documents)
 
 
+def test_a_wrong_port_to_pull_from_is_named(paris: Zone, berlin: Zone) -> None:
+    realm = sites.second_site(f"http://{paris.cluster.address}:{PORT + 1}")[0]
+    refused = replace(berlin, documents=[realm, *berlin.documents[1:]]).ask("run")
+    assert "Check host and port in spec.pull.endpoint" in " ".join(refused.text.split())
+    assert "nothing to do" in checked(berlin.ask("plan"))
+
+
 def test_a_run_that_was_cut_off_before_its_commit_is_finished(paris: Zone, berlin: Zone) -> None:
     documents = copy.deepcopy(list(berlin.documents))
     documents[2]["spec"]["customEndpoints"] = wanted = [berlin.url, f"{berlin.url}/"]
@@ -203,27 +227,77 @@ def test_a_run_that_was_cut_off_before_its_commit_is_finished(paris: Zone, berli
     west.run(berlin.documents)
 
 
-def promote(new: Zone, old: Zone) -> None:
-    """Run the commands of the guide, which promotes berlin in place of paris."""
-    page = (ROOT / "docs" / sites.PAGE).read_text()
-    *_, at_new, at_old = re.findall(r"^```sh\n(.*?)^```", page, re.MULTILINE | re.DOTALL)
-    at_new = at_new.replace("http://berlin.example.com:8000", new.url)
-    new.cluster.ssh(f"set -e\n{at_new.replace('berlin', new.name)}")
-    master = new.admin("zone get")["id"]
-    eventually(lambda: old.admin("period get")["master_zone"] == master, pause=2)
-    old.cluster.ssh(f"set -e\n{at_old.replace('paris', old.name)}")
-
-
-def test_another_zone_is_promoted_as_the_guide_says(
+def test_sync_that_rook_had_switched_off_is_on_again(
     paris: Zone, berlin: Zone, marie: dict[str, str]
 ) -> None:
-    for new, old in ((berlin, paris), (paris, berlin)):
-        status = f"radosgw-admin sync status --rgw-realm=world --rgw-zone={new.name}"
-        eventually(lambda: "metadata is caught up" in new.cluster.ssh(status), 300, pause=3)  # noqa: B023
-        promote(new, old)
-        sites.once_synced(lambda: new.s3(marie).create_bucket(Bucket=f"of-{new.name}"))  # noqa: B023
-        sites.once_synced(lambda: old.s3(marie).head_bucket(Bucket=f"of-{new.name}"))  # noqa: B023
-        assert "nothing to do" in checked(old.ask("plan"))
+    """Rook stores the option in the mons, where it outlives the field of the manifest."""
+    west, option = berlin.cluster, "client.rgw.berlin-s3.a rgw_run_sync_thread"
+    documents = copy.deepcopy(list(berlin.documents))
+    documents[3]["spec"]["gateway"]["disableMultisiteSyncTraffic"] = True
+    west.ssh(f"ceph config set {option} false")
+    west.run(documents)
+    paris.s3(marie).put_object(Bucket="photos", Key="bridge", Body=b"late")
+    assert berlin.until("Syncing")["lastCopy"]
+    assert "bridge" not in str(berlin.admin("bucket list --bucket=photos"))
+
+    west.run(berlin.documents)
+    assert text_of(berlin.s3(marie), "bridge") == b"late"
+    west.ssh(f"ceph config rm {option}")
+    west.run(berlin.documents)
+
+
+def follow_guide(step: int, at: Zone, *, new: Zone, old: Zone) -> None:
+    """Run the commands of one step of the guide, which promotes berlin in place of paris."""
+    section = (ROOT / "docs" / sites.PAGE).read_text().partition(f"\n### {step}. ")[2]
+    script = section.partition("```sh\n")[2].partition("```")[0]
+    assert script
+    names = {"http://berlin.example.com:8000": new.url, "berlin": new.name, "paris": old.name}
+    script = re.sub("|".join(names), lambda match: names[match[0]], script)
+    at.cluster.ssh("timeout 280 bash -ec", shlex.quote(script))
+
+
+def promote(new: Zone, old: Zone, keys: dict[str, str]) -> None:
+    for step in (1, 2):
+        follow_guide(step, new, new=new, old=old)
+    client, bucket = new.s3(keys), f"of-{new.name}"
+    sites.once_synced(lambda: client.create_bucket(Bucket=bucket))
+    sites.once_synced(lambda: client.put_object(Bucket=bucket, Key="news", Body=b"promoted"))
+
+
+def bring_back(new: Zone, old: Zone, keys: dict[str, str]) -> None:
+    client, bucket = old.s3(keys), f"of-{new.name}"
+    follow_guide(3, old, new=new, old=old)
+    sites.once_synced(client.list_buckets)
+    with pytest.raises(ClientError, match="AccessDenied"):
+        client.put_object(Bucket="photos", Key="tower", Body=b"too early")
+    follow_guide(4, old, new=new, old=old)
+    assert client.get_object(Bucket=bucket, Key="news")["Body"].read() == b"promoted"
+    follow_guide(4, new, new=old, old=new)
+    follow_guide(5, old, new=new, old=old)
+    sites.once_synced(lambda: client.put_object(Bucket=bucket, Key="reply", Body=b"back"))
+    assert "nothing to do" in checked(old.ask("plan"))
+
+
+def test_a_lost_master_is_replaced_as_the_guide_says_and_gets_all_it_has_missed(
+    paris: Zone, berlin: Zone, marie: dict[str, str]
+) -> None:
+    berlin.until("OK")
+    east = paris.cluster
+    hosts.vanish(Lab.at(east.site.folder), east.host)
+    try:
+        assert berlin.until("Stuck")["lastCopy"]
+        plan = " ".join(checked(berlin.ask("plan")).split())
+        assert f"zone paris does not answer at {paris.url}" in plan
+        promote(berlin, paris, marie)
+    finally:
+        east.site.lab("start", east.host)
+    bring_back(berlin, paris, marie)
+
+
+def test_the_old_master_is_promoted_again(paris: Zone, berlin: Zone, marie: dict[str, str]) -> None:
+    paris.until("OK")
+    promote(paris, berlin, marie)
+    bring_back(paris, berlin, marie)
 
 
 def test_an_account_of_the_second_site_stays_while_it_has_buckets(
@@ -243,9 +317,28 @@ def test_an_account_of_the_second_site_stays_while_it_has_buckets(
     assert len(paris.admin("account list")) == 1
 
 
+def test_a_zone_with_the_only_copy_of_an_object_keeps_its_pools(
+    paris: Zone, berlin: Zone, marie: dict[str, str]
+) -> None:
+    client = berlin.s3(marie)
+    for name in ("_under", "a b+c/ä%20"):
+        client.put_object(Bucket="photos", Key=name, Body=b"odd")
+        text_of(paris.s3(marie), name)
+    paris.admin_text("bucket sync disable --bucket=drafts")
+    status = "bucket sync status --bucket=drafts"
+    eventually(lambda: "disabled" in berlin.admin_text(status), 180, pause=2)
+    client.put_object(Bucket="drafts", Key="novel", Body=b"only in berlin")
+
+    refused = berlin.ask("delete", OTTO, *BERLIN, "--yes")
+    assert refused.code == 3
+    assert "buckets: [drafts (only here: 'novel')]" in " ".join(refused.out.split())
+    assert client.get_object(Bucket="drafts", Key="novel")["Body"].read() == b"only in berlin"
+
+
 def test_a_secondary_zone_is_deleted_and_then_the_master(
     paris: Zone, berlin: Zone, marie: dict[str, str]
 ) -> None:
+    berlin.documents[2]["metadata"]["annotations"] = {"ceph-orchestrator/lose-buckets": "drafts"}
     checked(berlin.ask("delete", OTTO, *BERLIN, "--yes"))
     assert (paris.endpoints(), berlin.pools()) == ({"paris": [paris.url]}, [])
     assert sorted(paris.admin("user list")) == ["bob", "marie", "root-sales", "world-system-user"]
