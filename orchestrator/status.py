@@ -29,7 +29,7 @@ from orchestrator.model import (
     mon_outages,
 )
 from orchestrator.model.decisions import Decision, State
-from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.plan import (
     AbsentStep,
@@ -352,11 +352,19 @@ def build_status(
         status["storage"] = {**(previous.get("storage") or {}), **_storage(facts.cluster)}
         status |= key_generations.cluster_status(facts)
         status["version"] = _version(cluster, facts.cluster, previous.get("version") or {})
-        status = {name: value for name, value in status.items() if name != "mon"}
+        status = {name: value for name, value in status.items() if name not in {"mon", "nfs"}}
+        status |= {"nfs": servers} if (servers := _nfs_servers(facts)) else {}
         status |= (
             {"mon": note} if (note := mon_outages.build_mon_status(facts.outages, now)) else {}
         )
     return status
+
+
+def _nfs_servers(facts: Facts) -> list[dict[str, Any]]:
+    return [
+        {"name": server.id, "serving": host.reachable and server.serves}
+        for host, server in facts.daemons(DaemonType.NFS)
+    ]
 
 
 def after_health_check(

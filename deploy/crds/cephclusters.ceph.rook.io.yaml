@@ -713,7 +713,8 @@ spec:
                             nullable: true
                             description: Settings of the module.
                       nullable: true
-                      description: Modules to turn on or off. Those that are not listed stay as they are.
+                      description: Modules to turn on or off. One that leaves the list gets its earlier
+                        state back.
                   nullable: true
                   description: The managers (mgrs), which run modules such as the dashboard and the balancer.
                 mon:
@@ -4357,6 +4358,21 @@ spec:
                       description: Each mon that is out of quorum, and since when.
                   nullable: true
                   description: Mons that are out of quorum.
+                nfs:
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      name:
+                        type: string
+                        nullable: true
+                        description: The id of the server, such as shares.a.
+                      serving:
+                        type: boolean
+                        nullable: true
+                        description: Whether it runs and answers.
+                  nullable: true
+                  description: The NFS servers, which Ceph does not count among its daemons.
                 observedGeneration:
                   type: integer
                   format: int64

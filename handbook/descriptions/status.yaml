@@ -1,6 +1,7 @@
 # The status of all kinds.
 
 model.crd.status.Status:
+  nfs: The NFS servers, which Ceph does not count among its daemons.
   ceph: Health, capacity and versions, as Ceph reports them.
   cephx: &cephx How far keys have been rotated.
   conditions: &conditions Aspects of the state, such as `Ready`, each with its reason.
@@ -118,6 +119,10 @@ model.crd.status.Mgr:
 model.crd.status.Mon:
   lastChecked: When the quorum was last checked.
   outOfQuorum: Each mon that is out of quorum, and since when.
+
+model.crd.status.NfsServer:
+  name: The id of the server, such as shares.a.
+  serving: Whether it runs and answers.
 
 model.crd.status.Absence:
   name: The id of the mon.

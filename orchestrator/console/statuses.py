@@ -39,6 +39,7 @@ def _health(health: str) -> Text:
 def _details(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[RenderableType]:
     rows = [
         *_daemons(ceph, status),
+        *_nfs_rows(status),
         *_services(status),
         *_capacity(ceph),
         *_health_check_rows(ceph),
@@ -62,6 +63,14 @@ def _daemons(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[tup
                 f"{count} on {_version_number(version)}" for version, count in versions.items()
             )
             yield kind, "; ".join((", ".join(parts), *missing.get(kind, ())))
+
+
+def _nfs_rows(status: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+    if servers := status.get("nfs"):
+        idle = [
+            f"nfs.{server.get('name')} does not" for server in servers if not server.get("serving")
+        ]
+        yield "nfs", "; ".join((f"{len(servers) - len(idle)} of {len(servers)} serving", *idle))
 
 
 def _missing_daemons(status: Mapping[str, Any]) -> dict[str, list[str]]:

@@ -223,6 +223,11 @@ class Daemon:
     def running(self) -> bool:
         return self.active == "active"
 
+    @property
+    def serves(self) -> bool:
+        """Whether an MDS, gateway, NFS server or mirror daemon has a process that answers."""
+        return self.running and self.running_seconds >= 0 and not self.not_serving
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PutAside:

@@ -57,10 +57,7 @@ def unseen(name: str, facts: Facts) -> list[str]:
 
 
 def count_serving(name: str, facts: Facts) -> int:
-    return sum(
-        host.reachable and server.running and server.running_seconds >= 0 and not server.not_serving
-        for host, server in existing(name, facts).values()
-    )
+    return sum(host.reachable and server.serves for host, server in existing(name, facts).values())
 
 
 def settings(name: str, spec: NfsSpec, facts: Facts) -> dict[str, Any]:

@@ -137,6 +137,11 @@ class Mon(Section):
     out_of_quorum: tuple[Absence, ...] = ()
 
 
+class NfsServer(Section):
+    name: str = ""
+    serving: bool = False
+
+
 class Replication(Section):
     """A pool, directory or zone that is copied to or from another site."""
 
@@ -160,6 +165,7 @@ class Status(Section):
     message: str = ""
     mgr: Mgr = Mgr()
     mon: Mon = Mon()
+    nfs: tuple[NfsServer, ...] = ()
     observed_generation: Int64 = 0
     phase: str = ""
     replication: tuple[Replication, ...] = ()
