@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Protocol
 
 from orchestrator.controller.object_changes import Raw
+from orchestrator.kinds import replicated
 from orchestrator.model.derived import grouped
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Objects
@@ -59,9 +60,12 @@ def notices_by_resource(
     resources: Sequence[Found], wanted: Objects, facts: Facts
 ) -> Iterator[tuple[Found, Sequence[Reason]]]:
     """Yield the resources of one kind that have notes. Halving finds a few among thousands."""
-    plan = resources[0].kind.plan
+    kind = resources[0].kind
     children = [resource.child for resource in resources]
-    notices = plan(wanted.only(children), facts).notices if plan else ()
+    notices = kind.plan(wanted.only(children), facts).notices if kind.plan else ()
+    notices += tuple(
+        replicated.notices(Objects(cluster=wanted.cluster, children=tuple(children)), facts)
+    )
     if notices and len(resources) == 1:
         yield resources[0], notices
     elif notices:

@@ -26,7 +26,7 @@ from orchestrator.model.names import Fsid, ObjectKey
 from orchestrator.model.objects import Objects
 from orchestrator.model.outcome import Failure
 from orchestrator.model.plan import ObjectPlan, ObjectStep, Plan
-from orchestrator.model.replication import Health, Replication
+from orchestrator.model.replication import Replication
 from orchestrator.model.spec import CephCluster
 from orchestrator.planning import stretch
 from orchestrator.planning.keys import members
@@ -438,9 +438,6 @@ class ObjectPasses:
         if not self._try_write(resource, lambda found: self.objects.put(found, state)):
             return
         name = f'{resource.kind.name} "{key_of(resource.raw)}"'
-        for replication in state.replications:
-            if replication.health is Health.STUCK:
-                self.tell(resource.raw, WARNING, "ReplicationStuck", replication.problem)
         if state.phase is Phase.READY:
             self.tell(resource.raw, NORMAL, "ReconcileSucceeded", f"successfully configured {name}")
         elif state.message == states.LEAVING:

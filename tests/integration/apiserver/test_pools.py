@@ -156,11 +156,13 @@ def test_images_hold_a_namespace_that_was_never_taken_over(built: Site) -> None:
 
 def test_a_note_is_an_event_of_its_own_object(built: Site) -> None:
     apply(built, "fits", replicated={"size": 3})
-    apply(built, "wide", replicated={"size": 4})
-    eventually(lambda: is_in(built, "fits", "Ready") and is_in(built, "wide", "Ready"))
+    coded = {"name": "wide", "data_chunks": 2, "coding_chunks": 1, "application": "rbd"}
+    built.runner().machines.keep_pool({**coded, "owner": "CephBlockPool=wide"})
+    apply(built, "wide", replicated={"size": 3})
+    eventually(lambda: is_in(built, "fits", "Ready") and built.events("wide"))
 
     reasons = ([event[1] for event in built.events(name)] for name in ("wide", "fits", "c1"))
-    assert [told.count("PoolUndersized") for told in reasons] == [1, 0, 0]
+    assert [told.count("PoolDiffers") for told in reasons] == [1, 0, 0]
 
 
 def test_less_safety_gets_a_warning_and_a_condition(built: Site) -> None:
