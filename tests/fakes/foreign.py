@@ -4,16 +4,23 @@ from dataclasses import replace
 from typing import Any
 
 from orchestrator.model.adoption import INTENT, HostAdoption, RunningOption
-from orchestrator.model.facts import AuthEntity, Facts
+from orchestrator.model.facts import AuthEntity, DaemonType, Facts
 from orchestrator.planning.adoption import as_found
 from tests.fakes import facts
 
+MGRS = tuple(AuthEntity(entity=f"mgr.{name}", caps=DaemonType.MGR.about.caps) for name in "ab")
 ADMIN = AuthEntity(entity="client.admin", caps={"mon": "allow *", "mds": "allow"})
 VERSIONS = {"overall": {"ceph version 20.2.4 (0123abcd) tentacle (stable)": 8}}
 
 
 def untouched(**view: Any) -> Facts:
-    usual = {"auth": (ADMIN,), "versions": VERSIONS, "pools": (), "filesystems": (), "intents": {}}
+    usual = {
+        "auth": (ADMIN, *MGRS),
+        "versions": VERSIONS,
+        "pools": (),
+        "filesystems": (),
+        "intents": {},
+    }
     seen = facts.healthy()
     hosts = (
         replace(

@@ -28,7 +28,7 @@ from orchestrator.planning.options import resources
 from orchestrator.planning.options.records import config_hash
 from orchestrator.planning.placement import host_choice, host_rules
 from orchestrator.planning.placement.host_rules import Rules
-from orchestrator.planning.users import unfinished_creation
+from orchestrator.planning.users import caps, unfinished_creation
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -297,11 +297,21 @@ def _repairs(context: Context) -> Iterator[Work]:
         if host.skipped or mgr.held:
             continue
         target = _target(context, mgr.id, host.name)
-        need = needed_repair(host, mgr, record=target.record, fsid=context.fsid, mons=context.mons)
+        seen = _with_lost_user(context, mgr)
+        need = needed_repair(host, seen, record=target.record, fsid=context.fsid, mons=context.mons)
         if need:
             yield Work(change=need.change, target=target, alone=need.restarts)
         elif change := firewall.open_ports_change(host, mgr.name, target.closed_ports):
             yield Work(change=change, target=target)
+
+
+def _with_lost_user(context: Context, mgr: Daemon) -> Daemon:
+    """Mark a mgr whose user is gone, unless mgrs are being removed: the user goes first then."""
+    too_many = len(_existing_mgrs(context.facts)) > context.spec.mgr.count
+    if too_many or not mgr.record or not caps.is_lost(mgr.name, context.facts.cluster):
+        return mgr
+    lost = f"Ceph no longer has its user {mgr.name}, so it restarts with a new key"
+    return replace(mgr, drifted=(*mgr.drifted, lost))
 
 
 def notices(context: Context) -> Iterator[Reason]:

@@ -28,7 +28,7 @@ from orchestrator.planning.daemons.daemon_repair import missing_keyring
 from orchestrator.planning.options import quantities, resources
 from orchestrator.planning.options.records import config_hash
 from orchestrator.planning.osds import drains
-from orchestrator.planning.users import csi_users
+from orchestrator.planning.users import caps, csi_users
 
 CRASH, LOGROTATE, EXPORTER, CSI = "crash", "logrotate", "exporter", csi_users.NAME
 BUDGETS, MONITORS, PRUNER = "budgets", "monitors", "pruner"
@@ -108,10 +108,18 @@ def _work_by_host(
             if not (context.facts.upgrade and host.pods and service.name in OF_IMAGE)
             for here in [host.name in busy or service.name in NAMESPACED]
             for one in _wanted_state(context, service, present=here)
-            if (change := _change(host, service, one, forbidden=off and host.name in busy))
+            for seen in [_with_lost_users(context, service, one)]
+            if (change := _change(host, seen, one, forbidden=off and host.name in busy))
         )
         if work:
             yield host.name, work
+
+
+def _with_lost_users(context: Context, service: Service, desired: WantedService) -> Service:
+    has_users = desired.present and desired.settings.get("users", True)
+    lost = caps.lost_users_of(service.name, context.facts.cluster) if has_users else ()
+    faults = (f"Ceph no longer has its user {user}, so it gets a new key" for user in lost)
+    return replace(service, drifted=(*service.drifted, *faults)) if lost else service
 
 
 def _wanted_state(context: Context, service: Service, *, present: bool) -> Iterator[WantedService]:

@@ -7,7 +7,8 @@ daemon restarts.
 
 from collections.abc import Iterator, Mapping
 
-from orchestrator.model.facts import AuthEntity, DaemonType, Facts
+from orchestrator.model.derived import derived
+from orchestrator.model.facts import AuthEntity, Cluster, DaemonType, Facts
 from orchestrator.model.plan import Action, Change, User
 from orchestrator.planning.adoption import as_found
 from orchestrator.planning.users import csi_users
@@ -68,6 +69,43 @@ def plan_repairs(facts: Facts, *, crashes: bool = False) -> Iterator[tuple[Chang
         wanted = ours.get(one.entity)
         if wanted and not _has_acceptable_caps(one, wanted) and not as_found.keeps_caps(facts, one):
             yield _change(one.entity, one.caps, wanted), User(entity=one.entity, caps=dict(wanted))
+    yield from _lost_osd_users(facts, facts.cluster)
+
+
+def is_lost(entity: str, cluster: Cluster | None) -> bool:
+    """Return whether Ceph lacks this user. A list without the admin is not a whole list."""
+    return ADMIN in _entities(cluster) and entity not in _entities(cluster)
+
+
+@derived
+def lost_users_of(service: str, cluster: Cluster | None) -> tuple[str, ...]:
+    users = (
+        csi_users.latest_generation(_entities(cluster), base)
+        for base in COLLECTORS.get(service, ())
+    )
+    return tuple(user for user in users if is_lost(user, cluster))
+
+
+@derived
+def _entities(cluster: Cluster | None) -> frozenset[str]:
+    return frozenset(user.entity for user in cluster.auth) if cluster else frozenset()
+
+
+def _lost_osd_users(facts: Facts, cluster: Cluster) -> Iterator[tuple[Change, User]]:
+    """Make the removed users of OSDs again. The next plan gives each OSD its changed key.
+
+    An OSD that is down and out is left alone: an admin may be removing it by hand.
+    """
+    needed = {(str(osd.id), osd.uuid) for osd in cluster.osds if osd.up or osd.in_}
+    names = dict.fromkeys(
+        osd.name
+        for _, osd in facts.daemons(DaemonType.OSD)
+        if (osd.id, osd.osd_uuid) in needed and osd.key_digest and not osd.left_alone
+    )
+    for name in (name for name in names if is_lost(name, cluster)):
+        reason = "it is gone from Ceph, so the OSD could not log in again; it gets a new key"
+        change = Change(action=Action.CREATE, subject=f"user {name}", reason=reason)
+        yield change, User(entity=name, caps=dict(DaemonType.OSD.about.caps))
 
 
 def _has_acceptable_caps(user: AuthEntity, wanted: Mapping[str, str]) -> bool:

@@ -21,7 +21,7 @@ ROWS = [
             ceph config get osd osd_max_scrubs; ceph config get osd osd_scrub_begin_hour
             ceph mgr module ls | grep -E '^(alerts|iostat|prometheus) '
             ceph health --format json | grep -c OSD_NEARFULL || true
-            ceph auth get mgr.a | grep caps; ceph auth get osd.0 | grep caps""",
+            for user in mgr.a osd.0 client.crash; do ceph auth get $user | grep caps; done""",
         daemons=["mon", "mgr", "osd"],
         edits={
             "settings": Edit(
@@ -59,7 +59,8 @@ ROWS = [
                     ceph mgr module disable prometheus""",
                 says="0.91 instead of 0.93",
             ),
-            "user of a mgr": ByHand(do="ceph auth rm mgr.a", says="mgr.a"),
+            "users": ByHand(do="ceph auth rm mgr.a; ceph auth rm client.crash", says="mgr.a"),
+            "user of an OSD": ByHand(do="ceph auth rm osd.0", says="user osd.0"),
             "stopped OSD": ByHand(do="systemctl stop ceph-osd@0", says="osd.0", only="hosts"),
         },
     )

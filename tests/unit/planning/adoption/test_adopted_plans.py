@@ -9,7 +9,7 @@ from orchestrator.model.adoption import HostAdoption
 from orchestrator.model.facts import Setting, Unfinished
 from orchestrator.planning.adoption import release
 from tests.fakes import facts
-from tests.fakes.foreign import ADMIN, adopted, on_hosts, running_with, untouched, with_line
+from tests.fakes.foreign import ADMIN, MGRS, adopted, on_hosts, running_with, untouched, with_line
 
 NAME = "osd_max_scrubs"
 MOVED = HostAdoption(recorded=True, moved={"osd": {NAME: "2"}})
@@ -32,7 +32,10 @@ def test_hosts_with_daemons_are_recorded_first_and_only_once():
     client = facts.host("store-d", conf=untouched().hosts["store-a"].conf)
     first = plan(facts.changed(untouched(), client)).first
     assert [one.host for one in first.hosts] == ["store-a", "store-b", "store-c"]
-    assert first.record["caps"] == {"client.admin": [{"mon": "allow *", "mds": "allow"}]}
+    assert first.record["caps"] == {
+        "client.admin": [{"mon": "allow *", "mds": "allow"}],
+        "mgr.": [MGRS[0].caps],
+    }
     assert plan(adopted()).converged
 
 
@@ -53,7 +56,7 @@ def test_a_moved_option_that_leaves_the_manifest_is_named_until_the_restart():
 
 
 def test_caps_that_change_after_the_adoption_are_repaired():
-    seen = adopted(auth=(replace(ADMIN, caps={"mon": "allow r"}),))
+    seen = adopted(auth=(replace(ADMIN, caps={"mon": "allow r"}), *MGRS))
     assert [one.subject for one in plan(seen).changes] == ["user client.admin"]
 
 

@@ -18,7 +18,7 @@ PATIENCE = Patience(seconds=0, sleep=lambda _seconds: None)
 @pytest.mark.parametrize(
     ("users", "left"),
     [
-        ({BOOTSTRAP, OURS, "client.admin"}, {"client.admin"}),
+        ({BOOTSTRAP, OURS, "client.app"}, {"client.app"}),
         ({OURS}, set()),
         ({BOOTSTRAP}, {BOOTSTRAP}),
         (set(), set()),

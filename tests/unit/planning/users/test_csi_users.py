@@ -10,6 +10,7 @@ from orchestrator.planning.config import config
 from orchestrator.planning.services import host_services
 from orchestrator.planning.users import caps, csi_users
 from tests.fakes import facts
+from tests.fakes.foreign import MGRS
 
 ASKED = {"security": {"cephx": {"csi": {"keyType": "aes"}}}}
 NEWEST = ("aes256k",)
@@ -156,7 +157,7 @@ def test_caps_of_the_newest_generation_are_kept():
 
 
 def test_a_converged_cluster_has_an_empty_plan():
-    found = seen((*users("aes256k"), *users("aes", ".1")), BOTH, **OURS)
+    found = seen((*MGRS, *users("aes256k"), *users("aes", ".1")), BOTH, **OURS)
     assert planning.plan(facts.spec(mgr={"count": 2}, **ASKED), found).steps == ()
 
 
@@ -200,3 +201,8 @@ def test_only_users_with_the_named_key_type_are_listed(second_type, text):
     auth = (users("aes256k")[0], users(second_type)[1], *users("aes")[2:])
     ((reason, _),) = work(seen(auth), **ASKED)
     assert f"client.csi-rbd-provisioner {text} of the type aes256k" in reason
+
+
+def test_a_removed_user_comes_back():
+    ((reason, _),) = work(seen(users("aes256k")[1:]))
+    assert reason == "Ceph no longer has its user client.csi-rbd-provisioner, so it gets a new key"
