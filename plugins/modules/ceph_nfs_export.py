@@ -113,8 +113,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
     cluster,
     commands,
+    export_changes,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.nfs import export_changes
 
 _EXPORT: dict[str, dict[str, Any]] = {
     "cluster": {"type": "str", "required": True},

@@ -167,7 +167,7 @@ def _pool_refusal(child: Child[GroupSpec], wanted: Objects, facts: Facts) -> Ite
         return
     existing = known.filesystems(facts.cluster).get(name)
     pools = set(existing.data_pools if existing else ())
-    if described := wanted.named(planning.KIND, name):
+    for described in wanted.named(planning.KIND, name):
         pools.update(data.name for data in planning.wanted_pools(name, described.spec)[1:])
     if pool not in pools:
         text = (

@@ -105,6 +105,6 @@ def test_a_change_by_hand_is_put_back(in_ceph, expected):
 
 
 def test_a_pool_that_the_filesystem_lacks_changes_nothing():
-    plan = planned(served(made={}), group(dataPoolName="data0"))
+    plan = planned(served(made={}), FILES, group(dataPoolName="data0"))
     assert plan.changes == ()
     assert plan.blocked[0].message.endswith("Write one of files-data0")
