@@ -224,8 +224,8 @@ spec:
                           nullable: true
                           description: The limit as a size, such as `10Gi`, or `"0"` for none.
                       nullable: true
-                      description: Limits for the pool. If a field is missing, the pool keeps its present
-                        limit.
+                      description: Limits for the pool. If you remove a field, the pool gets its earlier
+                        limit back.
                     replicated:
                       type: object
                       required:
@@ -469,8 +469,8 @@ spec:
                           nullable: true
                           description: The limit as a size, such as `10Gi`, or `"0"` for none.
                       nullable: true
-                      description: Limits for the pool. If a field is missing, the pool keeps its present
-                        limit.
+                      description: Limits for the pool. If you remove a field, the pool gets its earlier
+                        limit back.
                     replicated:
                       type: object
                       required:
