@@ -90,12 +90,14 @@ class Waiting:
     - `most`: how many OSDs may restart at the same time
     - `grown`: whether to also find OSDs that are larger than their CRUSH weight
     - `thorough`: whether to read all that is otherwise read in turns
+    - `claimed`: store, bucket and user of the bucket claims that Kubernetes knows
     """
 
     osds: Sequence[int] = ()
     most: int = 1
     grown: bool = False
     thorough: bool = False
+    claimed: Sequence[tuple[str, str, str]] = ()
 
 
 NONE_WAITING = Waiting()
@@ -131,6 +133,7 @@ def collect(
                     timeout,
                     grown=restart_queue.grown,
                     thorough=restart_queue.thorough,
+                    claimed=restart_queue.claimed,
                 )
                 stops = stoppable.check_until_ok(
                     client, restart_queue.osds, restart_queue.most, timeout
@@ -149,13 +152,14 @@ def collect(
     }
 
 
-def run_queries(
+def run_queries(  # noqa: PLR0913 - one keyword for each optional question
     client: ceph_client.CephClient,
     errors: list[str],
     timeout: float,
     *,
     grown: bool = False,
     thorough: bool = False,
+    claimed: Sequence[tuple[str, str, str]] = (),
 ) -> dict[str, Any]:
     """Run the Ceph queries that planning needs, and map each query to its answer.
 
@@ -201,7 +205,9 @@ def run_queries(
     if USAGE not in answers and "df" in answers:  # unknown room must not look like empty pools
         answers[USAGE] = osd_usage.query(client, answers["df"], {"available": False})
     if MADE in answers:  # this needs no mgr, and has its own time
-        answers[STORES] = store_view.query(client, answers, answers[MADE], thorough=thorough)
+        answers[STORES] = store_view.query(
+            client, answers, answers[MADE], claimed, thorough=thorough
+        )
         seconds = max(timeout, until - time.monotonic())
         answers[REALMS] = realm_view.query(client, answers[MADE], answers.get("osd dump"), seconds)
     return answers

@@ -109,7 +109,8 @@ class Api:
 
         Return None if the API server does not know this kind or denies access.
         """
-        path = f"/apis/{version}/namespaces/{self._namespace}/{plural}"
+        scope = self._namespace and f"/namespaces/{self._namespace}"
+        path = f"/apis/{version}{scope}/{plural}"
         query = [("labelSelector", selector)]
         try:
             answer = self._client.request("get", path, query_params=query, serialize=False)

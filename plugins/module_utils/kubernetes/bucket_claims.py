@@ -28,6 +28,26 @@ def object_bucket_name(claim: str) -> str:
     return f"obc-{claim.replace('/', '-')}"
 
 
+def claimed(api: Api, namespace: str) -> list[tuple[str, str, str]]:
+    """Return store, bucket and user of each ObjectBucket of the cluster in this namespace.
+
+    The mons have no record of a claim that Rook has bound.
+    """
+    every = api.elsewhere("").custom(VERSION, "objectbuckets", LABEL) or ()
+    specs = (bucket.get("spec") or {} for bucket in every)
+    parts = ((spec.get("additionalState") or {}, spec.get("endpoint") or {}) for spec in specs)
+    names = (
+        (
+            state.get("objectStoreName", ""),
+            endpoint.get("bucketName", ""),
+            state.get("cephUser", ""),
+        )
+        for state, endpoint in parts
+        if state.get("objectStoreNamespace") == namespace
+    )
+    return list(filter(all, names))
+
+
 def release(api: Api, claim: str) -> bool:
     """Set the phase of the claim's ObjectBucket to `Released`. Return whether it changed."""
     found = api.get(OBJECT_BUCKET, object_bucket_name(claim))

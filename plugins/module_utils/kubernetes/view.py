@@ -21,6 +21,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common impo
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     api as kubernetes_api,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import bucket_claims
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     budgets as kubernetes_budgets,
 )
@@ -250,7 +251,8 @@ def collect(parameters: Mapping[str, Any]) -> Object:
         return {"hosts": {}, "cluster": _query_cluster(stored, parameters)[2].cluster}
     cluster = kubernetes_cluster.parse(parameters["cluster"])
     api = kubernetes_api.Api(cluster.namespace)
-    identity, found, asked = _query_cluster(api, parameters)
+    claimed = bucket_claims.claimed(api, cluster.namespace)
+    identity, found, asked = _query_cluster(api, {**parameters, "claimed": claimed})
     seen = asked.cluster
     objects = Objects(cluster, api)
     has_claims = kubernetes_claim_report.are_used(cluster, objects.deployments, objects.pods)
@@ -329,6 +331,7 @@ def _query_cluster(
         parameters.get("restarting_at_once") or 1,
         grown=bool(parameters.get("grown_osds")),
         thorough=bool(parameters.get("thorough")),
+        claimed=parameters.get("claimed") or (),
     )
     digests = (parameters.get("digests") or {}).values()
     hidden = [one for keys in digests for one in keys.values()]

@@ -24,7 +24,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import topics, zone_reader
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
+    from collections.abc import Callable, Iterable, Mapping
 
     Raw = Mapping[str, Any]
 
@@ -51,13 +51,14 @@ def query(
     client: ceph_client.CephClient,
     answers: Raw,
     made: object,
+    claimed: Iterable[tuple[str, str, str]] = (),
     *,
     thorough: bool,
 ) -> dict[str, Any]:
     """Return the section `object_stores`. `answers` are those of the mons so far."""
     try:
         pools = {pool["pool_name"] for pool in answers["osd dump"]["pools"]}
-        stores = _by_store(made_objects.parse_records(made))
+        stores = _by_store(made_objects.parse_records(made), claimed)
         unavailable = "PG_AVAILABILITY" in answers["status"]["health"]["checks"]
     except (AttributeError, KeyError, TypeError):
         return {"error": "the mons did not answer"}
@@ -71,8 +72,13 @@ def query(
         return {"error": error.message}
 
 
-def _by_store(records: Mapping[str, str]) -> dict[str, _Recorded]:
+def _by_store(
+    records: Mapping[str, str], claimed: Iterable[tuple[str, str, str]]
+) -> dict[str, _Recorded]:
     stores: dict[str, _Recorded] = defaultdict(_Recorded)
+    for name, bucket, user in claimed:
+        stores[name].names["buckets"].add(bucket)
+        stores[name].names["users"].add(user)
     for key, text in records.items():
         with suppress(LookupError, TypeError, ValueError):  # a broken record names nothing
             _add_record(stores, key, text)
