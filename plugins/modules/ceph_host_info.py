@@ -541,7 +541,6 @@ from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
-    cluster_view,
     locks,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
@@ -563,6 +562,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import prepare_records
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.packages import installation
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.views import cluster_view
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence

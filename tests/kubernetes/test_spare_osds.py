@@ -18,9 +18,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     identity as kubernetes_identity,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    view as kubernetes_view,
-)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.views import kubernetes_view
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_kubernetes_daemon
 
 from lab.kubernetes.plane import ControlPlane

@@ -15,7 +15,7 @@ from orchestrator.model.plan import Plan
 from tests.fakes import facts
 from tests.fakes.clusters import cluster
 from tests.fakes.stores import NOW
-from tests.unit.plugins.module_utils.cluster.test_cluster_view import ANSWERS, cluster_view
+from tests.unit.plugins.module_utils.views.test_cluster_view import ANSWERS, cluster_view
 
 JSON = st.recursive(
     st.none()

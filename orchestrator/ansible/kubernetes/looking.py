@@ -16,7 +16,7 @@ from typing import Any
 
 from orchestrator.ansible import content
 
-MODULE = "ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.view"
+MODULE = "ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.views.kubernetes_view"
 GRACE_SECONDS = 45.0
 """The extra time that the subprocess gets in addition to the timeouts of Ceph.
 

@@ -7,9 +7,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     cluster as kubernetes_cluster,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    view as kubernetes_view,
-)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.views import kubernetes_view
 
 from lab.kubernetes.plane import ControlPlane
 from orchestrator.stores.kubernetes.connection import Kind

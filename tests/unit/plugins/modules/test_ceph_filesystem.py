@@ -11,7 +11,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_filesystem
 
-from tests.unit.plugins.module_utils.cluster.test_cluster_view import REPLICATED
+from tests.unit.plugins.module_utils.views.test_cluster_view import REPLICATED
 from tests.unit.plugins.modules.conftest import Answer, lost
 
 FILES = {"name": "files", "metadata_pool": "files-metadata", "data_pools": ["files-data0"]}

@@ -5,12 +5,12 @@ from typing import Any, Self
 import pytest
 import yaml
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import ceph_client
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster_view
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import found_daemons
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import devices
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import ceph_install
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import monmap
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.views import cluster_view
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_host_info
 
 KEY = "AQAASYNTHETICMARKERAAAAAAAAAAAAAAAAAAAA=="

@@ -13,9 +13,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     csi_objects as kubernetes_csi_objects,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    view as kubernetes_view,
-)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.views import kubernetes_view
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_kubernetes_service
 
 from tests.fakes import api_server, released

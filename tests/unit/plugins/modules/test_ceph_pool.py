@@ -17,7 +17,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.mana
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_pool
 
-from tests.unit.plugins.module_utils.cluster.test_cluster_view import ANSWERS, REPLICATED
+from tests.unit.plugins.module_utils.views.test_cluster_view import ANSWERS, REPLICATED
 
 IMAGES = {"name": "images", "size": 3, "application": "rbd"}
 READS = ("osd crush rule dump", "config-key dump")

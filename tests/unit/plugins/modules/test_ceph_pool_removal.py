@@ -11,7 +11,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.mana
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_pool
 
 from orchestrator.kinds import states
-from tests.unit.plugins.module_utils.cluster.test_cluster_view import ANSWERS, REPLICATED
+from tests.unit.plugins.module_utils.views.test_cluster_view import ANSWERS, REPLICATED
 
 NOTHING = {"images": {"count": 0, "snap_count": 0}, "trash": {"count": 0, "snap_count": 0}}
 READS = ("osd crush rule dump",)

@@ -4,7 +4,6 @@ import errno
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import ceph_client
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster_view
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     api as kubernetes_api,
 )
@@ -17,8 +16,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     identity as kubernetes_identity,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    view as kubernetes_view,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.views import (
+    cluster_view,
+    kubernetes_view,
 )
 
 from tests.fakes import api_server

@@ -16,7 +16,6 @@ from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import ceph_client
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster_view
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     api as kubernetes_api,
@@ -74,6 +73,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
     workloads as kubernetes_workloads,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import monmap
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.views import cluster_view
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping, Sequence

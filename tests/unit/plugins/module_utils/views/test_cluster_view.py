@@ -5,8 +5,8 @@ from typing import Any
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import ceph_client, owned
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster_view
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import monmap
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.views import cluster_view
 
 KEY = "AQAASYNTHETICMARKERAAAAAAAAAAAAAAAAAAAA=="
 VIEW = monmap.MonView(
