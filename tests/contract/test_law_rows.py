@@ -1,0 +1,21 @@
+"""No kind escapes the test of the four laws."""
+
+import pytest
+
+from orchestrator.kinds.table import KINDS
+from tests.laws.rows import ROWS
+
+
+@pytest.mark.parametrize("kind", [kind.name for kind in KINDS])
+def test_each_kind_has_cases_for_each_law_or_says_why_not(kind):
+    rows = [row for row in ROWS if row.kind == kind]
+    assert rows, f"add a row for {kind} to tests/laws/rows"
+    for cases in ("edits", "mistakes", "by_hand", "daemons"):
+        assert any(getattr(row, cases) or row.lacks.get(cases) for row in rows), cases
+    assert any(row.edits or row.mistakes or row.by_hand for row in rows)
+
+
+def test_each_law_has_a_short_case():
+    assert any(case.short for row in ROWS for case in row.by_hand.values())
+    assert any(case.short and not case.stops for row in ROWS for case in row.mistakes.values())
+    assert any(row.short and row.daemons for row in ROWS)
