@@ -2,13 +2,29 @@
 - name: Check the inventory
   ansible.builtin.import_playbook: guard.yml
 
-- name: Give the lab's disks the paths that the manifests name
+- name: Give hosts and disks the names that the manifests use
   hosts: all
   gather_facts: false
   become: true
+  vars_files: [../shared/vars/lab.yml]
   vars:
     manifests_letters: "{{ range(manifests_disks | length) | map('ceph_orchestrator.ceph.letter') | list }}"
   tasks:
+    # The orchestrator refuses a machine with another name. In a container, /etc/hostname cannot be replaced.
+    - name: Name the host as its platform
+      ansible.builtin.command:
+        argv: [hostname, "{{ inventory_hostname }}"]
+      changed_when: true
+
+    # DNS may know a real host of this name. The lab's hosts have this file mounted, so it must keep its inode.
+    - name: Let the name lead to the throw-away host
+      ansible.builtin.command:
+        argv: [tee, --append, "{{ lab_folder }}/hosts.txt"]
+        stdin: "{{ hostvars[inventory_hostname].ansible_host }} {{ inventory_hostname }}"
+        removes: "{{ lab_folder }}/hosts.txt"
+      delegate_to: localhost
+      become: false
+
     - name: Link the disks
       when: manifests_disks | default([]) | length > 0
       block:
