@@ -187,11 +187,12 @@ def run_queries(  # noqa: PLR0913 - one keyword for each optional question
     )
     if grown:
         questions[GROWN] = lambda: grown_osds.query(client, answers.get("mgr dump"))
-    questions[MIRRORING] = lambda: mirror_view.query(client, answers, timeout)
     questions[PEERS] = lambda: zone_peers.query(client, answers.get("versions"), timeout)
     questions[USAGE] = lambda: osd_usage.query(client, answers.get("df"), answers.get("mgr dump"))
     questions[NAMESPACES] = lambda: rados_namespaces.query(client, answers.get(MADE))
     questions[FILES] = lambda: file_view.query(client, answers, timeout)
+    # This comes last, so that a silent peer takes no time from other questions.
+    questions[MIRRORING] = lambda: mirror_view.query(client, answers, timeout)
     for command, question in questions.items():
         if time.monotonic() > until:
             errors.append(f"{command}: not asked, the cluster is too slow")
