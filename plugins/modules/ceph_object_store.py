@@ -124,6 +124,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.mana
     HostError,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import zone_stores
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.admin import Admin
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping
@@ -192,10 +193,11 @@ def _ensure_store(
         yield f"object store {name}: the pools {', '.join(missing)} are not there"
         return
     try:
-        for words in object_stores.commands(store, object_stores.observe(name)):
-            if not check:
-                object_stores.run_admin(name, words)
-            command_log.append(_format_command(store, words))
+        found = object_stores.observe(name)
+        admin = Admin(name, name, name, check=check, log=command_log)
+        for words in object_stores.commands(store, found):
+            restores = words == object_stores.RESTORE_GROUP
+            admin.change(*words, document=found.committed if restores else None)
     except HostError as error:
         yield f"object store {name}: {error}"
 

@@ -24,6 +24,9 @@ if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping, Sequence
 
 SECONDS = 120.0
+RESTORE_GROUP = ("zonegroup", "set")
+"""This command needs `Found.committed` as its document."""
+_COMMIT = ("period", "update", "--commit")
 _KEY = re.compile(r"""("(?:access|secret)_key"\s*:\s*")[^"]*""")
 """Matches the access keys and secret keys in the output of `radosgw-admin`."""
 
@@ -32,13 +35,15 @@ _KEY = re.compile(r"""("(?:access|secret)_key"\s*:\s*")[^"]*""")
 class Found:
     """The names of the RGW realms, zone groups and zones that exist in Ceph.
 
-    `period` lists the zones in the realm's current period (its committed configuration).
+    `committed` is the store's zone group in the realm's current period, if it has the store's zone.
+    `orphans` has `zonegroup` and `zone` if the store's own name a realm that is gone.
     """
 
     realms: frozenset[str] = frozenset()
     groups: frozenset[str] = frozenset()
     zones: frozenset[str] = frozenset()
-    period: frozenset[str] = frozenset()
+    committed: Mapping[str, Any] | None = None
+    orphans: frozenset[str] = frozenset()
 
 
 def missing_pools(wanted: Mapping[str, Any], existing_pools: Collection[str]) -> list[str]:
@@ -48,27 +53,48 @@ def missing_pools(wanted: Mapping[str, Any], existing_pools: Collection[str]) ->
 def commands(wanted: Mapping[str, Any], existing: Found) -> Iterator[tuple[str, ...]]:
     """List the `radosgw-admin` commands that create a missing realm, zone group or zone.
 
-    The last command commits the period, if that is needed.
+    What somebody removed gets its id back from the period: buckets name their zone group by its id,
+    and only the period's master zone may commit. The last command commits, if that is needed.
     """
-    name = wanted["name"]
+    name, committed = wanted["name"], existing.committed
     default = ("--default",) if wanted["default"] else ()
-    new = False
-    for noun, master, there in (
-        ("realm", (), existing.realms),
-        ("zonegroup", ("--master",), existing.groups),
-        ("zone", ("--master",), existing.zones),
-    ):
+    if committed:
+        yield from _restoration(name, existing, committed, default)
+        return
+    if name not in existing.realms:
+        yield ("realm", "create", *default)
+    for noun, there in (("zonegroup", existing.groups), ("zone", existing.zones)):
         if name not in there:
-            new = True
-            yield (noun, "create", *master, *default)
-    if new or name not in existing.period:
-        yield ("period", "update", "--commit")
+            yield (noun, "create", "--master", *default)
+        elif noun in existing.orphans:
+            yield (noun, "modify")  # this joins the new realm
+    yield _COMMIT
+
+
+def _restoration(
+    name: str, existing: Found, group: Mapping[str, Any], default: Sequence[str]
+) -> Iterator[tuple[str, ...]]:
+    if name not in existing.groups:
+        yield RESTORE_GROUP
+    if name not in existing.zones:
+        number = next(zone["id"] for zone in group["zones"] if zone["name"] == name)
+        master = ("--master",) if number == group["master_zone"] else ()
+        yield ("zone", "create", f"--zone-id={number}", *master, *default)
+        yield _COMMIT
 
 
 def observe(name: str) -> Found:
     realms, groups, zones = (_names(name, noun) for noun in ("realm", "zonegroup", "zone"))
-    complete = name in realms and name in groups and name in zones
-    return Found(realms, groups, zones, _zones_in_period(name) if complete else frozenset())
+    committed = _committed_group(name) if name in realms else None
+    parts = () if committed else (("zonegroup", groups), ("zone", zones))
+    orphans = (noun for noun, there in parts if name in there and _is_orphan(name, noun, realms))
+    return Found(realms, groups, zones, committed, frozenset(orphans))
+
+
+def _is_orphan(name: str, noun: str, realms: Collection[str]) -> bool:
+    """What belongs to another realm, or never had one, is somebody else's."""
+    own = parse_json(run_admin(name, (noun, "get"), realm="")).get("realm_id")
+    return bool(own) and own not in (query_admin(realm, ("realm", "get"))["id"] for realm in realms)
 
 
 def _names(store: str, noun: str) -> frozenset[str]:
@@ -82,9 +108,10 @@ def _names(store: str, noun: str) -> frozenset[str]:
         raise
 
 
-def _zones_in_period(name: str) -> frozenset[str]:
+def _committed_group(name: str) -> Mapping[str, Any] | None:
     groups = (query_admin(name, ("period", "get")).get("period_map") or {}).get("zonegroups") or ()
-    return frozenset(str(zone["name"]) for group in groups for zone in group.get("zones") or ())
+    own = (group for group in groups for zone in group.get("zones") or () if zone["name"] == name)
+    return next(own, None)
 
 
 def query_admin(name: str, words: Sequence[str]) -> Any:  # noqa: ANN401 - JSON

@@ -23,6 +23,7 @@ class Admin:
         self.names: dict[str, list[str]] = {"realm": [], "zonegroup": [], "zone": []}
         self.period: list[str] = []
         self.changes: list[str] = []
+        self.realm_of_zone = "objects"
         self.buckets: list[str] = []
 
     def run(self, argv, _seconds):
@@ -40,8 +41,12 @@ class Admin:
         if verb == "list":
             return "a message before it\n" + json.dumps({f"{noun}s": self.names[noun]})
         if (noun, verb) == ("period", "get"):
-            zones = [{"name": one} for one in self.period]
-            return json.dumps({"period_map": {"zonegroups": [{"zones": zones}]}})
+            zones = [{"name": one, "id": "7"} for one in self.period]
+            return json.dumps(
+                {"period_map": {"zonegroups": [{"zones": zones, "master_zone": "7"}]}}
+            )
+        if verb == "get":
+            return json.dumps({"id": name, "realm_id": self.realm_of_zone})
         self.changes.append(" ".join(argv[1:]))
         return "{}"
 
@@ -71,6 +76,19 @@ def test_an_interrupted_creation_is_finished(run, admin):
     admin.names = {noun: ["objects"] for noun in admin.names}
     run(ceph_object_store, stores=[STORE])
     assert admin.changes == [COMMIT + FLAGS]
+
+
+def test_a_removed_zone_and_its_group_get_their_ids_back(run, admin):
+    admin.names["realm"] = admin.period = ["objects"]
+    due = ("zonegroup set", "zone create --zone-id=7 --master", COMMIT)
+    assert run(ceph_object_store, stores=[STORE])["commands"] == [f"objects: {one}" for one in due]
+
+
+@pytest.mark.parametrize(("realm", "joins"), [("gone", True), ("other", False), ("", False)])
+def test_a_zone_joins_a_new_realm_only_if_its_own_is_gone(run, admin, realm, joins):
+    admin.names = {"realm": ["other"], "zonegroup": ["objects"], "zone": ["objects"]}
+    admin.realm_of_zone = realm
+    assert ("objects: zone modify" in run(ceph_object_store, stores=[STORE])["commands"]) is joins
 
 
 def test_nothing_is_asked_before_the_pools_are_there(run, admin):
