@@ -113,10 +113,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
     cluster,
     commands,
-    made_objects,
     object_store_removal,
     object_stores,
-    object_users,
     pool_removal,
     pools,
 )
@@ -161,9 +159,6 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             for failure in _remove_store(client, store, done, check=module.check_mode)
         ]
         failures += zone_stores.keep(client, module.params, check=module.check_mode)
-        for store in module.params["removed"]:
-            if store["zone"] and not module.check_mode:
-                made_objects.delete_record(client, object_users.SENT_TO_MASTER, store["name"])
     return commands.result_or_fail(module, done, failures)
 
 

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
     made_objects,
     object_store_removal,
+    object_users,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
@@ -39,6 +40,7 @@ def keep(client: CephClient, parameters: Mapping[str, Any], *, check: bool) -> I
     """
     for name in () if check else parameters["forgotten"]:
         made_objects.delete_record(client, STORE, name)
+        made_objects.delete_record(client, object_users.SENT_TO_MASTER, name)
     wanted, removed = (
         [one for one in parameters[key] if one["zone"]] for key in ("stores", "removed")
     )

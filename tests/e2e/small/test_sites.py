@@ -335,6 +335,13 @@ def test_a_zone_with_the_only_copy_of_an_object_keeps_its_pools(
     assert client.get_object(Bucket="drafts", Key="novel")["Body"].read() == b"only in berlin"
 
 
+def remove_pools(cluster: SmallCluster, *names: str) -> None:
+    """Remove their records too, or later pools of these names would count as new and empty."""
+    for name in names:
+        cluster.ssh(f"ceph osd pool rm {name} {name} --yes-i-really-really-mean-it")
+        cluster.ssh(f"ceph config-key rm ceph-orchestrator/intents/earlier/pool/{name}")
+
+
 def test_a_secondary_zone_is_deleted_and_then_the_master(
     paris: Zone, berlin: Zone, marie: dict[str, str]
 ) -> None:
@@ -352,11 +359,10 @@ def test_a_secondary_zone_is_deleted_and_then_the_master(
     checked(paris.ask("delete", MARIE, *SALES, *PARIS, "--yes"))
     kept = paris.pools()
     assert len(kept) == 7
+    remove_pools(paris.cluster, *kept)
     for zone in (paris, berlin):
         left = zone.cluster.ssh("ceph config-key ls; ceph auth ls; systemctl list-units")
         assert re.findall("world|europe|paris|berlin", left) == []
-    sure = "--yes-i-really-really-mean-it"
-    paris.cluster.ssh("; ".join(f"ceph osd pool rm {name} {name} {sure}" for name in kept))
 
 
 def test_a_deleted_zone_comes_back_in_shared_pools(east: SmallCluster) -> None:
@@ -385,5 +391,4 @@ def test_a_deleted_zone_comes_back_in_shared_pools(east: SmallCluster) -> None:
         client.delete_object(Bucket=bucket, Key="tower")
         client.delete_bucket(Bucket=bucket)
     checked(zone.ask("delete", MARIE, *PARIS, "--yes"))
-    for name in ("s3-meta", "s3-data"):
-        east.ssh(f"ceph osd pool rm {name} {name} --yes-i-really-really-mean-it")
+    remove_pools(east, "s3-meta", "s3-data")
