@@ -2,7 +2,6 @@
 
 import json
 import shlex
-from functools import partial
 
 from tests.laws.cases import ByHand, Client, Edit, Mistake, Row, document
 
@@ -104,10 +103,23 @@ DOCS = {"pseudoPath": "/docs", "filesystemName": "home", "path": "/docs"}
 NESTED = {"pseudoPath": "/docs/old", "filesystemName": "home", "path": "/archive"}
 
 
-def _nfs(script: str, client: Client) -> list[str]:
+def _use_nfs(client: Client) -> list[str]:
+    """Return the size of the note in each export, and whether a new file is accepted.
+
+    For 90 seconds after a restart a server opens no file, and asks its clients to wait.
+    """
     address = client.address("rook-ceph-nfs-office-a")
-    url = f'url() {{ echo "nfs://{address}$1?version=4&uid=0&gid=0"; }}'
-    return client.sh(f"{url}\n{script}").split()
+    return client.sh(f"""
+        url() {{ echo "nfs://{address}$1?version=4&uid=0&gid=0"; }}
+        for path in /docs /docs/old; do
+          timeout 20 nfs-ls "$(url $path)" | awk '$6 == "note" {{ print $5 }}'
+        done
+        new=$(url /docs/$(date +%s%N))
+        case $(timeout 20 nfs-cp /etc/passwd "$new" 2>&1) in
+          *copied*) timeout 20 nfs-cat "$new" | cmp - /etc/passwd; echo writable;;
+          *NFS4ERR_GRACE*) echo writable;;
+          *NFS4ERR_ROFS*) echo read-only;;
+        esac""").split()
 
 
 def _exports(client: Client) -> dict[str, object]:
@@ -121,26 +133,20 @@ def _exports(client: Client) -> dict[str, object]:
 _NFS = Row(
     manifest=document("CephNFS", "office", server={"active": 1}, exports=[DOCS, NESTED]),
     needs=[FILESYSTEM],
-    fill=in_filesystem("write('/docs/note', b'new '); write('/archive/note', b'old ')")
+    fill=in_filesystem("write('/docs/note', b'new'); write('/archive/note', b'older')")
     + "; "
     + in_filesystem("fs.symlink('archive', '/fresh'); fs.rename('/fresh', '/link')"),
-    use=partial(
-        _nfs,
-        """
-        for path in /docs/note /docs/old/note; do timeout 20 nfs-cat "$(url $path)"; done
-        timeout 20 nfs-cp /etc/passwd "$(url /docs/$(date +%s%N))" 2>&1 | grep -om1 'copied\\|_ROFS'
-        """,
-    ),
-    sees=["new", "old", "copied"],
+    use=_use_nfs,
+    sees=["3", "5", "writable"],
     shape=_exports,
     daemons=["nfs"],
     short=True,
     edits={
         "read only": Edit(
-            spec={"exports": [DOCS | {"readOnly": True}, NESTED]}, sees=["new", "old", "_ROFS"]
+            spec={"exports": [DOCS | {"readOnly": True}, NESTED]}, sees=["3", "5", "read-only"]
         ),
         "moved": Edit(
-            spec={"exports": [DOCS | {"path": "/archive"}, NESTED]}, sees=["old", "old", "copied"]
+            spec={"exports": [DOCS | {"path": "/archive"}, NESTED]}, sees=["5", "5", "writable"]
         ),
     },
     mistakes={
