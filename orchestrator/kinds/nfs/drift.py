@@ -56,6 +56,17 @@ class InCeph:
             return f"{mounts.get(stored.user, 0)} of {serving} running servers have loaded it"
         return problem
 
+    def would_hide_others(self, export: Export) -> bool:
+        """Return whether the export must be made anew, above one that servers have loaded."""
+        stored = self.exports.get(export.pseudo_path)
+        stays = (
+            stored is not None
+            and (stored.filesystem, stored.path) == (export.filesystem_name, export.path)
+            and stored.has_key
+            and not self.has_lost_directory(export)
+        )
+        return not stays and any(path.startswith(f"{export.pseudo_path}/") for path in self.exports)
+
     def has_lost_filesystem(self, export: Export) -> bool:
         stored = self.exports.get(export.pseudo_path)
         return stored is not None and stored.filesystem not in known.filesystems(self._cluster)

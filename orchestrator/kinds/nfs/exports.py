@@ -57,6 +57,8 @@ def to_write(
         is_missing = in_ceph.lacks(export)
         if not recorded and not is_missing:
             reason += f"; {takeover.if_exists_message(child)}"
+        if in_ceph.would_hide_others(export):
+            reason += "; the servers restart afterwards, for the exports below it"
         action = Action.UPDATE if recorded and not is_missing else Action.CREATE
         change = Change(action=action, subject=_subject(name, export.pseudo_path), reason=reason)
         if is_current and in_ceph.has_lost_directory(export):

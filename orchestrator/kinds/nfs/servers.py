@@ -63,7 +63,7 @@ def count_serving(name: str, facts: Facts) -> int:
 def settings(name: str, spec: NfsSpec, facts: Facts) -> dict[str, Any]:
     """Return the settings that an NFS server reads only when it starts.
 
-    `remount` changes when a filesystem or the pool `.nfs` was made again under running servers.
+    `remount` changes with what running servers cannot follow, such as a filesystem made again.
     """
     level = spec.server.log_level or "NIV_INFO"
     own = {"port": spec.server.port, "log_level": level, "principal": spec.principal}

@@ -5,6 +5,7 @@ from __future__ import annotations
 import errno
 import json
 import time
+import uuid
 from functools import partial
 from operator import methodcaller
 from typing import TYPE_CHECKING, Any, NamedTuple
@@ -68,6 +69,7 @@ class Exports:
     def keep(self, given: Sequence[Export]) -> Iterator[str]:
         """Make the changes, and yield a message for each export that fails."""
         wanted = [export for export in given if export["state"] == "present"]
+        wanted.sort(key=lambda export: export["pseudo_path"])  # an export before those below it
         leaving = [export for export in given if export["state"] == "absent"]
         failures = dict(self._each(self._ensure, wanted))
         if lacking := [path for path in failures if path not in self._in_mgr]:
@@ -96,17 +98,16 @@ class Exports:
         name = f"{self._cluster}{path}"
         record = made_objects.Record(self._client, KIND, name, self._pool, check=self._check)
         record.claim(exists=bool(stored), differences=[] if export["take_over"] else differing)
-        before, root = self._recorded_root(path), self._ensure_root(export)
+        stays = bool(stored and path in self._in_mgr and not exports.moves(stored, wanted))
+        before, root = self._recorded_root(path), self._ensure_root(export, follow=stays)
         self._ensure_mount_points(path, {**self._in_mgr, path: wanted})
         is_same_root = before is None or self._check or before[:2] == root[:2]
         if before and is_same_root:
             root = before
-        stays = bool(stored and path in self._in_mgr and not exports.moves(stored, wanted))
         is_remade = before is not None and before.filesystem_id != root.filesystem_id
         if stays and (is_remade or export["new_filesystem"]):
-            # Only a restart ends the servers' mount of the former filesystem.
-            self._write(REMOUNT, self._cluster, str(root.filesystem_id))
-            self._awaits_restart = is_same_root = True
+            self._ask_for_restart()  # nothing else ends the servers' mount of the former filesystem
+            is_same_root = True
         if not (stays and is_same_root and self._in_pool[path]["has_key"]):
             self._create({**wanted, "export_id": self._free_id(root.export_id)})
         elif differing:
@@ -118,6 +119,8 @@ class Exports:
     def _create(self, document: Export) -> None:
         """Create an export. One with the same pseudo path goes, and comes back after a refusal."""
         former = self._in_mgr.get(document["pseudo"])
+        if any(path.startswith(f"{document['pseudo']}/") for path in self._in_pool):
+            self._ask_for_restart()  # in a running server, a new export hides those below it
         if former:
             self._delete(document["pseudo"])
             self._has_replaced = True
@@ -158,8 +161,8 @@ class Exports:
         text = self._records.get(f"{ROOT}/{self._cluster}{path}")
         return Root(*map(int, text.split("-"))) if text else None
 
-    def _ensure_root(self, export: Export) -> Root:
-        inode, is_new = self._ensure_directory(export["filesystem"], export["path"])
+    def _ensure_root(self, export: Export, *, follow: bool) -> Root:
+        inode, is_new = self._ensure_directory(export["filesystem"], export["path"], follow=follow)
         return Root(self._filesystems.get(export["filesystem"], 0), inode, 0, int(is_new))
 
     def _ensure_mount_points(self, changed: str, listed: Mapping[str, Export]) -> None:
@@ -169,19 +172,25 @@ class Exports:
             if parent and listed[parent]["fsal"].get("fs_name") in self._filesystems:
                 self._ensure_directory(listed[parent]["fsal"]["fs_name"], directory)
 
-    def _ensure_directory(self, filesystem: str, path: str) -> tuple[int, bool]:
+    def _ensure_directory(
+        self, filesystem: str, path: str, *, follow: bool = False
+    ) -> tuple[int, bool]:
         if self._check:
             return 0, False  # the filesystem may not exist yet
         if filesystem not in self._filesystems:
             raise CephError(errno.ENOENT, f"there is no filesystem {filesystem}")
         inode, is_new = self._client.call(
-            partial(file_trees.ensure_directory, filesystem=filesystem, path=path)
+            partial(file_trees.ensure_directory, filesystem=filesystem, path=path, follow=follow)
         )
         if is_new:
             self.done.append(f"create directory {path} of filesystem {filesystem}")
         return inode, is_new
 
     # Servers
+
+    def _ask_for_restart(self) -> None:
+        self._write(REMOUNT, self._cluster, uuid.uuid4().hex)
+        self._awaits_restart = True
 
     def _wait_for_servers(self, written: Sequence[Export]) -> Iterator[tuple[str, str]]:
         waiting = [export for export in written if export["servers"]]

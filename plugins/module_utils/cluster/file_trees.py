@@ -35,10 +35,19 @@ def describe(
         }
 
 
-def ensure_directory(connection: Any, filesystem: str, path: str) -> tuple[int, bool]:  # noqa: ANN401 - rados.Rados
-    """Create a directory with its parents. Return its inode, and whether it is new."""
+def ensure_directory(
+    connection: Any,  # noqa: ANN401 - rados.Rados
+    filesystem: str,
+    path: str,
+    *,
+    follow: bool,
+) -> tuple[int, bool]:
+    """Create a directory with its parents. Return its inode, and whether it is new.
+
+    With `follow`, a symbolic link to a directory will do.
+    """
     with _mounted(connection, filesystem) as tree:
-        return tree.ensure(path)
+        return tree.ensure(path, follow=follow)
 
 
 @contextlib.contextmanager
@@ -69,16 +78,16 @@ class _Tree:
     def __init__(self, files: Any, name: str) -> None:  # noqa: ANN401 - cephfs.LibCephFS
         self._files, self._name = files, name
 
-    def ensure(self, path: str) -> tuple[int, bool]:
-        if inode := self._inode(path):
+    def ensure(self, path: str, *, follow: bool) -> tuple[int, bool]:
+        if inode := self._inode(path, follow=follow):
             return inode, False
         with _ignoring(errno.EEXIST, errno.ENOTDIR):
             self._files.mkdirs(path.encode(), 0o755)
-        if inode := self._inode(path):
+        if inode := self._inode(path, follow=follow):
             return inode, True
         raise NotADirectoryError(
-            f"{path} of filesystem {self._name} must be a directory, but a file is in its place. "
-            "Correct the path, or move the file"
+            f"{path} of filesystem {self._name} must be a directory, but a file or link is in its "
+            "place. Correct the path, or move the file"
         )
 
     def directory(self, path: str) -> dict[str, Any] | None:
@@ -114,10 +123,10 @@ class _Tree:
         # The attribute has the form `cluster_id=FSID fs_id=NUMBER`.
         return self._attribute("/", "ceph.mirror.info").partition(" ")[0].partition("=")[2]
 
-    def _inode(self, path: str) -> int:
+    def _inode(self, path: str, *, follow: bool = True) -> int:
         """Return the inode of a directory, or 0 if there is no directory."""
         with _ignoring(errno.ENOENT, errno.ENOTDIR):
-            entry = self._files.stat(path.encode())
+            entry = self._files.stat(path.encode(), follow_symlink=follow)
             return int(entry.st_ino) if stat.S_ISDIR(entry.st_mode) else 0
         return 0
 

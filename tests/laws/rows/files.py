@@ -152,15 +152,15 @@ _NFS = Row(
     mistakes={
         "path of a file": Mistake(
             spec={"exports": [DOCS | {"path": "/docs/note"}, NESTED]},
-            says="a file is in its place",
+            says="must be a directory",
             short=True,
         ),
         "path of a link": Mistake(
-            spec={"exports": [DOCS, NESTED | {"path": "/link"}]}, says="is not a dir"
+            spec={"exports": [DOCS, NESTED | {"path": "/link"}]}, says="must be a directory"
         ),
         "renamed onto a file": Mistake(
             spec={"exports": [DOCS, NESTED | {"pseudoPath": "/docs/note"}]},
-            says="a file is in its place",
+            says="must be a directory",
         ),
     },
     by_hand={

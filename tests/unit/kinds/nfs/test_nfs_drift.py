@@ -81,3 +81,8 @@ def test_unread_exports_are_not_missing():
 def test_an_export_stays_while_its_successor_is_blocked():
     plan = planned(seen(), nfs(exports=[{"pseudoPath": "/new", "filesystemName": "flies"}]))
     assert (lines(plan), codes(plan.blocked)) == ([], ["NfsExportWaits"])
+
+
+def test_a_new_export_above_another_one_announces_a_restart():
+    (change,) = planned(seen({"/docs/sub": STORED}), SHARES).changes
+    assert "the servers restart afterwards" in change.reason
