@@ -1,0 +1,86 @@
+"""Test the look at RADOS objects that Ceph 20.2.4 has written. Their keys are replaced."""
+
+import base64
+import errno
+import json
+import time
+from pathlib import Path
+from types import SimpleNamespace
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import owned
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import store_view
+
+ACCOUNT = "RGW00000000000000042"
+RECORDS = {"CephObjectStoreAccount/laws/sales": f"5e/{ACCOUNT}/root-sales-3"}
+MONS = {"osd dump": {"pools": [{"pool_name": ".rgw.root"}]}, "status": {"health": {"checks": {}}}}
+
+
+class Pool:
+    def __init__(self, places, name):
+        self._places, self._name, self._objects = places, name, {}
+
+    def set_namespace(self, namespace):
+        self._objects = self._places.get(f"{self._name}:{namespace}", {})
+
+    def list_objects(self):
+        return [SimpleNamespace(key=name) for name in self._objects]
+
+    def get_xattrs(self, name):
+        if name not in self._objects:
+            raise OSError(errno.ENOENT, name)
+        return {key: base64.b64decode(text) for key, text in self._objects[name].items()}
+
+    def read(self, name, most):
+        return self.get_xattrs(name)["data"][:most]
+
+
+@pytest.fixture
+def places():
+    return json.loads(Path(__file__).with_name("zone_of_ceph_20.json").read_text())
+
+
+def look(places, records=(), claimed=(), *, thorough=False):
+    rados = SimpleNamespace(open_ioctx=lambda name: Pool(places, name))
+    client = SimpleNamespace(call=lambda work, _seconds: work(rados))
+    made = {
+        f"ceph-orchestrator/made/{key}": text for key, text in (RECORDS | dict(records)).items()
+    }
+    return store_view.query(client, MONS, made, claimed, thorough=thorough)["stores"]["laws"]
+
+
+def test_an_account_and_its_user_are_read_without_keys(places):
+    store = look(places)
+    assert store["accounts"] == {ACCOUNT: {"name": "sales"}}
+    assert store["users"]["root-sales"] == {
+        "account_id": ACCOUNT,
+        "caps": {},
+        "display_name": "root-sales",
+        "keys": [owned.digest("S" * 40)],
+        "max_buckets": 1000,
+        "operations": "read, write, delete",
+        "suspended": False,
+    }
+
+
+def test_each_turn_sees_what_is_gone(places, monkeypatch):
+    monkeypatch.setattr(store_view, "IN_ONE_TURN", 1)
+    monkeypatch.setattr(time, "time", lambda: 0)
+    records = {f"CephObjectStoreUser/laws/{name}": "5e-3" for name in ("alice", "bob")}
+    assert look(places, records)["users"] == {"alice": None, "bob": None}
+    assert look(places, records, thorough=True)["users"]["root-sales"]
+
+
+def test_a_claim_without_a_record_is_looked_for(places):
+    assert look(places, claimed=[("laws", "of-rook", "obc-1")])["buckets"] == {"of-rook": None}
+
+
+def test_a_user_on_the_way_from_the_master_zone_is_not_lost(places):
+    records = {"CephObjectStoreUser/laws/bob": "5e-3", "SentToMaster/laws": str(time.time())}
+    assert look(places, records)["users"] == {}
+
+
+@pytest.mark.parametrize("data", [b"\3\3\0\0\0\0", b"\2\1\xff\0\0\0"])
+def test_an_unknown_encoding_is_not_a_missing_thing(places, data):
+    places["laws.rgw.meta:accounts"][f"account.{ACCOUNT}"]["data"] = base64.b64encode(data)
+    assert list(look(places)) == ["error"]
