@@ -206,6 +206,7 @@ def _warn_once(text: str) -> None:
     log.warning(text)
 
 
+@cache  # one for all, because it remembers the text that each Event has
 def event_writer(connection: Connection) -> Tell:
     """Return a function that writes Kubernetes Events.
 
