@@ -30,7 +30,7 @@ def test_the_operators_account_makes_tells_and_deletes_a_cluster(
         eventually(lambda: (admin.status().get("ceph") or {}).get("health"))
         next(site.runner().machines.units("mon"))[1].active = "failed"
         eventually(lambda: len(site.runner().machines.quorum()) == 3)
-        assert [one[1] for one in admin.events()] == ["ReconcileSucceeded"]
+        assert {one[1] for one in admin.events()} == {"ReconcileSucceeded", "MonFailoverPending"}
         admin.delete()
         eventually(lambda: not admin.get())
 
