@@ -84,3 +84,17 @@ def test_a_user_on_the_way_from_the_master_zone_is_not_lost(places):
 def test_an_unknown_encoding_is_not_a_missing_thing(places, data):
     places["laws.rgw.meta:accounts"][f"account.{ACCOUNT}"]["data"] = base64.b64encode(data)
     assert list(look(places)) == ["error"]
+
+
+def test_buckets_and_topics_are_read(places):
+    claimed = [("laws", name, "obc-1") for name in ("claimed", "watched")]
+    store = look(places, {"CephBucketTopic/laws/default/first": "5e-3"}, claimed)
+    bucket, (notification,) = (
+        store["buckets"]["claimed"],
+        store["buckets"]["watched"]["notifications"],
+    )
+    assert (bucket["max_size"], bool(bucket["lifecycle"])) == (1_000_000_512, True)
+    assert json.loads(bucket["policy"])["Statement"][0]["Resource"] == "arn:aws:s3:::claimed/locked"
+    assert (notification["topic"], notification["events"]) == ("first", ["s3:ObjectCreated:*"])
+    assert store["topics"]["first"]["persistent"] == owned.digest("true")
+    assert "http:" not in json.dumps(store)
