@@ -67,6 +67,12 @@ def test_a_device_without_a_link_is_named_by_its_path():
     assert found == ("NoDevices", "store-a", f"{whole}/dev/loop1: holds ext4")
 
 
+def test_a_node_that_was_not_scanned_yet_is_not_called_diskless():
+    seen = facts.empty()
+    nodes = (replace(host, pods=True, devices=()) for host in seen.hosts.values())
+    assert not [note for note in notices(facts.changed(seen, *nodes)) if note[0] == "NoDevices"]
+
+
 def test_a_host_without_any_disk_is_named():
     assert notices(on("store-a", kept=False)) == [
         (
