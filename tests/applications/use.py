@@ -13,6 +13,7 @@ from typing import Any
 
 from tests.waiting import eventually
 
+PYTHON = "$(sed --quiet '1s/^#! *//p' /usr/bin/ceph)"  # this one has Ceph's libraries
 HERE = Path(__file__).parent
 RESOURCES = HERE / "resources.yaml"
 MARK = "/tmp/writing"  # noqa: S108 - on a throw-away host
@@ -41,8 +42,7 @@ def active_mds(shell: Shell) -> dict[str, Any]:
 
 
 def files(shell: Shell, *words: str) -> str:
-    python = "$(sed --quiet '1s/^#! *//p' /usr/bin/ceph)"  # this one has Ceph's libraries
-    return shell(f"{python} -c {quote((HERE / 'files_client.py').read_text())} {' '.join(words)}")
+    return shell(f"{PYTHON} -c {quote((HERE / 'files_client.py').read_text())} {' '.join(words)}")
 
 
 def write_files_while_the_mds_dies(shell: Shell, kill: Callable[[str], object]) -> str:

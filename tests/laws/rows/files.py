@@ -3,6 +3,7 @@
 import json
 import shlex
 
+from tests.applications.use import PYTHON
 from tests.laws.cases import ByHand, Client, Edit, Mistake, Row, document
 
 POOL = {"replicated": {"size": 3, "requireSafeReplicaSize": True}}
@@ -31,7 +32,7 @@ def read(path): return fs.read(fs.open(path, "r"), 0, 99).decode()
 try: {statements}
 finally: fs.shutdown()
 """
-    return f"timeout 30 python3 -c {shlex.quote(program)}"
+    return f"timeout 30 {PYTHON} -c {shlex.quote(program)}"
 
 
 def _filesystem_shape(client: Client) -> list[object]:
