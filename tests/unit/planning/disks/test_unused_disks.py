@@ -68,7 +68,7 @@ def test_a_device_without_a_link_is_named_by_its_path():
 
 
 def test_a_node_that_was_not_scanned_yet_is_not_called_diskless():
-    seen = facts.empty()
+    seen = facts.empty("store-a")
     nodes = (replace(host, pods=True, devices=()) for host in seen.hosts.values())
     assert not [note for note in notices(facts.changed(seen, *nodes)) if note[0] == "NoDevices"]
 
