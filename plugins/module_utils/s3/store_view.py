@@ -159,5 +159,5 @@ def _without_keys(user: Raw) -> Raw:
 
 def _is_revoked(binding: Raw, user: Raw) -> bool:
     """Return whether the user has lost the keys that the claim's applications were given."""
-    valid = (bucket_files.digest(binding, *pair) for pair in user["keys"].items())
+    valid = {bucket_files.digest(binding, *pair) for pair in user["keys"].items()}
     return binding.get("file") not in valid
