@@ -13,7 +13,7 @@ from tests.contract.paths import ROOT
 PAGE = ROOT / "docs" / "troubleshooting.md"
 SOURCES = ROOT / "orchestrator"
 CODE = re.compile(r"[A-Z][a-z]+(?:[A-Z][a-z]+)*")
-FIELDS = frozenset({"code", "refusal"})
+FIELDS = frozenset({"code", "CODE", "refusal"})
 
 
 def of_source() -> set[str]:
