@@ -5,14 +5,14 @@ from collections.abc import Iterator
 
 import yaml
 
-from orchestrator.controller.manager import NOT_EVERYWHERE, OWNED
+from orchestrator.controller.manager import NOT_EVERYWHERE, OWNED, VOLUME_CLAIM
 from orchestrator.kinds.table import CHILDREN, KINDS
 from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, NODE, Kind
 from tests.contract.paths import ROOT
 
 RBAC = ROOT / "deploy" / "rbac" / "operator.yaml"
 CHILD_KINDS = tuple(Kind(kind.api_version, kind.name) for kind in CHILDREN)
-WATCHED = (CEPH_CLUSTER, NODE, *OWNED, *NOT_EVERYWHERE, *CHILD_KINDS)
+WATCHED = (CEPH_CLUSTER, NODE, VOLUME_CLAIM, *OWNED, *NOT_EVERYWHERE, *CHILD_KINDS)
 
 
 def rights() -> Iterator[tuple[str, str, frozenset[str]]]:
