@@ -110,6 +110,7 @@ def _objects(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
     for name in variables.targets:
         machine = ceph.machines[str(name)]
         for mds in variables.hosts[name].get("mds_daemons", ()):
+            yield lambda mds=mds: ceph.users.add(f"mds.{mds['id']}")
             yield lambda machine=machine, mds=mds: machine.daemon("mds", mds["id"], fsid)
             yield lambda machine=machine, mds=mds: daemons.start(
                 ceph, machine, "mds", mds["id"], mds["record"]
@@ -121,6 +122,7 @@ def _objects(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
         for mds in variables.hosts[name].get("mds_removed", ()):
             yield lambda machine=machine, mds=mds: machine.stop(f"mds.{mds['id']}")
             yield lambda machine=machine, mds=mds: machine.forget(f"mds.{mds['id']}", "delete")
+            yield lambda mds=mds: ceph.users.discard(f"mds.{mds['id']}")
     for option in extra.get("mds_removed_settings", ()):
         yield lambda option=option: ceph.store.remove(option)
     yield from _clients(ceph, variables)

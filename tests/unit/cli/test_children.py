@@ -63,7 +63,8 @@ def test_a_run_makes_it_and_then_nothing_is_to_be_done(orchestrator, beside):
 def test_a_filesystem_is_made_grows_shrinks_and_goes_with_its_cluster(orchestrator, beside):
     for active in (1, 2, 1):
         beside(FILES.replace("activeCount: 1", f"activeCount: {active}"))
-        assert orchestrator("run", "-f", "F", "-i", "I").exit_code == 0
+        result = orchestrator("run", "-f", "F", "-i", "I")
+        assert result.exit_code == 0, result.output
         result = orchestrator("plan", "-f", "F", "-i", "I", "-o", "json")
         assert json.loads(result.stdout)["steps"] == []
 

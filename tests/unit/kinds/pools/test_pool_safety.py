@@ -66,7 +66,9 @@ def test_less_safety_is_told_and_not_asked_about(spec, risk):
 @pytest.mark.parametrize("kind", OWNERS)
 def test_one_copy_needs_consent_in_each_kind_with_pools(kind):
     pool = replace(IMAGES, name=OWNERS[kind], owner=f"{kind}=images")
-    (change,) = (c for c in changes({"replicated": {"size": 1}}, pool, kind) if c.needs_consent)
+    filesystem = Filesystem(name="images", metadata_pool="images-metadata")
+    planned = changes({"replicated": {"size": 1}}, pool, kind, filesystems=(filesystem,))
+    (change,) = (change for change in planned if change.needs_consent)
     assert change.warning == f"with the new size of pool {pool.name}, {ONE_COPY}"
     assert change.reason == "1 copy instead of 3; about 2.0 KiB become free"
 

@@ -66,13 +66,22 @@ def test_a_driver_outside_the_namespace_of_the_operator_is_refused(objects, monk
         apply(DRIVER)
 
 
+def test_no_gateway_is_replaced_for_a_configmap_that_is_missing(objects):
+    apply(GATEWAYS)
+    before = copy.deepcopy(objects)
+    with pytest.raises(api.KubernetesError, match="without ConfigMap own"):
+        apply(GATEWAYS, configMapRef="own")
+    assert objects == before
+
+
 def test_the_settings_of_the_pod_reach_the_deployment(objects):
+    objects["ConfigMap", "own"] = {"metadata": {"name": "own"}}
     probe = {"probe": {"periodSeconds": 7}}
     marks = {"labels": {"team": "a", "app": "other"}, "annotations": {"note": "b"}}
     apply(GATEWAYS, configMapRef="own", livenessProbe=probe, priorityClassName="high", **marks)
     template = objects["Deployment", A]["spec"]["template"]
     metadata, pod = template["metadata"], template["spec"]
-    assert sorted(objects) == [("Deployment", A), ("Service", A)]
+    assert sorted(objects) == [("ConfigMap", "own"), ("Deployment", A), ("Service", A)]
     assert (metadata["labels"]["team"], metadata["labels"]["app"]) == ("a", "rook-ceph-nvmeof")
     assert (metadata["annotations"]["note"], pod["priorityClassName"]) == ("b", "high")
     assert pod["volumes"][-1]["configMap"]["name"] == "own"
