@@ -141,7 +141,6 @@ def storage(monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
         lab(path / ".lab-molecule-site", "down")
 
 
-@pytest.mark.long
 def test_a_users_change_of_manifests_is_tried(storage: Path) -> None:
     text = molecule(*SITE, "test", "-s", "site", "--destroy", "never", cwd=storage)
     seen_through("site", text, ("prepare", "converge", "idempotence", "verify"))

@@ -34,7 +34,7 @@ from tests.e2e.mirrored_clusters import (
 from tests.e2e.site import checked
 from tests.e2e.small_clusters import SmallCluster
 
-pytestmark = [pytest.mark.long, pytest.mark.usefixtures("tokens")]
+pytestmark = pytest.mark.usefixtures("tokens")
 
 RBD_MIRROR, FS_MIRROR = "ceph-rbd-mirror@rbd-mirror.a", "cephfs-mirror@fs-mirror"
 
@@ -78,6 +78,7 @@ def test_the_status_has_the_time_of_the_last_copy(east: SmallCluster, west: Smal
     assert _last_copies(status_when(west, RECEIVING, {VMS: "OK"}))[0] >= began
 
 
+@pytest.mark.long
 def test_what_stops_the_copying_at_the_peer_is_a_note(
     east: SmallCluster, west: SmallCluster
 ) -> None:
@@ -96,6 +97,7 @@ def test_what_stops_the_copying_at_the_peer_is_a_note(
     assert [note["code"] for note in plan["notices"]].count("ReplicationStuck") == 2
 
 
+@pytest.mark.long
 def test_refused_tokens_leave_the_peers_as_they_were(
     east: SmallCluster, tokens: dict[str, dict[str, str]]
 ) -> None:
@@ -115,6 +117,7 @@ def test_refused_tokens_leave_the_peers_as_they_were(
     assert "nothing to do" in checked(east.orchestrator("plan", documents=SENDING))
 
 
+@pytest.mark.long
 def test_keys_of_peers_that_were_removed_by_hand_come_back(
     east: SmallCluster, west: SmallCluster
 ) -> None:
@@ -130,6 +133,7 @@ def test_keys_of_peers_that_were_removed_by_hand_come_back(
     until(lambda: "restarted" in Data(west).snapshots())
 
 
+@pytest.mark.long
 def test_a_lost_primary_comes_back_and_overwrites_nothing(
     east: SmallCluster, west: SmallCluster
 ) -> None:
@@ -157,6 +161,7 @@ def test_a_lost_primary_comes_back_and_overwrites_nothing(
     assert east.ssh("grep -ac 'never sent' disk.rescued; rm disk.rescued").strip() == "1"
 
 
+@pytest.mark.long
 def test_the_old_primary_becomes_the_copy(east: SmallCluster, west: SmallCluster) -> None:
     send_the_directory_back(east, west)
     west.ssh(f"rbd mirror image snapshot {DISK}")
@@ -168,6 +173,7 @@ def test_the_old_primary_becomes_the_copy(east: SmallCluster, west: SmallCluster
     until(lambda: Data(east).read_disk(0) == "newer")
 
 
+@pytest.mark.long
 def test_a_peer_that_is_made_anew_is_named_and_can_be_filled_again(
     east: SmallCluster, west: SmallCluster
 ) -> None:
