@@ -1,0 +1,75 @@
+"""Names what a line of the plan is about, such as a daemon, a pool, or the size of a pool."""
+
+from enum import StrEnum
+from typing import Self
+
+from orchestrator.model.daemon_types import DaemonType
+
+
+class Noun(StrEnum):
+    """What a subject is, unless it is a daemon. The value shows how its name is written."""
+
+    ACCOUNT = "account {}"
+    BUCKET = "bucket {}"
+    BUCKET_CLAIM = "bucket claim {}"
+    CRON_JOB = "CronJob {}"
+    CRUSH_RULE = "CRUSH rule {}"
+    DEPLOYMENT = "Deployment {}"
+    EXPORT = "export {}"
+    FILESYSTEM = "filesystem {}"
+    GROUP = "group {}"
+    HEALTH_CHECK = "health {}"
+    JOB = "Job {}"
+    MGR_MODULE = "mgr module {}"
+    NAMESPACE = "namespace {}"
+    NFS_CLUSTER = "NFS cluster {}"
+    NOTIFICATION = "notification {}"
+    OBJECT_STORE = "object store {}"
+    OPTION = "config {}"
+    POOL = "pool {}"
+    REALM = "realm {}"
+    SECRET = "Secret {}"  # noqa: S105 - a kind
+    TOPIC = "topic {}"
+    USER = "user {}"
+    VOLUME_CLAIM = "claim {}"
+    ZONE = "zone {}"
+    ZONE_GROUP = "zone group {}"
+    # These names speak for themselves.
+    DEVICE = "device"
+    FILE = "file"
+    PACKAGE = "package"
+    SERVICE = "service"
+    PART = "part"
+    """A setting or other part of a larger subject, or of the cluster."""
+
+
+class Subject(str):  # noqa: SLOT000 - it has attributes
+    """A noun, a name, and the subject that it belongs to.
+
+    Like a member of a StrEnum, it is also its own text: `mon.a`, `size of pool images`. The text is
+    printed, stored and compared as a whole. To learn what it names, code asks the attributes.
+    """
+
+    noun: Noun | DaemonType
+    name: str
+    of: "Subject | None"
+
+    def __new__(
+        cls, noun: Noun | DaemonType, name: str | int, of: "Subject | None" = None, link: str = "of"
+    ) -> Self:
+        form = f"{noun}.{{}}" if isinstance(noun, DaemonType) else noun
+        text = form.format(name) if "{}" in form else name
+        subject = super().__new__(cls, f"{text} {link} {of}" if of else text)
+        subject.noun, subject.name, subject.of = noun, str(name), of
+        return subject
+
+    def __deepcopy__(self, _memo: object) -> Self:
+        return self
+
+    def part(self, name: str, link: str = "of") -> "Subject":
+        return Subject(Noun.PART, name, self, link)
+
+    @property
+    def lineage(self) -> tuple["Subject", ...]:
+        """This subject, and all that it belongs to."""
+        return (self, *self.of.lineage) if self.of else (self,)
