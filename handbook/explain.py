@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 from handbook.fields import Field, fields, fields_and_sections
 from orchestrator.model.manifest.kind import Kind
-from orchestrator.model.manifest.support import Platform
+from orchestrator.model.platform import Platform
 from orchestrator.model.spec import KIND
 from orchestrator.model.spec.base import Section
 

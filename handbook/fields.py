@@ -10,7 +10,8 @@ from pydantic import BaseModel, TypeAdapter
 from pydantic.fields import FieldInfo
 
 from handbook import descriptions, wording
-from orchestrator.model.manifest.support import EFFECTS, GIVEN, Platform
+from orchestrator.model.manifest.support import EFFECTS, GIVEN
+from orchestrator.model.platform import Platform
 from orchestrator.model.spec.base import Section
 from orchestrator.model.spec.kube import KubeObject
 

@@ -3,7 +3,7 @@
 from handbook.fields import Field, fields
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.manifest.kind import Kind
-from orchestrator.model.manifest.support import Platform
+from orchestrator.model.platform import Platform
 
 FOLDER = "kinds"
 MADE = "The orchestrator makes what such an object describes."

@@ -225,7 +225,7 @@ def _plan(cluster: CephCluster, world: World, facts: Facts) -> Plan:
 def _packages(cluster: CephCluster, world: World, facts: Facts) -> package_plan.PackagePlan:
     """Plan the Ceph packages that hosts need for the CephCluster and its child resources."""
     failed = any(kind is PackageStep for kind, _, _ in world.given_up)
-    if cluster.deleting or world.errand or facts.in_kubernetes or failed:
+    if cluster.deleting or world.errand or facts.platform.has_one_image or failed:
         return package_plan.PackagePlan()
     return package_plan.plan_packages(
         Objects(cluster=cluster, children=world.children(cluster)), facts

@@ -58,7 +58,7 @@ def add_not_in_manifest_notices(plan: Plan, wanted: Objects, facts: Facts) -> Pl
 
     This covers only resources that we created and that still exist in Ceph.
     """
-    if facts.in_kubernetes:
+    if facts.platform.stores_objects:
         return plan  # in Kubernetes, users delete resources with kubectl
     named = {kind_and_ceph_name(child) for child in wanted.children}
     left = (child for child in created_resources(facts) if kind_and_ceph_name(child) not in named)

@@ -26,7 +26,7 @@ def plan_each(
     suggests an alternative, which the caller passes in the argument `instead`.
     """
     staying = [one for one in children if not one.deleting]
-    if not facts.in_kubernetes:
+    if not facts.platform.places_daemons:
         return ObjectPlan(notices=tuple(_no_equivalent(one, instead) for one in staying))
     plans = [plan_one(one) for one in staying]
     entries = [entry for one in plans for role in one.roles.values() for entry in role[_WANTED]]

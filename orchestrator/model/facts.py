@@ -23,6 +23,7 @@ from orchestrator.model.file_facts import Files
 from orchestrator.model.mirroring import Mirrored
 from orchestrator.model.names import DaemonName, Fsid, HostName, OsdId
 from orchestrator.model.packages import Packages, Policy
+from orchestrator.model.platform import Platform
 from orchestrator.model.realms import Realm
 from orchestrator.model.store_contents import ObjectStores
 from orchestrator.model.upgrade import Upgrade
@@ -912,9 +913,9 @@ class Facts:
         return replace(self, hosts=MappingProxyType({**self.hosts, **seen}), cluster=cluster)
 
     @property
-    def in_kubernetes(self) -> bool:
-        """Whether the daemons of the cluster run in pods."""
-        return any(host.pods for host in self.hosts.values())
+    def platform(self) -> Platform:
+        are_nodes = any(host.pods for host in self.hosts.values())
+        return Platform.KUBERNETES if are_nodes else Platform.HOSTS
 
     @property
     def claims(self) -> tuple[VolumeClaim, ...] | None:

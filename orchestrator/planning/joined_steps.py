@@ -22,7 +22,7 @@ def merge_creation_steps(steps: Sequence[Step], facts: Facts) -> tuple[Step, ...
     In Kubernetes, nothing is merged. There, the disks are examined while the mons are
     created. So the OSDs can be planned only after the step for the mons.
     """
-    parts = () if facts.in_kubernetes else _joinable_steps(steps)
+    parts = () if facts.platform.examines_disks_late else _joinable_steps(steps)
     if len(parts) < 2:  # noqa: PLR2004 - a single step cannot be joined
         return tuple(steps)
     return (_creation(parts), *steps[len(parts) :])

@@ -11,7 +11,8 @@ import pytest
 import yaml
 
 from handbook import commands, decisions, diagram, fields, kinds, pages
-from orchestrator.model.manifest.support import EFFECTS, GIVEN, Platform
+from orchestrator.model.manifest.support import EFFECTS, GIVEN
+from orchestrator.model.platform import Platform
 from orchestrator.model.spec import CephClusterSpec
 from tests.contract.paths import ROOT
 

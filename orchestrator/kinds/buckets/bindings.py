@@ -97,7 +97,7 @@ def recorded(claim: Claim, facts: Facts) -> Binding | None:
     claim gets the old binding only if its `bucketName` is the old bucket.
     """
     found = _read(f"{names.KIND}/{names.qualified(claim)}", facts)
-    if found is None or not facts.in_kubernetes:
+    if found is None or not facts.platform.stores_objects:
         return found
     return found if found.uid == claim.uid or found.bucket == claim.spec.bucket_name else None
 

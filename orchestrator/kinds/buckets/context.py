@@ -12,9 +12,9 @@ from dataclasses import dataclass, field
 
 from orchestrator.kinds.buckets import names
 from orchestrator.kinds.object_stores import contents
-from orchestrator.model.manifest.support import Platform
 from orchestrator.model.manifest.surroundings import Raw, Surroundings, text_at, texts_at, value_at
 from orchestrator.model.operator_settings import OperatorSettings
+from orchestrator.model.platform import Platform
 
 KEYS = ("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY")
 DIGEST = "ceph-orchestrator/digest"
@@ -109,7 +109,7 @@ def is_shut_out(claim: Raw, around: Surroundings) -> bool:
 
 def read(claim: Raw, around: Surroundings) -> Context:
     asked = _storage_class(claim, around)
-    if around.platform is Platform.HOSTS:
+    if not around.platform.stores_objects:
         return Context(settings=around.settings, storage_class=asked)
     place = text_at(claim, "metadata", "namespace"), text_at(claim, "metadata", "name")
     found = {kind: around.get(kind, *place) for kind in ("Secret", "ConfigMap")}
@@ -150,7 +150,7 @@ def is_bound_to(object_bucket: Raw, claim: Raw) -> bool:
 
 
 def _named_object_bucket(claim: Raw, around: Surroundings) -> Raw | None:
-    if around.platform is Platform.HOSTS:
+    if not around.platform.stores_objects:
         return None
     place = text_at(claim, "metadata", "namespace"), text_at(claim, "metadata", "name")
     return around.get("ObjectBucket", "", names.object_bucket_name(*place))

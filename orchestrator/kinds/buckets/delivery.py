@@ -53,7 +53,7 @@ def plan(
 
     `due` is true if this run changes the bucket, the user or the endpoint.
     """
-    if facts.in_kubernetes:
+    if facts.platform.has_secrets:
         return _plan_objects(claim, binding, facts, due=due, new_keys=new_keys)
     return _plan_files(claim, binding, facts, due=due)
 

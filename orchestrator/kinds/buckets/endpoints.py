@@ -24,7 +24,9 @@ def choose(store: Child[ObjectStoreSpec], present: Endpoint, facts: Facts) -> En
     known = list(_endpoints(store, facts))
     short = present[0].removesuffix(".cluster.local"), present[1]
     told = store.spec.hosting and store.spec.hosting.advertise_endpoint
-    unsure = not (told or facts.in_kubernetes or all(one.reachable for one in facts.hosts.values()))
+    unsure = not (
+        told or facts.platform.has_services or all(one.reachable for one in facts.hosts.values())
+    )
     return present if not known or short in known or (unsure and all(present)) else known[0]
 
 
@@ -32,7 +34,7 @@ def _endpoints(store: Child[ObjectStoreSpec], facts: Facts) -> Iterator[Endpoint
     spec = store.spec
     if spec.hosting and (told := spec.hosting.advertise_endpoint):
         yield told.dns_name, str(told.port)
-    elif facts.in_kubernetes:
+    elif facts.platform.has_services:
         ports = filter(None, (spec.gateway.secure_port, spec.gateway.port))
         yield from ((options.service_dns_name(store.key), str(port)) for port in ports)
     else:

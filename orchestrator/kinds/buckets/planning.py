@@ -89,7 +89,7 @@ def _located(work: _Work, locations: Mapping[str, Mapping[str, str]]) -> _Work:
 
 def _role_variables(work: Sequence[_Work], facts: Facts) -> dict[str, Any]:
     return {
-        "buckets_namespace": facts.namespace if facts.in_kubernetes else "",
+        "buckets_namespace": facts.namespace if facts.platform.stores_objects else "",
         "buckets_wanted": [one.entry for one in work if one.entry],
         "buckets_objects": [one.delivered.objects for one in work if one.delivered.objects],
     }
@@ -130,7 +130,7 @@ def _updated(claim: Claim, binding: Binding, store: Store | None, facts: Facts) 
     """
     present, asked = (binding.host, binding.port), claim.context.storage_class
     host, port = endpoints.choose(store, present, facts) if store else present
-    retain = binding.retain if facts.in_kubernetes else asked.reclaim_policy != "Delete"
+    retain = binding.retain if facts.platform.stores_objects else asked.reclaim_policy != "Delete"
     return replace(binding, host=host, port=port, retain=retain)
 
 

@@ -36,7 +36,7 @@ def plan(claim: Claim, facts: Facts) -> ObjectPlan:
     files = delivery.plan_removal(claim, facts)
     location = found_gateways.realm_input(binding.store, facts)
     variables = {
-        "buckets_namespace": facts.namespace if facts.in_kubernetes else "",
+        "buckets_namespace": facts.namespace if facts.platform.stores_objects else "",
         "buckets_removed": [{**planning.module_input(claim, binding), "location": location}],
         "buckets_released": [] if released else [names.qualified(claim)],
     }
@@ -53,7 +53,7 @@ def _file_says_retain(claim: Claim, facts: Facts) -> bool:
     The user may have changed the policy after the last run. Always False in Kubernetes.
     """
     asked = claim.context.storage_class
-    return not facts.in_kubernetes and bool(asked) and asked.reclaim_policy != "Delete"
+    return not facts.platform.stores_objects and bool(asked) and asked.reclaim_policy != "Delete"
 
 
 def _change(claim: Claim, binding: Binding) -> Change:

@@ -9,7 +9,6 @@ from orchestrator.kinds.buckets.spec import ClaimSpec
 from orchestrator.model import operator_settings
 from orchestrator.model.manifest.fields import suggest_name
 from orchestrator.model.manifest.problems import Finding
-from orchestrator.model.manifest.support import Platform
 from orchestrator.model.objects import Child
 
 _CLASS = ("spec", "storageClassName")
@@ -41,14 +40,14 @@ def _check_new(claim: Child[ClaimSpec], context: Context) -> Iterator[Finding]:
         for message, remedy in _class_mistakes(context.storage_class, context):
             yield Finding(_CLASS, message, remedy, name)
         yield from _check_bucket_name(claim, context.storage_class)
-    elif context.platform is Platform.HOSTS:
+    elif not context.platform.objects_may_follow:
         yield Finding(_CLASS, "is not a StorageClass in this file", "add the StorageClass", name)
     if len(names.object_bucket_name(claim.key.namespace, claim.key.name)) > _LONGEST_NAME:
         yield Finding(("metadata", "name"), "is too long for its ObjectBucket", "shorten it")
 
 
 def _class_mistakes(asked: BucketClass, context: Context) -> Iterator[tuple[str, str]]:
-    anywhere = context.platform is Platform.HOSTS and asked.is_for_ceph
+    anywhere = not context.platform.has_tenants and asked.is_for_ceph
     right = _provisioners(asked.namespace or "NAMESPACE", context.settings)
     if not (asked.store and asked.namespace):
         remedy = "give it the parameters objectStoreName and objectStoreNamespace"

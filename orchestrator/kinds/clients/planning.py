@@ -168,7 +168,7 @@ def _with_key_copies(
     - `user`: the plan so far for this Ceph user
     - `found`: the existing Ceph user, or None if this run creates or rotates the key
     """
-    if facts.in_kubernetes:
+    if facts.platform.has_secrets:
         work, notices = (
             secrets.plan_secret(client, found, facts),
             tuple(secrets.ignored_annotation_notices(client)),

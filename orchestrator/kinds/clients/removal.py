@@ -24,7 +24,7 @@ def plan(child: Child[ClientSpec], facts: Facts) -> ObjectPlan:
         return ObjectPlan(blocked=(planning.UNKNOWN,))
     keyrings = dict(_keyrings(entity, facts))
     there = next((one for one in facts.cluster.auth if one.entity == entity), None)
-    if facts.in_kubernetes and there and not planning.is_managed(there, facts.cluster):
+    if facts.platform.deletes_like_rook and there and not planning.is_managed(there, facts.cluster):
         if facts.cluster.made is None:
             return ObjectPlan(blocked=(planning.UNKNOWN,))
         return takeover.leave_in_ceph(f"user {entity}", revoke=f"ceph auth rm {entity}")

@@ -56,7 +56,7 @@ def _obstacle(client: Child[ClientSpec], facts: Facts) -> str:
     if facts.cluster is None or facts.cluster.intents is None:
         return "Ceph did not tell which generation the key has"
     if (
-        not facts.in_kubernetes
+        not facts.platform.has_secrets
         and keyrings.plan_files(client, access.ceph_user_name(client), None, facts).blocked
     ):
         return "one of its keyrings cannot be written now"

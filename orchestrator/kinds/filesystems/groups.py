@@ -49,7 +49,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
             if not obstacles:
                 changes.append(change)
                 entries.append(_entry_with_takeover(child, facts))
-    on_hosts = () if facts.in_kubernetes else children
+    on_hosts = () if facts.platform.stores_objects else children
     return ObjectPlan(
         changes=tuple(changes),
         roles={"subvolume_groups": {"subvolume_groups_wanted": entries}} if entries else {},

@@ -100,7 +100,7 @@ def was_created_by_others(name: str, cluster: Cluster | None) -> bool:
 
 def _mds(child: Child[FilesystemSpec], wanted: Objects, facts: Facts) -> Daemons:
     cluster = wanted.cluster.spec
-    if not facts.in_kubernetes:
+    if not facts.platform.places_daemons:
         ids = adoption.daemon_ids(child.annotations)
         return Daemons(
             name=child.key.name, spec=child.spec, cluster=cluster, facts=facts, adopted=ids
@@ -142,7 +142,7 @@ class _Judged:
             if self.found
             else outages.removed(self.name, [pool.name for pool in self.pools], facts.cluster)
         )
-        self.in_pods = facts.in_kubernetes
+        self.in_pods = facts.platform.places_daemons
         self.work = self.mds.plan.work
         self.held = bool(self.blocked or self.stored.blocked)
         self.surplus = () if self.held else self.mds.plan.surplus

@@ -46,7 +46,7 @@ def plan(child: Child[FilesystemSpec], facts: Facts) -> ObjectPlan:
     work = f"the search for subvolumes before filesystem {name} is deleted"
     if there and there.active and (held := failed_modules.blocking_reasons(facts, "volumes", work)):
         return ObjectPlan(blocked=held)
-    if facts.in_kubernetes and there and not planning.is_managed(there, cluster):
+    if facts.platform.deletes_like_rook and there and not planning.is_managed(there, cluster):
         return _leave_in_ceph(there, facts, cluster)
     entry: dict[str, Any] = {
         "name": name if data or there else "",
@@ -61,7 +61,7 @@ def plan(child: Child[FilesystemSpec], facts: Facts) -> ObjectPlan:
         Change(action=Action.REMOVE, subject=one, reason=_reason(one, child, cluster))
         for one in dict.fromkeys(subjects)
     )
-    hosts = () if facts.in_kubernetes else facts.daemons(DaemonType.MDS)
+    hosts = () if facts.platform.places_daemons else facts.daemons(DaemonType.MDS)
     return ObjectPlan(
         changes=changes,
         roles={ROLE: {VARIABLE: [entry]}} if changes else {},
@@ -131,7 +131,7 @@ def _storage_to_delete(
     if own:
         yield f"{_FILESYSTEM}{name}"
     named = {*(one.name for one in planning.wanted_pools(name, spec)), *_pools(own)}
-    owned = owners.managed_pools if facts.in_kubernetes else owners.created_pools
+    owned = owners.managed_pools if facts.platform.deletes_like_rook else owners.created_pools
     for pool in owned(planning.KIND, name, cluster):
         safe = pool.name in _pools(own) or owners.is_disposable(pool, cluster)
         of_others = _filesystems_by_pool(cluster).get(pool.name, set()) - {name}

@@ -28,7 +28,7 @@ def plan(kind: DaemonType, wanted: Objects, facts: Facts) -> ObjectPlan:
     child = next((one for one in children if one.key.name == first), None)
     if child is None:
         return ObjectPlan(blocked=refused)
-    if facts.in_kubernetes:
+    if facts.platform.places_daemons:
         own = daemons.plan_pods(kind, child, facts)
     else:
         own = daemons.plan_hosts(kind, child, wanted.cluster.spec, facts)

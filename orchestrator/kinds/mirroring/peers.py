@@ -87,9 +87,11 @@ def missing_tokens(
 
 
 def _missing(subject: str, name: str, facts: Facts) -> Reason:
-    where = "the cluster's namespace" if facts.in_kubernetes else "ceph_secrets of the inventory"
+    where = facts.platform.place_of_secrets("the cluster's namespace")
     text = f"{subject}: {where} has no Secret {name} with the key `token`. Copy it from the peer"
-    return Reason(code="PeerTokenMissing", message=text, transient=facts.in_kubernetes)
+    return Reason(
+        code="PeerTokenMissing", message=text, transient=facts.platform.objects_may_follow
+    )
 
 
 def _values(name: str, facts: Facts) -> Mapping[str, str]:

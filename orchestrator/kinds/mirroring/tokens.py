@@ -38,7 +38,7 @@ def plan_secret(child: Child[Any], target: Target, facts: Facts, *, renewed: boo
 
     `renewed` is true if this run changes the key in the token.
     """
-    if not facts.in_kubernetes:
+    if not facts.platform.has_secrets:
         return ObjectPlan()
     source = f"{target.key}/token"
     wanted = user_secrets.Wanted(

@@ -104,7 +104,9 @@ def without_filesystem(
             text += f"{export.filesystem_name}. Add a CephFilesystem, or correct filesystemName"
             if export.pseudo_path not in records(child.key.name, facts):
                 text += ". Until then, no export is removed"
-            yield Reason(code="NfsExportWaits", message=text, transient=facts.in_kubernetes)
+            yield Reason(
+                code="NfsExportWaits", message=text, transient=facts.platform.objects_may_follow
+            )
 
 
 def _subject(name: str, pseudo_path: str) -> str:

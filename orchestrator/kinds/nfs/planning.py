@@ -105,7 +105,7 @@ def _compare(children: Sequence[Child[NfsSpec]], wanted: Objects, facts: Facts) 
     """
     filesystems = usable_filesystem_names(wanted, facts)
     for child in children:
-        if facts.in_kubernetes:
+        if facts.platform.places_daemons:
             yield _Nfs(child, servers.plan_pods(child, facts), wanted, facts, filesystems)
             continue
         own = servers.host_set(child, wanted.cluster.spec, facts)

@@ -26,7 +26,7 @@ def plan(child: Child[NfsSpec], facts: Facts) -> ObjectPlan:
         return ObjectPlan(blocked=(Reason(code="NfsUnknown", message=f"{text}not answer"),))
     present = servers.existing(name, facts)
     work = [servers.removal(one, host, reason) for one, (host, _) in present.items()]
-    if facts.in_kubernetes:
+    if facts.platform.places_daemons:
         work = [replace(one, host=pod_daemons.ansible_host(facts)) for one in work]
     gone = [one for one in servers.recorded(name, facts) if one not in present]
     exported = list(exports.to_remove(name, (), facts))

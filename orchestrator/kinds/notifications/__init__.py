@@ -12,7 +12,7 @@ from orchestrator.kinds.notifications import (
 from orchestrator.kinds.notifications.spec import NotificationSpec, NotificationStatus
 from orchestrator.kinds.notifications.topic_spec import TopicSpec, TopicStatus
 from orchestrator.model.manifest.kind import AGE, PHASE, RECONCILE_PHASES, Kind
-from orchestrator.model.manifest.support import FieldEffects, Platform
+from orchestrator.model.manifest.support import FieldEffects
 from orchestrator.model.manifest.surroundings import Raw, Surroundings, text_at, value_at
 
 _USUAL_CLUSTER = "rook-ceph"
@@ -35,7 +35,7 @@ def _cluster_of_notification(raw: Raw, around: Surroundings) -> str:
     """
     namespace, name = text_at(raw, "metadata", "namespace"), text_at(raw, "spec", "topic")
     found = _cluster_of_topic(around.get(records.TOPIC, namespace, name), around)
-    new = around.platform is Platform.KUBERNETES and not value_at(raw, "metadata", "finalizers")
+    new = around.platform.stores_objects and not value_at(raw, "metadata", "finalizers")
     return found or (_USUAL_CLUSTER if new else "")
 
 

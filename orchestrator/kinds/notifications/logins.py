@@ -11,7 +11,6 @@ from orchestrator.kinds.notifications.topic_spec import TopicSpec
 from orchestrator.kinds.object_stores import contents
 from orchestrator.kinds.object_stores.spec import SecretValue
 from orchestrator.model.facts import Facts
-from orchestrator.model.manifest.support import Platform
 from orchestrator.model.manifest.surroundings import Raw, Surroundings, text_at
 from orchestrator.model.objects import Child
 
@@ -30,7 +29,7 @@ class Seen:
 
 def read_secrets(raw: Raw, around: Surroundings) -> Mapping[str, Seen]:
     """Read the topic's login Secrets from the topic's namespace. Empty outside Kubernetes."""
-    return dict(_seen(raw, around)) if around.platform is Platform.KUBERNETES else {}
+    return dict(_seen(raw, around)) if around.platform.has_secrets else {}
 
 
 def _seen(raw: Raw, around: Surroundings) -> Iterator[tuple[str, Seen]]:
@@ -69,7 +68,7 @@ def references(spec: TopicSpec) -> dict[str, SecretValue]:
 
 def digests(topic: Child[TopicSpec], facts: Facts) -> dict[str, str]:
     """Return the digests of the topic's user name and password. Missing values are left out."""
-    if facts.in_kubernetes:
+    if facts.platform.has_secrets:
         return {part: seen.digest for part, seen in _secrets_of(topic).items()}
     return {
         part: digest
@@ -81,7 +80,7 @@ def digests(topic: Child[TopicSpec], facts: Facts) -> dict[str, str]:
 
 def digests_in_ceph(topic: Child[TopicSpec], facts: Facts) -> dict[str, str]:
     """Return the digests that a look reports if the topic has this user name and password."""
-    if facts.in_kubernetes:
+    if facts.platform.has_secrets:
         return {part: seen.in_ceph for part, seen in _secrets_of(topic).items()}
     return digests(topic, facts)
 

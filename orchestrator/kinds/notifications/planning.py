@@ -38,7 +38,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         (found for one in every for found in (*one.removals(), *one.additions())),
         (notice for one in every for notice in one.notices()),
     )
-    return found if facts.in_kubernetes else _without_waiting(found)
+    return found if facts.platform.objects_may_follow else _without_waiting(found)
 
 
 def _without_waiting(found: ObjectPlan) -> ObjectPlan:

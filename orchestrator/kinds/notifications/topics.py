@@ -44,7 +44,7 @@ def _plan_topic(
     obstacles = [*_store_obstacles(topic, usable, wanted, facts), *_rivals(topic, wanted, facts)]
     entry = {**after.module_input(facts, wanted), **_settings(topic, facts)}
     purpose = f"events go to {_public_address(topic.spec)}"
-    if facts.in_kubernetes and topic.key.namespace != wanted.cluster.key.namespace:
+    if facts.platform.has_tenants and topic.key.namespace != wanted.cluster.key.namespace:
         topic = replace(topic, annotations={})  # a tenant cannot allow a takeover
     due = work.writing(topic, before, after, entry, purpose)
     if gone and due.change.action is Action.UPDATE:
@@ -129,13 +129,14 @@ def _public_address(spec: TopicSpec) -> str:
 
 def _missing_secrets(topic: Topic, facts: Facts) -> Iterator[Reason]:
     there = logins.digests(topic, facts)
-    place = f"the namespace {topic.key.namespace}"
-    place = place if facts.in_kubernetes else "ceph_secrets of the inventory"
+    place = facts.platform.place_of_secrets(f"the namespace {topic.key.namespace}")
     for part, source in logins.references(topic.spec).items():
         if part not in there and not source.optional:
             text = f"{identity(topic).subject} takes its {part} from the key {source.key} of "
             text += f"{source.name}, and {place} does not have it"
-            yield Reason(code="SecretMissing", message=text, transient=facts.in_kubernetes)
+            yield Reason(
+                code="SecretMissing", message=text, transient=facts.platform.objects_may_follow
+            )
 
 
 def _store_obstacles(

@@ -52,7 +52,7 @@ def ids(account: Account, facts: Facts) -> tuple[str, str]:
     """
     if record := records(facts.cluster).get(qualified_name(account)):
         return record.words[1], record.words[2]
-    if facts.in_kubernetes and account.uid:
+    if facts.platform.stores_objects and account.uid:
         digits, root = account.uid[-12:] + account.uid[:2], account.uid
     else:
         digits = hashlib.sha256(qualified_name(account).encode()).hexdigest()[:14]
@@ -171,7 +171,7 @@ def _secret_name(account: Account) -> str:
 
 def _plan_secret(account: Account, wanted: Objects, facts: Facts, *, renewed: bool) -> Work:
     store = sites.find(planning.KIND, account.spec.store, wanted)
-    if not facts.in_kubernetes or store is None or account.spec.root_user.skip_create:
+    if not facts.platform.has_secrets or store is None or account.spec.root_user.skip_create:
         return user_secrets.plan_removal(account, facts)
     user = ids(account, facts)[1]
     secret = Wanted(

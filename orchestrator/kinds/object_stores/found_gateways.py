@@ -54,7 +54,7 @@ class FoundGateway:
 
 
 def find_gateways(facts: Facts) -> list[FoundGateway]:
-    if facts.cluster is None or facts.in_kubernetes:
+    if facts.cluster is None or facts.platform.places_daemons:
         return []
     return [
         _read_gateway(host, daemon, facts.cluster)

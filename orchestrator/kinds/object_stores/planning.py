@@ -119,7 +119,9 @@ class _Store:
         root: bool,
     ) -> None:
         self.name, self.spec, self._facts = child.key.name, child.spec, facts
-        self.adopted = () if facts.in_kubernetes else adoption.daemon_ids(child.annotations)
+        self.adopted = (
+            () if facts.platform.places_daemons else adoption.daemon_ids(child.annotations)
+        )
         self._child, self._wanted = child, wanted
         zone = self.spec.zone.name
         self.site = sites.of_zone(zone, facts.cluster, wanted) if zone else None
@@ -131,7 +133,7 @@ class _Store:
         self.stored = pools.plan_pools(
             self.wanted_pools, facts.cluster, crush_roots.of_cluster(wanted)
         )
-        self._pods = facts.in_kubernetes
+        self._pods = facts.platform.places_daemons
         self.gateways: Gateways | PodGateways = (
             PodGateways(child=child, facts=facts, site=self.site)
             if self._pods

@@ -26,7 +26,7 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts) -> ObjectPlan:
     cluster = facts.cluster
     if cluster is None or cluster.pools is None or (child.spec.zone.name and cluster.made is None):
         return ObjectPlan(blocked=(UNKNOWN,))
-    if not facts.in_kubernetes:
+    if not facts.platform.deletes_like_rook:
         return host_removal.plan(child, facts, cluster)
     if site := host_removal.served_site(child, cluster):
         left = _has_leftovers(child.key.name, [], cluster) or sites.of_store(

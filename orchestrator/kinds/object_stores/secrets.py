@@ -24,7 +24,7 @@ def plan_secret(
 
     `renewed` is true if this run creates or changes the user.
     """
-    if not facts.in_kubernetes:
+    if not facts.platform.has_secrets:
         return Work()
     name = user.key.name
     secret = Wanted(

@@ -63,12 +63,14 @@ def of_realm(realm: Child[Any], _wanted: Objects, facts: Facts) -> Iterator[Reas
         yield UNKNOWN
     given = given_keys(realm, facts)
     if (given or realm.spec.pull.endpoint) and not set(KEYS) <= set(given):
-        where = "the namespace" if facts.in_kubernetes else "ceph_secrets of the inventory"
+        where = facts.platform.place_of_secrets("the namespace")
         text = (
             f"realm {name} needs the Secret {secret_name(name)} with {' and '.join(KEYS)} in "
             f"{where}. Copy it from the cluster of the master zone"
         )
-        yield Reason(code="SecretMissing", message=text, transient=facts.in_kubernetes)
+        yield Reason(
+            code="SecretMissing", message=text, transient=facts.platform.objects_may_follow
+        )
     if name not in sites.records(REALM, cluster):
         yield from found_gateways.new_realm_obstacles(f"{REALM} {name}", facts)
 
@@ -95,7 +97,11 @@ def of_zone(zone: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]
             f"{subject}: the pools {', '.join(missing)} are not there, and no manifest describes "
             f"them. Add {'CephBlockPools' if shared else 'metadataPool and dataPool'}"
         )
-        yield Reason(code="ZoneImpossible", message=text, transient=shared and facts.in_kubernetes)
+        yield Reason(
+            code="ZoneImpossible",
+            message=text,
+            transient=shared and facts.platform.objects_may_follow,
+        )
 
 
 @derived
@@ -123,7 +129,7 @@ def wait_for(subject: str, kind: str, name: str, wanted: Objects, facts: Facts) 
     parent = sites.find(kind, name, wanted)
     if parent is None:
         text = f"{subject}: no manifest describes its {NOUNS[kind]} {name}. Add a {kind}"
-        yield Reason(code="ZoneWaits", message=text, transient=facts.in_kubernetes)
+        yield Reason(code="ZoneWaits", message=text, transient=facts.platform.objects_may_follow)
         return
     check = {REALM: of_realm, GROUP: of_group, ZONE: of_zone}[kind]
     if found := list(check(parent, wanted, facts)):

@@ -41,7 +41,7 @@ def plan(child: Child[BlockPoolSpec], facts: Facts) -> ObjectPlan:
         return ObjectPlan()
     there = any(pool.name == name for pool in facts.cluster.pools)
     if (
-        facts.in_kubernetes
+        facts.platform.deletes_like_rook
         and there
         and not owners.managed_pools(planning.KIND, name, facts.cluster)
     ):
@@ -78,7 +78,7 @@ def is_forced(child: Child[Any], facts: Facts) -> bool:
 
     Always False outside Kubernetes.
     """
-    return facts.in_kubernetes and child.annotations.get(FORCED) == "true"
+    return facts.platform.deletes_like_rook and child.annotations.get(FORCED) == "true"
 
 
 def data_loss_message(names: Collection[str], cluster: Cluster) -> str:

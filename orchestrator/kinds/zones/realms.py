@@ -55,7 +55,7 @@ def keys_input(realm: Child[RealmSpec], facts: Facts) -> dict[str, str]:
 
 
 def _plan_secret(realm: Child[RealmSpec], facts: Facts) -> Work:
-    if not facts.in_kubernetes:
+    if not facts.platform.has_secrets:
         return Work()
     name = realm.key.name
     keys = {key: f"{name}/{key.replace('-', '_')}" for key in zone_obstacles.KEYS}

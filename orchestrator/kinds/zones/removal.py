@@ -40,7 +40,9 @@ def plan(child: Child[Any], facts: Facts) -> ObjectPlan:
     entry: dict[str, Any] = dict(zip(("realm", "zonegroup", "zone"), names, strict=False))
     reason = "this cluster forgets it"
     if kind == ZONE:
-        entry["pools"] = pools = _pools_to_delete(child, cluster, taken=facts.in_kubernetes)
+        entry["pools"] = pools = _pools_to_delete(
+            child, cluster, taken=facts.platform.deletes_like_rook
+        )
         given_up = child.annotations.get(LOSE_BUCKETS, "").replace(",", " ").split()
         entry |= {"lose_buckets": given_up} if given_up else {}
         reason = _loss(pools, given_up, cluster)

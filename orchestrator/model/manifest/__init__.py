@@ -6,7 +6,7 @@ reported. This package opens no files.
 
 from orchestrator.model.manifest.parsing import Manifest, parse_files, parse_manifest, parse_object
 from orchestrator.model.manifest.problems import Problem, SpecError
-from orchestrator.model.manifest.support import Platform
+from orchestrator.model.platform import Platform
 
 __all__ = [
     "Manifest",

@@ -24,9 +24,9 @@ from orchestrator.model.manifest.documents import Document
 from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.manifest.place import Place
 from orchestrator.model.manifest.problems import Finding, Problem
-from orchestrator.model.manifest.support import Platform
 from orchestrator.model.manifest.surroundings import Raw, Surroundings, text_at
 from orchestrator.model.objects import Child, Children
+from orchestrator.model.platform import Platform
 from orchestrator.model.spec import CephCluster
 from orchestrator.model.spec.base import Section
 

@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from orchestrator.model.manifest import fields, support
 from orchestrator.model.manifest.problems import Finding, Path
-from orchestrator.model.manifest.support import Platform
+from orchestrator.model.platform import Platform
 from orchestrator.model.spec import CephClusterSpec
 
 WITHOUT = ": it has no effect on hosts"

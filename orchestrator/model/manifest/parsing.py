@@ -28,10 +28,10 @@ from orchestrator.model.manifest import (
 from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.manifest.place import Place
 from orchestrator.model.manifest.problems import Finding, Path, Problem, SpecError, sort_by_position
-from orchestrator.model.manifest.support import Platform
 from orchestrator.model.manifest.surroundings import Surroundings
 from orchestrator.model.objects import Children
 from orchestrator.model.operator_settings import OperatorSettings
+from orchestrator.model.platform import Platform
 from orchestrator.model.spec import API_VERSION, KIND, CephCluster, CephClusterSpec
 
 _UNRESTRICTED = OperatorSettings(claim_config=None)

@@ -24,7 +24,7 @@ from orchestrator.model.manifest import (
 from orchestrator.model.manifest.problems import Finding, Path
 from orchestrator.model.manifest.rule import Rule
 from orchestrator.model.manifest.selections import devices, selections
-from orchestrator.model.manifest.support import Platform
+from orchestrator.model.platform import Platform
 from orchestrator.model.spec import CephClusterSpec, patterns
 
 _STRETCH_ZONES = 3

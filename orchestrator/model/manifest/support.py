@@ -7,10 +7,10 @@ feature, add its fields to `ACTED_ON`, or to the table of one platform.
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
-from enum import StrEnum
 
 from orchestrator.model.daemon_types import DaemonType
 from orchestrator.model.manifest.problems import Path, path_text
+from orchestrator.model.platform import Platform
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.base import Section
 from orchestrator.model.spec.kube import KubeObject
@@ -193,13 +193,6 @@ _IN_PODS = frozenset(
         *(f"storage.storageClassDeviceSets[].{name}" for name in _OF_DEVICE_SETS),
     }
 )
-
-
-class Platform(StrEnum):
-    """Where daemons run."""
-
-    HOSTS = "hosts"
-    KUBERNETES = "Kubernetes"
 
 
 EFFECTS: Mapping[Platform, frozenset[str]] = {

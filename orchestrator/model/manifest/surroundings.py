@@ -7,8 +7,8 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from orchestrator.model.manifest.support import Platform
 from orchestrator.model.operator_settings import OperatorSettings
+from orchestrator.model.platform import Platform
 
 Raw = Mapping[str, Any]
 """A Kubernetes object that has not been validated."""

@@ -95,7 +95,7 @@ def _unwiped_data_reasons(facts: Facts) -> Iterator[Reason]:
 
 def _foreign_daemon_notices(facts: Facts) -> Iterator[Reason]:
     """Report daemons that the deletion does not stop, because somebody else has set them up."""
-    names = sorted(_foreign_daemons(facts)) if not facts.in_kubernetes else ()
+    names = sorted(_foreign_daemons(facts)) if not facts.platform.places_daemons else ()
     if names:
         text = f"{', '.join(names)}: set up by others; they are not stopped, and lose their cluster"
         yield Reason(code="OthersStay", message=text)

@@ -205,8 +205,7 @@ def _identify_new_cluster(
     if silent:
         return Unknown(reasons=tuple(_unreachable_host_reason(host) for host in silent))
     if facts.identity and facts.identity.established:
-        in_pods = facts.in_kubernetes
-        lost = _secret_lost_reason if in_pods else _mons_lost_reason
+        lost = _secret_lost_reason if facts.platform.has_secrets else _mons_lost_reason
         return Unknown(reasons=(lost(facts.identity.fsid),))
     if claims and (where := next(_osds_of(facts, claims[0].fsid), "")):
         return Unknown(reasons=(_osds_without_mons_reason(claims[0].fsid, where),))

@@ -178,7 +178,7 @@ class Rotation:
 
         Empty in Kubernetes, where pods get their keys from Secrets.
         """
-        hosts = () if self.context.facts.in_kubernetes else self.context.facts.hosts.values()
+        hosts = () if self.context.facts.platform.has_secrets else self.context.facts.hosts.values()
         return [one.name for one in hosts if not one.reachable and one.refusal in SILENT]
 
     @cached_property
@@ -233,8 +233,8 @@ class Rotation:
         If `batch` is empty, the step only records that all keys now have the generation number
         `generation`.
         """
-        pods = self.context.facts.in_kubernetes
-        hosts = [] if pods else list(dict.fromkeys(host for one in batch for host in one.hosts))
+        mounted = self.context.facts.platform.has_secrets
+        hosts = [] if mounted else list(dict.fromkeys(host for one in batch for host in one.hosts))
         partial = self._silent_hosts and any(one.shared for one in batch)
         usual = generation == self._generation and not self._obstacle
         variables = {

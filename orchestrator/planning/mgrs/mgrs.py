@@ -242,7 +242,7 @@ def _live_unreachable_mgrs(facts: Facts) -> set[str]:
     Kubernetes moves the pod to another node by itself. There, a mgr counts as running as long as
     its cephx key exists.
     """
-    moved = facts.in_kubernetes
+    moved = facts.platform.places_daemons
     found = _ids_known_to_ceph(facts) if moved else _ids_in_mgr_map(facts)
     return found - _existing_ids(facts) if _has_unreachable_host(facts) else set()
 

@@ -50,7 +50,7 @@ def unneeded_osds(context: Context) -> Mapping[OsdId, Osd]:
 
 def _is_removal_enabled(context: Context) -> bool:
     wanted = context.spec.remove_osds_if_out_and_safe_to_remove
-    return wanted and context.facts.in_kubernetes
+    return wanted and context.facts.platform.deletes_like_rook
 
 
 def _is_down_and_out(osd: Osd) -> bool:

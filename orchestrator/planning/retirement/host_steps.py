@@ -207,7 +207,7 @@ def _lost_mgrs(facts: Facts, cluster: Cluster) -> set[str] | None:
     In Kubernetes, the result is always an empty set.
     """
     silent = (host for host in facts.hosts.values() if not host.reachable)
-    if facts.in_kubernetes:
+    if facts.platform.places_daemons:
         return set()
     if not cluster.auth or not all(retirement.is_drained(facts, one.name) for one in silent):
         return None

@@ -28,7 +28,7 @@ def work(
 
     A request is obsolete if its annotation was removed, or if its Node exists again.
     """
-    if facts.in_kubernetes and cluster.intents is not None:
+    if facts.platform.stores_objects and cluster.intents is not None:
         yield from _annotations(spec, facts, cluster, osds)
         if spec.remove_osds_if_out_and_safe_to_remove:
             yield from _gone_nodes(facts, cluster, osds)

@@ -82,7 +82,7 @@ def _keeps_deployment(osd: RetiringOsd) -> bool:
     Return True for a replacement in Kubernetes. As in Rook, the Deployment shows the
     progress until the new disk is there.
     """
-    return osd.facts.in_kubernetes and osd.request.goal is OsdGoal.REPLACE
+    return osd.facts.platform.stores_objects and osd.request.goal is OsdGoal.REPLACE
 
 
 def _deployment(osd: RetiringOsd, stage: str) -> dict[str, Any]:

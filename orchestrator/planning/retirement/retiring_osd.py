@@ -110,7 +110,7 @@ class RetiringOsd:
         """
         if self.old and self.old.up:
             return True
-        if self.unit is None or self.facts.in_kubernetes or not self.is_moving:
+        if self.unit is None or self.facts.platform.places_daemons or not self.is_moving:
             return False
         wanted = self.request.was_up and not self.request.force
         needed = wanted or movement.is_data_unavailable(self.cluster)

@@ -11,7 +11,11 @@ def desired_version(spec: CephClusterSpec, facts: Facts) -> Version | None:
 
     Return None if the manifest sets no version, or if we cannot find out the version.
     """
-    return image_version(facts) if facts.in_kubernetes else host_target.upgrade_version(spec, facts)
+    return (
+        image_version(facts)
+        if facts.platform.has_one_image
+        else host_target.upgrade_version(spec, facts)
+    )
 
 
 def image_version(facts: Facts) -> Version | None:

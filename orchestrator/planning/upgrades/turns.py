@@ -30,7 +30,7 @@ def mark_daemons_for_upgrade(
     manifests accept the signatures of older gateways.
     """
     cluster, wanted = facts.cluster, target.desired_version(spec, facts)
-    if wanted is None and facts.in_kubernetes:
+    if wanted is None and facts.platform.has_one_image:
         return _with_daemons(facts, _hold_for_unknown_image)
     if wanted is None:
         return facts

@@ -34,7 +34,7 @@ def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
                 or _refuse_if_unmanaged_daemons(spec, facts, max(running), wanted)
                 or (
                     _refuse_if_unhealthy(spec, cluster, running, wanted)
-                    if facts.in_kubernetes  # on hosts, obstacles.py checks the health
+                    if facts.platform.has_one_image  # on hosts, obstacles.py checks the health
                     else None
                 )
             )
@@ -145,7 +145,9 @@ def _services_of_others(facts: Facts) -> Iterator[str]:
     ours = Counter(one.type.about.service for host, one in daemons if parts.is_managed(host, one))
     for name in facts.cluster.versions if facts.cluster else ():
         listed = releases.count_daemons_by_version(facts.cluster, name).total()
-        are_replicas = facts.in_kubernetes and ours[name]  # a Deployment counts as one daemon
+        are_replicas = (
+            facts.platform.places_daemons and ours[name]
+        )  # a Deployment counts as one daemon
         if name not in {"overall", *releases.ALWAYS_UPGRADED} and not are_replicas:
             yield from [name] if listed > ours[name] else ()
 

@@ -11,8 +11,8 @@ from orchestrator.kinds.table import CHILDREN
 from orchestrator.model import facts as model
 from orchestrator.model.adoption import HostAdoption
 from orchestrator.model.manifest import SpecError, parse_manifest
-from orchestrator.model.manifest.support import Platform
 from orchestrator.model.objects import Objects
+from orchestrator.model.platform import Platform
 from tests.fakes import facts
 from tests.fakes.foreign import ADMIN, on_hosts, untouched, with_line
 

@@ -3,7 +3,7 @@
 import pytest
 
 from handbook.fields import fields
-from orchestrator.model.manifest.support import Platform
+from orchestrator.model.platform import Platform
 from tests.unit.kinds.filesystems.test_filesystem_planning import SPEC, server
 from tests.unit.kinds.test_invalid_specs import KINDS, parsed
 

@@ -6,7 +6,7 @@ import pytest
 
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.manifest import SpecError, children, parse_manifest
-from orchestrator.model.manifest.support import Platform
+from orchestrator.model.platform import Platform
 from tests.fakes.clusters import cluster
 from tests.unit.kinds.filesystems.test_filesystem_planning import SPEC, served, server
 

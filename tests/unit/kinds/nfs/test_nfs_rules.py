@@ -2,7 +2,7 @@
 
 import pytest
 
-from orchestrator.model.manifest.support import Platform
+from orchestrator.model.platform import Platform
 from tests import guides
 from tests.unit.kinds.test_invalid_specs import errors, parsed
 

@@ -10,8 +10,8 @@ import yaml
 from orchestrator.kinds import takeover
 from orchestrator.kinds.notifications import planning, removal, topics
 from orchestrator.kinds.table import CHILDREN
-from orchestrator.model.manifest.support import Platform
 from orchestrator.model.objects import Objects
+from orchestrator.model.platform import Platform
 from tests.applications import events
 from tests.fakes import manifests
 from tests.unit.kinds.object_stores.test_object_store_planning import POOLS, room

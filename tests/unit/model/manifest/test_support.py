@@ -2,6 +2,7 @@ import pytest
 
 from orchestrator.model.manifest import fields, support
 from orchestrator.model.manifest.problems import path_text
+from orchestrator.model.platform import Platform
 from orchestrator.model.spec import CephClusterSpec
 
 
@@ -132,7 +133,7 @@ def test_the_table_only_has_fields_that_exist(pattern):
 def test_other_fields_have_an_effect_on_hosts_than_in_kubernetes(raw, hosts, kubernetes):
     spec = CephClusterSpec.model_validate(raw)
     on_hosts = support.unsupported_fields(spec)
-    in_pods = support.unsupported_fields(spec, support.Platform.KUBERNETES)
+    in_pods = support.unsupported_fields(spec, Platform.KUBERNETES)
 
     assert [path_text(path) for path in on_hosts] == hosts
     assert [path_text(path) for path in in_pods] == kubernetes

@@ -1,0 +1,32 @@
+"""The platform is known in one file. All other code asks it a question."""
+
+import re
+
+import pytest
+
+from orchestrator.model.platform import Platform
+from tests.contract.paths import ROOT
+
+PACKAGE = ROOT / "orchestrator"
+SOURCES = {str(path.relative_to(PACKAGE)): path.read_text() for path in PACKAGE.rglob("*.py")}
+QUESTIONS = [name for name, member in vars(Platform).items() if isinstance(member, property)]
+
+
+def files_with(pattern):
+    return {name for name, text in SOURCES.items() if re.search(pattern, text)}
+
+
+def test_no_flag_stands_for_the_platform():
+    assert files_with(r"\b(in_kubernetes|is_kubernetes|containerized)\b") == set()
+
+
+def test_no_rule_of_the_plan_asks_which_platform_it_is_on():
+    comparing = files_with(r"(\bis|\bis not|[=!]=|\bcase) Platform\.|\.platform (is|in|[=!]=) ")
+
+    # Which fields a manifest may have is listed for each platform.
+    assert {name for name in comparing if "model/manifest/" not in name} == {"model/platform.py"}
+
+
+@pytest.mark.parametrize("question", QUESTIONS)
+def test_some_rule_asks_each_question(question):
+    assert files_with(rf"platform\.{question}\b")
