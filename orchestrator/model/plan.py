@@ -4,18 +4,20 @@ Each step is one run of a playbook. The module `orchestrator.ansible.variables` 
 of a step to Ansible variables.
 """
 
-from collections.abc import Mapping
-from dataclasses import dataclass, field
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field, replace
 from enum import StrEnum
-from typing import Any
+from typing import Any, TypeVar
 
 from orchestrator.model import endpoints
 from orchestrator.model.decisions import Decision, WantedDevice
+from orchestrator.model.deltas import Delta
 from orchestrator.model.endpoints import Ports
 from orchestrator.model.facts import NO_RESTARTS, DaemonType, Restarts
-from orchestrator.model.names import Fsid, HostName, OsdId
+from orchestrator.model.names import Fsid, HostName, ObjectKey, OsdId
 from orchestrator.model.packages import Order
 from orchestrator.model.resources import UNLIMITED, DaemonResources
+from orchestrator.model.subjects import Subject
 from orchestrator.model.upgrade import Upgrade
 
 
@@ -62,6 +64,11 @@ class Loss:
 class Change:
     """One line of the plan: what happens to which daemon or setting, on which host, and why.
 
+    - `reason`: a text for people, which no code reads
+    - `object`: the resource that asks for it. None stands for the CephCluster, and in an
+      `ObjectPlan` for all resources of the kind.
+    - `differs`: the values that it replaces
+    - `takes_over`: it only makes ours what somebody else has set up
     - `risk`: what can be lost afterwards, if the change lowers the safety of data
     - `needs_consent`: whether a user at a terminal is asked first
     - `loss`: set if the change makes something again that Ceph has lost
@@ -71,6 +78,9 @@ class Change:
     subject: str
     reason: str
     host: HostName | None = None
+    object: ObjectKey | None = field(default=None, compare=False)
+    differs: tuple[Delta, ...] = ()
+    takes_over: bool = False
     risk: str = ""
     needs_consent: bool = False
     loss: Loss | None = None
@@ -84,13 +94,24 @@ class Change:
 class Reason:
     """A message for the user: a notice, or the reason why work is blocked.
 
-    `code` is a stable identifier. `message` also says how to fix the problem.
+    `code` is a stable identifier. `message` also says how to fix the problem. `object` is as
+    in `Change`. It is not compared, so that a plan tells once what several resources share.
     """
 
     code: str
     message: str
     host: HostName | None = None
     transient: bool = False
+    object: ObjectKey | None = field(default=None, compare=False)
+    subject: Subject | None = field(default=None, compare=False)
+
+
+Line = TypeVar("Line", Change, Reason)
+
+
+def about(key: ObjectKey | None, *groups: Iterable[Line]) -> tuple[Line, ...]:
+    """Return changes or reasons as those of one resource."""
+    return tuple(replace(line, object=key) for lines in groups for line in lines)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -576,6 +597,16 @@ class ObjectPlan:
     """The number of placement group copies that the planned changes add to the cluster."""
     checks: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
     """Roles that must succeed in check mode before a deleted resource loses its finalizer."""
+
+    def about(self, key: ObjectKey | None) -> "ObjectPlan":
+        """Return this plan as that of one resource."""
+        return replace(
+            self,
+            changes=about(key, self.changes),
+            later=about(key, self.later),
+            blocked=about(key, self.blocked),
+            notices=about(key, self.notices),
+        )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -19,6 +19,7 @@ class Noun(StrEnum):
     FILESYSTEM = "filesystem {}"
     GROUP = "group {}"
     HEALTH_CHECK = "health {}"
+    HOST = "host {}"
     JOB = "Job {}"
     MGR_MODULE = "mgr module {}"
     NAMESPACE = "namespace {}"
@@ -71,5 +72,5 @@ class Subject(str):  # noqa: SLOT000 - it has attributes
 
     @property
     def lineage(self) -> tuple["Subject", ...]:
-        """This subject, and all that it belongs to."""
+        """The subject itself, and all that it belongs to."""
         return (self, *self.of.lineage) if self.of else (self,)
