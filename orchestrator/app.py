@@ -120,7 +120,7 @@ class Workstation:
 
         This method takes no cluster lock, so it can store or cancel a request during another run.
         """
-        facts = self.world.facts.pop(self.cluster.key)
+        facts = self.world.cache.facts.pop(self.cluster.key)
         found = variables.for_step(step, facts, step.fsid or Fsid(""))
         with self.interruption.noticed():
             return self._apply_unlocked(found, check=check)
@@ -206,7 +206,7 @@ class Workstation:
         deadline = time.monotonic() + wait_seconds
         with self.interruption.noticed():
             while True:
-                self.world.facts.pop(self.cluster.key, None)
+                self.world.cache.facts.pop(self.cluster.key, None)
                 seen = reconcile.refresh_status(self.cluster.key, self.world)
                 late = time.monotonic() >= deadline or self.interruption.event.is_set()
                 if late or self.health() == "HEALTH_OK":

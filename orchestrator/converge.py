@@ -41,8 +41,8 @@ def converge(key: ClusterKey, world: World, patience: Patience) -> Result:
 
 
 def _converge_despite_failures(key: ClusterKey, world: World, patience: Patience) -> Result:
-    world.failed_hosts.clear()
-    world.given_up.clear()
+    world.memory.failed_hosts.clear()
+    world.memory.given_up.clear()
     failures: tuple[Failure, ...] = ()
     while True:
         result = _repeat_passes(key, world, patience)
@@ -59,7 +59,7 @@ def _converge_despite_failures(key: ClusterKey, world: World, patience: Patience
 
 
 def _skip_failed_hosts(result: Result, world: World) -> bool:
-    """Add the hosts with failed tasks to `world.failed_hosts`, so that this run skips them.
+    """Add the hosts with failed tasks to `world.memory.failed_hosts`, so that this run skips them.
 
     Returns False if no host was added. This happens if the failure is not specific to a
     host, or if the hosts are already listed.
@@ -74,15 +74,15 @@ def _skip_failed_hosts(result: Result, world: World) -> bool:
     if (
         not _only_tasks_failed(outcome)
         or not hosts.keys() <= known
-        or hosts.keys() <= world.failed_hosts.keys()
+        or hosts.keys() <= world.memory.failed_hosts.keys()
     ):
         return False
-    world.failed_hosts.update(hosts)
+    world.memory.failed_hosts.update(hosts)
     return True
 
 
 def _skip_failed_changes(result: Result, world: World, earlier_failures: Sequence[Failure]) -> bool:
-    """Add a failed step's changes to `world.given_up`, so that they are not tried again.
+    """Add a failed step's changes to `world.memory.given_up`, so that they are not tried again.
 
     Return whether anything was added.
 
@@ -106,9 +106,9 @@ def _skip_failed_changes(result: Result, world: World, earlier_failures: Sequenc
         why = "; ".join(dict.fromkeys(failure.message for failure in outcome.failures))
     tried = (result.plan.first if result.without_effect else None) or step
     found = dict.fromkeys(skipped_steps.change_keys(tried), why)
-    if found.keys() <= world.given_up.keys():
+    if found.keys() <= world.memory.given_up.keys():
         return False
-    world.given_up.update(found)
+    world.memory.given_up.update(found)
     return True
 
 
@@ -137,12 +137,12 @@ def _repeat_passes(key: ClusterKey, world: World, patience: Patience) -> Result:
             world.on_wait(next(reason for reason in result.plan.blocked if reason.transient))
             patience.sleep(PAUSE_SECONDS)
             waited += max(PAUSE_SECONDS, patience.clock() - began)
-            world.facts.pop(key, None)
+            world.cache.facts.pop(key, None)
         elif _is_same_work(result.plan.first, result.step):
             if looked_again:
                 return _no_progress_failure(result)
             looked_again = True
-            world.facts.pop(key, None)
+            world.cache.facts.pop(key, None)
         elif result.plan.converged:
             return result
         else:

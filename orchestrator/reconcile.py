@@ -11,38 +11,31 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import Any, Protocol
 
-from orchestrator import planning, status
+from orchestrator import planner, planning, status
 from orchestrator.ansible import facts as answers
 from orchestrator.ansible import locking, variables
 from orchestrator.ansible.facts import Member
 from orchestrator.ansible.variables import Variables
 from orchestrator.condition_times import Condition
-from orchestrator.kinds import leaving, replicated, upgrading
-from orchestrator.kinds import planning as beside
-from orchestrator.model import consent, mon_outages, refusal
+from orchestrator.kinds import replicated
+from orchestrator.model import mon_outages, refusal
 from orchestrator.model.decisions import Decision
 from orchestrator.model.facts import Facts, Lock, Restarts, StoredIdentity
 from orchestrator.model.names import ClusterKey, Fsid, HostName
 from orchestrator.model.objects import Children, Objects
-from orchestrator.model.outcome import Failure, Outcome
+from orchestrator.model.outcome import Outcome
 from orchestrator.model.owner import Owner
 from orchestrator.model.plan import (
     CleanupStep,
     CreationStep,
     MonStep,
     OsdStep,
-    PackageStep,
     Plan,
     Reason,
     Step,
 )
 from orchestrator.model.spec import CephCluster
-from orchestrator.planning import skipped_steps
-from orchestrator.planning.adoption import release as giving_back
-from orchestrator.planning.packages import package_plan
-from orchestrator.planning.retirement import in_service
-from orchestrator.planning.skipped_steps import Work
-from orchestrator.planning.upgrades import upgrade_reasons
+from orchestrator.planner import Memory, Release
 from orchestrator.stores import IdentityStore, SpecSource, StatusSink
 
 
@@ -62,39 +55,32 @@ class Ansible(Protocol):
     def release(self, variables: Variables) -> Outcome: ...
 
 
-@dataclass(frozen=True, slots=True)
-class ObjectDeletion:
-    """Tells a reconcile pass to do nothing but delete the resources in `objects`.
+@dataclass(slots=True, kw_only=True)
+class Cache:
+    """What one pass keeps for the next. Losing it only costs time.
 
-    `orchestrator delete KIND/NAME` uses this.
+    - `looked`: when facts were last gathered
+    - `refused`: when Ceph began to refuse all OSD restarts
+    - `locks`: the Ansible variables for releasing the cluster lock, while we hold that lock
     """
 
-    objects: Children
-
-
-@dataclass(frozen=True, slots=True)
-class Release:
-    """Tells a reconcile pass to undo a cluster's adoption, for `orchestrator release`."""
+    facts: dict[ClusterKey, Facts] = field(default_factory=dict)
+    looked: datetime | None = None
+    restarts: dict[ClusterKey, Restarts] = field(default_factory=dict)
+    refused: dict[ClusterKey, datetime | None] = field(default_factory=dict)
+    locks: dict[ClusterKey, Variables] = field(default_factory=dict)
 
 
 @dataclass(slots=True, kw_only=True)
 class World:
-    """The dependencies of a reconcile pass, and the state that is kept for the next pass.
+    """The dependencies of a reconcile pass, such as the stores, Ansible and the clock.
 
-    The dependencies include the stores, Ansible and the clock. Unit tests replace them.
+    Unit tests replace them. All that a pass changes is in `memory` and `cache`.
 
     - `at_work`: returns a context manager. While it is open, reconcile passes reuse what
       Ansible has prepared, such as pods.
     - `review`: may hold back steps of each plan, for example until the user has confirmed them
     - `thorough`: each look reads everything, also what is otherwise read in turns
-    - `looked`: when facts were last gathered
-    - `failed_hosts`: hosts that are skipped in this run because a task failed there
-    - `given_up`: changes that are not tried again in this run, and why
-    - `refused`: when Ceph began to refuse all OSD restarts
-    - `wiped`: the cluster that this run has begun to wipe. Afterwards the hosts no longer name it.
-    - `errand`: a special task that replaces the normal plan: deleting single resources, or
-      undoing an adoption. No status is written for such a task.
-    - `locks`: the Ansible variables for releasing the cluster lock, while we hold that lock
     """
 
     specs: SpecSource
@@ -111,15 +97,8 @@ class World:
     at_work: Callable[[], AbstractContextManager[None]] = nullcontext
     review: Callable[[Plan], Plan] = lambda plan: plan
     thorough: bool = False
-    looked: datetime | None = None
-    failed_hosts: dict[HostName, Failure] = field(default_factory=dict)
-    given_up: dict[Work, str] = field(default_factory=dict)
-    facts: dict[ClusterKey, Facts] = field(default_factory=dict)
-    restarts: dict[ClusterKey, Restarts] = field(default_factory=dict)
-    refused: dict[ClusterKey, datetime | None] = field(default_factory=dict)
-    locks: dict[ClusterKey, Variables] = field(default_factory=dict)
-    wiped: StoredIdentity | None = None
-    errand: ObjectDeletion | Release | None = None
+    memory: Memory = field(default_factory=Memory)
+    cache: Cache = field(default_factory=Cache)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -189,7 +168,7 @@ def compute_plan(
     plan = _plan(cluster, world, facts)
     if asked := plan.package_queries:
         outcome = world.ansible.apply(variables.for_package_queries(asked), check=True)
-        facts = world.facts[cluster.key] = answers.with_offers(facts, asked, outcome)
+        facts = world.cache.facts[cluster.key] = answers.with_offers(facts, asked, outcome)
         plan = _plan(cluster, world, facts)
     if not plan.asks or (plan.first and not all_steps):
         return facts, plan
@@ -201,76 +180,40 @@ def compute_plan(
 
 
 def _plan(cluster: CephCluster, world: World, facts: Facts) -> Plan:
-    usable = answers.mark_failed_hosts(facts, world.failed_hosts)
-    if cluster.deleting and usable.identity is None:
-        usable = replace(usable, identity=world.wiped)
-    children = () if cluster.deleting else world.children(cluster)
-    usable = upgrading.mark_daemons(Objects(cluster=cluster, children=children), usable)
-    despite = consent.tolerated_fsids(cluster.annotations)
-    packages = _packages(cluster, world, usable)
-    usable = packages.predict_facts(usable)
-    found = planning.plan(cluster.spec, usable, deleting=cluster.deleting, despite=despite)
-    found = packages.prepend_to(found)
-    plan = skipped_steps.drop_failed_steps(
-        _with_children(found, cluster, world, usable), world.given_up
-    )
-    plan = plan if world.errand else upgrade_reasons.block_if_upgrade_unfinished(plan, usable)
+    plan = planner.plan(_objects(cluster, world), facts, world.memory)
     if plan.restarts is not None:
-        world.restarts[cluster.key] = plan.restarts
+        world.cache.restarts[cluster.key] = plan.restarts
         if not plan.asks:
             _record_restart_refusal(cluster.key, world, plan.restarts)
     return world.review(plan)
 
 
-def _packages(cluster: CephCluster, world: World, facts: Facts) -> package_plan.PackagePlan:
-    """Plan the Ceph packages that hosts need for the CephCluster and its child resources."""
-    failed = any(kind is PackageStep for kind, _, _ in world.given_up)
-    if cluster.deleting or world.errand or facts.platform.has_one_image or failed:
-        return package_plan.PackagePlan()
-    return package_plan.plan_packages(
-        Objects(cluster=cluster, children=world.children(cluster)), facts
-    )
-
-
 def plan_for_predicted_facts(cluster: CephCluster, world: World, facts: Facts) -> Plan:
-    """Compute the plan for facts that are expected after a change, as a preview.
-
-    The state in `world` is not changed.
-    """
-    return _plan(cluster, replace(world, restarts={}, refused={}), facts)
+    """Compute the plan for facts that are expected after a change, as a preview."""
+    return world.review(planner.plan(_objects(cluster, world), facts, world.memory))
 
 
-def _with_children(plan: Plan, cluster: CephCluster, world: World, facts: Facts) -> Plan:
-    """Add the steps for child resources, such as CephBlockPools, to the plan.
-
-    If the cluster is being deleted, the plan is returned unchanged.
-    """
-    if cluster.deleting:
-        return plan
-    if isinstance(world.errand, Release):
-        return giving_back.plan(plan, facts)
-    wanted = Objects(cluster=cluster, children=world.children(cluster))
-    facts = in_service.hide_out_of_service(facts)
-    if isinstance(world.errand, ObjectDeletion):
-        return leaving.plan_deletion(world.errand.objects, wanted, facts, plan)
-    return leaving.add_not_in_manifest_notices(beside.plan(wanted, facts, plan), wanted, facts)
+def _objects(cluster: CephCluster, world: World) -> Objects:
+    return Objects(cluster=cluster, children=() if cluster.deleting else world.children(cluster))
 
 
 def _record_restart_refusal(key: ClusterKey, world: World, restarts: Restarts) -> None:
-    """Record in `world.refused` when Ceph began to refuse all OSD restarts.
+    """Record in `world.cache.refused` when Ceph began to refuse all OSD restarts.
 
     The time is cleared when Ceph allows a restart, or when no OSD needs a restart.
     """
-    world.refused[key] = (world.refused.get(key) or world.now()) if restarts.refused else None
+    world.cache.refused[key] = (
+        (world.cache.refused.get(key) or world.now()) if restarts.refused else None
+    )
 
 
 def _pending_restarts(key: ClusterKey, world: World) -> Restarts:
     """Return the OSDs that must restart, and how long Ceph has been refusing all restarts."""
-    if key not in world.refused:
-        world.refused[key] = refusal.read_refused_since(world.statuses.get(key))
-    since = world.refused[key]
+    if key not in world.cache.refused:
+        world.cache.refused[key] = refusal.read_refused_since(world.statuses.get(key))
+    since = world.cache.refused[key]
     seconds = (world.now() - since).total_seconds() if since else 0.0
-    return replace(world.restarts.get(key, Restarts()), refused_seconds=seconds)
+    return replace(world.cache.restarts.get(key, Restarts()), refused_seconds=seconds)
 
 
 def dry_run(key: ClusterKey, world: World) -> Iterator[tuple[Plan, Step, Outcome]]:
@@ -311,7 +254,7 @@ def get_or_gather_facts(
     During a mon election, Ceph cannot answer and the plan would be incomplete. The facts are then
     gathered again, up to a few times. OSD sizes are gathered only if the spec needs them.
     """
-    known = world.facts.get(key)
+    known = world.cache.facts.get(key)
     if known is not None:
         return known, None
     for _ in range(ELECTION_LOOKS):
@@ -325,7 +268,7 @@ def get_or_gather_facts(
 
 def _osd_queries(key: ClusterKey, world: World, cluster: CephCluster | None) -> Restarts:
     sizes = cluster is not None and cluster.spec.storage.allow_osd_crush_weight_update
-    return replace(world.restarts.get(key, Restarts()), sizes=sizes, thorough=world.thorough)
+    return replace(world.cache.restarts.get(key, Restarts()), sizes=sizes, thorough=world.thorough)
 
 
 def _gather_facts(ansible: Ansible, restarts: Restarts) -> tuple[tuple[Member, ...], Outcome]:
@@ -358,8 +301,8 @@ def _complete_and_cache_facts(key: ClusterKey, world: World, facts: Facts) -> Fa
         restarts=_pending_restarts(key, world),
         outages=mon_outages.measure_outages(facts.cluster, previous.get("mon") or {}, world.now()),
     )
-    world.facts[key] = facts
-    world.looked = world.now()
+    world.cache.facts[key] = facts
+    world.cache.looked = world.now()
     return facts
 
 
@@ -369,7 +312,7 @@ def _run_first_step(cluster: CephCluster, world: World, plan: Plan, facts: Facts
     condition = status.running_step_condition(step, deleting=cluster.deleting)
     _write_status(cluster, world, facts, condition, plan.devices)
     if isinstance(step, CleanupStep) and step.destroy and step.fsid:
-        world.wiped = StoredIdentity(fsid=step.fsid, established=True)
+        world.memory.wiped = StoredIdentity(fsid=step.fsid, established=True)
     found = _first_step_variables(cluster.key, world, plan, facts)
     outcome = world.ansible.apply(found)
     _record_lock_state(cluster.key, world, found, outcome)
@@ -380,7 +323,7 @@ def _run_first_step(cluster: CephCluster, world: World, plan: Plan, facts: Facts
     if not outcome.ok:
         return _end_failed_pass(cluster, world, outcome, step)
     if isinstance(step, OsdStep) and any(host.restarts for host in step.hosts):
-        world.refused[cluster.key] = None  # the waiting time starts again for each OSD
+        world.cache.refused[cluster.key] = None  # the waiting time starts again for each OSD
     facts = _complete_and_cache_facts(cluster.key, world, answers.update_facts(facts, outcome))
     after = planning.locks.block_if_locked(_plan(cluster, world, facts), facts)
     result = Result(plan=after, facts=facts, step=step, outcome=outcome)
@@ -409,22 +352,22 @@ def _is_lock_still_held(world: World, hosts: Sequence[HostName], facts: Facts) -
     The result is False if the facts are older than `FRESH`, or if less than half of the
     lock's lifetime remains.
     """
-    fresh = world.looked is not None and world.now() - world.looked < FRESH
+    fresh = world.cache.looked is not None and world.now() - world.cache.looked < FRESH
     return fresh and planning.locks.is_own_lock_valid(facts, hosts, world.owner.seconds / 2)
 
 
 def _record_lock_state(
     key: ClusterKey, world: World, run_variables: Variables, outcome: Outcome
 ) -> None:
-    """Store in `world.locks` whether we still hold the cluster lock after a playbook run.
+    """Store in `world.cache.locks` whether we still hold the cluster lock after a playbook run.
 
     Normally the playbook of a plan's last step releases the lock. If we still hold the lock,
-    `release_lock` uses `world.locks` to release it later.
+    `release_lock` uses `world.cache.locks` to release it later.
     """
-    before = world.locks.pop(key, None)
+    before = world.cache.locks.pop(key, None)
     done = outcome.ok and run_variables.extra["lock_release_hosts"]
     if not done and not outcome.holder:
-        world.locks[key] = locking.merge_locked_hosts(run_variables, before)
+        world.cache.locks[key] = locking.merge_locked_hosts(run_variables, before)
 
 
 def release_lock(key: ClusterKey, world: World) -> None:
@@ -432,7 +375,7 @@ def release_lock(key: ClusterKey, world: World) -> None:
 
     If the release fails, the lock expires by itself.
     """
-    found = world.locks.pop(key, None)
+    found = world.cache.locks.pop(key, None)
     if found is not None:
         world.ansible.release(locking.unlock_variables(found))
 
@@ -448,7 +391,7 @@ def _end_pass_locked_out(
     """
     if len(run_variables.extra["lock_renewal_hosts"]) > 1:
         world.ansible.release(locking.unlock_variables(run_variables))
-    world.facts.pop(cluster.key, None)
+    world.cache.facts.pop(cluster.key, None)
     blocked = (planning.locks.locked_reason(holder), *plan.blocked)
     return _finish_pass(cluster, world, Result(plan=replace(plan, steps=(), blocked=blocked)))
 
@@ -460,7 +403,7 @@ def _end_failed_pass(
 
     A failed run may have changed anything, so the next pass gathers facts again.
     """
-    world.facts.pop(cluster.key, None)
+    world.cache.facts.pop(cluster.key, None)
     plan = Plan(steps=(step,) if step else ())
     _write_status(
         cluster, world, None, status.end_of_pass_condition(plan, outcome, deleting=cluster.deleting)
@@ -469,7 +412,7 @@ def _end_failed_pass(
 
 
 def _finish_pass(cluster: CephCluster, world: World, result: Result) -> Result:
-    if (cluster.deleting or isinstance(world.errand, Release)) and result.plan.converged:
+    if (cluster.deleting or isinstance(world.memory.errand, Release)) and result.plan.converged:
         return _forget_cluster(cluster, world, result)
     condition = status.end_of_pass_condition(result.plan, result.outcome, deleting=cluster.deleting)
     _write_status(cluster, world, result.facts, condition, result.plan.devices)
@@ -480,7 +423,7 @@ def _forget_cluster(cluster: CephCluster, world: World, result: Result) -> Resul
     """Delete the stored identity and status after the cluster was removed from all hosts."""
     world.identities.forget(cluster.key)
     world.statuses.forget(cluster.key)
-    world.facts.pop(cluster.key, None)
+    world.cache.facts.pop(cluster.key, None)
     return result
 
 
@@ -491,9 +434,9 @@ def _write_status(
     condition: Condition,
     devices: Sequence[Decision] = (),
 ) -> None:
-    if world.errand:
+    if world.memory.errand:
         return  # the plan says nothing about the rest of the cluster
-    now, since = world.now(), world.refused.get(cluster.key)
+    now, since = world.now(), world.cache.refused.get(cluster.key)
 
     def updated(previous: dict[str, Any]) -> dict[str, Any]:
         summary = status.build_status(cluster, facts, condition, previous, now)

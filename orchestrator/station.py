@@ -216,7 +216,7 @@ def build_station(
     cluster = parse_object(raw, source=f"CephCluster {key_of(raw)}").cluster
     interruption = Interruption()
     recorder = create_recorder(
-        cluster, settings.home, view, lambda: managed.world.facts.get(cluster.key)
+        cluster, settings.home, view, lambda: managed.world.cache.facts.get(cluster.key)
     )
     lease = Lease(
         connection,

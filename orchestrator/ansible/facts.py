@@ -15,7 +15,7 @@ from pydantic import TypeAdapter, ValidationError
 from orchestrator.model import endpoints
 from orchestrator.model.facts import Cluster, Facts, Host, Taint
 from orchestrator.model.names import HostName, is_localhost
-from orchestrator.model.outcome import Failure, Outcome
+from orchestrator.model.outcome import Outcome
 from orchestrator.model.packages import Offers, Policy
 
 PLANNED_FROM = ("osds", "mgr", "mgr_modules", "config", "mutes", "status", "failure_domains")
@@ -95,20 +95,6 @@ def _updated_host(old: Host, outcome: Outcome, offers: Offers | None) -> Host:
     """
     host = _host_from_outcome(_member(old), outcome)
     return replace(host, packages=replace(host.packages, offers=host.packages.offers or offers))
-
-
-def mark_failed_hosts(facts: Facts, failed: Mapping[HostName, Failure]) -> Facts:
-    """Return a copy of the facts in which the failed hosts are marked as unreachable.
-
-    The plan then does nothing on these hosts.
-    """
-    hosts = dict(facts.hosts)
-    for name in failed.keys() & hosts.keys():
-        text = f"it failed in this run: {failed[name].message}"
-        hosts[name] = replace(
-            hosts[name], reachable=False, error=text, refusal="HostFailed", devices=()
-        )
-    return replace(facts, hosts=MappingProxyType(hosts)) if failed else facts
 
 
 def _member(host: Host) -> Member:

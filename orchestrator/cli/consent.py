@@ -31,7 +31,7 @@ def run_and_ask(world: World, run: Callable[[], Result]) -> Result:
     try:
         result = run()
         while question.open and not result.failed and question.ask():
-            world.facts.clear()
+            world.cache.facts.clear()
             result = run()
     finally:
         world.review = usual

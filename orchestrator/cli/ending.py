@@ -16,7 +16,8 @@ from orchestrator.kinds import leaving
 from orchestrator.model.manifest import SpecError
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.plan import Plan
-from orchestrator.reconcile import ObjectDeletion, Release, Result, failed_before_any_result
+from orchestrator.planner import ObjectDeletion, Release
+from orchestrator.reconcile import Result, failed_before_any_result
 from orchestrator.stores import AccessError, SilentError, StoreError
 
 CONVERGED, FAILED, USAGE, BLOCKED, PENDING = 0, 1, 2, 3, 10
@@ -115,7 +116,7 @@ def exit_code_and_messages(station: app.Workstation, result: Result) -> tuple[in
         held = (one for one in result.plan.blocked if one.code in SHOWN_AFTER_FAILURE)
         blocked = (f"blocked: {plans.reason_text(one)}" for one in held)
         return FAILED, (failure_text(result.outcome), *blocked, *lacking, *output)
-    deleting = station.cluster.deleting or isinstance(station.world.errand, ObjectDeletion)
+    deleting = station.cluster.deleting or isinstance(station.world.memory.errand, ObjectDeletion)
     answered = result.facts and result.facts.cluster
     checks = station.health_checks() if answered and not deleting else {}
     words = (
@@ -130,7 +131,7 @@ def exit_code_and_messages(station: app.Workstation, result: Result) -> tuple[in
 
 
 def _success_lines(station: app.Workstation) -> list[str]:
-    key, errand = station.cluster.key, station.world.errand
+    key, errand = station.cluster.key, station.world.memory.errand
     if isinstance(errand, ObjectDeletion):
         return [f"{leaving.label(one)}: deleted" for one in errand.objects]
     if isinstance(errand, Release):

@@ -12,7 +12,7 @@ from orchestrator.kinds import leaving
 from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.objects import Child, Children
 from orchestrator.model.plan import Plan, Reason
-from orchestrator.reconcile import ObjectDeletion
+from orchestrator.planner import ObjectDeletion
 
 LOST = "\nWhat is removed is lost. There is no way back."
 
@@ -25,7 +25,7 @@ def plan(station: app.Workstation, wanted: Mapping[str, Kind]) -> Plan:
     """
     known, seen = station.deletable()
     ending.exit_if_no_facts(station, seen)
-    station.world.errand = ObjectDeletion(
+    station.world.memory.errand = ObjectDeletion(
         tuple(_find_resource(name, kind, known) for name, kind in wanted.items())
     )
     found, _ = station.plan()

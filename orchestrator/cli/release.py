@@ -11,7 +11,7 @@ from orchestrator import app
 from orchestrator.cli import ending, options, passwords, reading
 from orchestrator.cli.sources import Sources
 from orchestrator.console import documents, plans
-from orchestrator.reconcile import Release
+from orchestrator.planner import Release
 
 
 @click.command(epilog=ending.EXIT_CODES)
@@ -50,7 +50,7 @@ def release(  # noqa: PLR0913 - one for each option
         reading.quiet_progress_view() if check else view,
         given,
     )
-    station.world.errand = Release()
+    station.world.memory.errand = Release()
     if check:
         wanted, seen = station.plan()
         ending.exit_if_no_facts(station, seen)

@@ -161,7 +161,7 @@ class _Session:
     def _look(self) -> tuple[Plan, Facts]:
         plan, seen = self.station.plan()
         ending.exit_if_no_facts(self.station, seen)
-        return plan, self.station.world.facts[self.station.cluster.key]
+        return plan, self.station.world.cache.facts[self.station.cluster.key]
 
     def store(self) -> None:
         if self.step is None:
@@ -194,7 +194,7 @@ class _Session:
                 else:
                     self._call.say(f"waiting: {plans.reason_text(reason)}")
             time.sleep(min(max(SHORTEST_PAUSE, (now - began) / 20), LONGEST_PAUSE))
-            self.station.world.facts.clear()
+            self.station.world.cache.facts.clear()
 
     def _run_or_look(self) -> Result:
         """Reconcile the cluster. If the cluster is busy, only compute the plan.

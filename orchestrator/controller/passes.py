@@ -226,7 +226,7 @@ class Passes:
         return found
 
     def _converge_and_report(self, managed: ManagedCluster, raw: Object, token: Token) -> Verdict:
-        managed.world.facts.pop(managed.key, None)
+        managed.world.cache.facts.pop(managed.key, None)
         result = converge(
             managed.key, managed.world, Patience(seconds=self.patience_seconds, sleep=token.sleep)
         )

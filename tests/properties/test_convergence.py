@@ -62,7 +62,7 @@ def test_any_damage_is_repaired_and_the_majority_kept(
     for kind in damage:
         unit = data.draw(st.sampled_from(units))
         harm(unit, kind)
-    the_world.facts.clear()
+    the_world.cache.facts.clear()
     machines.lowest_quorum.clear()
     had_quorum = bool(machines.quorum())
     result = settled(the_world)
@@ -89,7 +89,7 @@ def test_a_mon_with_an_unusable_store_delays_nothing(
     unit.active, unit.store = "failed", store
     osd = data.draw(st.sampled_from([unit for _, unit in machines.units("osd")]))
     osd.active = "inactive"
-    the_world.facts.clear()
+    the_world.cache.facts.clear()
     machines.lowest_quorum.clear()
     for cut in cuts:
         machines.cut_after = cut
@@ -158,7 +158,7 @@ def test_an_unchanged_cluster_needs_one_look_and_no_other_run() -> None:
     machines = room(3, 2)
     the_world = world(cluster(), machines)
     settled(the_world)
-    the_world.facts.clear()
+    the_world.cache.facts.clear()
     machines.runs.clear()
     result = settled(the_world)
     assert result.plan.converged
@@ -208,13 +208,13 @@ def test_a_mgr_is_active_while_a_host_is_dead_and_after_it_is_back(
     host = machines.machines[f"store-{lost}"]
     host.reachable, host.listed = False, listed
     for cut_after in (cut, None):
-        the_world.facts.clear()
+        the_world.cache.facts.clear()
         machines.cut_after = cut_after
         converge(the_world.specs.cluster.key, the_world, PATIENCE)  # type: ignore[attr-defined]
     serving = machines.view()["mgr"]
     assert len({serving["active"], *serving["standbys"]}) >= count
     host.reachable, host.listed = True, True
-    the_world.facts.clear()
+    the_world.cache.facts.clear()
     assert settled(the_world).plan.converged
     staying = [f"mgr.{unit.id}" for _, unit in machines.units("mgr")]
     assert len(staying) == len(set(staying)) == count
@@ -239,7 +239,7 @@ def test_no_osd_is_stopped_that_ceph_needs(
         units[osd].record = "0000.net"
     machines.refusals = dict.fromkeys(refused, "pg 1.0 would become inactive")
     machines.together = together
-    the_world.facts.clear()
+    the_world.cache.facts.clear()
     for cut in cuts:
         machines.cut_after = cut
         converge(the_world.specs.cluster.key, the_world, PATIENCE)  # type: ignore[attr-defined]
@@ -263,7 +263,7 @@ def test_a_description_that_breaks_osds_breaks_only_one(together: int, cuts: lis
         unit.record = "0000.net"
     machines.together, machines.deadly = together, True
     for cut in (*cuts, None, None):
-        the_world.facts.clear()
+        the_world.cache.facts.clear()
         machines.cut_after = cut
         result = converge(the_world.specs.cluster.key, the_world, PATIENCE)  # type: ignore[attr-defined]
     assert len([osd for osd in machines.osds if not osd["up"]]) == 1
@@ -288,6 +288,6 @@ def test_daemons_stay_when_the_inventory_gets_another_order_and_a_host(order: li
     settled(the_world)
     before = places()
     machines.machines = {name: hosts[name] for name in order}
-    the_world.facts.clear()
+    the_world.cache.facts.clear()
     assert settled(the_world).plan.converged
     assert places() == before

@@ -42,14 +42,14 @@ def turned(the_world: World, *, deleting: bool, **spec: object) -> None:
     wanted = replace(cluster(**{**SPEC, **spec}), deleting=deleting)
     assert isinstance(the_world.specs, Specs)
     the_world.specs.cluster = wanted
-    the_world.facts.clear()
+    the_world.cache.facts.clear()
 
 
 def deleted(machines: Machines, the_world: World, cuts: list[int]) -> None:
     for cut in cuts:
         machines.cut_after = cut
         converge(the_world.specs.cluster.key, the_world, PATIENCE)  # type: ignore[attr-defined]
-        the_world.facts.clear()
+        the_world.cache.facts.clear()
     machines.cut_after = None
     assert settled(the_world).plan.converged
     assert the_world.identities.remembered(the_world.specs.cluster.key) is None  # type: ignore[attr-defined]
@@ -104,7 +104,7 @@ def test_the_identity_is_kept_while_a_host_is_silent(silent: int) -> None:
     status = the_world.statuses.get(key)
     assert (status["phase"], f"store-{silent}" in status["message"]) == ("Deleting", True)
     machines.machines[f"store-{silent}"].reachable = True
-    the_world.facts.clear()
+    the_world.cache.facts.clear()
     deleted(machines, the_world, [])
 
 

@@ -34,7 +34,7 @@ class Room:
         self.world.specs.cluster = wanted  # type: ignore[attr-defined]
 
     def run(self) -> Result:
-        self.world.facts.clear()
+        self.world.cache.facts.clear()
         return converge(self.world.specs.cluster.key, self.world, PATIENCE)  # type: ignore[attr-defined]
 
     def settled(self) -> Result:
@@ -169,7 +169,7 @@ def test_mons_that_keep_one_out_restart_once_for_each_change_until_all_are_in_qu
     def sleep(seconds: float) -> None:
         machines.clock += seconds
 
-    found.world.facts.clear()
+    found.world.cache.facts.clear()
     key = found.world.specs.cluster.key  # type: ignore[attr-defined]
     result = converge(key, found.world, Patience(seconds=200, sleep=sleep, clock=machines.time))
 
@@ -200,7 +200,7 @@ def test_a_run_does_what_the_plan_lists(
     found.ask(first[0], **first[1])
     assert found.settled().plan.converged
     found.ask(second[0], **second[1])
-    found.world.facts.clear()
+    found.world.cache.facts.clear()
     asked = found.world.specs.cluster  # type: ignore[attr-defined]
     facts, _ = get_or_gather_facts(asked.key, found.world, asked)
     plan = planning.plan(asked.spec, facts)

@@ -29,4 +29,4 @@ def test_limits_end_as_the_last_manifest_says(wanted):
         found = world(cluster, machines)
         result = converge(cluster.key, found, Patience(seconds=5, sleep=lambda _: None))
         assert result.plan.converged, (result.plan, result.outcome)
-        assert planning.plan(cluster.spec, found.facts[cluster.key]).steps == ()
+        assert planning.plan(cluster.spec, found.cache.facts[cluster.key]).steps == ()

@@ -60,7 +60,7 @@ def lines(steps: tuple[Step, ...]) -> list[tuple[str, str, str, str | None]]:
 
 
 def planned(the_world: World) -> Plan:
-    the_world.facts.clear()
+    the_world.cache.facts.clear()
     asked = the_world.specs.cluster  # type: ignore[attr-defined]
     facts, _ = get_or_gather_facts(KEY, the_world, asked)
     return planning.plan(asked.spec, facts)
@@ -75,7 +75,7 @@ def test_a_run_does_what_the_plan_lists_and_nothing_else(specs: list[dict[str, A
         announced = planned(the_world)
         done: list[Step] = []
         the_world.on_step = lambda _plan, step, done=done: done.append(step)  # type: ignore[misc]
-        the_world.facts.clear()
+        the_world.cache.facts.clear()
         result = converge(KEY, the_world, PATIENCE)
         assert not result.failed
         assert lines(tuple(done)) == lines(announced.steps)

@@ -130,7 +130,7 @@ def silence(machines, monkeypatch):
 
 def test_mons_that_are_electing_are_waited_for(the_world, machines, monkeypatch):
     converge(KEY, the_world, Naps().patience)
-    the_world.facts.clear()
+    the_world.cache.facts.clear()
     silence(machines, monkeypatch)
     naps = Naps(after=lambda count: monkeypatch.undo() if count == 2 else None)
 
@@ -142,7 +142,7 @@ def test_mons_that_are_electing_are_waited_for(the_world, machines, monkeypatch)
 
 def test_patience_ends(the_world, machines, monkeypatch):
     converge(KEY, the_world, Naps().patience)
-    the_world.facts.clear()
+    the_world.cache.facts.clear()
     silence(machines, monkeypatch)
     naps = Naps(seconds=5)
 
@@ -185,7 +185,7 @@ def with_a_new_disk(the_world, machines, **config):
     machines.machines["store-1"].disks.append(Disk("sdz"))
     changed = {"mon": {"count": 3}, "mgr": {"count": 2}, "cephConfig": {"osd": config}}
     the_world.specs.cluster = cluster(**changed)
-    the_world.facts.clear()
+    the_world.cache.facts.clear()
     machines.runs.clear()
 
 
@@ -389,7 +389,7 @@ def test_a_mon_that_leads_on_a_host_that_left_moves_as_any_other():
     the_world = world(cluster(mon={"count": 3}), machines)
     converge(KEY, the_world, Naps().patience)
     machines.machines[machines.leader()].listed = False
-    the_world.facts.clear()
+    the_world.cache.facts.clear()
 
     assert converge(KEY, the_world, Naps().patience).plan.converged
     assert sorted(machines.members_in_map) == ["b", "c", "d"]

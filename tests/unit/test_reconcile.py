@@ -130,7 +130,7 @@ def test_after_a_failed_run_the_status_says_so_and_hosts_are_looked_at_again(the
     (result,) = passes(the_world, 1)
 
     assert result.failed
-    assert KEY not in the_world.facts
+    assert KEY not in the_world.cache.facts
     last = the_world.statuses.status
     assert (last["phase"], last["state"]) == ("Progressing", "Error")
     assert last["message"] == 'store-1: task "cut": interrupted'
@@ -144,7 +144,7 @@ def test_after_a_failed_run_the_status_says_so_and_hosts_are_looked_at_again(the
 def test_ready_survives_a_later_failure(the_world, machines):
     passes(the_world, 4)
     machines.machines["store-1"].units["mgr.a"].active = "failed"
-    the_world.facts.clear()
+    the_world.cache.facts.clear()
     machines.cut_after = 0
 
     passes(the_world, 1)
@@ -204,7 +204,7 @@ def test_a_look_changes_nothing_but_facts_and_status(the_world, machines):
 def test_a_look_that_was_cut_short_says_nothing_new(the_world, machines, monkeypatch):
     passes(the_world, 4)
     before = the_world.statuses.status
-    the_world.facts.clear()
+    the_world.cache.facts.clear()
     seen = replace(machines.observe(), ok=False, canceled=True, reports={})
     monkeypatch.setattr(type(machines), "observe", lambda *_: seen)
 
@@ -238,7 +238,7 @@ def test_how_long_a_mon_is_out_is_kept_in_the_status_and_dropped_when_it_is_back
     machines.machines["store-3"].reachable = False
     for minute in (0, 0.5, 1, 1.5):
         the_world.now = lambda minute=minute: NOW + timedelta(minutes=minute)
-        the_world.facts.clear()
+        the_world.cache.facts.clear()
         result = reconcile(KEY, the_world)
     assert the_world.statuses.status["mon"]["outOfQuorum"] == [
         {"name": "c", "since": "2030-01-02T03:04:05Z"}
@@ -246,7 +246,7 @@ def test_how_long_a_mon_is_out_is_kept_in_the_status_and_dropped_when_it_is_back
     assert result.facts.outages["c"].seconds == 90
 
     machines.machines["store-3"].reachable = True
-    the_world.facts.clear()
+    the_world.cache.facts.clear()
     assert not reconcile(KEY, the_world).facts.outages
     assert "mon" not in the_world.statuses.status
 

@@ -40,7 +40,7 @@ def built(machines):
     the_world = world(cluster(**THREE), machines)
     passes(the_world, 4)
     outdate(machines, 0, 1, 2)
-    the_world.facts.clear()
+    the_world.cache.facts.clear()
     machines.runs.clear()
     return the_world
 
@@ -72,7 +72,7 @@ def test_it_is_tried_again_later_and_asked_with_the_look(built, machines):
     machines.refusals[1] = WHY
     passes(built, 4)
     machines.refusals.clear()
-    built.facts.clear()
+    built.cache.facts.clear()
     machines.runs.clear()
 
     (result,) = passes(built, 1)
@@ -92,7 +92,7 @@ def after(built, minutes):
     The caches are cleared first, like in a new orchestrator that knows only the status.
     """
     built.now = lambda: NOW + timedelta(minutes=minutes)
-    for known in (built.facts, built.restarts, built.refused):
+    for known in (built.cache.facts, built.cache.restarts, built.cache.refused):
         known.clear()
     return reconcile(KEY, built)
 

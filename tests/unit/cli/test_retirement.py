@@ -29,7 +29,7 @@ class Script:
         self.failure, self.busy = "", False
 
     def plan(self, station):
-        station.world.facts[KEY] = self.states[0]
+        station.world.cache.facts[KEY] = self.states[0]
         return replace(plan(self.states[0]), steps=()), None
 
     def request(self, _station, step, *, check):

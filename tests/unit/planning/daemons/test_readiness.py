@@ -23,7 +23,7 @@ def test_a_mgr_that_ceph_does_not_list_yet_is_awaited() -> None:
     ]
     assert "mgr.b on store-2" in result.plan.blocked[0].message
     machines.unlisted_mgrs = set()
-    the_world.facts.clear()
+    the_world.cache.facts.clear()
     result = reconcile(the_world.specs.cluster.key, the_world)  # type: ignore[attr-defined]
     assert planning.plan(cluster(mgr={"count": 2}).spec, result.facts).converged  # type: ignore[arg-type]
 
@@ -35,7 +35,7 @@ def with_an_osd_that_boots() -> tuple[Machines, World, ClusterKey]:
     key = the_world.specs.cluster.key  # type: ignore[attr-defined]
     converge(key, the_world, Patience(seconds=0, sleep=lambda _seconds: None))
     machines.osds[1]["up"] = False
-    the_world.facts.clear()
+    the_world.cache.facts.clear()
     return machines, the_world, key
 
 

@@ -8,8 +8,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from orchestrator import planning, reconcile
-from orchestrator.ansible import facts as answers
+from orchestrator import planner, planning, reconcile
 from orchestrator.converge import Patience, converge
 from orchestrator.model.facts import Outage, Service
 from orchestrator.model.names import ClusterKey, HostName
@@ -45,7 +44,7 @@ def failed_after(drift, **cluster_view):
     failure = Failure(host=ASIDE, task="Hold the lock", message="no")
     hosts = {**found.hosts, ASIDE: drifted}
     view = replace(found.cluster, **cluster_view)
-    return answers.mark_failed_hosts(replace(found, hosts=hosts, cluster=view), {ASIDE: failure})
+    return planner.mark_failed_hosts(replace(found, hosts=hosts, cluster=view), {ASIDE: failure})
 
 
 @pytest.mark.parametrize(

@@ -31,7 +31,7 @@ def test_only_users_that_we_have_created_are_removed(users: set[str], left: set[
     key = the_world.specs.cluster.key  # type: ignore[attr-defined]
     converge(key, the_world, PATIENCE)
     machines.users = set(users)
-    the_world.facts.clear()
+    the_world.cache.facts.clear()
     machines.runs.clear()
     result = converge(key, the_world, PATIENCE)
     assert result.plan.converged
@@ -61,7 +61,7 @@ def test_a_step_that_creates_osds_removes_them_itself() -> None:
     key = the_world.specs.cluster.key  # type: ignore[attr-defined]
     converge(key, the_world, PATIENCE)
     machines.users = {BOOTSTRAP, OURS}
-    the_world.facts.clear()
+    the_world.cache.facts.clear()
     the_world.specs.cluster = cluster()  # type: ignore[attr-defined]
     reconcile(key, the_world)
     assert machines.runs[-1] == "osd.yml"

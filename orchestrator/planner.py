@@ -1,0 +1,100 @@
+"""The one entry to the plan: from objects, facts and a run's memory to the ordered steps.
+
+`planning` plans the CephCluster, and `kinds` its pools, filesystems and other resources. This
+module says in which order they and the rest take their turns. It changes none of its arguments.
+"""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
+from types import MappingProxyType
+
+from orchestrator import planning
+from orchestrator.kinds import leaving, upgrading
+from orchestrator.kinds import planning as resources
+from orchestrator.model import consent
+from orchestrator.model.facts import Facts, StoredIdentity
+from orchestrator.model.names import HostName
+from orchestrator.model.objects import Children, Objects
+from orchestrator.model.outcome import Failure
+from orchestrator.model.plan import PackageStep, Plan
+from orchestrator.planning import skipped_steps
+from orchestrator.planning.adoption import release
+from orchestrator.planning.packages.package_plan import PackagePlan, plan_packages
+from orchestrator.planning.retirement import in_service
+from orchestrator.planning.skipped_steps import Work
+from orchestrator.planning.upgrades import upgrade_reasons
+
+
+@dataclass(frozen=True, slots=True)
+class ObjectDeletion:
+    """Do nothing but delete `objects`, for `orchestrator delete KIND/NAME`."""
+
+    objects: Children
+
+
+@dataclass(frozen=True, slots=True)
+class Release:
+    """Undo the cluster's adoption, for `orchestrator release`."""
+
+
+@dataclass(slots=True, kw_only=True)
+class Memory:
+    """What a run knows, and neither the manifests nor the hosts can tell.
+
+    - `errand`: a special task that replaces the normal plan. No status is written for it.
+    - `failed_hosts`: hosts that are skipped because a task failed there
+    - `given_up`: changes that are not tried again, and why
+    - `wiped`: the cluster that this run has begun to wipe. Afterwards the hosts no longer name it.
+    """
+
+    errand: ObjectDeletion | Release | None = None
+    failed_hosts: dict[HostName, Failure] = field(default_factory=dict)
+    given_up: dict[Work, str] = field(default_factory=dict)
+    wiped: StoredIdentity | None = None
+
+
+def plan(objects: Objects, facts: Facts, memory: Memory) -> Plan:
+    """Plan all work: packages first, then the cluster, then its resources."""
+    cluster = objects.cluster
+    facts = mark_failed_hosts(facts, memory.failed_hosts)
+    if cluster.deleting and facts.identity is None:
+        facts = replace(facts, identity=memory.wiped)
+    facts = upgrading.mark_daemons(objects, facts)
+    packages = _packages(objects, facts, memory)
+    facts = packages.predict_facts(facts)
+
+    despite = consent.tolerated_fsids(cluster.annotations)
+    whole = planning.plan(cluster.spec, facts, deleting=cluster.deleting, despite=despite)
+    whole = packages.prepend_to(whole)
+    if not cluster.deleting:
+        whole = _with_resources(whole, objects, facts, memory)
+    whole = skipped_steps.drop_failed_steps(whole, memory.given_up)
+    return whole if memory.errand else upgrade_reasons.block_if_upgrade_unfinished(whole, facts)
+
+
+def mark_failed_hosts(facts: Facts, failed: Mapping[HostName, Failure]) -> Facts:
+    """Return the facts with the failed hosts as unreachable, so that nothing is done there."""
+    hosts = dict(facts.hosts)
+    for name in failed.keys() & hosts.keys():
+        text = f"it failed in this run: {failed[name].message}"
+        hosts[name] = replace(
+            hosts[name], reachable=False, error=text, refusal="HostFailed", devices=()
+        )
+    return replace(facts, hosts=MappingProxyType(hosts)) if failed else facts
+
+
+def _packages(objects: Objects, facts: Facts, memory: Memory) -> PackagePlan:
+    failed = any(kind is PackageStep for kind, _, _ in memory.given_up)
+    if objects.cluster.deleting or memory.errand or facts.platform.has_one_image or failed:
+        return PackagePlan()
+    return plan_packages(objects, facts)
+
+
+def _with_resources(cluster_plan: Plan, objects: Objects, facts: Facts, memory: Memory) -> Plan:
+    if isinstance(memory.errand, Release):
+        return release.plan(cluster_plan, facts)
+    facts = in_service.hide_out_of_service(facts)
+    if isinstance(memory.errand, ObjectDeletion):
+        return leaving.plan_deletion(memory.errand.objects, objects, facts, cluster_plan)
+    whole = resources.plan(objects, facts, cluster_plan)
+    return leaving.add_not_in_manifest_notices(whole, objects, facts)
