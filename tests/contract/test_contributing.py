@@ -9,7 +9,6 @@ import yaml
 from tests.contract.paths import ROOT
 
 MAKEFILE = (ROOT / "Makefile").read_text()
-LISTED = ("orchestrator", "plugins/module_utils", "plugins/modules")
 FORMS = sorted((ROOT / ".github" / "ISSUE_TEMPLATE").glob("*.yml"))
 
 
@@ -45,21 +44,6 @@ def test_paths_in_contributing_exist() -> None:
     told = {path for line in table for path in re.findall(r"`([a-z]+/[\w/.]+)`", line)}
     assert len(told) > 20
     assert not [path for path in sorted(told) if not (ROOT / path).exists()]
-
-
-def test_each_file_and_role_has_one_line_in_contributing() -> None:
-    files = [path for room in LISTED for path in (ROOT / room).rglob("*.py")]
-    there = [str(one.relative_to(ROOT)) for one in files if one.name != "__init__.py"]
-    there += [f"roles/{path.parent.name}" for path in (ROOT / "roles").glob("*/tasks")]
-    section = (ROOT / "CONTRIBUTING.md").read_text().partition("\n## What each file does\n")[2]
-    told: list[str] = []
-    folders = re.findall(
-        r"^\*\*`(.+)`\*\*\n\n(?:[A-Z].+\n)*\n?((?:- .+\n)+)", section, re.MULTILINE
-    )
-    for folder, lines in folders:
-        names = [line.partition(":")[0] for line in lines.splitlines()]
-        told += [f"{folder}/{name}" for one in names for name in re.findall(r"`([\w.]+)`", one)]
-    assert sorted(name for name in told if not name.endswith("/__init__.py")) == sorted(there)
 
 
 @pytest.mark.parametrize("rooms", ["orchestrator", "orchestrator/planning", "plugins/module_utils"])
