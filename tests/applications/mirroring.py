@@ -13,7 +13,7 @@ from tests.e2e.site import checked
 from tests.e2e.small_clusters import Documents, SmallCluster
 from tests.waiting import eventually
 
-POOL, FILESYSTEM, SENDING_POOL, SENDING_FILESYSTEM, NAMESPACE = guides.manifests("mirroring.md")
+POOL, FILESYSTEM, SENDING_POOL, SENDING_FILESYSTEM, NAMESPACE = guides.manifests("mirroring.md")[2:]
 DISK, DIRECTORY = "vms/disk", "/work"
 QUICK = {
     "rbd_mirror_pool_replayers_refresh_interval": "2",

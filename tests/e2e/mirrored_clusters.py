@@ -24,7 +24,7 @@ from tests.e2e.site import checked
 from tests.e2e.small_clusters import Documents, SmallCluster
 from tests.waiting import eventually
 
-DAEMONS = guides.manifests("mirror-daemons.md")
+DAEMONS = guides.manifests("mirroring.md")[:2]
 RECEIVING = [*DAEMONS, POOL, NAMESPACE, FILESYSTEM]
 SENDING = [*DAEMONS, SENDING_POOL, NAMESPACE, SENDING_FILESYSTEM]
 SENDING_BACK = [*DAEMONS, POOL, NAMESPACE, deepcopy(SENDING_FILESYSTEM)]

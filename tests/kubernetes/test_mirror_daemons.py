@@ -1,4 +1,4 @@
-"""The daemons of docs/mirror-daemons.md in Kubernetes."""
+"""The daemons of docs/mirroring.md in Kubernetes."""
 
 import pytest
 
@@ -20,7 +20,7 @@ def test_the_daemons_join_ceph_with_rooks_names_and_leave_with_their_resources(b
     def services() -> set[str]:
         return set(built.ceph("service", "dump")["services"])
 
-    apply(built, *guides.manifests("mirror-daemons.md"))
+    apply(built, *guides.manifests("mirroring.md")[:2])
     try:
         until(lambda: phases() == {"Ready"}, 90, "both resources are Ready")
         until(lambda: {"rbd-mirror", "cephfs-mirror"} <= services(), 60, "Ceph lists the daemons")

@@ -39,7 +39,7 @@ pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
 PORT = 8000
 QUICK = mirroring.QUICK | sites.QUICK
-DAEMONS = guides.manifests("mirror-daemons.md")
+DAEMONS = guides.manifests("mirroring.md")[:2]
 ON_HOST = [*DAEMONS, POOL, FILESYSTEM, *sites.first_site()]
 
 

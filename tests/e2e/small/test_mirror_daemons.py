@@ -1,4 +1,4 @@
-"""The daemons of docs/mirror-daemons.md on a host."""
+"""The daemons of docs/mirroring.md on a host."""
 
 import pytest
 
@@ -7,7 +7,7 @@ from tests.e2e.site import checked
 from tests.e2e.small_clusters import SmallCluster
 from tests.waiting import eventually
 
-DAEMONS = guides.manifests("mirror-daemons.md")
+DAEMONS = guides.manifests("mirroring.md")[:2]
 UNITS = "ceph-rbd-mirror@rbd-mirror.a cephfs-mirror@fs-mirror"
 USERS = ("client.rbd-mirror.a", "client.fs-mirror")
 
