@@ -93,7 +93,7 @@ def runner_for(settings: Settings, alone: Callable[[], bool] = lambda: True) -> 
     def made(source: OneCluster, callbacks: Callbacks) -> ClusterAnsible:
         return ClusterRunner(
             cluster=lambda: source.latest,
-            dynamic=lambda: source.connection.dynamic,
+            connection=source.connection,
             kubeconfig=settings.kubeconfig,
             artifacts=settings.home.runs(source.key),
             on_progress=callbacks.on_progress,

@@ -7,7 +7,7 @@ def cluster_runner(tmp_path, cluster=dict, *, canceled=False, **more):
     """Return a ClusterRunner with artifacts in `tmp_path`. `cluster` returns the CephCluster."""
     return ClusterRunner(
         cluster=cluster,
-        dynamic=lambda: None,
+        connection=None,
         kubeconfig=None,
         artifacts=tmp_path / "runs",
         on_progress=lambda _progress: None,

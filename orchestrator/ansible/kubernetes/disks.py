@@ -14,6 +14,7 @@ from orchestrator.ansible.kubernetes.jobs import Purpose
 from orchestrator.model import kube_names, ownership
 from orchestrator.model.names import HostName
 from orchestrator.model.operator_settings import OperatorSettings
+from orchestrator.stores import StoreError
 
 NOTES = "ceph-orchestrator-devices-{}"
 NOTED = ("devices", "osds_lvm", "unfinished")
@@ -71,7 +72,7 @@ class Disks:
         finally:
             self._staying = False
             if self._stayed:
-                with suppress(OSError):  # the next pass retries the cleanup
+                with suppress(OSError, StoreError):  # the next pass retries the cleanup
                     self.sweep()
 
     @contextmanager

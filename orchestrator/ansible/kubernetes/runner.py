@@ -12,8 +12,6 @@ from dataclasses import asdict, replace
 from pathlib import Path
 from typing import Any
 
-from kubernetes.dynamic import DynamicClient
-
 from orchestrator.ansible import facts as answers
 from orchestrator.ansible import private
 from orchestrator.ansible.facts import Member
@@ -50,6 +48,8 @@ from orchestrator.model.operator_settings import OperatorSettings
 from orchestrator.model.outcome import Failure, Outcome
 from orchestrator.model.thorough import is_thorough
 from orchestrator.planning.services import read_affinity
+from orchestrator.stores import StoreError
+from orchestrator.stores.kubernetes.connection import Connection
 
 Raw = Mapping[str, Any]
 
@@ -95,7 +95,7 @@ class ClusterRunner:
         self,
         *,
         cluster: Callable[[], Raw],
-        dynamic: Callable[[], DynamicClient],
+        connection: Connection,
         kubeconfig: Path | None,
         artifacts: Path,
         on_progress: OnProgress,
@@ -109,7 +109,7 @@ class ClusterRunner:
         self._operator_namespace = operator_namespace
         self._alone = alone
         self._canceled = canceled
-        self._dynamic = dynamic
+        self._connection = connection
         home = private.long_lived_directory(self, Processes(artifacts.with_name("processes")))
         environment = {
             "CEPH_CONF": str(home / "ceph" / "ceph.conf"),
@@ -145,7 +145,7 @@ class ClusterRunner:
         try:
             read = self._check_image_and_read if self._alone() else self._read_full_state
             outcome = read(restarts)
-        except OSError as error:
+        except (OSError, StoreError) as error:
             outcome = self._failed_outcome(LOOK, str(error))
         return replace(outcome, seconds=time.monotonic() - started)
 
@@ -182,7 +182,7 @@ class ClusterRunner:
             if outcome.canceled or check:
                 return outcome
             return self._refresh_reports(outcome, variables, made_on)
-        except OSError as error:
+        except (OSError, StoreError) as error:
             return self._failed_outcome(variables.playbook, str(error))
 
     def _failed_outcome(self, playbook: str, why: str) -> Outcome:
@@ -207,7 +207,7 @@ class ClusterRunner:
         """Run a playbook that needs no disks. Another playbook may run at the same time."""
         try:
             return self._run_playbook(variables, {}, silent_callbacks(canceled), check=check)
-        except OSError as error:
+        except (OSError, StoreError) as error:
             return replace(
                 reports.failed_outcome(variables.playbook, str(error)), canceled=canceled()
             )
@@ -287,7 +287,7 @@ class ClusterRunner:
                 yield
             finally:
                 ended.set()
-        with suppress(OSError):
+        with suppress(OSError, StoreError):
             looked.result()
 
     def _scan_when_mons_start(self, names: list[HostName], playbook_ended: threading.Event) -> None:
@@ -470,11 +470,11 @@ class ClusterRunner:
         As in Rook, these reports are in the operator's namespace.
         """
         own = self._operator_namespace
-        return Api(self._dynamic(), own) if own else self._api
+        return Api(self._connection, own) if own else self._api
 
     @property
     def _api(self) -> Api:
-        return Api(self._dynamic(), str(self._cluster_object()["metadata"]["namespace"]))
+        return Api(self._connection, str(self._cluster_object()["metadata"]["namespace"]))
 
     def _cluster_object(self) -> dict[str, Any]:
         """Return the CephCluster object without its status.

@@ -11,7 +11,7 @@ import json
 import os
 import threading
 from collections.abc import Callable, Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
@@ -56,6 +56,10 @@ class ForbiddenError(StoreError):
     """The operator's service account lacks a permission for the request."""
 
 
+class NotFoundError(StoreError):
+    """The object does not exist."""
+
+
 class NotServedError(StoreError):
     """The API server doesn't know the kind: its CustomResourceDefinition is missing."""
 
@@ -79,9 +83,11 @@ DEPLOYMENT = Kind("apps/v1", "Deployment")
 EVENT = Kind("v1", "Event")
 DISRUPTION_BUDGET = Kind("policy/v1", "PodDisruptionBudget", older="policy/v1beta1")
 ENDPOINT_SLICE = Kind("discovery.k8s.io/v1", "EndpointSlice", older="discovery.k8s.io/v1beta1")
+JOB = Kind("batch/v1", "Job")
 LEASE = Kind("coordination.k8s.io/v1", "Lease")
 NODE = Kind("v1", "Node")
 PERSISTENT_VOLUME = Kind("v1", "PersistentVolume")
+POD = Kind("v1", "Pod")
 SECRET = Kind("v1", "Secret")
 SERVICE = Kind("v1", "Service")
 SERVICE_MONITOR = Kind("monitoring.coreos.com/v1", "ServiceMonitor")
@@ -137,13 +143,10 @@ class Connection:
 
         `namespace` is empty for kinds that have no namespaces, such as Node.
         """
-        with translate_errors(f"cannot read {_object_label(kind, namespace, name)}"):
-            try:
-                return self._send_request(kind, "get", name=name, namespace=namespace or None)
-            except (DynamicApiError, ApiException) as error:
-                if error.status == NOT_FOUND:
-                    return None
-                raise
+        label = _object_label(kind, namespace, name)
+        with suppress(NotFoundError), translate_errors(f"cannot read {label}"):
+            return self._send_request(kind, "get", name=name, namespace=namespace or None)
+        return None
 
     def list(self, kind: Kind, namespace: str = "", *, labels: str = "") -> list[Object]:
         """Return all objects of a kind, in one namespace or in all namespaces."""
@@ -181,20 +184,17 @@ class Connection:
                 content_type=MERGE,
             )
 
-    def delete(self, kind: Kind, namespace: str, name: str, *, uid: str = "") -> None:
+    def delete(
+        self, kind: Kind, namespace: str, name: str, *, uid: str = "", **options: object
+    ) -> None:
         """Delete the object if it exists.
 
-        If `uid` is given, only the object with this uid is deleted.
+        If `uid` is given, only the object with this uid is deleted. `options` are DeleteOptions.
         """
-        body = {"preconditions": {"uid": uid}} if uid else {}
-        with translate_errors(f"cannot delete {_object_label(kind, namespace, name)}"):
-            try:
-                self._send_request(
-                    kind, "delete", name=name, namespace=namespace or None, body=body
-                )
-            except (DynamicApiError, ApiException) as error:
-                if error.status != NOT_FOUND:
-                    raise
+        body = {"preconditions": {"uid": uid}, **options} if uid else options
+        label = _object_label(kind, namespace, name)
+        with suppress(NotFoundError), translate_errors(f"cannot delete {label}"):
+            self._send_request(kind, "delete", name=name, namespace=namespace or None, body=body)
 
     def _send_request(
         self,
@@ -290,6 +290,8 @@ def _error_class(error: Any) -> type[StoreError]:  # noqa: ANN401 - two classes 
         return ConflictError
     if error.status == FORBIDDEN:
         return ForbiddenError
+    if error.status == NOT_FOUND:
+        return NotFoundError
     return SilentError if not error.status or error.status >= BROKEN else StoreError
 
 

@@ -1,11 +1,9 @@
-import json
-from types import SimpleNamespace
-
 import pytest
 from kubernetes.client.exceptions import ApiException
-from kubernetes.dynamic.exceptions import ConflictError
 
 from orchestrator.ansible.kubernetes import api
+from orchestrator.stores import StoreError
+from orchestrator.stores.kubernetes.connection import translate_errors
 
 JOB = {"metadata": {"name": "prepare"}}
 
@@ -16,12 +14,13 @@ class Server:
     def __init__(self, conflicts: int, status: int = 409) -> None:
         self.conflicts, self.status, self.asked = conflicts, status, 0
 
-    def request(self, method, path, **_given):
-        assert (method, path) == ("post", "/apis/batch/v1/namespaces/rook-ceph/jobs")
+    def create(self, kind, body):
+        assert (kind.name, body["metadata"]["namespace"]) == ("Job", "rook-ceph")
         self.asked += 1
         if self.asked <= self.conflicts:
-            raise ConflictError(ApiException(status=self.status, reason="AlreadyExists"))
-        return SimpleNamespace(data=json.dumps({"metadata": {"uid": "u1"}}))
+            with translate_errors("cannot create Job"):
+                raise ApiException(status=self.status, reason="AlreadyExists")
+        return {"metadata": {"uid": "u1"}}
 
 
 @pytest.fixture(autouse=True)
@@ -39,7 +38,7 @@ def test_a_job_waits_for_one_of_its_name_to_go():
 def test_a_cancel_ends_the_wait_for_an_old_job():
     server = Server(conflicts=9)
 
-    with pytest.raises(api.ApiError, match="409 AlreadyExists"):
+    with pytest.raises(StoreError, match="409 AlreadyExists"):
         api.Api(server, "rook-ceph").create_job(JOB, 900.0, lambda: server.asked == 2)
 
     assert server.asked == 2
@@ -49,7 +48,7 @@ def test_a_cancel_ends_the_wait_for_an_old_job():
 def test_a_job_that_stays_and_other_errors_are_reported(status, seconds, asked):
     server = Server(conflicts=9, status=status)
 
-    with pytest.raises(api.ApiError, match=f"{status} AlreadyExists"):
+    with pytest.raises(StoreError, match=f"{status} AlreadyExists"):
         api.Api(server, "rook-ceph").create_job(JOB, seconds)
 
     assert server.asked == asked
