@@ -6,12 +6,12 @@ from orchestrator import planning
 from orchestrator.adoption import refusals
 from orchestrator.adoption.documents import Document, parse
 from orchestrator.kinds import planning as kinds
-from orchestrator.kinds import takeover
 from orchestrator.model.facts import Facts
 from orchestrator.model.manifest import SpecError
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Action, AdoptionStep, Change, Reason
-from orchestrator.planning.daemons.daemon_repair import CONF, NOT_SET_UP
+from orchestrator.model.subjects import Noun, Subject
+from orchestrator.planning.daemons.daemon_repair import CONF
 
 
 def cluster_refusals(main: Document, facts: Facts) -> Iterator[Reason]:
@@ -25,7 +25,7 @@ def cluster_refusals(main: Document, facts: Facts) -> Iterator[Reason]:
         for change in () if isinstance(step, AdoptionStep) else step.changes:
             # Setting a Ceph option is harmless here: cluster_spec.py only copies values that the
             # daemons already use.
-            copied = change.action is Action.SET and change.subject.startswith("config ")
+            copied = change.action is Action.SET and change.subject.noun is Noun.OPTION
             if not copied and not _is_harmless(change):
                 text = f"{_first_run_message(change)}; settle that by hand first"
                 yield refusals.reason(text, change.host)
@@ -76,11 +76,7 @@ def _is_harmless(change: Change) -> bool:
     - marking something as managed by the orchestrator
     - setting up the crash collector
     """
-    return (
-        change.reason == NOT_SET_UP
-        or change.subject in {CONF, "crash"}
-        or change == takeover.announcement(change.subject)
-    )
+    return change.takes_over or change.subject in {CONF, Subject(Noun.SERVICE, "crash")}
 
 
 def _first_run_message(change: Change) -> str:

@@ -16,16 +16,15 @@ def variables(step: Step, facts: Facts) -> dict[str, Any]:
     The variables list the daemons to upgrade. One variable holds the name of a key in the mon
     store. The playbook saves the duration of the upgrade there.
     """
-    prefixes = tuple(f"{kind}." for kind in ORDER)
     upgraded = (one for one in step.changes if one.action is Action.UPGRADE)
-    changes = [one for one in upgraded if one.subject.startswith(prefixes)]
+    changes = [one for one in upgraded if one.subject.noun in ORDER]
     if not changes:
         return {}
     version = facts.hosts[changes[0].host or step.admin_host].ceph_version
-    name = f"{TIMES_PREFIX}{version}/{changes[0].subject.partition('.')[0]}"
+    name = f"{TIMES_PREFIX}{version}/{changes[0].subject.noun}"
     intents = (facts.cluster.intents if facts.cluster else None) or {}
     return {
-        "upgrade_daemons": [one.subject for one in changes],
+        "upgrade_daemons": [str(one.subject) for one in changes],
         "upgrade_version": version,
         "upgrade_times_name": name,
         "upgrade_times": dict(intents.get(name, {})),
@@ -37,7 +36,7 @@ def _restart_variables(step: Step, facts: Facts) -> dict[str, Any]:
     """Return the variables that only `upgrade.yml` needs."""
     by_host: dict[str, list[str]] = {}
     for change in step.changes:
-        by_host.setdefault(str(change.host), []).append(change.subject)
+        by_host.setdefault(str(change.host), []).append(str(change.subject))
     asking = step.hosts if isinstance(step, OsdStep) and step.need_consent else ()
     return {
         "upgrade_daemons_by_host": by_host,

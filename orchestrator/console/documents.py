@@ -54,7 +54,7 @@ def playbook(step: Step) -> str:
 def _change_document(change: Change) -> dict[str, Any]:
     return {
         "action": str(change.action),
-        "subject": change.subject,
+        "subject": str(change.subject),
         "host": change.host,
         "reason": change.reason,
         **({"risk": change.risk} if change.risk else {}),

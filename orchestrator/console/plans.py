@@ -7,7 +7,7 @@ from orchestrator.console.documents import playbook
 from orchestrator.model import wording
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.plan import Action, Change, Plan, Reason
-from orchestrator.planning.daemons.daemon_repair import NOT_SET_UP
+from orchestrator.model.subjects import Noun, Subject
 
 
 def plan_text(key: ClusterKey, plan: Plan) -> str:
@@ -54,10 +54,10 @@ def _summarize_takeovers(changes: tuple[Change, ...], plan: Plan) -> tuple[Chang
     One entry is enough, because the plan also has a `TakenOver` notice for each affected host.
     """
     hosts = {one.host for one in plan.notices if one.code == "TakenOver"}
-    rest = tuple(one for one in changes if one.reason != NOT_SET_UP or one.host not in hosts)
+    rest = tuple(one for one in changes if not one.takes_over or one.host not in hosts)
     if rest == changes:
         return changes
-    subject = wording.pluralize(len(changes) - len(rest), "daemon")
+    subject = Subject(Noun.PART, wording.pluralize(len(changes) - len(rest), "daemon"))
     return (Change(action=Action.UPDATE, subject=subject, reason="taken over, no restart"), *rest)
 
 

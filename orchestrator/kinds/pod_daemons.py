@@ -5,6 +5,7 @@ each role. `ansible_host` therefore picks one node as the Ansible host for all o
 """
 
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from typing import Any
 
 from orchestrator.kinds import known
@@ -14,6 +15,7 @@ from orchestrator.model.names import HostName
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change
 from orchestrator.model.spec.base import Section
+from orchestrator.model.subjects import Subject
 from orchestrator.planning.daemons.daemon_repair import needed_repair
 from orchestrator.planning.mons import mon_members
 from orchestrator.planning.options.records import config_hash
@@ -84,7 +86,7 @@ def plan_change(
     """
     found = existing_daemons(kind, facts).get(wanted["id"])
     if found is None:
-        yield Change(action=Action.CREATE, subject=f"{kind}.{wanted['id']}", reason=reason)
+        yield Change(action=Action.CREATE, subject=Subject(kind, wanted["id"]), reason=reason)
         return
     if turns.is_image_ahead(facts):  # mons, mgrs and OSDs get the new image first
         return
@@ -97,5 +99,4 @@ def plan_change(
         mons=mon_members.members(facts),
     )
     if repair and not repair.conf_only:
-        told = repair.change
-        yield Change(action=told.action, subject=told.subject, reason=told.reason)
+        yield replace(repair.change, host=None)

@@ -68,7 +68,7 @@ def _entry(state: Replication, last_seen_copy: str) -> dict[str, str]:
     fields = {
         "kind": state.object.kind,
         "name": state.object.name,
-        "subject": state.subject,
+        "subject": str(state.subject),
         "health": str(state.health),
         "lastCopy": state.last_copy or ("" if state.health is Health.OK else last_seen_copy),
         "message": state.why[: condition_times.LONGEST_TEXT],

@@ -11,6 +11,7 @@ from typing import Any
 from orchestrator.model.facts import Cluster
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.subjects import Subject
 
 ANNOTATION, CONSENT = "ceph-orchestrator/take-over", "yes-change-its-settings"
 TAKEN = "taken-"
@@ -64,14 +65,14 @@ def was_taken_over(key: str, cluster: Cluster | None) -> bool:
     return stored_record(key, cluster).startswith(TAKEN)
 
 
-def announcement(subject: str) -> Change:
+def announcement(subject: Subject) -> Change:
     """Return the line of the plan that announces a takeover."""
     reason = "somebody else created it; it is taken over, and follows the manifest from now on"
-    return Change(action=Action.UPDATE, subject=subject, reason=reason)
+    return Change(action=Action.UPDATE, subject=subject, reason=reason, takes_over=True)
 
 
 def refuse_if_different(
-    subject: str, fixable: Iterable[Change], unfixable: Iterable[Reason] = ()
+    subject: Subject, fixable: Iterable[Change], unfixable: Iterable[Reason] = ()
 ) -> tuple[Reason, ...]:
     """Return a reason to refuse the takeover if the existing resource differs from the manifest.
 
@@ -87,11 +88,11 @@ def refuse_if_different(
         f"manifest ({'; '.join(found)}). Make the manifest agree, or add the annotation "
         f"`{ANNOTATION}: {CONSENT}`"
     )
-    return (Reason(code="TakeoverRefused", message=text),) if found else ()
+    return (Reason(code="TakeoverRefused", message=text, subject=subject),) if found else ()
 
 
 def leave_in_ceph(
-    subject: str, *, revoke: str = "", checks: Mapping[str, Mapping[str, Any]] | None = None
+    subject: Subject, *, revoke: str = "", checks: Mapping[str, Mapping[str, Any]] | None = None
 ) -> ObjectPlan:
     """Return the plan for a deleted resource that we do not own: it deletes nothing, and says so.
 
@@ -101,4 +102,5 @@ def leave_in_ceph(
     """
     text = f"{subject} is not managed here, so it is not deleted. If Ceph has it, it stays"
     text += f", and its keys stay valid. To revoke them, run `{revoke}`" if revoke else ""
-    return ObjectPlan(notices=(Reason(code="LeftInCeph", message=text),), checks=checks or {})
+    notice = Reason(code="LeftInCeph", message=text, subject=subject)
+    return ObjectPlan(notices=(notice,), checks=checks or {})

@@ -12,6 +12,7 @@ from orchestrator.model.derived import derived, grouped
 from orchestrator.model.facts import Facts, UserSecret
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.options import option_values
 
 
@@ -98,7 +99,7 @@ def _plan_secret_removals(child: Child[Any], names: Iterable[str]) -> Work:
 
 
 def _change(action: Action, name: str, reason: str) -> Change:
-    return Change(action=action, subject=f"Secret {name}", reason=reason)
+    return Change(action=action, subject=Subject(Noun.SECRET, name), reason=reason)
 
 
 def _owner(child: Child[Any]) -> dict[str, str]:

@@ -8,6 +8,7 @@ from orchestrator.model.derived import derived, grouped
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Children
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.model.workloads import Workload
 from orchestrator.planning.options.records import config_hash
 
@@ -134,7 +135,7 @@ def _removal(child: Child[Any], name: str) -> tuple[Change, Entry]:
 
 
 def _change(action: Action, name: str, reason: str) -> Change:
-    return Change(action=action, subject=f"Deployment {name}", reason=reason)
+    return Change(action=action, subject=Subject(Noun.DEPLOYMENT, name), reason=reason)
 
 
 def _is_starting(workload: Workload) -> bool:

@@ -26,6 +26,7 @@ from orchestrator.model.packages import Packages, Policy
 from orchestrator.model.platform import Platform
 from orchestrator.model.realms import Realm
 from orchestrator.model.store_contents import ObjectStores
+from orchestrator.model.subjects import Subject
 from orchestrator.model.upgrade import Upgrade
 from orchestrator.model.volume_claims import VolumeClaim
 from orchestrator.model.workloads import Workload
@@ -219,6 +220,10 @@ class Daemon:
     @property
     def name(self) -> DaemonName:
         return DaemonName(f"{self.type}.{self.id}")
+
+    @property
+    def subject(self) -> Subject:
+        return Subject(self.type, self.id)
 
     @property
     def running(self) -> bool:

@@ -25,7 +25,9 @@ def mark(change: Change, kind: str, name: str, cost: str = "what it held is lost
 
     `kind` and `name` are those of the resource that it belongs to, as `Kind.called` names it.
     """
-    return replace(change, loss=Loss(owner=f"{kind}/{name}", subject=change.subject, cost=cost))
+    return replace(
+        change, loss=Loss(owner=f"{kind}/{name}", subject=str(change.subject), cost=cost)
+    )
 
 
 def planned(changes: Iterable[Change]) -> tuple[Loss, ...]:

@@ -75,7 +75,7 @@ class Change:
     """
 
     action: Action
-    subject: str
+    subject: Subject
     reason: str
     host: HostName | None = None
     object: ObjectKey | None = field(default=None, compare=False)

@@ -12,8 +12,9 @@ from typing import Any, TypeVar
 
 from pydantic import TypeAdapter, ValidationError
 
-from orchestrator.model.facts import Facts
+from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.names import HostName, OsdId
+from orchestrator.model.subjects import Subject
 
 DESTROYED = "00000000-0000-0000-0000-000000000000"
 """The uuid that the OSD map shows for a destroyed OSD."""
@@ -86,8 +87,8 @@ class OsdRequest:
         return f"osd/{self.id}/{self.uuid}"
 
     @property
-    def name(self) -> str:
-        return f"osd.{self.id}"
+    def name(self) -> Subject:
+        return Subject(DaemonType.OSD, self.id)
 
     @property
     def destroys(self) -> bool:

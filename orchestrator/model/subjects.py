@@ -21,6 +21,7 @@ class Noun(StrEnum):
     HEALTH_CHECK = "health {}"
     HOST = "host {}"
     JOB = "Job {}"
+    KEY = "key of {}"
     MGR_MODULE = "mgr module {}"
     NAMESPACE = "namespace {}"
     NFS_CLUSTER = "NFS cluster {}"
@@ -28,6 +29,7 @@ class Noun(StrEnum):
     OBJECT_STORE = "object store {}"
     OPTION = "config {}"
     POOL = "pool {}"
+    RATIO = "{} ratio of OSDs"
     REALM = "realm {}"
     SECRET = "Secret {}"  # noqa: S105 - a kind
     TOPIC = "topic {}"

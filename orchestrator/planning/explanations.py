@@ -51,8 +51,8 @@ def _chosen_hosts(kind: DaemonType, plan: Plan) -> dict[HostName, list[str]]:
     """Return the hosts that get new daemons of this kind, with the names of these daemons."""
     found: dict[HostName, list[str]] = {}
     for change in plan.changes:
-        if change.action is Action.CREATE and change.host and change.subject.startswith(f"{kind}."):
-            found.setdefault(change.host, []).append(change.subject)
+        if change.action is Action.CREATE and change.host and change.subject.noun is kind:
+            found.setdefault(change.host, []).append(str(change.subject))
     return found
 
 

@@ -10,6 +10,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from orchestrator.model.facts import DaemonType, Host
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Action, Change, MgrStep, MonStep, OsdStep, Reason, Step
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.config import config
 from orchestrator.planning.context import Context
 from orchestrator.planning.options import module_options
@@ -63,7 +64,8 @@ def open_ports_change(host: Host, daemon: str, ports: Sequence[str]) -> Change |
     if not (ports and host.firewall_managed and host.reachable):
         return None
     reason = f"open {', '.join(ports)} for {daemon}"
-    return Change(action=Action.UPDATE, subject="firewalld", host=host.name, reason=reason)
+    subject = Subject(Noun.SERVICE, "firewalld")
+    return Change(action=Action.UPDATE, subject=subject, host=host.name, reason=reason)
 
 
 def notices(context: Context, steps: Sequence[Step]) -> Iterator[Reason]:

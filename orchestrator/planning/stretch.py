@@ -14,6 +14,7 @@ from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.mon_zones import Zones
 from orchestrator.model.plan import Action, Change, ObjectStep, Plan, Reason
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.crush import topology
 from orchestrator.planning.crush.crush_names import crush_name
 from orchestrator.planning.upgrades import releases
@@ -154,8 +155,9 @@ def _step(spec: CephClusterSpec, zones: Zones, plan: Plan) -> ObjectStep:
         "stretch_root": topology.root(spec),
         "stretch_sub_failure_domain": _level_in_zone(spec),
     }
+    subject = Subject(Noun.PART, "stretch mode")
     return ObjectStep(
-        changes=(Change(action=Action.SET, subject="stretch mode", reason=reason),),
+        changes=(Change(action=Action.SET, subject=subject, reason=reason),),
         fsid=plan.fsid,
         mons=plan.mons,
         admin_host=plan.admin_host,

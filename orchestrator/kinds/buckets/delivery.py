@@ -15,6 +15,7 @@ from orchestrator.model.daemon_types import DaemonType
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Action, Change, Reason
+from orchestrator.model.subjects import Noun, Subject
 
 HOSTS = "ceph-orchestrator/credentials-hosts"
 FOLDER = "/etc/ceph/buckets"
@@ -69,7 +70,7 @@ def _plan_objects(
     changes = tuple(
         Change(
             action=Action.UPDATE if binding.ready else Action.CREATE,
-            subject=f"{kind} of {names.subject(claim)}",
+            subject=names.subject(claim).part(kind),
             reason="it does not describe the bucket yet",
         )
         for kind in outdated
@@ -180,5 +181,5 @@ def _not_written(claim: Claim, host: HostName, facts: Facts) -> Reason:
     return Reason(code="BucketFileNotWritten", host=host, message=text)
 
 
-def _path(claim: Claim) -> str:
-    return f"{FOLDER}/{names.qualified(claim)}.env"
+def _path(claim: Claim) -> Subject:
+    return Subject(Noun.FILE, f"{FOLDER}/{names.qualified(claim)}.env")

@@ -4,6 +4,7 @@ import uuid
 from typing import Any
 
 from orchestrator.model.objects import Child
+from orchestrator.model.subjects import Noun, Subject
 
 KIND = "ObjectBucketClaim"
 GROUP, VERSION = "objectbucket.io", "v1alpha1"
@@ -23,9 +24,9 @@ def qualified(claim: Child[Any]) -> str:
     return f"{claim.key.namespace}/{claim.key.name}"
 
 
-def subject(claim: Child[Any]) -> str:
+def subject(claim: Child[Any]) -> Subject:
     """Return the claim's name for plans and messages. The Ansible modules use the same name."""
-    return f"bucket claim {qualified(claim)}"
+    return Subject(Noun.BUCKET_CLAIM, qualified(claim))
 
 
 def user_name(claim: Child[Any]) -> str:

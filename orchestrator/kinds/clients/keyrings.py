@@ -11,6 +11,7 @@ from orchestrator.model.facts import AuthEntity, Facts, Host
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, Reason
+from orchestrator.model.subjects import Noun, Subject
 
 HOSTS = "ceph-orchestrator/keyring-hosts"
 PATH = "ceph-orchestrator/keyring-path"
@@ -89,7 +90,9 @@ def _changes(
     there = _keys_by_path(host.name, facts).get(path, {}).get(entity)
     if not there:
         reason = f"applications there are {entity}"
-        yield Change(action=Action.CREATE, subject=path, host=host.name, reason=reason)
+        subject = Subject(Noun.FILE, path)
+        yield Change(action=Action.CREATE, subject=subject, host=host.name, reason=reason)
     elif existing_user is None or (existing_user.key_digest and existing_user.key_digest != there):
         reason = f"{entity} has another key in Ceph"
-        yield Change(action=Action.UPDATE, subject=path, host=host.name, reason=reason)
+        subject = Subject(Noun.FILE, path)
+        yield Change(action=Action.UPDATE, subject=subject, host=host.name, reason=reason)

@@ -19,6 +19,7 @@ from orchestrator.model.facts import AuthEntity, Cluster, Facts
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.subjects import Noun, Subject
 
 UNKNOWN = Reason(
     code="ClientsUnknown",
@@ -142,10 +143,11 @@ def _plan_client(
     entry: dict[str, Any] = {"entity": entity, "caps": dict(spec.caps)}
     if found and facts.cluster and not is_managed(found, facts.cluster):
         if own and not takeover.is_allowed(client):
+            subject = Subject(Noun.USER, entity)
             return _Client(
-                entry=entry, changes=(), blocked=takeover.refuse_if_different(f"user {entity}", own)
+                entry=entry, changes=(), blocked=takeover.refuse_if_different(subject, own)
             )
-        own = (takeover.announcement(f"user {entity}"), *own)
+        own = (takeover.announcement(Subject(Noun.USER, entity)), *own)
         entry["taken_over"] = True
     if key_type := spec.security.cephx.key_type:
         entry["key_type"] = key_type
@@ -182,7 +184,8 @@ def _with_key_copies(
 def _changes(spec: ClientSpec, entity: str, existing_user: AuthEntity | None) -> Iterator[Change]:
     if existing_user is None:
         caps = ", ".join(f"{service} {cap}" for service, cap in sorted(spec.caps.items()))
-        yield Change(action=Action.CREATE, subject=f"user {entity}", reason=f"caps: {caps}")
+        subject = Subject(Noun.USER, entity)
+        yield Change(action=Action.CREATE, subject=subject, reason=f"caps: {caps}")
         return
     differing = [
         f"{service} {spec.caps.get(service) or 'nothing'} instead of "
@@ -192,7 +195,8 @@ def _changes(spec: ClientSpec, entity: str, existing_user: AuthEntity | None) ->
     ]
     if differing:
         reason = f"{', '.join(differing)}; its key stays"
-        yield Change(action=Action.SET, subject=f"caps of user {entity}", reason=reason)
+        subject = Subject(Noun.USER, entity).part("caps")
+        yield Change(action=Action.SET, subject=subject, reason=reason)
 
 
 def _keyrings_by_host(clients: list[_Client]) -> dict[HostName, list[dict[str, str]]]:

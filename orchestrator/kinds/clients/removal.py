@@ -9,6 +9,7 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.names import HostName, ObjectKey
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan
+from orchestrator.model.subjects import Noun, Subject
 
 
 def plan(child: Child[ClientSpec], facts: Facts) -> ObjectPlan:
@@ -27,7 +28,7 @@ def plan(child: Child[ClientSpec], facts: Facts) -> ObjectPlan:
     if facts.platform.deletes_like_rook and there and not planning.is_managed(there, facts.cluster):
         if facts.cluster.made is None:
             return ObjectPlan(blocked=(planning.UNKNOWN,))
-        return takeover.leave_in_ceph(f"user {entity}", revoke=f"ceph auth rm {entity}")
+        return takeover.leave_in_ceph(Subject(Noun.USER, entity), revoke=f"ceph auth rm {entity}")
     if not there and not keyrings:
         return ObjectPlan()
     return ObjectPlan(
@@ -66,11 +67,12 @@ def _keyrings(entity: str, facts: Facts) -> Iterator[tuple[HostName, list[str]]]
 
 def _user_removal(entity: str) -> Change:
     reason = "applications with its key lose their access"
-    return Change(action=Action.REMOVE, subject=f"user {entity}", reason=reason)
+    return Change(action=Action.REMOVE, subject=Subject(Noun.USER, entity), reason=reason)
 
 
 def _keyring_removals(keyrings: dict[HostName, list[str]]) -> Iterator[Change]:
     for host, paths in keyrings.items():
         for path in paths:
             reason = "its key is of no use any more"
-            yield Change(action=Action.REMOVE, subject=path, host=host, reason=reason)
+            subject = Subject(Noun.FILE, path)
+            yield Change(action=Action.REMOVE, subject=subject, host=host, reason=reason)

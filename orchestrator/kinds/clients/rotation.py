@@ -10,6 +10,7 @@ from orchestrator.model import key_generations
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, Reason
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.keys import releases
 
 
@@ -44,7 +45,7 @@ def plan(client: Child[ClientSpec], facts: Facts, *, managed: bool) -> Rotation:
         text = f"{entity} keeps its key despite spec.security.cephx.keyGeneration: {why}"
         return Rotation(blocked=(Reason(code="ClientKeepsKey", message=text),))
     reason = f"to generation {wanted}; its applications need the new key to connect again"
-    change = Change(action=Action.ROTATE, subject=f"key of {entity}", reason=reason)
+    change = Change(action=Action.ROTATE, subject=Subject(Noun.KEY, entity), reason=reason)
     return Rotation(options={"key_generation": wanted, "rotated": True}, changes=(change,))
 
 

@@ -23,7 +23,7 @@ def plan(wanted: DaemonSet, facts: Facts, starting: Reason | None = None) -> Set
     reason = f"{wanted.owner} wants {wanted.count}"
     removals = [
         Work(
-            change=Change(action=Action.REMOVE, subject=daemon.name, reason=reason),
+            change=Change(action=Action.REMOVE, subject=daemon.subject, reason=reason),
             host=place,
             entry={"id": daemon.id},
         )

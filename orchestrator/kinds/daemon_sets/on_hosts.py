@@ -12,6 +12,7 @@ from orchestrator.model.facts import Daemon, DaemonType, Facts, HeldPort, Host
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.kube import Placement
+from orchestrator.model.subjects import Subject
 from orchestrator.model.wording import pluralize
 from orchestrator.planning import firewall
 from orchestrator.planning.daemons.daemon_repair import Repair, needed_repair
@@ -268,7 +269,7 @@ class HostSet:
         return f"{', '.join(names)} changed" if names else ""
 
     def _change(self, action: Action, daemon_id: str, host: Host, reason: str) -> Change:
-        subject = f"{self.wanted.type}.{daemon_id}"
+        subject = Subject(self.wanted.type, daemon_id)
         return Change(action=action, subject=subject, host=host.name, reason=reason)
 
     def _work(self, change: Change, daemon_id: str, host: Host) -> Work:

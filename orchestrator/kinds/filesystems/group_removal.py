@@ -10,6 +10,7 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan
+from orchestrator.model.subjects import Noun, Subject
 
 
 def plan(child: Child[GroupSpec], facts: Facts) -> ObjectPlan:
@@ -27,7 +28,7 @@ def plan(child: Child[GroupSpec], facts: Facts) -> ObjectPlan:
     hint = f" ({FORCED} has no effect on groups)" if child.annotations.get(FORCED) == "true" else ""
     change = Change(
         action=Action.REMOVE,
-        subject=f"group {name} of filesystem {filesystem}",
+        subject=Subject(Noun.GROUP, name, Subject(Noun.FILESYSTEM, filesystem)),
         reason=f"it goes with its quota; a group with subvolumes stays{hint}",
     )
     entry = {"name": name, "filesystem": filesystem, **({"hint": hint} if hint else {})}

@@ -17,6 +17,7 @@ from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.file_facts import SubvolumeGroup, Tree
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.mgrs import failed_modules
 from orchestrator.planning.options.records import config_hash
 
@@ -123,7 +124,7 @@ def _is_edited(child: Child[GroupSpec], facts: Facts) -> bool:
 def _change(child: Child[GroupSpec], facts: Facts) -> Change | None:
     name, filesystem = group_name(child), child.spec.filesystem_name
     record, limit = _record(child, facts), _limit(_quota_bytes(child.spec))
-    subject = f"group {name} of filesystem {filesystem}"
+    subject = Subject(Noun.GROUP, name, Subject(Noun.FILESYSTEM, filesystem))
     creation = Change(action=Action.CREATE, subject=subject, reason=f"for subvolumes; {limit}")
     if not record and name != CSI:
         return replace(creation, reason=f"{creation.reason}; {takeover.if_exists_message(child)}")

@@ -15,6 +15,7 @@ from orchestrator.model.facts import Facts, MgrModules
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 from orchestrator.model.replication import Replication
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.mgrs import failed_modules
 from orchestrator.planning.mgrs import modules as mgr_modules
 
@@ -126,7 +127,8 @@ def _plan_modules(names: Sequence[str], facts: Facts) -> ObjectPlan:
     reason = f"the mirroring of filesystems needs it{mgr_modules.RESTARTING}"
     return ObjectPlan(
         changes=tuple(
-            Change(action=Action.ENABLE, subject=f"mgr module {one}", reason=reason) for one in off
+            Change(action=Action.ENABLE, subject=Subject(Noun.MGR_MODULE, one), reason=reason)
+            for one in off
         ),
         roles={changes.ROLE: {"mirroring_modules": [{"name": one} for one in off]}} if off else {},
     )

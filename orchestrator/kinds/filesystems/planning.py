@@ -21,6 +21,7 @@ from orchestrator.model import adoption
 from orchestrator.model.facts import Cluster, Facts, Filesystem
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.upgrades import health_checks
 from orchestrator.planning.upgrades.mds_ranks import RankChange
 
@@ -123,6 +124,7 @@ class _Judged:
 
     def __init__(self, child: Child[FilesystemSpec], wanted: Objects, facts: Facts) -> None:
         self.name, self.spec = child.key.name, child.spec
+        self.key, self.subject = child.key, Subject(Noun.FILESYSTEM, self.name)
         self.pools = wanted_pools(self.name, self.spec, take_over=takeover.is_allowed(child))
         self.found = known.filesystems(facts.cluster).get(self.name)
         self.is_ours = bool(self.found and facts.cluster and is_managed(self.found, facts.cluster))
@@ -169,7 +171,7 @@ class _Judged:
             return ()
         changed = self._setting_changes(self.found, "max_mds", "standby_replay")
         kept = _metadata_pool_notices(self.name, self.pools, self.found)
-        return takeover.refuse_if_different(f"filesystem {self.name}", changed, kept)
+        return takeover.refuse_if_different(self.subject, changed, kept)
 
     @property
     def _has_enough_active_mds(self) -> bool:
@@ -222,12 +224,13 @@ class _Judged:
         for section, name, value in self.settings:
             if section not in {one.change.subject for one in self.work}:
                 reason = f"{value}, for filesystem {self.name}"
-                yield Change(action=Action.SET, subject=f"config {section}/{name}", reason=reason)
+                subject = Subject(Noun.OPTION, f"{section}/{name}")
+                yield Change(action=Action.SET, subject=subject, reason=reason)
         yield from self.differences
         yield from (one.change for one in self.surplus)
 
     def _differences(self) -> Iterator[Change]:
-        subject, found = f"filesystem {self.name}", self.found
+        subject, found = self.subject, self.found
         if found is None:
             reason = f"on the pools {', '.join(pool.name for pool in self.pools)}"
             yield Change(action=Action.CREATE, subject=subject, reason=reason)
@@ -240,17 +243,19 @@ class _Judged:
             yield Change(action=Action.START, subject=subject, reason=reason)
 
     def _setting_changes(self, existing: Filesystem, *settings: str) -> Iterator[Change]:
-        subject, entry = f"filesystem {self.name}", self.entry
+        subject, entry = self.subject, self.entry
         for pool in entry["data_pools"]:
             if pool not in existing.data_pools:
                 reason = "it is one of its dataPools"
-                yield Change(action=Action.SET, subject=f"pool {pool} of {subject}", reason=reason)
+                yield Change(
+                    action=Action.SET, subject=Subject(Noun.POOL, pool, subject), reason=reason
+                )
         for name in settings:
             if entry[name] != getattr(existing, name):
                 reason = f"{entry[name]} instead of {getattr(existing, name)}"
                 if self.mds.is_upgrade and name in SINGLE_MDS:
                     reason += ", until its MDS are upgraded"
-                yield Change(action=Action.SET, subject=f"{name} of {subject}", reason=reason)
+                yield Change(action=Action.SET, subject=subject.part(name), reason=reason)
 
     @property
     def entry(self) -> dict[str, Any]:

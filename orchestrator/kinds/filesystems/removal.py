@@ -17,10 +17,10 @@ from orchestrator.model.facts import Cluster, DaemonType, Facts, Filesystem
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.mgrs import failed_modules
 
 ROLE, VARIABLE = "filesystems", "filesystems_removed"
-_POOL, _FILESYSTEM = "pool ", "filesystem "
 
 
 def plan(child: Child[FilesystemSpec], facts: Facts) -> ObjectPlan:
@@ -51,12 +51,13 @@ def plan(child: Child[FilesystemSpec], facts: Facts) -> ObjectPlan:
     entry: dict[str, Any] = {
         "name": name if data or there else "",
         "preserve": stays,
-        "pools": [one.removeprefix(_POOL) for one in data if one.startswith(_POOL)],
+        "pools": [subject.name for subject in data if subject.noun is Noun.POOL],
         **({"mirrored": True} if data and mirroring.target_of(child).record(facts) else {}),
         **_mds_leftovers(name, facts, cluster),
     }
-    options = (one["section"] for one in entry["settings"])
-    subjects = (*data, *(f"mds.{one['id']}" for one in entry["mds"]), *entry["users"], *options)
+    entities = (*entry["users"], *(option["section"] for option in entry["settings"]))
+    daemons = (Subject(DaemonType.MDS, daemon["id"]) for daemon in entry["mds"])
+    subjects = (*data, *daemons, *(Subject(Noun.PART, entity) for entity in entities))
     changes = tuple(
         Change(action=Action.REMOVE, subject=one, reason=_reason(one, child, cluster))
         for one in dict.fromkeys(subjects)
@@ -80,13 +81,13 @@ def _leave_in_ceph(filesystem: Filesystem, facts: Facts, cluster: Cluster) -> Ob
         text = f"filesystem {name} has no active MDS, which could tell whether it has subvolumes"
         return ObjectPlan(blocked=(Reason(code="FilesystemWaits", message=text, transient=True),))
     checks = {ROLE: {VARIABLE: [{"name": name, "preserve": True}]}}
-    return takeover.leave_in_ceph(f"{_FILESYSTEM}{name}", checks=checks)
+    return takeover.leave_in_ceph(Subject(Noun.FILESYSTEM, name), checks=checks)
 
 
-def _reason(subject: str, child: Child[FilesystemSpec], cluster: Cluster) -> str:
-    if subject.startswith(_POOL):
-        return data_loss_message([subject.removeprefix(_POOL)], cluster)
-    if subject.startswith(_FILESYSTEM):
+def _reason(subject: Subject, child: Child[FilesystemSpec], cluster: Cluster) -> str:
+    if subject.noun is Noun.POOL:
+        return data_loss_message([subject.name], cluster)
+    if subject.noun is Noun.FILESYSTEM:
         return "all its files are lost; only subvolumes would prevent that"
     return f"it goes with {child.key}"
 
@@ -116,8 +117,8 @@ def created_filesystems(facts: Facts) -> Iterator[Child[FilesystemSpec]]:
 
 def _storage_to_delete(
     child: Child[FilesystemSpec], facts: Facts, cluster: Cluster
-) -> Iterator[str]:
-    """Yield the filesystem and the pools to delete, as `filesystem <name>` and `pool <name>`.
+) -> Iterator[Subject]:
+    """Yield the filesystem and the pools to delete.
 
     A pool must belong to the CephFilesystem and have no other use. Outside Kubernetes, it must
     also be a pool that we created.
@@ -129,7 +130,7 @@ def _storage_to_delete(
     name, spec = child.key.name, child.spec
     own = known.filesystems(cluster).get(name)
     if own:
-        yield f"{_FILESYSTEM}{name}"
+        yield Subject(Noun.FILESYSTEM, name)
     named = {*(one.name for one in planning.wanted_pools(name, spec)), *_pools(own)}
     owned = owners.managed_pools if facts.platform.deletes_like_rook else owners.created_pools
     for pool in owned(planning.KIND, name, cluster):
@@ -141,7 +142,7 @@ def _storage_to_delete(
             and not of_others
             and set(pool.applications) <= {planning.APPLICATION}
         ):
-            yield f"{_POOL}{pool.name}"
+            yield Subject(Noun.POOL, pool.name)
 
 
 @derived

@@ -74,7 +74,9 @@ def plan_removal(kind: DaemonType, child: Child[MirrorSpec], facts: Facts) -> Ob
     reason = f"{child.key.kind} {child.key.name} is deleted; this cluster stops mirroring"
     surplus = tuple(
         Work(
-            change=Change(action=Action.REMOVE, subject=daemon.name, host=host.name, reason=reason),
+            change=Change(
+                action=Action.REMOVE, subject=daemon.subject, host=host.name, reason=reason
+            ),
             host=host.name,
             entry={"id": daemon.id},
         )

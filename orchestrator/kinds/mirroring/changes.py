@@ -156,7 +156,7 @@ def _setting_changes(target: Target, entry: Entry, facts: Facts) -> Iterator[Cha
     for name in ("mode", "remote_namespace"):
         if name in entry and record.get(name, entry[name]) != entry[name]:
             reason = f"'{entry[name]}' instead of '{record[name]}'"
-            yield Change(action=Action.SET, subject=f"{name} in the {subject}", reason=reason)
+            yield Change(action=Action.SET, subject=subject.part(name, "in the"), reason=reason)
 
 
 def _item_changes(target: Target, entry: Entry, facts: Facts) -> Iterator[Change]:
@@ -170,7 +170,7 @@ def _item_changes(target: Target, entry: Entry, facts: Facts) -> Iterator[Change
             ),
             (Action.CREATE, [one for one in new if one not in old], "the manifest names it"),
         ):
-            subjects = (f"{name(one)} in the {target.subject}" for one in items)
+            subjects = (target.subject.part(name(one), "in the") for one in items)
             yield from (Change(action=action, subject=one, reason=reason) for one in subjects)
 
 
@@ -180,7 +180,7 @@ def _peer_changes(target: Target, wanted: list[Entry], facts: Facts) -> Iterator
 
     def change(action: Action, secret: str, reason: str) -> Change:
         return Change(
-            action=action, subject=f"peer {secret} in the {target.subject}", reason=reason
+            action=action, subject=target.subject.part(f"peer {secret}", "in the"), reason=reason
         )
 
     for one in wanted:

@@ -11,6 +11,7 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.key_generations import PEER_USER
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.keys import releases
 
 
@@ -35,5 +36,5 @@ def plan(wanted: Objects, facts: Facts, *, needed: bool) -> ObjectPlan:
         text = f"{PEER_USER} keeps its key despite rbdMirrorPeer.keyGeneration: {why}"
         return ObjectPlan(blocked=(Reason(code="ClientKeepsKey", message=text),))
     reason = f"to generation {generation}; each peer needs the new token to connect again"
-    change = Change(action=Action.ROTATE, subject=f"key of {PEER_USER}", reason=reason)
+    change = Change(action=Action.ROTATE, subject=Subject(Noun.KEY, PEER_USER), reason=reason)
     return ObjectPlan(changes=(change,), roles=roles)

@@ -9,6 +9,7 @@ from typing import Any
 
 from orchestrator.model.facts import Facts
 from orchestrator.model.mirroring import Mirrored
+from orchestrator.model.subjects import Noun, Subject
 
 POOL, FILESYSTEM = "pool", "filesystem"
 
@@ -28,13 +29,13 @@ class Target:
         return "/".join(filter(None, (self.kind, self.name, self.namespace)))
 
     @property
-    def subject(self) -> str:
-        return f"mirroring of {self.thing}"
+    def subject(self) -> Subject:
+        return self.thing.part("mirroring")
 
     @property
-    def thing(self) -> str:
-        within = f"namespace {self.namespace} of " if self.namespace else ""
-        return f"{within}{self.kind} {self.name}"
+    def thing(self) -> Subject:
+        whole = Subject(Noun.POOL if self.kind == POOL else Noun.FILESYSTEM, self.name)
+        return Subject(Noun.NAMESPACE, self.namespace, whole) if self.namespace else whole
 
     def record(self, facts: Facts) -> Mapping[str, Any]:
         """Return the stored mirroring settings of this pool, RADOS namespace or filesystem.

@@ -17,6 +17,7 @@ from orchestrator.model import losses
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, Reason
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.options.records import config_hash
 
 RECORDS = "NfsExport"
@@ -109,8 +110,8 @@ def without_filesystem(
             )
 
 
-def _subject(name: str, pseudo_path: str) -> str:
-    return f"export {pseudo_path} of {name}"
+def _subject(name: str, pseudo_path: str) -> Subject:
+    return Subject(Noun.EXPORT, pseudo_path, Subject(Noun.PART, name))
 
 
 def _entry(name: str, export: Export) -> dict[str, Any]:

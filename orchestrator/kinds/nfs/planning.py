@@ -17,6 +17,7 @@ from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.model.wording import pluralize
 from orchestrator.planning.mgrs import failed_modules, modules
 from orchestrator.planning.options.records import config_hash
@@ -74,9 +75,8 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 
 
 def user_removal(server_id: str) -> Change:
-    return Change(
-        action=Action.REMOVE, subject=NFS.about.entity(server_id), reason="its server is gone"
-    )
+    subject = Subject(Noun.PART, NFS.about.entity(server_id))
+    return Change(action=Action.REMOVE, subject=subject, reason="its server is gone")
 
 
 def _name_refusal(child: Child[NfsSpec]) -> Reason:
@@ -94,7 +94,7 @@ def _module_changes(wanted: Objects, facts: Facts) -> Iterator[Change]:
     off = mgr and MODULE in mgr.available and MODULE not in (*mgr.enabled, *mgr.always_on)
     if off and not _is_module_forbidden(wanted) and MODULE not in failed_modules.errors(facts):
         reason = f"it manages the exports of a CephNFS{modules.RESTARTING}"
-        yield Change(action=Action.ENABLE, subject=f"mgr module {MODULE}", reason=reason)
+        yield Change(action=Action.ENABLE, subject=Subject(Noun.MGR_MODULE, MODULE), reason=reason)
 
 
 def _compare(children: Sequence[Child[NfsSpec]], wanted: Objects, facts: Facts) -> Iterator["_Nfs"]:
@@ -164,7 +164,8 @@ class _Nfs:
         )
 
     def _object_changes(self) -> Iterator[Change]:
-        subject, present = f"NFS cluster {self._name}", servers.existing(self._name, self._facts)
+        subject = Subject(Noun.NFS_CLUSTER, self._name)
+        present = servers.existing(self._name, self._facts)
         found = takeover.stored_record(f"{KIND}/{self._name}", self._facts.cluster)
         if found != shared_pool.record(self.entry["record"], self._facts):
             reason = f"its settings are in the pool {shared_pool.NAME}; existing exports stay"

@@ -15,6 +15,7 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.subjects import Noun, Subject
 
 
 def plan(child: Child[NfsSpec], facts: Facts) -> ObjectPlan:
@@ -34,7 +35,8 @@ def plan(child: Child[NfsSpec], facts: Facts) -> ObjectPlan:
     changes += map(planning.user_removal, gone)
     if takeover.stored_record(f"{KIND}/{name}", facts.cluster):
         stays = "Ceph keeps the exports that were created with `ceph nfs export`"
-        changes.append(Change(action=Action.REMOVE, subject=f"NFS cluster {name}", reason=stays))
+        subject = Subject(Noun.NFS_CLUSTER, name)
+        changes.append(Change(action=Action.REMOVE, subject=subject, reason=stays))
     variables = {
         "nfs_exports": [dict(one.entry) for one in exported],
         "nfs_former_servers": [*present, *gone],

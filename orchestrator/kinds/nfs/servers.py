@@ -19,6 +19,7 @@ from orchestrator.model.facts import Daemon, DaemonType, Facts, HeldPort, Host
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.subjects import Subject
 from orchestrator.planning.options import resources
 from orchestrator.planning.options.records import config_hash
 
@@ -73,7 +74,8 @@ def settings(name: str, spec: NfsSpec, facts: Facts) -> dict[str, Any]:
 
 def removal(server_id: str, host: Host, reason: str) -> Work:
     place = None if host.pods else host.name
-    change = Change(action=Action.REMOVE, subject=f"{NFS}.{server_id}", host=place, reason=reason)
+    subject = Subject(NFS, server_id)
+    change = Change(action=Action.REMOVE, subject=subject, host=place, reason=reason)
     return Work(change=change, host=host.name, entry={"id": server_id})
 
 

@@ -7,6 +7,7 @@ from orchestrator.kinds.pools import planning as pools
 from orchestrator.model.facts import Facts, Pool
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.subjects import Noun, Subject
 
 NAME = ".nfs"
 
@@ -37,7 +38,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     described = tuple(one for one in wanted.of(pools.KIND) if pools.pool_name(one) == NAME)
     if not described:
         reason = f"with Ceph's defaults; a CephBlockPool with `name: {NAME}` chooses other settings"
-        change = Change(action=Action.CREATE, subject=f"pool {NAME}", reason=reason)
+        change = Change(action=Action.CREATE, subject=Subject(Noun.POOL, NAME), reason=reason)
         return ObjectPlan(changes=(change,))
     if pools.plan(replace(wanted, children=described), facts).blocked:
         text = f"NFS servers need the pool {NAME}, and {described[0].key} cannot be made yet"

@@ -16,6 +16,7 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Reason
+from orchestrator.model.subjects import Noun, Subject
 
 TOPIC, NOTIFICATION = "CephBucketTopic", "CephBucketNotification"
 
@@ -48,11 +49,12 @@ class Record:
     taken: bool = False
 
     @property
-    def subject(self) -> str:
+    def subject(self) -> Subject:
         """The name of this topic or notification in plans and in Ansible error messages."""
+        name = f"{self.namespace}/{self.name}"
         if self.bucket:
-            return f"notification {self.namespace}/{self.name} of bucket {self.bucket}"
-        return f"topic {self.namespace}/{self.name} of object store {self.store}"
+            return Subject(Noun.NOTIFICATION, name, Subject(Noun.BUCKET, self.bucket))
+        return Subject(Noun.TOPIC, name, Subject(Noun.OBJECT_STORE, self.store))
 
     def module_input(self, facts: Facts, wanted: Objects | None = None) -> dict[str, Any]:
         """Return the `ceph_bucket_notification` options that select this topic or notification."""

@@ -12,6 +12,7 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import ObjectPlan
+from orchestrator.model.subjects import Noun, Subject
 
 _NO_EVENTS = "the bucket no longer sends these events"
 
@@ -26,7 +27,7 @@ def plan_topic(topic: topics.Topic, facts: Facts) -> ObjectPlan:
         return ObjectPlan(blocked=(records.UNKNOWN,))
     found = topics.recorded(topic, facts)
     if found is None:
-        return takeover.leave_in_ceph(f"topic {topic.key.name}")
+        return takeover.leave_in_ceph(Subject(Noun.TOPIC, topic.key.name))
     users = (
         work.removal(one, _NO_EVENTS, facts)
         for one in records.read(NOTIFICATION, facts)

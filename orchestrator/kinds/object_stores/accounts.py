@@ -15,6 +15,7 @@ from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.options.records import config_hash
 
 KIND = "CephObjectStoreAccount"
@@ -131,8 +132,8 @@ def _module_input(account: Account, facts: Facts) -> dict[str, Any]:
     return {"name": name, "id": number, "root_user": user, **values, "record": record}
 
 
-def _subject(account: Account) -> str:
-    return f"account {account.key.name} of object store {account.spec.store}"
+def _subject(account: Account) -> Subject:
+    return Subject(Noun.ACCOUNT, account.key.name, Subject(Noun.OBJECT_STORE, account.spec.store))
 
 
 def _changes(account: Account, entry: Mapping[str, Any], facts: Facts) -> Iterator[Change]:

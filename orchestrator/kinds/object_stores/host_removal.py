@@ -12,6 +12,7 @@ from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.names import HostName, ObjectKey
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan
+from orchestrator.model.subjects import Noun, Subject
 
 RGW = DaemonType.RGW
 
@@ -31,7 +32,7 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts, cluster: Cluster) -> Objec
         return ObjectPlan()
     kept = f"its data belongs to the zone {site.zone}" if site else "its pools stay with their data"
     reason = removal.data_loss_message(pools, cluster) if pools else kept
-    change = Change(action=Action.REMOVE, subject=f"object store {store}", reason=reason)
+    change = Change(action=Action.REMOVE, subject=Subject(Noun.OBJECT_STORE, store), reason=reason)
     settings = options.ceph_conf_options(store, spec, site)
     entry: dict[str, Any] = {
         "name": store,
@@ -69,7 +70,7 @@ def _gateway_ids_with_keys(store: str, cluster: Cluster) -> Iterator[str]:
 def _gateway_removals(store: str, running: dict[str, HostName]) -> Iterator[Change]:
     for name, host in running.items():
         reason = f"object store {store} goes"
-        yield Change(action=Action.REMOVE, subject=f"{RGW}.{name}", host=host, reason=reason)
+        yield Change(action=Action.REMOVE, subject=Subject(RGW, name), host=host, reason=reason)
 
 
 def created_stores(facts: Facts) -> Iterator[Child[ObjectStoreSpec]]:

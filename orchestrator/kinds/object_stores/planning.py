@@ -30,6 +30,7 @@ from orchestrator.model import adoption
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.subjects import Noun, Subject
 
 KIND = "CephObjectStore"
 ROLE = "object_stores"
@@ -123,6 +124,7 @@ class _Store:
             () if facts.platform.places_daemons else adoption.daemon_ids(child.annotations)
         )
         self._child, self._wanted = child, wanted
+        self.key, self.subject = child.key, Subject(Noun.OBJECT_STORE, self.name)
         zone = self.spec.zone.name
         self.site = sites.of_zone(zone, facts.cluster, wanted) if zone else None
         own = iter(()) if zone else zone_pools.wanted_pools(KIND, self.name, self.spec, root=root)
@@ -190,14 +192,13 @@ class _Store:
         if not self.gateways.present:
             gateway = self.spec.gateway
             reason = f"served on port {gateway.port or gateway.secure_port}"
-            subject = f"object store {self.name}"
-            yield Change(action=Action.CREATE, subject=subject, reason=reason)
+            yield Change(action=Action.CREATE, subject=self.subject, reason=reason)
         elif self.site and not sites.of_store(self.name, self._facts.cluster):
             reason = f"it serves the zone {self.site.zone}, and the mons have no record of that"
-            yield Change(action=Action.UPDATE, subject=f"object store {self.name}", reason=reason)
+            yield Change(action=Action.UPDATE, subject=self.subject, reason=reason)
         elif lost := self._lost_parts():
             reason = f"Ceph lacks its {' and its '.join(lost)}, so no gateway could start again"
-            yield Change(action=Action.REPAIR, subject=f"object store {self.name}", reason=reason)
+            yield Change(action=Action.REPAIR, subject=self.subject, reason=reason)
 
     def _lost_parts(self) -> list[str]:
         names = self._facts.cluster.object_stores.names if self._facts.cluster else None

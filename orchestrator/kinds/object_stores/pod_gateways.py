@@ -18,6 +18,7 @@ from orchestrator.kinds.sites import Site
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, Reason
+from orchestrator.model.subjects import Subject
 from orchestrator.planning.options import option_values
 from orchestrator.planning.upgrades import turns
 
@@ -81,7 +82,7 @@ class PodGateways:
         if plan.work or held or not self.settings:
             return plan
         reason = f"options {', '.join(name for _, name, _ in self.settings)}"
-        change = Change(action=Action.UPDATE, subject=f"{RGW}.{self._id}", reason=reason)
+        change = Change(action=Action.UPDATE, subject=Subject(RGW, self._id), reason=reason)
         place = pod_daemons.ansible_host(self.facts)
         return replace(plan, work=(Work(change=change, host=place, entry=self.entry(self._id)),))
 

@@ -15,6 +15,7 @@ from orchestrator.kinds.pools.planning import UNKNOWN
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.subjects import Noun, Subject
 
 
 def plan(child: Child[ObjectStoreSpec], facts: Facts) -> ObjectPlan:
@@ -62,13 +63,13 @@ def _leave_in_ceph(child: Child[ObjectStoreSpec], cluster: Cluster) -> ObjectPla
     if (spec.zone.name or shares_pools(spec)) and _has_leftovers(store, [], cluster):
         return ObjectPlan(blocked=(_unsupported_store_reason(store),))
     checks = {planning.ROLE: {"object_stores_removed": [{"name": store}]}}
-    return takeover.leave_in_ceph(f"object store {store}", checks=checks)
+    return takeover.leave_in_ceph(Subject(Noun.OBJECT_STORE, store), checks=checks)
 
 
 def _removal(child: Child[ObjectStoreSpec], what: dict[str, Any], cluster: Cluster) -> ObjectPlan:
     store = child.key.name
     reason = f"{child.key} was deleted"
-    change = Change(action=Action.REMOVE, subject=f"object store {store}", reason=reason)
+    change = Change(action=Action.REMOVE, subject=Subject(Noun.OBJECT_STORE, store), reason=reason)
     user = RGW.about.entity(daemon_id(store))
     entry = {
         "name": store,

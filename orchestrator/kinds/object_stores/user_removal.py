@@ -10,6 +10,7 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan
+from orchestrator.model.subjects import Noun, Subject
 
 
 def plan(child: Child[ObjectStoreUserSpec], facts: Facts) -> ObjectPlan:
@@ -22,7 +23,7 @@ def plan(child: Child[ObjectStoreUserSpec], facts: Facts) -> ObjectPlan:
     if cluster is None or cluster.made is None or cluster.pools is None:
         return ObjectPlan(blocked=(users.UNKNOWN,))
     name, store = child.key.name, child.spec.store
-    subject = f"user {name} of object store {store}"
+    subject = Subject(Noun.USER, name, Subject(Noun.OBJECT_STORE, store))
     if users.record_key(child) not in users.stored_records(cluster):
         zone = found_gateways.realm_input(store, facts).get("zone", store)
         revoke = f"radosgw-admin user suspend --uid {name} --rgw-zone {shlex.quote(zone)}"

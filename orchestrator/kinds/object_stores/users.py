@@ -16,6 +16,7 @@ from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.options import quantities
 from orchestrator.planning.options.records import config_hash
 
@@ -124,7 +125,7 @@ def _change(
     facts: Facts,
 ) -> Change | None:
     name, store = child.key.name, child.spec.store
-    change = partial(Change, subject=f"user {name} of object store {store}")
+    change = partial(Change, subject=Subject(Noun.USER, name, Subject(Noun.OBJECT_STORE, store)))
     record, present = records.get(record_key(child), takeover.NEW), contents.of_store(store, facts)
     if record == takeover.NEW:
         reason = f"it was not made by this manifest yet; {takeover.if_exists_message(child)}"

@@ -17,9 +17,10 @@ from orchestrator.model.derived import derived
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Reason
+from orchestrator.model.subjects import Noun, Subject
 
 KEYS = ("access-key", "secret-key")
-NOUNS = {REALM: "realm", GROUP: "zone group", ZONE: "zone"}
+NOUNS = {REALM: Noun.REALM, GROUP: Noun.ZONE_GROUP, ZONE: Noun.ZONE}
 UNKNOWN = Reason(
     code="ZonesUnknown",
     message="Ceph did not tell which realms and zones there are, so none is made or changed",
@@ -118,7 +119,8 @@ def _moved(child: Child[Any], word: int, parent: str, facts: Facts) -> Iterator[
     record = sites.records(child.key.kind, facts.cluster).get(child.key.name)
     if record and record.finished and record.words[word] != parent:
         text = (
-            f"{NOUNS[child.key.kind]} {child.key.name} belongs to {record.words[word]}, and cannot "
+            f"{Subject(NOUNS[child.key.kind], child.key.name)} belongs to {record.words[word]}, "
+            "and cannot "
             f"move to {parent}. Write {record.words[word]} again, or delete it first"
         )
         yield Reason(code="ZoneImpossible", message=text)
@@ -128,12 +130,12 @@ def wait_for(subject: str, kind: str, name: str, wanted: Objects, facts: Facts) 
     """Yield the reasons why `subject` must wait for its realm, zone group or zone."""
     parent = sites.find(kind, name, wanted)
     if parent is None:
-        text = f"{subject}: no manifest describes its {NOUNS[kind]} {name}. Add a {kind}"
+        text = f"{subject}: no manifest describes its {Subject(NOUNS[kind], name)}. Add a {kind}"
         yield Reason(code="ZoneWaits", message=text, transient=facts.platform.objects_may_follow)
         return
     check = {REALM: of_realm, GROUP: of_group, ZONE: of_zone}[kind]
     if found := list(check(parent, wanted, facts)):
-        text = f"{subject} waits for its {NOUNS[kind]} {name}"
+        text = f"{subject} waits for its {Subject(NOUNS[kind], name)}"
         yield Reason(code="ZoneWaits", message=text, transient=all(one.transient for one in found))
 
 

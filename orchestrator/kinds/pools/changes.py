@@ -13,13 +13,14 @@ from orchestrator.model import quantities, wording
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, CrushRule, Pool
 from orchestrator.model.plan import Action, Change, Reason
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.options import option_values
 
 
 def pool_changes(
     name: str, application: str, spec: PoolSpec, existing: Pool | None, cluster: Cluster | None
 ) -> Iterator[Change]:
-    subject = f"pool {name}"
+    subject = Subject(Noun.POOL, name)
     if existing is None:
         yield Change(action=Action.CREATE, subject=subject, reason=_describe_redundancy(spec))
         return
@@ -35,7 +36,7 @@ def pool_changes(
         risk = risks.get(what, "")
         yield Change(
             action=Action.SET,
-            subject=f"{what} of {subject}",
+            subject=subject.part(what),
             reason=reason,
             risk=risk,
             needs_consent=bool(risk) and what == safety.SIZE and spec.replicated.size == 1,
@@ -44,14 +45,14 @@ def pool_changes(
 
 def owner_tag_changes(wanted_tag: str, existing: Pool, cluster: Cluster) -> Iterator[Change]:
     """Yield the change that sets the owner tag of an existing pool, if one is needed."""
-    subject, present = f"pool {existing.name}", owners.current_tag(existing, cluster)
+    subject, present = Subject(Noun.POOL, existing.name), owners.current_tag(existing, cluster)
     if owners.interrupted_creation_tag(existing, cluster):
         yield Change(action=Action.UPDATE, subject=subject, reason="its creation is not finished")
     elif wanted_tag and not present:
         yield takeover.announcement(subject)
     elif wanted_tag != present:
         reason = "the manifest says something else about what stays after a deletion"
-        yield Change(action=Action.SET, subject=f"our note about {subject}", reason=reason)
+        yield Change(action=Action.SET, subject=subject.part("our note", "about"), reason=reason)
 
 
 def _describe_redundancy(spec: PoolSpec) -> str:

@@ -4,6 +4,7 @@ from orchestrator.model import redundancy
 from orchestrator.model.facts import Cluster, Pool
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.crush import topology
 
 DEFAULT = topology.ROOT
@@ -43,7 +44,8 @@ def plan_cephs_rule(cluster_root: str, cluster: Cluster | None) -> ObjectPlan:
     ):
         return ObjectPlan()
     reason = f"{cluster_root} instead of {DEFAULT}, which has no OSDs for pools such as .mgr"
-    change = Change(action=Action.SET, subject=f"root of CRUSH rule {CEPHS_RULE}", reason=reason)
+    subject = Subject(Noun.CRUSH_RULE, CEPHS_RULE).part("root")
+    change = Change(action=Action.SET, subject=subject, reason=reason)
     roles = {"pools": {"pools_rule_roots": {CEPHS_RULE: cluster_root}}}
     return ObjectPlan(changes=(change,), roles=roles)
 

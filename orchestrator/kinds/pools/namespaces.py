@@ -19,6 +19,7 @@ from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.subjects import Noun, Subject
 
 KIND = "CephBlockPoolRadosNamespace"
 ROLE = "rados_namespaces"
@@ -193,8 +194,8 @@ def _is_pool_blocked(parent: Child[BlockPoolSpec], wanted: Objects, facts: Facts
     return bool(planning.plan_without_mirroring(wanted.only((parent,)), facts).blocked)
 
 
-def _subject(pool: str, name: str) -> str:
-    return f"namespace {name} of pool {pool}"
+def _subject(pool: str, name: str) -> Subject:
+    return Subject(Noun.NAMESPACE, name, Subject(Noun.POOL, pool))
 
 
 def _change(pool: str, name: str, cluster: Cluster | None) -> Change:

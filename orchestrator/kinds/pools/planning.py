@@ -26,6 +26,7 @@ from orchestrator.model import quantities
 from orchestrator.model.facts import Cluster, Facts, Pool
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Change, ObjectPlan, Reason
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.options import earlier_values
 
 KIND = "CephBlockPool"
@@ -195,7 +196,7 @@ class _Judged:
         self.changes += (
             *changes.owner_tag_changes(owner, existing, cluster),
             *statistics.changes(wanted.name, wanted.statistics),
-            *wanted.dropped.releases(f"of pool {wanted.name}"),
+            *wanted.dropped.releases(Subject(Noun.POOL, wanted.name).part),
         )
         if not self.rule:
             self.notices, self.blocked = (*self.blocked, *self.notices), ()
@@ -204,7 +205,9 @@ class _Judged:
         )
         if owners.is_foreign(wanted.owner, existing, cluster) and not wanted.take_over:
             differing = differences(wanted, existing, cluster)
-            self.blocked += takeover.refuse_if_different(f"pool {wanted.name}", *differing)
+            self.blocked += takeover.refuse_if_different(
+                Subject(Noun.POOL, wanted.name), *differing
+            )
 
 
 def differences(

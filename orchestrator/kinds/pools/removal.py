@@ -16,6 +16,7 @@ from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.mgrs import failed_modules
 
 VARIABLE = "pools_removed"
@@ -47,10 +48,10 @@ def plan(child: Child[BlockPoolSpec], facts: Facts) -> ObjectPlan:
     ):
         if facts.cluster.made is None:
             return ObjectPlan(blocked=(planning.UNKNOWN,))
-        return takeover.leave_in_ceph(f"pool {name}")
+        return takeover.leave_in_ceph(Subject(Noun.POOL, name))
     change = Change(
         action=Action.REMOVE,
-        subject=f"pool {name}",
+        subject=Subject(Noun.POOL, name),
         reason=data_loss_message([name], facts.cluster),
     )
     return _deletion(child, facts, change)

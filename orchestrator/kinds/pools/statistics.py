@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from orchestrator.kinds.pools.spec import PoolSpec
 from orchestrator.model.facts import Cluster
 from orchestrator.model.plan import Action, Change
+from orchestrator.model.subjects import Noun, Subject
 
 SECTION, OPTION = "mgr", "mgr/prometheus/rbd_stats_pools"
 
@@ -32,4 +33,5 @@ def changes(name: str, turned: bool | None) -> Iterator[Change]:  # noqa: FBT001
     """
     if turned is not None:
         reason = f"Prometheus gets {'those of each image' if turned else 'none'}; no data moves"
-        yield Change(action=Action.SET, subject=f"statistics of pool {name}", reason=reason)
+        subject = Subject(Noun.POOL, name).part("statistics")
+        yield Change(action=Action.SET, subject=subject, reason=reason)

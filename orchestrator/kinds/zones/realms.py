@@ -15,6 +15,7 @@ from orchestrator.model.access import Access
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan
+from orchestrator.model.subjects import Subject
 from orchestrator.planning.options.records import config_hash
 
 ROLE = "zones"
@@ -88,7 +89,7 @@ def changes_for(
     `record` is the desired settings as text. The mons store this text for the settings that
     were last applied. `drifted` says what somebody has changed in Ceph since then.
     """
-    subject = f"{zone_obstacles.NOUNS[child.key.kind]} {child.key.name}"
+    subject = Subject(zone_obstacles.NOUNS[child.key.kind], child.key.name)
     stored = sites.records(child.key.kind, facts.cluster).get(child.key.name)
     if stored is None:
         reason = f"{why_new}; {takeover.if_exists_message(child)}"

@@ -18,6 +18,7 @@ from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan
 from orchestrator.model.realms import Realm
+from orchestrator.model.subjects import Subject
 
 LOSE_BUCKETS = "ceph-orchestrator/lose-buckets"
 """The annotation that names the buckets which may go although no other zone has their objects."""
@@ -33,7 +34,7 @@ def plan(child: Child[Any], facts: Facts) -> ObjectPlan:
     if cluster is None or cluster.made is None or cluster.pools is None:
         return ObjectPlan(blocked=(zone_obstacles.UNKNOWN,))
     record = sites.records(kind, cluster).get(name)
-    subject = f"{zone_obstacles.NOUNS[kind]} {name}"
+    subject = Subject(zone_obstacles.NOUNS[kind], name)
     if record is None:
         return takeover.leave_in_ceph(subject)
     names = (*record.words[1:3], name)

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.plan import Action, AdoptedHost, AdoptionStep, Change, Plan, Reason
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.adoption import as_found, whole_cluster
 
 COPY = "/var/lib/ceph-orchestrator/as-found/ceph.conf"
@@ -14,7 +15,7 @@ UNANSWERED = Reason(
 )
 RECORD = Change(
     action=Action.CREATE,
-    subject="record of the adoption",
+    subject=Subject(Noun.PART, "record of the adoption"),
     reason="mons and caps as they were found, for `orchestrator release`",
 )
 
@@ -59,4 +60,5 @@ def prepend_adoption_step(plan: Plan, facts: Facts) -> Plan:
 
 
 def _copy(host: Host) -> Change:
-    return Change(action=Action.CREATE, subject="copy of ceph.conf", host=host.name, reason=COPY)
+    subject = Subject(Noun.PART, "copy of ceph.conf")
+    return Change(action=Action.CREATE, subject=subject, host=host.name, reason=COPY)

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from orchestrator.model.adoption import Sections
 from orchestrator.model.facts import Cluster, Facts, Host
 from orchestrator.model.plan import Action, AdoptedHost, AdoptionStep, Change, Plan, Reason
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.adoption import as_found, whole_cluster
 from orchestrator.planning.hosts import cluster_hosts
 from orchestrator.planning.identity import foreign_hosts
@@ -22,11 +23,13 @@ NO_ANSWER = Reason(
 )
 RECORDS = Change(
     action=Action.REMOVE,
-    subject="records in the cluster",
+    subject=Subject(Noun.PART, "records in the cluster"),
     reason="config-keys and pool tags; pools, options and data stay",
 )
 CRASH_USER = Change(
-    action=Action.REMOVE, subject=f"user {as_found.CRASH}", reason="the adoption has added it"
+    action=Action.REMOVE,
+    subject=Subject(Noun.USER, as_found.CRASH),
+    reason="the adoption has added it",
 )
 
 
@@ -121,7 +124,8 @@ def _change(host: Host, *, mons_changed: bool) -> Change:
     conf = "is restored, with today's mons" if mons_changed else "is restored"
     conf = conf if host.adoption.recorded else "stays"
     reason = f"drop-ins and records are removed; ceph.conf {conf}; nothing restarts"
-    return Change(action=Action.RELEASE, subject="host", host=host.name, reason=reason)
+    subject = Subject(Noun.PART, "host")
+    return Change(action=Action.RELEASE, subject=subject, host=host.name, reason=reason)
 
 
 def _dependent_osds(facts: Facts) -> Iterator[Reason]:

@@ -26,6 +26,7 @@ from orchestrator.model.plan import (
     Reason,
 )
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.adoption import as_found
 from orchestrator.planning.config import (
     mclock,
@@ -396,11 +397,11 @@ def _release_change(option: ConfigOption, current: Current) -> Change:
 
 def _restart(module: str) -> Change:
     reason = "it reads the changed options when it starts"
-    return Change(action=Action.RESTART, subject=f"mgr module {module}", reason=reason)
+    return Change(action=Action.RESTART, subject=Subject(Noun.MGR_MODULE, module), reason=reason)
 
 
-def _subject(option: ConfigSetting | ConfigOption) -> str:
-    return f"config {option.section}/{option.name}"
+def _subject(option: ConfigSetting | ConfigOption) -> Subject:
+    return Subject(Noun.OPTION, f"{option.section}/{option.name}")
 
 
 def display_value(setting: ConfigSetting) -> str:

@@ -13,6 +13,7 @@ from dataclasses import dataclass
 from orchestrator.model.adoption import RunningOption
 from orchestrator.model.facts import Daemon, Host
 from orchestrator.model.plan import Action, AdoptedHost, AdoptionStep, Change, ConfigSetting, Reason
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.model.wording import join_limited
 from orchestrator.planning.adoption import as_found, file_options
 from orchestrator.planning.context import Context
@@ -180,10 +181,10 @@ def _expected(context: Context, daemon: Daemon, name: str, given: Mapping[str, s
 def _changes(work: AdoptedHost) -> Iterator[Change]:
     if names := sorted({name for options in work.options.values() for name in options}):
         reason = f"{', '.join(names)}: the mons have the same values; nothing restarts"
-        subject = "lines of ceph.conf"
+        subject = Subject(Noun.FILE, "ceph.conf").part("lines")
         yield Change(action=Action.REMOVE, subject=subject, host=work.host, reason=reason)
     for daemon, options in work.running.items():
         for name, value in options.items():
             reason = f"{value}; it was started with a line of ceph.conf that has moved since"
-            subject = f"{name} of {daemon}"
+            subject = Subject(Noun.PART, f"{name} of {daemon}")
             yield Change(action=Action.SET, subject=subject, host=work.host, reason=reason)

@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping
 
 from orchestrator.model.facts import Cluster
 from orchestrator.model.plan import Action, Change
+from orchestrator.model.subjects import Noun, Subject
 
 _RELEASE = re.compile(r"ceph version \S+ \(\S*\) ([a-z]+)\b")
 
@@ -39,7 +40,8 @@ def changes(release: str, cluster: Cluster | None) -> Iterator[Change]:
             f"{release} instead of {cluster.required_osd_release}: all OSDs run it, and OSDs "
             "of older releases can no longer start"
         )
-        yield Change(action=Action.SET, subject="oldest release of OSDs", reason=reason)
+        subject = Subject(Noun.PART, "oldest release of OSDs")
+        yield Change(action=Action.SET, subject=subject, reason=reason)
 
 
 def _releases(cluster: Cluster, kind: str) -> set[str]:

@@ -6,6 +6,7 @@ from typing import Any
 from orchestrator.model import wording
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import Action, Change, ClaimStep
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.model.volume_claims import VolumeClaim
 
 Work = tuple[tuple[Change, ...], dict[str, Any]]
@@ -28,7 +29,8 @@ def step(work: Iterable[Work], fsid: Fsid | None, admin_host: HostName) -> Itera
 
 def discarding(claim: VolumeClaim) -> Work:
     why = "it never got a volume, and its template has changed"
-    change = Change(action=Action.REMOVE, subject=f"claim {claim.name}", reason=why)
+    subject = Subject(Noun.VOLUME_CLAIM, claim.name)
+    change = Change(action=Action.REMOVE, subject=subject, reason=why)
     return (change,), {"action": "discard", "name": claim.name}
 
 

@@ -8,10 +8,11 @@ from orchestrator.model import endpoints
 from orchestrator.model.facts import Daemon, DaemonType, Host
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import Action, Change, PlacedMon
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.network import addresses
 
-CONF = "/etc/ceph/ceph.conf"
-CONF_SECRET = "Secret rook-ceph-config"  # noqa: S105 - a name
+CONF = Subject(Noun.FILE, "/etc/ceph/ceph.conf")
+CONF_SECRET = Subject(Noun.SECRET, "rook-ceph-config")
 """Tells pods where the mons are, as ceph.conf does on a host."""
 NOT_SET_UP = "it was not set up by this manifest yet"
 Listed = tuple[str, str, int]
@@ -61,11 +62,14 @@ def needed_repair(  # noqa: PLR0913 - all that a daemon is compared with
     if found is None:
         return None
     action, reason = found
-    subject = daemon.name if own else (CONF_SECRET if host.pods else CONF)
+    subject = daemon.subject if own else (CONF_SECRET if host.pods else CONF)
     # A daemon that is taken over only gets files, so all of them can get them in one step.
-    taken = reason == NOT_SET_UP and (host.adoption.recorded or host.conf.ours == "nothing")
+    takes_over = action is Action.UPDATE and not daemon.record
+    taken = takes_over and (host.adoption.recorded or host.conf.ours == "nothing")
     return Repair(
-        change=Change(action=action, subject=subject, host=host.name, reason=reason),
+        change=Change(
+            action=action, subject=subject, host=host.name, reason=reason, takes_over=takes_over
+        ),
         restarts=own is not None
         and not taken
         and daemon.running

@@ -33,7 +33,7 @@ def _only_restarts(step: Step, facts: Facts) -> bool:
 
 def _is_otherwise_intact(step: Part, change: Change, facts: Facts) -> bool:
     host = facts.hosts[change.host or step.admin_host]
-    daemon = next(one for one in host.daemons if one.name == change.subject)
+    daemon = next(one for one in host.daemons if one.subject == change.subject)
     record = dict(_wanted_records(step)).get(daemon.id, "")
     other_repair = needed_repair(
         host, replace(daemon, upgrade_to=""), record=record, fsid=step.fsid, mons=step.mons

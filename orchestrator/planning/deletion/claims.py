@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import Fsid
 from orchestrator.model.plan import Action, Change, ClaimStep
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.daemons import claim_orders
 from orchestrator.planning.osds import claim_steps
 
@@ -22,7 +23,8 @@ def steps(facts: Facts, fsid: Fsid, *, destroy: bool) -> Iterator[ClaimStep]:
     for one in claims:
         if destroy and one.fsid == fsid and not one.deleting:
             why = "confirmed by cleanupPolicy"
-            change = Change(action=Action.DESTROY, subject=f"claim {one.name}", reason=why)
+            subject = Subject(Noun.VOLUME_CLAIM, one.name)
+            change = Change(action=Action.DESTROY, subject=subject, reason=why)
             work.append(((change,), {"action": "delete", "name": one.name}))
     if work:
         host = next(host for host in facts.hosts.values() if host.claims is not None)

@@ -28,6 +28,7 @@ from orchestrator.model.plan import (
 )
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.lifecycle import DESTROY
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.deletion import claims, cluster_parts, volumes
 from orchestrator.planning.deletion.cluster_parts import ClusterParts
 from orchestrator.planning.identity.identity import fsid_conflict
@@ -35,7 +36,7 @@ from orchestrator.planning.osds import osd_reasons
 from orchestrator.planning.services import host_services
 
 NAMED = 6
-CONF = "/etc/ceph/ceph.conf"
+CONF = Subject(Noun.FILE, "/etc/ceph/ceph.conf")
 LOST = "HostUnreachable"
 DELETED = "the cluster is deleted"
 EVERYWHERE = frozenset({"mon", "mgr", "osd", "crash", "ceph-exporter"})
@@ -165,7 +166,7 @@ def _stop_steps(
 
 
 def _removal(host: Host, daemon: Daemon) -> Change:
-    return Change(action=Action.REMOVE, subject=daemon.name, host=host.name, reason=DELETED)
+    return Change(action=Action.REMOVE, subject=daemon.subject, host=host.name, reason=DELETED)
 
 
 def _cleanup_steps(
@@ -204,24 +205,39 @@ def _cleanup_changes(parts: ClusterParts, destroy: Sanitizing | None) -> Iterato
     if destroy:
         how = f"{CONFIRMED}, {_describe_wipe(destroy)}"
         for path, osd in parts.disks:
-            yield _change(Action.DESTROY, f"osd.{osd} on {path}", name, how)
+            yield _change(
+                Action.DESTROY,
+                Subject(DaemonType.OSD, osd, Subject(Noun.DEVICE, path), "on"),
+                name,
+                how,
+            )
         for daemon in parts.with_data:
-            yield _change(Action.DESTROY, f"data of {daemon.name}", name, CONFIRMED)
+            yield _change(Action.DESTROY, daemon.subject.part("data"), name, CONFIRMED)
         for left in parts.old_data:
             yield _change(
-                Action.DESTROY, f"data of {left.type}.{left.id} that was put aside", name, CONFIRMED
+                Action.DESTROY,
+                Subject(Noun.PART, f"data of {left.type}.{left.id} that was put aside"),
+                name,
+                CONFIRMED,
             )
         if parts.keys:
-            yield _change(Action.DESTROY, "keys of the cluster", name, CONFIRMED)
+            yield _change(
+                Action.DESTROY, Subject(Noun.PART, "keys of the cluster"), name, CONFIRMED
+            )
         if parts.crashes:
-            yield _change(Action.DESTROY, f"{parts.crashes} dump(s) of crashes", name, CONFIRMED)
+            yield _change(
+                Action.DESTROY,
+                Subject(Noun.PART, f"{parts.crashes} dump(s) of crashes"),
+                name,
+                CONFIRMED,
+            )
     for service in parts.host.services:
         if service.name in parts.services:
             why = f"{DELETED}{host_services.kept_items_note(service)}"
-            yield _change(Action.REMOVE, f"service {service.name}", name, why)
+            yield _change(Action.REMOVE, Subject(Noun.PART, f"service {service.name}"), name, why)
     if parts.conf:
         some = parts.host.conf.ours == "lines"
-        subject = f"lines of {CONF}" if some else CONF
+        subject = CONF.part("lines") if some else CONF
         why = f"{DELETED}; what others wrote into it stays" if some else DELETED
         yield _change(Action.REMOVE, subject, name, why)
 
@@ -233,5 +249,5 @@ def _describe_wipe(destroy: Sanitizing) -> str:
     return f"all of it is overwritten with {destroy.data_source} {times}"
 
 
-def _change(action: Action, subject: str, host: HostName, reason: str) -> Change:
+def _change(action: Action, subject: Subject, host: HostName, reason: str) -> Change:
     return Change(action=action, subject=subject, host=host, reason=reason)

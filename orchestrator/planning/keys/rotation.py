@@ -15,6 +15,7 @@ from itertools import groupby
 from orchestrator.model import key_generations, retirement
 from orchestrator.model.facts import Cluster, DaemonType
 from orchestrator.model.plan import Action, Change, KeyStep, Plan, Reason
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.context import Context
 from orchestrator.planning.keys import members, releases
 from orchestrator.planning.keys.members import Member
@@ -245,7 +246,8 @@ class Rotation:
             "keys_groups": self._names_by_group if usual else {},
         }
         reason = f"all keys have generation {generation}"
-        closing = Change(action=Action.SET, subject="generation of keys", reason=reason)
+        subject = Subject(Noun.PART, "generation of keys")
+        closing = Change(action=Action.SET, subject=subject, reason=reason)
         return KeyStep(
             changes=tuple(_change(one, generation) for one in batch) or (closing,),
             fsid=self.context.fsid,
@@ -287,12 +289,14 @@ def _change(member: Member, generation: int) -> Change:
     host = None if member.shared else member.hosts[0]
     if not member.has_key:
         reason = "it reads the new key in its keyring only when it starts"
-        return Change(action=Action.RESTART, subject=member.name, host=host, reason=reason)
+        subject = Subject(Noun.PART, member.name)
+        return Change(action=Action.RESTART, subject=subject, host=host, reason=reason)
     effect = "it restarts" if member.restarts or member.obstacle else "no restart"
     if member.group == "admin":
         effect = "copies that you made yourself stop working"
     reason = f"to generation {generation}; {effect}"
-    return Change(action=Action.ROTATE, subject=f"key of {member.name}", host=host, reason=reason)
+    subject = Subject(Noun.KEY, member.name)
+    return Change(action=Action.ROTATE, subject=subject, host=host, reason=reason)
 
 
 def _waits(text: str) -> Reason:

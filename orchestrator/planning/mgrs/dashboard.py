@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from orchestrator.model.facts import Cluster
 from orchestrator.model.facts import Dashboard as Seen
 from orchestrator.model.plan import Action, Change, DashboardSetup, Reason, SecretKey
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.adoption import as_found
 from orchestrator.planning.config import secrets
 from orchestrator.planning.context import Context
@@ -62,7 +63,8 @@ def _certificate_changes(context: Context, current: Seen) -> Iterator[Change]:
     files = cluster and any(one.name == "mgr/dashboard/crt_file" for one in cluster.config)
     if context.spec.dashboard.ssl and not current.certificate and not files:
         reason = "spec.dashboard.ssl is on and there is none: a self-signed one is made"
-        yield Change(action=Action.CREATE, subject="dashboard certificate", reason=reason)
+        subject = Subject(Noun.PART, "dashboard certificate")
+        yield Change(action=Action.CREATE, subject=subject, reason=reason)
 
 
 def _admin_user_changes(current: Seen, password_digest: str) -> Iterator[Change]:
@@ -78,7 +80,8 @@ def _admin_user_changes(current: Seen, password_digest: str) -> Iterator[Change]
             else "that the host makes at random"
         )
         reason = f"there is none; it gets the password {source}"
-        yield Change(action=Action.CREATE, subject=f"dashboard user {ADMIN}", reason=reason)
+        subject = Subject(Noun.PART, f"dashboard user {ADMIN}")
+        yield Change(action=Action.CREATE, subject=subject, reason=reason)
     elif password_digest and current.password != password_digest:
         was = (
             option_values.short_digest(current.password)
@@ -86,7 +89,8 @@ def _admin_user_changes(current: Seen, password_digest: str) -> Iterator[Change]
             else "one that others set"
         )
         reason = f"{option_values.short_digest(password_digest)} instead of {was}"
-        yield Change(action=Action.UPDATE, subject="dashboard password", reason=reason)
+        subject = Subject(Noun.PART, "dashboard password")
+        yield Change(action=Action.UPDATE, subject=subject, reason=reason)
 
 
 def still_starting_reasons(context: Context) -> Iterator[Reason]:

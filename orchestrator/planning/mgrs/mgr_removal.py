@@ -51,7 +51,7 @@ def _keep_priority(context: Context, mgr: Daemon) -> tuple[bool, bool, bool, int
 def _change(context: Context, host: Host, mgr: Daemon, existing: int) -> Change:
     _, why = mgrs.evicted_mgrs(context).get(mgr.id, ("", ""))
     reason = why or f"{existing} exist, {context.spec.mgr.count} wanted"
-    return Change(action=Action.REMOVE, subject=mgr.name, host=host.name, reason=reason)
+    return Change(action=Action.REMOVE, subject=mgr.subject, host=host.name, reason=reason)
 
 
 def _daemon_to_remove(host: Host, mgr: Daemon) -> RemovedDaemon:

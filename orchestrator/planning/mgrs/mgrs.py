@@ -15,6 +15,7 @@ from orchestrator.model.plan import (
     Reason,
 )
 from orchestrator.model.resources import UNLIMITED, DaemonResources
+from orchestrator.model.subjects import Subject
 from orchestrator.model.wording import pluralize
 from orchestrator.planning import firewall
 from orchestrator.planning.context import Context
@@ -188,7 +189,7 @@ def _new_mgrs(context: Context) -> Iterator[Work]:
         yield Work(
             change=Change(
                 action=Action.CREATE,
-                subject=f"mgr.{letter}",
+                subject=Subject(DaemonType.MGR, letter),
                 host=host.name,
                 reason=f"{context.spec.mgr.count} wanted, {exist}",
             ),

@@ -6,6 +6,7 @@ from urllib.parse import urlsplit
 from orchestrator.model.facts import Cluster, DaemonType, Facts, MgrModules
 from orchestrator.model.plan import Action, Change, ModuleSetting, Reason, Service
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.config import config
 from orchestrator.planning.context import Context
 from orchestrator.planning.mgrs import failed_modules
@@ -137,7 +138,7 @@ def change(context: Context, module: ModuleSetting) -> Change:
     """Return the line of the plan for a module that is turned on, turned off or restarted."""
     cluster = context.facts.cluster
     field = FIELDS.get(module.name, "spec.mgr.modules")
-    subject = f"mgr module {module.name}"
+    subject = Subject(Noun.MGR_MODULE, module.name)
     if module.serves and cluster:
         url = cluster.mgr.services.get(module.name, "")
         reason = f"it serves at {url}, and {field} wants {_format_endpoint(module.serves)}"

@@ -19,6 +19,7 @@ from orchestrator.model.plan import (
     Remains,
     RemovedDaemon,
 )
+from orchestrator.model.subjects import Subject
 from orchestrator.planning.mons.mon_places import Mons
 from orchestrator.planning.mons.monmap_order import Remove
 
@@ -93,4 +94,5 @@ def _removal_keeping_data(name: str, host: HostName) -> RemovedDaemon:
 
 
 def _change(name: str, host: HostName | None, reason: str) -> Change:
-    return Change(action=Action.REMOVE, subject=f"mon.{name}", host=host, reason=reason)
+    subject = Subject(DaemonType.MON, name)
+    return Change(action=Action.REMOVE, subject=subject, host=host, reason=reason)

@@ -92,7 +92,7 @@ def steps(
             changes=tuple(
                 Change(
                     action=Action.REMOVE,
-                    subject=mon.name,
+                    subject=mon.subject,
                     host=host.name,
                     reason=f"its data is put aside: {_cause(mon)}",
                 )

@@ -22,6 +22,7 @@ from orchestrator.model.plan import (
     Reason,
 )
 from orchestrator.model.resources import UNLIMITED, DaemonResources
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.daemons.admin_hosts import admin_host, reachable_hosts
 from orchestrator.planning.daemons.daemon_repair import (
     did_not_come_back,
@@ -125,7 +126,7 @@ def _new_cluster_steps(
     creates = tuple(
         Change(
             action=Action.CREATE,
-            subject=f"mon.{mon.name}",
+            subject=Subject(DaemonType.MON, mon.name),
             host=mon.host,
             reason=f"{'begun earlier, never in quorum' if mon.name in begun else 'new cluster'}, "
             f"{_format_address(mon)}",
@@ -135,7 +136,7 @@ def _new_cluster_steps(
     sets = tuple(
         Change(
             action=Action.SET,
-            subject=f"config {setting.section}/{setting.name}",
+            subject=Subject(Noun.OPTION, f"{setting.section}/{setting.name}"),
             reason=f"{option_values.display_value(setting.name, setting.value)} (new cluster)",
         )
         for setting in beginning.settings
@@ -343,7 +344,8 @@ def _port_change_steps(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[
 
 
 def _change(action: Action, mon: PlacedMon, reason: str) -> Change:
-    return Change(action=action, subject=f"mon.{mon.name}", host=mon.host, reason=reason)
+    subject = Subject(DaemonType.MON, mon.name)
+    return Change(action=action, subject=subject, host=mon.host, reason=reason)
 
 
 def _step(facts: Facts, fsid: Fsid | None, mons: Mons, mon: PlacedMon, change: Change) -> MonStep:

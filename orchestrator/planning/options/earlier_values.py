@@ -4,12 +4,13 @@ The rule is that of Ceph's options: if the setting still has the value that we g
 earlier value back. Otherwise it stays. Without a record it was never ours.
 """
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
 from orchestrator.model.facts import Cluster
 from orchestrator.model.plan import Action, Change
+from orchestrator.model.subjects import Subject
 from orchestrator.planning.options import option_values
 
 TOPIC = "earlier/"
@@ -23,15 +24,15 @@ class Dropped:
     names: tuple[str, ...] = ()
     back: Mapping[str, str] = field(default_factory=dict)
 
-    def releases(self, of_what: str) -> Iterator[Change]:
+    def releases(self, subject_of: Callable[[str], Subject]) -> Iterator[Change]:
         """Yield a change for each setting of which only our record ends."""
-        return (release(f"{name} {of_what}") for name in self.names if name not in self.back)
+        return (release(subject_of(name)) for name in self.names if name not in self.back)
 
 
 NOTHING = Dropped()
 
 
-def release(subject: str) -> Change:
+def release(subject: Subject) -> Change:
     return Change(action=Action.RELEASE, subject=subject, reason=f"{WHY}, and it stays as it is")
 
 

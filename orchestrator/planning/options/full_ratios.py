@@ -12,6 +12,7 @@ from orchestrator.model.facts import Cluster
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.storage import FULL_RATIOS
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.options import earlier_values
 from orchestrator.planning.options.earlier_values import Dropped
 
@@ -71,8 +72,8 @@ def changes(
         was = "new cluster" if before is None else f"instead of {before:g}"
         reason = f"{value:g} ({was})" if before is None else f"{value:g} {was}"
         reason += f": {earlier_values.WHY}" if kind in left.back else ""
-        yield Change(action=Action.SET, subject=f"{kind} ratio of OSDs", reason=reason)
-    yield from left.releases("ratio of OSDs")
+        yield Change(action=Action.SET, subject=Subject(Noun.RATIO, kind), reason=reason)
+    yield from left.releases(lambda kind: Subject(Noun.RATIO, kind))
 
 
 def notices(cluster: Cluster | None) -> Iterator[Reason]:

@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from orchestrator.model.facts import Cluster
 from orchestrator.model.plan import Action, Change
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.subjects import Noun, Subject
 
 FIELD = "spec.healthCheck.muteHealthWarning"
 EXPECTED = "users of CSI have keys that Linux before 7.0 can use, and Ceph warns of such keys"
@@ -58,14 +59,14 @@ def plan_mutes(
 def _mute_changes(codes: set[str], in_manifest: set[str]) -> Iterator[Change]:
     for code in sorted(codes):
         reason = f"{FIELD} mutes it" if code in in_manifest else EXPECTED
-        yield Change(action=Action.MUTE, subject=f"health {code}", reason=reason)
+        yield Change(action=Action.MUTE, subject=Subject(Noun.HEALTH_CHECK, code), reason=reason)
 
 
 def _unmute_changes(
     codes: set[str], in_manifest: set[str], muted_now: set[str]
 ) -> Iterator[Change]:
     for code in sorted(codes):
-        subject = f"health {code}"
+        subject = Subject(Noun.HEALTH_CHECK, code)
         if code not in muted_now:
             text = "it was ours, and somebody unmuted it"
             yield Change(action=Action.RELEASE, subject=subject, reason=text)

@@ -6,6 +6,7 @@ from typing import Any
 from orchestrator.model import key_stores
 from orchestrator.model.facts import DaemonType
 from orchestrator.model.plan import Action, Change, ClaimStep, Reason
+from orchestrator.model.subjects import Subject
 from orchestrator.model.volume_claims import DATA, ClaimedOsd
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import claim_orders
@@ -41,7 +42,7 @@ def _work(
         if held is None or held.record != order["record"]:
             change = Change(
                 action=Action.UPDATE if held else Action.CREATE,
-                subject=f"key rotation of osd.{osd.id}",
+                subject=Subject(DaemonType.OSD, osd.id).part("key rotation"),
                 reason=f"{order['schedule']}, in {key_stores.describe(osd.key_store)}",
             )
             yield (change,), order

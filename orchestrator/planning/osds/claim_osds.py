@@ -11,6 +11,7 @@ from typing import Any
 from orchestrator.model import claim_templates, key_stores
 from orchestrator.model.facts import Daemon, DaemonType, Host
 from orchestrator.model.plan import Action, Change, OsdHost, OsdStep
+from orchestrator.model.subjects import Subject
 from orchestrator.model.volume_claims import DATA, ClaimedOsd
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons.daemon_repair import needed_repair
@@ -112,7 +113,7 @@ def _activation(context: Context, wanted: Wanted) -> Iterator[Need]:
     if host and _should_run(context, host, osd):
         change = Change(
             action=Action.ACTIVATE,
-            subject=f"osd.{osd.id}",
+            subject=Subject(DaemonType.OSD, osd.id),
             host=None if osd.portable else host.name,
             reason=f"it is on the claim {osd.volumes[DATA]}, and has no Deployment",
         )

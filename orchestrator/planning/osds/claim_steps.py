@@ -13,6 +13,7 @@ from orchestrator.model.facts import DaemonType
 from orchestrator.model.plan import Action, Change, ClaimStep
 from orchestrator.model.spec.kube import VolumeClaimTemplate
 from orchestrator.model.spec.storage import StorageClassDeviceSet
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.model.volume_claims import DATA, ClaimJob, JobState, Rotation, VolumeClaim
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import claim_orders
@@ -105,12 +106,12 @@ def _why_job_ends(context: Context, group: Group, job: ClaimJob) -> str:
 
 
 def job_removal(job: ClaimJob, why: str) -> Work:
-    change = Change(action=Action.REMOVE, subject=f"Job {job.name}", reason=why)
+    change = Change(action=Action.REMOVE, subject=Subject(Noun.JOB, job.name), reason=why)
     return (change,), {"action": "remove_job", "name": job.name}
 
 
 def rotation_removal(rotation: Rotation, why: str) -> Work:
-    change = Change(action=Action.REMOVE, subject=f"CronJob {rotation.name}", reason=why)
+    change = Change(action=Action.REMOVE, subject=Subject(Noun.CRON_JOB, rotation.name), reason=why)
     return (change,), {"action": "remove_rotation", "name": rotation.name}
 
 
@@ -119,7 +120,7 @@ def _preparation(context: Context, device_set: StorageClassDeviceSet, group: Gro
     changes = [
         Change(
             action=Action.CREATE,
-            subject=f"{role} claim of {name}",
+            subject=Subject(Noun.DEVICE, name).part(f"{role} claim"),
             reason=claim_templates.describe(template),
         )
         for role, template in templates.items()
@@ -129,7 +130,12 @@ def _preparation(context: Context, device_set: StorageClassDeviceSet, group: Gro
     if device_set.encrypted:
         store = key_stores.describe(key_stores.from_spec(context.spec))
         why += f"; encrypted, with the key in {store}"
-    return (*changes, Change(action=Action.PREPARE, subject=f"osd on {name}", reason=why)), {
+    return (
+        *changes,
+        Change(
+            action=Action.PREPARE, subject=Subject(Noun.DEVICE, name).part("osd", "on"), reason=why
+        ),
+    ), {
         "action": "prepare",
         "index": group.index,
         "templates": {role: device_sets.as_written(one) for role, one in templates.items()},
@@ -158,7 +164,8 @@ def _mon_notes(context: Context) -> Iterator[Work]:
 
 def _note(claim: VolumeClaim, daemon: str, osd: dict[str, Any]) -> Work:
     why = f"an annotation says that it holds {daemon}"
-    change = Change(action=Action.UPDATE, subject=f"claim {claim.name}", reason=why)
+    subject = Subject(Noun.VOLUME_CLAIM, claim.name)
+    change = Change(action=Action.UPDATE, subject=subject, reason=why)
     return (change,), {"action": "note", "name": claim.name, "osd": osd}
 
 
@@ -167,7 +174,8 @@ def _growth(context: Context, groups: Sequence[Group]) -> Iterator[Work]:
         size = claim_templates.size(template)
         if size > max(claim.requested, claim.capacity) and claim.capacity and not claim.deleting:
             why = f"from {wording.format_bytes(claim.capacity)} to {wording.format_bytes(size)}"
-            change = Change(action=Action.SET, subject=f"size of claim {claim.name}", reason=why)
+            subject = Subject(Noun.VOLUME_CLAIM, claim.name).part("size")
+            change = Change(action=Action.SET, subject=subject, reason=why)
             text = str(template.spec.resources.requests["storage"])
             yield (change,), {"action": "grow", "name": claim.name, "size": text}
 

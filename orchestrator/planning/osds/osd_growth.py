@@ -19,7 +19,7 @@ def among(host: Host, osds: Iterable[OsdId]) -> tuple[OsdId, ...]:
 
 def change(host: Host, daemon: Daemon) -> Change:
     reason = "its device has grown, and it takes the new room when it starts"
-    return Change(action=Action.RESTART, subject=daemon.name, host=host.name, reason=reason)
+    return Change(action=Action.RESTART, subject=daemon.subject, host=host.name, reason=reason)
 
 
 def notices(hosts: Iterable[Host]) -> Iterator[Reason]:

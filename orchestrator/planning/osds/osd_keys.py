@@ -50,4 +50,4 @@ def _has_outdated_key(daemon: Daemon, key: str) -> bool:
 def change(host: Host, daemon: Daemon) -> Change:
     holder = "its pod started with" if host.pods else "its disk remembers"
     reason = f"its key was changed in Ceph, and {holder} the old one"
-    return Change(action=Action.REPAIR, subject=daemon.name, host=host.name, reason=reason)
+    return Change(action=Action.REPAIR, subject=daemon.subject, host=host.name, reason=reason)

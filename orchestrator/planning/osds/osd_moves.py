@@ -52,7 +52,7 @@ def _osd_map_entry(context: Context, moved_osd: osd_places.Moved) -> Osd | None:
 def _change(moved_osd: osd_places.Moved) -> Change:
     reason = f"its disk is {moved_osd.new.path} on {moved_osd.new.host} now"
     return Change(
-        action=Action.REMOVE, subject=moved_osd.daemon.name, host=moved_osd.old, reason=reason
+        action=Action.REMOVE, subject=moved_osd.daemon.subject, host=moved_osd.old, reason=reason
     )
 
 

@@ -153,7 +153,7 @@ def _change(osd: _Spare) -> Change:
     where = ", and its node does not answer" if osd.stranded else ""
     return Change(
         action=Action.REMOVE,
-        subject=osd.daemon.name,
+        subject=osd.daemon.subject,
         host=None if osd.stranded else osd.host.name,
         reason=f"it is down, out and safe to destroy{where}; Ceph keeps its number and its key",
     )

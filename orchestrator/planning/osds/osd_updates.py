@@ -13,9 +13,10 @@ from functools import cached_property
 
 from orchestrator.model import claim_templates
 from orchestrator.model.decisions import Decision
-from orchestrator.model.facts import GrownOsd, Host, Osd
+from orchestrator.model.facts import DaemonType, GrownOsd, Host, Osd
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import Action, Change, Reason
+from orchestrator.model.subjects import Subject
 from orchestrator.planning.context import Context
 from orchestrator.planning.osds import claim_groups
 from orchestrator.planning.osds.osd_reasons import format_names
@@ -81,7 +82,8 @@ class Updates:
                 f"{self.weights[one.id]:g} instead of {one.weight:g}, by its size, as "
                 "storage.allowOsdCrushWeightUpdate allows"
             )
-            yield Change(action=Action.SET, subject=f"CRUSH weight of osd.{one.id}", reason=reason)
+            subject = Subject(DaemonType.OSD, one.id).part("CRUSH weight")
+            yield Change(action=Action.SET, subject=subject, reason=reason)
 
     @property
     def _class_changes(self) -> Iterator[Change]:
@@ -90,7 +92,7 @@ class Updates:
             reason = f"{one.wanted} {was}, as storage.allowDeviceClassUpdate allows"
             yield Change(
                 action=Action.SET,
-                subject=f"device class of osd.{one.osd}",
+                subject=Subject(DaemonType.OSD, one.osd).part("device class"),
                 host=one.host,
                 reason=reason,
             )

@@ -23,6 +23,7 @@ from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import Action, Change, ClaimStep, OsdClass, OsdHost, OsdStep, Reason
 from orchestrator.model.resources import UNLIMITED, DaemonResources
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.context import Context
 from orchestrator.planning.crush import crush_line, topology
 from orchestrator.planning.crush.crush_names import crush_name
@@ -307,9 +308,12 @@ def _work(context: Context, host: Host, expected: _Hashes) -> HostWork:
 def _prepare(host: Host, decision: Decision) -> Change:
     disk = decision.disk
     count = decision.wanted.osds_per_device if decision.wanted else 1
+    subject = Subject(Noun.DEVICE, disk.stable_path).part(
+        "osd" if count == 1 else f"{count} osds", "on"
+    )
     return Change(
         action=Action.PREPARE,
-        subject=f"{'osd' if count == 1 else f'{count} osds'} on {disk.stable_path}",
+        subject=subject,
         host=host.name,
         reason=f"{wording.format_bytes(disk.size)} {disk.model or disk.type}, {decision.reason}",
     )
@@ -327,7 +331,7 @@ def _cleanup_changes(
         if one.fsid in {"", context.fsid} and one.by_id not in again:
             yield Change(
                 action=Action.REPAIR,
-                subject=f"unfinished osd on {one.by_id}",
+                subject=Subject(Noun.DEVICE, one.by_id).part("unfinished osd", "on"),
                 host=host.name,
                 reason="an earlier preparation was interrupted here",
             )
@@ -401,7 +405,7 @@ def _activation(context: Context, host: Host, osd: OsdId) -> Need:
     move = crush_line.osd_move_note(context.spec, context.survey.buckets, host, osd)
     change = Change(
         action=Action.ACTIVATE,
-        subject=f"osd.{osd}",
+        subject=Subject(DaemonType.OSD, osd),
         host=host.name,
         reason=f"its disk is here and no unit starts it{move}",
     )

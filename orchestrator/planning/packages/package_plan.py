@@ -8,6 +8,7 @@ from orchestrator.model.names import HostName
 from orchestrator.model.objects import Objects
 from orchestrator.model.packages import Offers, Order
 from orchestrator.model.plan import Action, Change, PackageStep, Plan, Reason
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.hosts import cluster_hosts
 from orchestrator.planning.identity import foreign_hosts
 from orchestrator.planning.packages import demands, needs, version_notices
@@ -261,14 +262,21 @@ def _changes(host: Host, order: Order) -> list[Change]:
         old, new = offers.installed.get(name), offers.versions[order.version][name]
         if old != new:
             action, reason = (Action.UPGRADE, f"{old} -> {new}") if old else (Action.INSTALL, new)
-            changes.append(Change(action=action, subject=name, host=host.name, reason=reason))
+            subject = Subject(Noun.PACKAGE, name)
+            changes.append(Change(action=action, subject=subject, host=host.name, reason=reason))
     changes += [
-        Change(action=Action.INSTALL, subject=name, host=host.name, reason=offers.others[name])
+        Change(
+            action=Action.INSTALL,
+            subject=Subject(Noun.PACKAGE, name),
+            host=host.name,
+            reason=offers.others[name],
+        )
         for name in order.others
         if name not in offers.installed
     ]
     why = f"the installation of Ceph {order.version} is incomplete"
-    return changes or [Change(action=Action.REPAIR, subject="packages", host=host.name, reason=why)]
+    subject = Subject(Noun.PART, "packages")
+    return changes or [Change(action=Action.REPAIR, subject=subject, host=host.name, reason=why)]
 
 
 def _unread_repository(host: Host) -> Reason:

@@ -21,6 +21,7 @@ from orchestrator.model.plan import (
     Step,
 )
 from orchestrator.model.retirement import HostGoal, HostRequest
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.disks import retired_disks
 from orchestrator.planning.retirement import work
 from orchestrator.planning.retirement.work import Work
@@ -105,14 +106,16 @@ def flag_work(facts: Facts, cluster: Cluster) -> Iterator[Work]:
         host, key = request.host, request.key
         end = {"orders": {"key": key, "action": "return"}}
         if request.goal is HostGoal.RETURN:
-            yield Work(Action.RELEASE, f"host {host}", host, "it returns to service", end)
+            yield Work(Action.RELEASE, Subject(Noun.HOST, host), host, "it returns to service", end)
         elif request.goal is HostGoal.DRAIN:
             continue
         elif is_back(request, facts) and not _missing_daemons(request, facts, cluster):
-            yield Work(Action.RELEASE, f"host {host}", host, "it is back from maintenance", end)
+            subject = Subject(Noun.HOST, host)
+            yield Work(Action.RELEASE, subject, host, "it is back from maintenance", end)
         elif _state(request, facts).lacks_noout:
             order = {"orders": {"key": key, "action": "noout"}}
-            yield Work(Action.SET, "noout", host, "the host is in maintenance", order)
+            subject = Subject(Noun.PART, "noout")
+            yield Work(Action.SET, subject, host, "the host is in maintenance", order)
 
 
 def drain_steps(plan: Plan, facts: Facts, cluster: Cluster) -> Iterator[Step]:
@@ -142,7 +145,9 @@ def _mds_removal(plan: Plan, host: Host, facts: Facts, cluster: Cluster) -> Iter
     if mds and others and plan.admin_host:
         why = "the host is drained"
         yield AbsentStep(
-            changes=(Change(action=Action.REMOVE, subject=mds.name, host=host.name, reason=why),),
+            changes=(
+                Change(action=Action.REMOVE, subject=mds.subject, host=host.name, reason=why),
+            ),
             fsid=plan.fsid,
             mons=plan.mons,
             admin_host=plan.admin_host,
@@ -221,7 +226,7 @@ def _completion(request: HostRequest, facts: Facts, cluster: Cluster) -> Work:
     text = "it has no daemons any more, and leaves the CRUSH map"
     text += f"; the keys of {', '.join(users)} are deleted" if users else ""
     order = {"orders": {"key": request.key, "action": "drained", "users": users}}
-    return Work(Action.REMOVE, f"host {request.host}", request.host, text, order)
+    return Work(Action.REMOVE, Subject(Noun.HOST, request.host), request.host, text, order)
 
 
 def notices(facts: Facts, cluster: Cluster) -> Iterator[Reason]:

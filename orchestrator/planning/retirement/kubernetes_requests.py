@@ -13,6 +13,7 @@ from orchestrator.model.names import OsdId
 from orchestrator.model.plan import Action, Reason
 from orchestrator.model.retirement import OsdGoal, OsdRequest, Source
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.crush.crush_names import Buckets
 from orchestrator.planning.retirement import osd_requests, retiring_osd, room, succession
 from orchestrator.planning.retirement.retiring_osd import RetiringOsd
@@ -53,7 +54,7 @@ def _annotations(
         if not asked and request and replacing and request.source is Source.ANNOTATION:
             yield _store(replace(request, goal=OsdGoal.KEEP), f"{ANNOTATION} was removed")
         elif daemon.replace_stage and not replacing:
-            subject = f"{daemon.name} {daemon.replace_stage}"
+            subject = Subject(Noun.PART, f"{daemon.name} {daemon.replace_stage}")
             reset = {"deployments": {"id": daemon.id, "stage": "none"}}
             yield Work(Action.UNSET, subject, host.name, "it is not replaced", {}, reset)
 
@@ -129,7 +130,7 @@ def _without_node(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) -
 def _store(request: OsdRequest, why: str) -> Work:
     order = store_order(request)
     return Work(
-        Action.CREATE, f"request to {request.goal} {request.name}", request.host, why, order
+        Action.CREATE, request.name.part("request", f"to {request.goal}"), request.host, why, order
     )
 
 

@@ -11,6 +11,7 @@ from typing import Any
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Action, Plan, Reason, RetirementStep, WipeStep
 from orchestrator.model.retirement import OsdGoal, OsdRequest
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.daemons import deleted_claims
 from orchestrator.planning.disks import retired_disks
 from orchestrator.planning.osds import drains
@@ -49,11 +50,12 @@ def out_or_in_work(osd: RetiringOsd) -> Iterator[Work]:
     if request.goal is OsdGoal.KEEP:
         text = "the request was taken back"
         order = _order(request, "restore", osd.wanted_weight)
-        yield Work(Action.SET, f"{request.name} as before", request.host, text, order)
+        subject = Subject(Noun.PART, f"{request.name} as before")
+        yield Work(Action.SET, subject, request.host, text, order)
     elif osd.must_go_out:
         text = f"its data moves to other OSDs (osd {request.goal})"
         order = _order(request, "out", osd.wanted_weight)
-        yield Work(Action.SET, f"{request.name} out", request.host, text, order)
+        yield Work(Action.SET, Subject(Noun.PART, f"{request.name} out"), request.host, text, order)
 
 
 def _order(request: OsdRequest, action: str, weight: float | None = None) -> dict[str, Any]:
@@ -105,10 +107,12 @@ def _unit_work(osd: RetiringOsd, *, reused: bool) -> Iterator[Work]:
     stage = "ready-for-swap" if osd.awaits_disk else "in-progress"
     if osd.old is None and (reused or osd.successor or not _keeps_deployment(osd)):
         text = "Ceph no longer has this OSD"
-        yield Work(Action.REMOVE, f"old {name}", host.name, text, {}, _unit_removal(daemon.id))
+        subject = Subject(Noun.PART, f"old {name}")
+        yield Work(Action.REMOVE, subject, host.name, text, {}, _unit_removal(daemon.id))
     elif _keeps_deployment(osd) and daemon.replace_stage != stage:
         text = "its Deployment shows how far the replacement is"
-        yield Work(Action.SET, f"{name} {stage}", host.name, text, {}, _deployment(osd, stage))
+        subject = Subject(Noun.PART, f"{name} {stage}")
+        yield Work(Action.SET, subject, host.name, text, {}, _deployment(osd, stage))
 
 
 def _units_of_purged_osds(facts: Facts, osds: Sequence[RetiringOsd]) -> Iterator[Work]:
@@ -127,7 +131,8 @@ def _units_of_purged_osds(facts: Facts, osds: Sequence[RetiringOsd]) -> Iterator
         if daemon.record and daemon.osd_uuid not in here | {one.uuid for one in host.osds_lvm}:
             text = "its disk is gone, and Ceph no longer has this OSD"
             removal = _unit_removal(daemon.id, "aside")
-            yield Work(Action.REMOVE, f"old {daemon.name}", host.name, text, {}, removal)
+            subject = Subject(Noun.PART, f"old {daemon.name}")
+            yield Work(Action.REMOVE, subject, host.name, text, {}, removal)
 
 
 def _newly_found_disks(osd: RetiringOsd) -> Iterator[Work]:
@@ -145,7 +150,7 @@ def _newly_found_disks(osd: RetiringOsd) -> Iterator[Work]:
         if disks and disks != request.disks:
             order = work.store_order(replace(request, disks=disks))
             text = f"{', '.join(disks)} must stay unused"
-            yield Work(Action.SET, f"disk of old {request.name}", request.host, text, order)
+            yield Work(Action.SET, request.name.part("disk", "of old"), request.host, text, order)
 
 
 def _wipe(osd: RetiringOsd) -> Iterator[Work]:
@@ -156,22 +161,20 @@ def _wipe(osd: RetiringOsd) -> Iterator[Work]:
             what, why = "devices", f"--zap was given: {', '.join(request.disks) or 'if found'}"
         why = "; ".join((why, *retired_disks.partition_warnings(osd.host, request.uuid)))
         wipe = {"key": request.key, "uuid": request.uuid, "data": request.zap}
-        yield Work(
-            Action.DESTROY, f"{what} of {request.name}", request.host, why, {}, {"wiped": wipe}
-        )
+        yield Work(Action.DESTROY, request.name.part(what), request.host, why, {}, {"wiped": wipe})
 
 
 def _completion(osd: RetiringOsd) -> Iterator[Work]:
     request, new = osd.request, osd.successor
     if request.done or osd.old or request.goal is OsdGoal.KEEP:
         return
-    subject = f"request for {request.name}"
+    subject = request.name.part("request", "for")
     if request.goal is OsdGoal.DRAIN:
         order = _order(request, "restore")
         yield Work(Action.REMOVE, subject, request.host, "Ceph no longer has this OSD", order)
     elif request.goal is OsdGoal.REMOVE:
         order = _order(request, "destroy")
-        yield Work(Action.RELEASE, f"id of {request.name}", request.host, "it is removed", order)
+        yield Work(Action.RELEASE, request.name.part("id"), request.host, "it is removed", order)
     elif new and new.up:
         weight = _weight_of_new_disk(osd, new.uuid)
         text = "the new OSD is up" + (f"; its size asks for the weight {weight}" if weight else "")

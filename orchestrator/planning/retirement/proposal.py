@@ -11,6 +11,7 @@ from orchestrator.model.decisions import Decision
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.plan import Action, Plan, RetirementStep
 from orchestrator.model.retirement import HostGoal, OsdGoal, Request
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.retirement import osd_steps, retiring_osd, work
 from orchestrator.planning.retirement.retiring_osd import RetiringOsd
 from orchestrator.planning.retirement.work import Work
@@ -104,7 +105,8 @@ def _work(action: Action, verb: str, request: Request) -> Work:
     document = retirement.documents([request])[request.key]
     order = {"key": request.key, "action": verb, "request": document}
     name = request.name if isinstance(request, retirement.OsdRequest) else request.host
-    return Work(action, f"request for {name}", request.host, request.goal, {"orders": order})
+    subject = Subject(Noun.PART, f"request for {name}")
+    return Work(action, subject, request.host, request.goal, {"orders": order})
 
 
 def require_cluster(facts: Facts) -> Cluster:

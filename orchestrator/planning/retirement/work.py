@@ -10,6 +10,7 @@ from typing import Any
 from orchestrator.model import retirement
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Action, Change, Plan, RetirementStep
+from orchestrator.model.subjects import Subject
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,7 +22,7 @@ class Work:
     """
 
     action: Action
-    subject: str
+    subject: Subject
     host: HostName | None
     reason: str
     in_ceph: Mapping[str, Any] = field(default_factory=dict)

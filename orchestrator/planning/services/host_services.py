@@ -23,6 +23,7 @@ from orchestrator.model.plan import (
     WantedService,
 )
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons.daemon_repair import missing_keyring
 from orchestrator.planning.options import quantities, resources
@@ -295,7 +296,8 @@ def _change(
     if found is None:
         return None
     action, reason = found
-    return Change(action=action, subject=service.name, host=host.name, reason=reason)
+    subject = Subject(Noun.SERVICE, service.name)
+    return Change(action=action, subject=subject, host=host.name, reason=reason)
 
 
 def _setup_action(service: Service, desired: WantedService) -> tuple[Action, str] | None:

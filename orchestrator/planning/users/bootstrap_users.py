@@ -12,6 +12,7 @@ from collections.abc import Iterator, Sequence
 
 from orchestrator.model.facts import Owned
 from orchestrator.model.plan import Action, Change, ConfigStep, OsdStep
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.context import Context
 
 OURS = "client.ceph-orchestrator-osd"
@@ -45,6 +46,6 @@ def _change(user: str, owned: Owned) -> Change:
     if user in owned.users:
         caps = ", ".join(f"{service} {cap}" for service, cap in owned.users[user].items())
         reason = f"an interrupted preparation of OSDs has changed its caps; they become {caps}"
-        return Change(action=Action.REPAIR, subject=f"user {user}", reason=reason)
+        return Change(action=Action.REPAIR, subject=Subject(Noun.USER, user), reason=reason)
     reason = "an interrupted preparation of OSDs has left it"
-    return Change(action=Action.REMOVE, subject=f"user {user}", reason=reason)
+    return Change(action=Action.REMOVE, subject=Subject(Noun.USER, user), reason=reason)

@@ -10,6 +10,7 @@ from collections.abc import Iterator, Mapping
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import AuthEntity, Cluster, DaemonType, Facts
 from orchestrator.model.plan import Action, Change, User
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.adoption import as_found
 from orchestrator.planning.users import csi_users
 
@@ -104,7 +105,7 @@ def _lost_osd_users(facts: Facts, cluster: Cluster) -> Iterator[tuple[Change, Us
     )
     for name in (name for name in names if is_lost(name, cluster)):
         reason = "it is gone from Ceph, so the OSD could not log in again; it gets a new key"
-        change = Change(action=Action.CREATE, subject=f"user {name}", reason=reason)
+        change = Change(action=Action.CREATE, subject=Subject(Noun.USER, name), reason=reason)
         yield change, User(entity=name, caps=dict(DaemonType.OSD.about.caps))
 
 
@@ -168,4 +169,4 @@ def _change(entity: str, caps: Mapping[str, str], wanted: Mapping[str, str]) -> 
         if _normalize_caps(caps).get(service) != _normalize_caps(wanted).get(service)
     ]
     reason = f"its caps differ: {', '.join(parts)}; its key stays"
-    return Change(action=Action.REPAIR, subject=f"user {entity}", reason=reason)
+    return Change(action=Action.REPAIR, subject=Subject(Noun.USER, entity), reason=reason)

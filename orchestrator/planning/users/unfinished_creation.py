@@ -9,6 +9,7 @@ from collections.abc import Iterator
 
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.plan import Action, Change, ConfigStep
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.context import Context
 
 BOOTSTRAP_USERS = tuple(
@@ -41,7 +42,8 @@ def steps(context: Context) -> Iterator[ConfigStep]:
         reason = "an interrupted creation of the cluster has left it"
         yield ConfigStep(
             changes=tuple(
-                Change(action=Action.REMOVE, subject=f"user {user}", reason=reason) for user in left
+                Change(action=Action.REMOVE, subject=Subject(Noun.USER, user), reason=reason)
+                for user in left
             ),
             fsid=context.fsid,
             mons=context.mons,
