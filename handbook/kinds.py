@@ -6,16 +6,12 @@ from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.platform import Platform
 
 FOLDER = "kinds"
-MADE = "The orchestrator makes what such an object describes."
-NOT_MADE = """\
-This release reads and checks such an object, but makes nothing of it yet. `orchestrator plan` names
-it in a note ([KindNotMade](../troubleshooting.md#kindnotmade)). A mistake in it is a warning."""
 PAGE = """\
 # {kind.name}
 
 {kind.about}
 
-{made}
+The orchestrator makes what such an object describes.
 
 Its `apiVersion` is `{kind.api_version}`. It has the namespace of its `CephCluster`, and on hosts it
 is in one of the [files of the manifest](../files.md).{blocks}
@@ -39,7 +35,6 @@ def pages() -> dict[str, str]:
 def _page(kind: Kind) -> str:
     return PAGE.format(
         kind=kind,
-        made=MADE if kind.plan else NOT_MADE,
         blocks=BLOCKS if kind.blocks_deletion else "",
         rows="".join(_row(kind, one) for one in fields(kind.spec)) if kind.spec else "",
     )

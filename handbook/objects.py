@@ -6,7 +6,7 @@ from itertools import groupby
 from pathlib import Path
 
 from handbook import explain
-from orchestrator.kinds.table import CHILDREN, KINDS, READ
+from orchestrator.kinds.table import CHILDREN, READ
 from orchestrator.model import crd
 from orchestrator.model.crd import validations
 from orchestrator.model.manifest.kind import Kind
@@ -52,27 +52,12 @@ def _patch_without_rules() -> str:
 
 def _rights() -> str:
     """Return rbac/operator.yaml with the RBAC rules for all kinds."""
-    named = [kind for kind in KINDS if kind.blocks_deletion and kind not in CHILDREN]
-    made = [kind for kind in CHILDREN if kind.is_kept_in_kubernetes]
-    rules = (
-        *_rules_to_keep(made),
-        *_rule(
-            "A change of such an object starts a pass for its cluster.",
-            [kind for kind in CHILDREN if kind not in made],
-            "list, watch",
-        ),
-        *_rule(
-            "Such objects block the deletion of their cluster. The operator only lists them.",
-            named,
-            "list",
-        ),
-    )
-    return _with_rules("operator.yaml", rules)
+    return _with_rules("operator.yaml", _rules_to_keep(list(CHILDREN)))
 
 
 def _rights_in_all_namespaces() -> str:
     """Return rbac/tenants.yaml with the RBAC rules for the kinds that may be in any namespace."""
-    anywhere = [kind for kind in CHILDREN if kind.is_kept_in_kubernetes and kind.cluster_namespace]
+    anywhere = [kind for kind in CHILDREN if kind.cluster_namespace]
     return _with_rules("tenants.yaml", _rules_to_keep(anywhere))
 
 

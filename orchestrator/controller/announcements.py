@@ -62,7 +62,7 @@ def notices_by_resource(
     """Yield the resources of one kind that have notes. Halving finds a few among thousands."""
     kind = resources[0].kind
     children = [resource.child for resource in resources]
-    notices = kind.plan(wanted.only(children), facts).notices if kind.plan else ()
+    notices = kind.plan(wanted.only(children), facts).notices
     notices += tuple(
         replicated.notices(Objects(cluster=wanted.cluster, children=tuple(children)), facts)
     )

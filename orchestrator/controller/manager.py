@@ -60,7 +60,7 @@ The operator creates objects of these kinds. But some Kubernetes clusters do not
 CustomResourceDefinition.
 """
 
-_CHILD_KINDS = frozenset(kind.name for kind in CHILDREN if kind.is_kept_in_kubernetes)
+_CHILD_KINDS = frozenset(kind.name for kind in CHILDREN)
 
 _PARTS_OF_CLAIMS = tuple(
     Subject(
@@ -222,7 +222,7 @@ class Manager:
                 view=object_changes.cluster_view,
                 namespace=self.inputs.namespace,
                 metadata_only=True,
-                announced=kind.is_kept_in_kubernetes,  # it may have been deleted while we were down
+                announced=True,  # it may have been deleted while we were down
                 optional=True,
             )
             for kind in CHILDREN

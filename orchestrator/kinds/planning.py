@@ -13,7 +13,6 @@ from orchestrator.kinds.pools.placement_groups import Budget
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model import losses
 from orchestrator.model.facts import Facts
-from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.objects import Children, Objects
 from orchestrator.model.plan import ObjectPlan, ObjectStep, OsdStep, Plan, Reason, Step
 from orchestrator.planning import stretch
@@ -95,7 +94,7 @@ def secret_names(children: Children) -> frozenset[str]:
 
 def plan_each_kind(wanted: Objects, facts: Facts) -> list[ObjectPlan]:
     """Return one plan for each kind in the manifests, in the order of the table of kinds."""
-    return [_plan_kind(kind, wanted, facts) for kind in CHILDREN if wanted.of(kind.name)]
+    return [kind.plan(wanted, facts) for kind in CHILDREN if wanted.of(kind.name)]
 
 
 def merge_into_step(kind_plans: Sequence[ObjectPlan], cluster_plan: Plan) -> ObjectStep | None:
@@ -133,17 +132,3 @@ def _merge_variables(
             more = isinstance(value, list) and variable in own
             own[variable] = [*own[variable], *value] if more else value
     return joined
-
-
-def _plan_kind(kind: Kind, wanted: Objects, facts: Facts) -> ObjectPlan:
-    return (
-        kind.plan(wanted, facts)
-        if kind.plan
-        else ObjectPlan(notices=(_unsupported_kind_notice(kind, wanted),))
-    )
-
-
-def _unsupported_kind_notice(kind: Kind, wanted: Objects) -> Reason:
-    names = ", ".join(child.key.name for child in wanted.of(kind.name))
-    text = f"{kind.plural} are read and checked, and not made yet: {names}"
-    return Reason(code="KindNotMade", message=text)

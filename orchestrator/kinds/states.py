@@ -77,8 +77,6 @@ def compute_after_run(
 
     The state is based on the run's failures, and on facts that were gathered after the run.
     """
-    if kind.plan is None:
-        raise AssertionError(f"{kind.name} is not made, so it has no state")
     found = kind.plan(wanted.only((child,)), facts)
     own, lost = status_fields(kind, child, facts), _losses(kind, child, facts)
     replications = tuple(kind.replicated(child, facts))
@@ -113,7 +111,7 @@ def up_to_date_keys(
     To stay fast with thousands of resources, we first make one plan for all of them. If that plan
     has any entries, we split the resources into two halves and check each half in the same way.
     """
-    if kind.plan is None or not children:
+    if not children:
         return
     found = kind.plan(wanted.only(children), facts)
     if not (found.blocked or found.changes or found.notices):

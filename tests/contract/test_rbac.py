@@ -61,12 +61,10 @@ def test_only_objects_that_have_an_effect_are_changed() -> None:
         if group in {kind.group for kind in KINDS} and not name.startswith("cephclusters")
     }
     listed = {kind.resource: frozenset({"list"}) for kind in KINDS if kind.blocks_deletion}
-    watched = {kind.resource: frozenset({"list", "watch"}) for kind in CHILDREN}
-    made = [kind for kind in CHILDREN if kind.is_kept_in_kubernetes]
-    kept = {kind.resource: frozenset({"get", "list", "update", "watch"}) for kind in made}
-    parts = (f"{kind.resource}/{part}" for kind in made for part in ("status", "finalizers"))
+    kept = {kind.resource: frozenset({"get", "list", "update", "watch"}) for kind in CHILDREN}
+    parts = (f"{kind.resource}/{part}" for kind in CHILDREN for part in ("status", "finalizers"))
     reported = dict.fromkeys(parts, frozenset({"update"}))
-    assert others == listed | watched | kept | reported
+    assert others == listed | kept | reported
 
 
 def test_each_rule_has_its_reason() -> None:

@@ -121,9 +121,7 @@ def read(objects: Iterable[Object], cluster: CephCluster) -> Reading:
             errors = (*errors, _duplicate_name_error(child.key, first))
         if not errors:
             children[child.key], places[child.key] = child, one.place
-        (refused if one.kind.plan else told).extend(
-            one.place.problems(_mark_if_only_warning(errors, one.kind))
-        )
+        refused.extend(one.place.problems(errors))
         told.extend(_all_warnings(one, child, warnings))
     return Reading(children=tuple(children.values()), refused=tuple(refused), told=tuple(told))
 
@@ -136,7 +134,7 @@ def parse_one(
     Invalid values are left out of the returned resource.
     """
     child, errors, warnings = _parse_resource(resource, cluster)
-    refused = tuple(resource.place.problems(_mark_if_only_warning(errors, resource.kind)))
+    refused = tuple(resource.place.problems(errors))
     return child, refused, tuple(_all_warnings(resource, child, warnings))
 
 
@@ -148,11 +146,7 @@ def _all_warnings(
     A field that already has its own warning is not listed again.
     """
     yield from resource.place.problems(warnings)
-    found = (
-        resource.kind.effects.unsupported(child.spec, resource.platform)
-        if resource.kind.plan
-        else ()
-    )
+    found = resource.kind.effects.unsupported(child.spec, resource.platform)
     told = [warning.path[1:] for warning in warnings if warning.path[1:]]
     if text_at(resource.raw, *_CLUSTER_NAMESPACE) == child.key.namespace:
         told.append(_CLUSTER_NAMESPACE[1:])  # it says what is true anyway
@@ -271,13 +265,6 @@ def _prefix_with_spec(findings: Iterable[Finding]) -> Iterator[Finding]:
 def _duplicate_name_error(key: names.ObjectKey, first: str) -> Finding:
     remedy = f"keep one, or rename one; the first is at {first}"
     return Finding(("metadata", "name"), f"names a second {key.kind}", remedy, key.name)
-
-
-def _mark_if_only_warning(errors: Iterable[Finding], kind: Kind) -> Iterator[Finding]:
-    """Add "only a warning" to each error if the resource kind is not implemented yet."""
-    for error in errors:
-        note = "" if kind.plan else f": only a warning, because {kind.plural} are not made yet"
-        yield replace(error, message=f"{error.message}{note}")
 
 
 def _child(resource: Object, meta: metadata.Metadata, spec: Section) -> Child[Section]:

@@ -78,7 +78,7 @@ class Kind:
 
     Planning and use:
 
-    - `plan`: plans the work for the objects. If it is None, they are validated but have no effect.
+    - `plan`: plans the work for the objects; the CephCluster and companions have no such function
     - `secrets`: returns the Secrets in the cluster's namespace that the Ansible roles must read
     - `access`: returns the connection details for `orchestrator credentials`
     - `peer_access`: like `access`, but for `--peer-token`, which another cluster uses for mirroring
@@ -136,7 +136,7 @@ class Kind:
     phases: Mapping[str, str] = field(default_factory=dict)
     first_status: Mapping[str, Any] = field(default_factory=dict)
     fits: Callable[[Any, CephClusterSpec], Iterator[Finding]] = lambda _spec, _cluster: iter(())
-    plan: Planning | None = None
+    plan: Planning = lambda _objects, _facts: ObjectPlan()
     access: Granting | None = None
     peer_access: Granting | None = None
     secrets: Callable[[Child[Any]], tuple[str, ...]] = lambda _child: ()
@@ -161,11 +161,6 @@ class Kind:
     lasting_phase: str = ""
     companions: tuple["Kind", ...] = ()
     namespaced: bool = True
-
-    @property
-    def is_kept_in_kubernetes(self) -> bool:
-        """Whether the operator acts on objects of this kind and writes their status."""
-        return self.plan is not None
 
     @property
     def api_version(self) -> str:

@@ -105,11 +105,10 @@ class Objects:
 
     def found(self, cluster: CephCluster) -> tuple[Found, ...]:
         """Return all child resources of a CephCluster, even invalid ones. Raises StoreError."""
-        made = [kind for kind in CHILDREN if kind.is_kept_in_kubernetes]
         finder = self._finder(cluster.key.namespace)
         return tuple(
             _parse_resource(raw, prepared, cluster)
-            for kind in made
+            for kind in CHILDREN
             for raw, prepared in finder.resources(kind)
         )
 
@@ -182,7 +181,7 @@ class Objects:
             return
         failures: list[StoreError] = []
         for kind in CHILDREN:
-            if kind.is_kept_in_kubernetes and kind.remove:
+            if kind.remove:
                 with suppress(*((ForbiddenError,) if kind.cluster_namespace else ())):
                     for raw in filter(is_being_deleted, self._list_objects(kind, namespace)):
                         try:

@@ -49,15 +49,6 @@ def kind(role, subject):
     return replace(pools.BLOCK_POOL, name=subject, plan=plan)
 
 
-def test_objects_that_are_not_made_yet_are_named_in_one_notice(monkeypatch):
-    monkeypatch.setattr(planning, "CHILDREN", [replace(pools.BLOCK_POOL, plan=None)])
-    notice = Reason(
-        code="KindNotMade", message="CephBlockPools are read and checked, and not made yet: a, b"
-    )
-    assert planning.plan(wanted("a", "b"), FACTS, PLAN) == replace(PLAN, notices=(notice,))
-    assert planning.plan(wanted(), FACTS, PLAN) == PLAN
-
-
 def test_all_objects_that_need_work_share_one_run_after_the_clusters_own(monkeypatch):
     monkeypatch.setattr(planning, "CHILDREN", [kind("pools", "A"), kind("clients", "B")])
     objects = Objects(

@@ -1,10 +1,7 @@
 """Test how pools and other objects of a cluster are read from the API server."""
 
-from dataclasses import replace
-
 import pytest
 
-from orchestrator.kinds import pools
 from orchestrator.stores import SilentError, StoreError
 from orchestrator.stores.kubernetes import children
 from orchestrator.stores.kubernetes.connection import Kind
@@ -50,13 +47,10 @@ def test_a_kind_that_is_not_served_has_no_objects():
     assert names(Server()) == []
 
 
-def test_a_kind_that_may_not_be_listed_matters_once_it_is_made(monkeypatch):
+def test_a_kind_that_may_not_be_listed_is_an_error():
     server = Server([], StoreError("forbidden"))
     with pytest.raises(StoreError, match="forbidden"):
         names(server)
-
-    monkeypatch.setattr(children, "CHILDREN", [replace(pools.BLOCK_POOL, plan=None)])
-    assert names(server) == []
 
 
 def test_an_object_that_is_being_deleted_is_wanted_no_more():

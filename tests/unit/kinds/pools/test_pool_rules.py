@@ -1,18 +1,10 @@
 """Test the validation of CephBlockPools: defaults, errors and warnings."""
 
-from dataclasses import replace
-
 import pytest
 
 from orchestrator.kinds import pools
 from orchestrator.model import manifest
 from tests.fakes.manifests import HEAD
-
-READ_ALONE = replace(pools.BLOCK_POOL, plan=None)
-"""The pool kind without a planner.
-
-With this kind, a mistake in a pool causes a warning and does not refuse the manifest.
-"""
 
 CLUSTER = f"{HEAD}spec: {{storage: {{useAllNodes: true}}}}\n"
 STRETCH = CLUSTER.replace(
@@ -27,14 +19,16 @@ def read(spec, cluster=CLUSTER):
         f"{cluster}---\napiVersion: ceph.rook.io/v1\nkind: CephBlockPool\n"
         f"metadata: {{name: images}}\nspec: {spec}\n"
     )
-    return manifest.parse_manifest(text, source="f.yaml", kinds=[READ_ALONE])
+    return manifest.parse_manifest(text, source="f.yaml", kinds=[pools.BLOCK_POOL])
 
 
 def told(spec, cluster=CLUSTER):
-    """Return the warnings about the pool, without the "not made yet" remark."""
-    found = read(spec, cluster).warnings
-    note = ": only a warning, because CephBlockPools are not made yet"
-    return [str(one).replace(note, "") for one in found if one.line > 5]
+    """Return the mistakes in the pool, or else the warnings about it."""
+    try:
+        problems = read(spec, cluster).warnings
+    except manifest.SpecError as error:
+        problems = error.problems
+    return [str(problem) for problem in problems if problem.line > 5]
 
 
 def test_what_is_left_out_has_rooks_defaults():
@@ -169,7 +163,8 @@ def test_a_mistake_is_named_once_with_its_place_and_remedy(spec, problem):
 
     assert found.startswith(f"f.yaml:9: {problem}")
     assert "; remedy: " in found
-    assert read(spec).children == ()
+    with pytest.raises(manifest.SpecError):
+        read(spec)
 
 
 WARNED = [

@@ -3,15 +3,13 @@
 The tests cover which cluster an object belongs to, and when a mistake causes a refusal.
 """
 
-from dataclasses import replace
-
 import pytest
 
 from orchestrator.kinds import pools
 from tests.fakes.manifests import HEAD, parse, refusals
 
 CLUSTER = f"{HEAD}spec: {{storage: {{useAllNodes: true}}}}\n"
-UNMADE = replace(pools.BLOCK_POOL, plan=None)
+KINDS = [pools.BLOCK_POOL]
 
 
 def pool(metadata, spec="{replicated: {size: 3}}", version="ceph.rook.io/v1"):
@@ -19,7 +17,7 @@ def pool(metadata, spec="{replicated: {size: 3}}", version="ceph.rook.io/v1"):
 
 
 def read(*objects, **choice):
-    found = parse("".join((CLUSTER, *objects)), kinds=[UNMADE], **choice)
+    found = parse("".join((CLUSTER, *objects)), kinds=KINDS, **choice)
     return [str(one.key) for one in found.children], [str(one) for one in found.warnings]
 
 
@@ -48,11 +46,10 @@ def test_an_object_of_another_cluster_in_the_file_belongs_to_that_one():
     assert read(*objects, name="other/c") == (["CephBlockPool other/a"], [])
 
 
-def test_of_two_objects_with_one_name_the_first_counts_with_a_warning():
-    keys, (warning,) = read(pool("{name: a}"), pool("{name: a}"))
+def test_two_objects_with_one_name_are_refused():
+    (problem,) = refusals(CLUSTER + pool("{name: a}") * 2, kinds=KINDS)
 
-    assert keys == ["CephBlockPool default/a"]
-    assert warning.startswith('f.yaml:13: metadata.name: "a": names a second CephBlockPool')
+    assert problem.startswith('f.yaml:13: metadata.name: "a": names a second CephBlockPool')
 
 
 def test_a_kind_with_the_same_name_in_another_api_group_is_ignored():
@@ -63,11 +60,9 @@ def test_a_kind_with_the_same_name_in_another_api_group_is_ignored():
 
 
 def test_another_version_of_our_api_group_is_a_mistake():
-    _, (warning,) = read(pool("{name: a}", version="ceph.rook.io/v2"))
+    (problem,) = refusals(CLUSTER + pool("{name: a}", version="ceph.rook.io/v2"), kinds=KINDS)
 
-    assert warning.startswith(
-        'f.yaml:6: apiVersion: "ceph.rook.io/v2": must be ceph.rook.io/v1: only a warning'
-    )
+    assert problem.startswith('f.yaml:6: apiVersion: "ceph.rook.io/v2": must be ceph.rook.io/v1')
 
 
 @pytest.mark.parametrize(
@@ -78,12 +73,7 @@ def test_another_version_of_our_api_group_is_a_mistake():
         ("{name: a}", "text", 'f.yaml:9: spec: "text": must be a mapping of fields'),
     ],
 )
-def test_a_mistake_refuses_the_manifest_only_if_the_kind_has_an_effect(metadata, spec, problem):
-    (found,) = refusals(CLUSTER + pool(metadata, spec), kinds=[pools.BLOCK_POOL])
+def test_a_mistake_refuses_the_manifest(metadata, spec, problem):
+    (found,) = refusals(CLUSTER + pool(metadata, spec), kinds=KINDS)
 
     assert found.startswith(problem)
-    assert "only a warning" not in found
-    keys, (warning,) = read(pool(metadata, spec))
-    assert keys == []
-    assert warning.startswith(problem)
-    assert ": only a warning, because CephBlockPools are not made yet; remedy: " in warning
