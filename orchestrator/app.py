@@ -272,7 +272,7 @@ def build_workstation(
         on_step=recorder.on_step,
         on_wait=view.on_wait,
         pause=interruption.sleep,
-        facts=facts,
+        cache=reconcile.Cache(facts=facts),
     )
     return Workstation(
         cluster=cluster,
