@@ -69,6 +69,11 @@ class Subject(str):  # noqa: SLOT000 - it has attributes
     def __deepcopy__(self, _memo: object) -> Self:
         return self
 
+    @classmethod
+    def __get_pydantic_core_schema__(cls, _source: object, _handler: object) -> dict[str, str]:
+        """The record of a run stores only the text, which the report shows."""
+        return {"type": "str"}
+
     def part(self, name: str, link: str = "of") -> "Subject":
         return Subject(Noun.PART, name, self, link)
 
