@@ -2,6 +2,9 @@
 
 The commands share three modules. `options` defines common options, and `reading` reads
 the manifest. `ending` prints the last messages and sets the exit code.
+
+`--help` and completion load every command. So a command imports the planner, Ansible and the
+libraries for output inside its functions.
 """
 
 import gc
@@ -33,8 +36,12 @@ from orchestrator.cli import (
 
 def main() -> NoReturn:
     """Run the `orchestrator` command. This is the program's entry point."""
-    gc.freeze()  # imported modules never become garbage, so no collection needs to visit them
-    cli(prog_name="orchestrator")
+    # Most objects are modules and facts, which never become garbage. Searching them is slow.
+    gc.set_threshold(100_000, 1, 1)
+    try:
+        cli(prog_name="orchestrator")
+    finally:
+        gc.freeze()  # Python would search once more at its exit
     sys.exit(ending.CONVERGED)
 
 

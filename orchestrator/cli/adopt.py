@@ -1,21 +1,20 @@
 """`orchestrator adopt`: writes the manifests of a running cluster, and changes nothing there."""
 
+from __future__ import annotations
+
 import shlex
 import sys
 import tempfile
 from collections.abc import Mapping
 from pathlib import Path
-from typing import NoReturn
+from typing import TYPE_CHECKING, NoReturn
 
 import click
 
-from orchestrator import adoption, app, reconcile
-from orchestrator.ansible import facts as answers
-from orchestrator.ansible.run import Runner
-from orchestrator.cli import ending, options, passwords, reading
-from orchestrator.console import links, plans
-from orchestrator.model.facts import Facts
-from orchestrator.model.manifest import metadata
+from orchestrator.cli import ending, options, passwords
+
+if TYPE_CHECKING:
+    from orchestrator.model.facts import Facts
 
 MANIFESTS, NOTES = "cluster.yaml", "NOTES.md"
 
@@ -52,6 +51,9 @@ def adopt(
     Nothing is written on its hosts. The first `run` with these manifests takes the cluster over
     without a restart, and `release` gives it back. The exit code is 3 if the cluster is refused.
     """
+    from orchestrator import adoption
+    from orchestrator.console import links, plans
+
     _check_arguments(name, folder, inventories)
     facts, variables = _gather_facts(inventories, asked)
     found = adoption.describe(facts, name=name, take_options=take_options, variables=variables)
@@ -67,6 +69,8 @@ def adopt(
 
 
 def _check_arguments(name: str, folder: Path, inventories: tuple[Path, ...]) -> None:
+    from orchestrator.model.manifest import metadata
+
     for finding in metadata.check_names(metadata.Metadata(name=name)):
         raise click.UsageError(f"--name {name!r} {finding.message}")
     if any(folder.resolve().is_relative_to(path.resolve()) for path in inventories):
@@ -84,6 +88,11 @@ def _gather_facts(
 
     Nothing is saved in the state directory.
     """
+    from orchestrator import app, reconcile
+    from orchestrator.ansible import facts as answers
+    from orchestrator.ansible.run import Runner
+    from orchestrator.cli import reading
+
     interruption, given = app.Interruption(), passwords.prompt_for_passwords(asked)
     with tempfile.TemporaryDirectory() as scratch, interruption.noticed():
         runner = Runner(

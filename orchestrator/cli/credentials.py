@@ -1,29 +1,23 @@
 """`orchestrator credentials`: prints what an application needs to reach the cluster."""
 
+from __future__ import annotations
+
 import os
 import sys
 import tempfile
 from pathlib import Path
-from typing import Any, NoReturn
+from typing import TYPE_CHECKING, Any, NoReturn
 
 import click
 
-from orchestrator import app
-from orchestrator.cli import ending, options, passwords, reading
+from orchestrator.cli import ending, options, passwords
 from orchestrator.cli.sources import Sources
 from orchestrator.console import credentials as printed
-from orchestrator.kinds.table import CHILDREN
-from orchestrator.model.access import Granting
-from orchestrator.model.manifest.kind import Kind
-from orchestrator.model.objects import Child, Children
 
-GRANTING = tuple((kind, kind.access) for kind in CHILDREN if kind.access)
-"""The resource kinds that have credentials.
-
-Each kind is paired with the function that describes its credentials.
-"""
-
-MIRRORED = tuple((kind, kind.peer_access) for kind in CHILDREN if kind.peer_access)
+if TYPE_CHECKING:
+    from orchestrator.model.access import Granting
+    from orchestrator.model.manifest.kind import Kind
+    from orchestrator.model.objects import Child, Children
 
 
 @click.command()
@@ -70,7 +64,10 @@ def credentials(  # noqa: PLR0913, PLR0917 - one for each option
     The key is only printed, or written to --file. It is in no log or report of this program. In
     Kubernetes an application reads the Secret of the object instead.
     """
-    kind, grant, called = _parse_kind_and_name(wanted, MIRRORED if peer_token else GRANTING)
+    from orchestrator import app
+    from orchestrator.cli import reading
+
+    kind, grant, called = _parse_kind_and_name(wanted, peer_token=peer_token)
     if target:
         _check_output_path(target, (*manifest.files(), *inventories))
     found = reading.manifest(manifest, name, warn=False)
@@ -126,14 +123,16 @@ def _write(target: Path, text: str) -> None:
         raise click.FileError(str(target), error.strerror) from error
 
 
-def _parse_kind_and_name(
-    argument: str, kinds: tuple[tuple[Kind, Granting], ...]
-) -> tuple[Kind, Granting, str]:
+def _parse_kind_and_name(argument: str, *, peer_token: bool) -> tuple[Kind, Granting, str]:
     """Parse an argument such as `CephClient/app` into (kind, function, name).
 
     The caller uses `function` to get a description of the resource's credentials. As in kubectl,
     the user may write the kind in several ways, such as `CephClient` or `cephclients`.
     """
+    from orchestrator.kinds.table import CHILDREN
+
+    grants = ((kind, kind.peer_access if peer_token else kind.access) for kind in CHILDREN)
+    kinds = [(kind, grant) for kind, grant in grants if grant]
     word, _, name = argument.partition("/")
     for kind, grant in kinds:
         if name and kind.answers_to(word):

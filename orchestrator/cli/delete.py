@@ -7,10 +7,8 @@ from typing import NoReturn
 
 import click
 
-from orchestrator import app
-from orchestrator.cli import ending, object_deletion, options, passwords, reading
+from orchestrator.cli import ending, options, passwords
 from orchestrator.cli.sources import Sources
-from orchestrator.console import documents, plans
 
 
 @click.command(epilog=ending.EXIT_CODES)
@@ -49,6 +47,10 @@ def delete(  # noqa: PLR0913, PLR0917 - one for each option
     An object that still has something inside, such as images, is not deleted. The exception is
     an ObjectBucketClaim: with the reclaim policy Delete, its bucket goes with all objects.
     """
+    from orchestrator import app
+    from orchestrator.cli import object_deletion, reading
+    from orchestrator.console import documents, plans
+
     view = reading.progress_view(output)
     kinds = [object_deletion.parse_kind(one) for one in objects]
     found = reading.manifest(manifest, name)

@@ -3,11 +3,8 @@
 import sys
 
 import click
-from rich.console import Console
 
-from orchestrator.cli import ending, options, reading, stations
-from orchestrator.console import devices as device_lists
-from orchestrator.console import documents
+from orchestrator.cli import ending, options
 
 WIDE = 240  # the width in columns if the output is no terminal
 
@@ -18,6 +15,12 @@ WIDE = 240  # the width in columns if the output is no terminal
 @ending.report_user_errors
 def devices(target: options.Target, output: str) -> None:
     """Show every disk of every host, whether it is used, and why. Nothing is changed."""
+    from rich.console import Console
+
+    from orchestrator.cli import reading, stations
+    from orchestrator.console import devices as device_lists
+    from orchestrator.console import documents
+
     station = stations.build_workstation(target, reading.quiet_progress_view(), preview=True)
     listing, seen = station.devices()
     ending.exit_if_no_facts(station, seen)

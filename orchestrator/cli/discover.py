@@ -34,7 +34,7 @@ def discover(interval: str, node: str, namespace: str) -> None:
     A new or removed disk is reported within seconds, and the operator acts on it. This command
     opens no device. It only needs to read /sys and /run/udev.
     """
-    from orchestrator.ansible.kubernetes import discovery_program  # noqa: PLC0415 - takes a second
+    from orchestrator.ansible.kubernetes import discovery_program
 
     seconds = float(durations.seconds(interval) or durations.seconds(WHOLE))
     words, environment = discovery_program.program(seconds)

@@ -1,24 +1,21 @@
 """Ends a command: prints its last messages and chooses its exit code."""
 
+from __future__ import annotations
+
 import errno
 import signal
 import sys
 from collections.abc import Callable
 from functools import wraps
-from typing import NoReturn, ParamSpec, TypeVar
+from typing import TYPE_CHECKING, NoReturn, ParamSpec, TypeVar
 
 import click
 
-from orchestrator import app
-from orchestrator.ansible.inventory import InventoryError
-from orchestrator.console import links, plans
-from orchestrator.kinds import leaving
-from orchestrator.model.manifest import SpecError
-from orchestrator.model.outcome import Outcome
-from orchestrator.model.plan import Plan
-from orchestrator.planner import ObjectDeletion, Release
-from orchestrator.reconcile import Result, failed_before_any_result
-from orchestrator.stores import AccessError, SilentError, StoreError
+if TYPE_CHECKING:
+    from orchestrator import app
+    from orchestrator.model.outcome import Outcome
+    from orchestrator.model.plan import Plan
+    from orchestrator.reconcile import Result
 
 CONVERGED, FAILED, USAGE, BLOCKED, PENDING = 0, 1, 2, 3, 10
 INTERRUPTED = 128
@@ -42,6 +39,10 @@ def report_user_errors(command: Callable[P, R]) -> Callable[P, R]:
 
     @wraps(command)
     def wrapped(*args: P.args, **kwargs: P.kwargs) -> R:
+        from orchestrator.ansible.inventory import InventoryError
+        from orchestrator.model.manifest import SpecError
+        from orchestrator.stores import AccessError, SilentError, StoreError
+
         try:
             return command(*args, **kwargs)
         except (SpecError, InventoryError, AccessError) as error:
@@ -80,6 +81,8 @@ A plan lists the reasons why some work is blocked. After a failure, we print onl
 
 def exit_if_no_facts(station: app.Workstation, outcome: Outcome | None) -> None:
     """Exit if the gathering of facts was cancelled, or if Ansible itself failed."""
+    from orchestrator.reconcile import failed_before_any_result
+
     if outcome and outcome.canceled:
         sys.exit(INTERRUPTED + station.interruption.number)
     if outcome and failed_before_any_result(outcome):
@@ -104,6 +107,9 @@ def finish(station: app.Workstation, result: Result) -> NoReturn:
 
 def exit_code_and_messages(station: app.Workstation, result: Result) -> tuple[int, tuple[str, ...]]:
     """Return the exit code of a run and its last messages."""
+    from orchestrator.console import links, plans
+    from orchestrator.planner import ObjectDeletion
+
     key = station.cluster.key
     unwritten = (one for one in result.plan.notices if one.code == "StateNotWritten")
     lacking = tuple(f"note: {plans.reason_text(one)}" for one in unwritten)
@@ -131,6 +137,9 @@ def exit_code_and_messages(station: app.Workstation, result: Result) -> tuple[in
 
 
 def _success_lines(station: app.Workstation) -> list[str]:
+    from orchestrator.kinds import leaving
+    from orchestrator.planner import ObjectDeletion, Release
+
     key, errand = station.cluster.key, station.world.memory.errand
     if isinstance(errand, ObjectDeletion):
         return [f"{leaving.label(one)}: deleted" for one in errand.objects]

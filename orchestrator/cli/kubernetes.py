@@ -54,7 +54,7 @@ def import_operator() -> ModuleType:
     If a package is missing, the error message says how to install it.
     """
     try:
-        from orchestrator import operator  # noqa: PLC0415 - see above
+        from orchestrator import operator
     except ModuleNotFoundError as error:
         raise click.ClickException(MISSING.format(name=error.name)) from error
     return operator
@@ -63,7 +63,7 @@ def import_operator() -> ModuleType:
 def build_workstation(target: Target, view: ProgressView, *, preview: bool) -> Workstation:
     """Build the `Workstation`, which plans and runs changes, for a cluster in Kubernetes."""
     composed = import_operator()
-    from orchestrator import station as stations  # noqa: PLC0415 - see above
+    from orchestrator import station as stations
 
     settings = composed.Settings(
         home=reading.state_directory(),
@@ -84,8 +84,8 @@ def build_workstation(target: Target, view: ProgressView, *, preview: bool) -> W
 def status(target: Target) -> tuple[ClusterKey, dict[str, Any]]:
     """Return the name of the CephCluster and its current status in Kubernetes."""
     import_operator()
-    from orchestrator import station as stations  # noqa: PLC0415 - see above
-    from orchestrator.stores.kubernetes import clusters, connection  # noqa: PLC0415 - see above
+    from orchestrator import station as stations
+    from orchestrator.stores.kubernetes import clusters, connection
 
     manifest = _manifest(target, warn=False)
     wanted = stations.Wanted(key=manifest.cluster.key if manifest else _key(target))
@@ -98,7 +98,7 @@ def annotate(target: Target, name: str, value: str | None) -> ClusterKey:
     if target.inventories:
         raise click.UsageError("-i is for hosts, --kubeconfig is for Kubernetes; use only one")
     key, _ = status(target)
-    from orchestrator.stores.kubernetes import clusters, connection  # noqa: PLC0415 - see above
+    from orchestrator.stores.kubernetes import clusters, connection
 
     clusters.annotate(connection.connect(target.kubeconfig), key, name, value)
     return key

@@ -5,11 +5,9 @@ from functools import partial
 
 import click
 
-from orchestrator.cli import retirement
-from orchestrator.cli.retirement import EXIT_CODES, Invocation
+from orchestrator.cli import request_options
+from orchestrator.cli.request_options import EXIT_CODES, Invocation
 from orchestrator.model.names import OsdId
-from orchestrator.model.retirement import OsdGoal
-from orchestrator.planning.retirement import osd_requests
 
 
 def _parse_ids(_context: click.Context, _option: click.Parameter, words: list[str]) -> list[OsdId]:
@@ -33,52 +31,70 @@ def osd() -> None:
 
 @osd.command(epilog=EXIT_CODES)
 @ids_argument
-@retirement.shared_options
+@request_options.shared_options
 def drain(call: Invocation, ids: list[OsdId]) -> None:
     """Move all data off OSDs, and keep them running."""
+    from orchestrator.cli import retirement
+    from orchestrator.model.retirement import OsdGoal
+    from orchestrator.planning.retirement import osd_requests
+
     retirement.carry_out(call, partial(osd_requests.retire, ids=ids, goal=OsdGoal.DRAIN))
 
 
 @osd.command(epilog=EXIT_CODES)
 @ids_argument
-@retirement.zap_option
-@retirement.force_option
-@retirement.shared_options
+@request_options.zap_option
+@request_options.force_option
+@request_options.shared_options
 def remove(call: Invocation, ids: list[OsdId], *, zap: bool, force: bool) -> None:
     """Move all data off OSDs, then stop and purge them.
 
     Their disks are not used again, even if the manifest selects them, until `osd forget`.
     """
+    from orchestrator.cli import retirement
+    from orchestrator.model.retirement import OsdGoal
+    from orchestrator.planning.retirement import osd_requests
+
     propose = partial(osd_requests.retire, ids=ids, goal=OsdGoal.REMOVE, zap=zap, force=force)
     retirement.carry_out(call, propose)
 
 
 @osd.command(epilog=EXIT_CODES)
 @ids_argument
-@retirement.zap_option
-@retirement.force_option
-@retirement.shared_options
+@request_options.zap_option
+@request_options.force_option
+@request_options.shared_options
 def replace(call: Invocation, ids: list[OsdId], *, zap: bool, force: bool) -> None:
     """Move all data off OSDs, destroy them, and give their ids to new disks.
 
     The next blank disk that the manifest selects on the same host gets the id. With --zap, that
     may be the old disk. A database on a metadata device is deleted, to make room for the new one.
     """
+    from orchestrator.cli import retirement
+    from orchestrator.model.retirement import OsdGoal
+    from orchestrator.planning.retirement import osd_requests
+
     propose = partial(osd_requests.retire, ids=ids, goal=OsdGoal.REPLACE, zap=zap, force=force)
     retirement.carry_out(call, propose)
 
 
 @osd.command(epilog=EXIT_CODES)
 @ids_argument
-@retirement.shared_options
+@request_options.shared_options
 def cancel(call: Invocation, ids: list[OsdId]) -> None:
     """Take back a drain, removal or replacement, unless the OSD is destroyed already."""
+    from orchestrator.cli import retirement
+    from orchestrator.planning.retirement import osd_requests
+
     retirement.carry_out(call, partial(osd_requests.cancel, ids=ids))
 
 
 @osd.command(epilog=EXIT_CODES)
 @ids_argument
-@retirement.shared_options
+@request_options.shared_options
 def forget(call: Invocation, ids: list[OsdId]) -> None:
     """Let the disks of removed OSDs be used again. Nothing is wiped."""
+    from orchestrator.cli import retirement
+    from orchestrator.planning.retirement import osd_requests
+
     retirement.carry_out(call, partial(osd_requests.forget, ids=ids))

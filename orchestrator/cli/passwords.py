@@ -4,18 +4,21 @@ We ask for the passwords when a command starts. Ansible can't ask for them later
 it has no terminal.
 """
 
+from __future__ import annotations
+
 import os
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import wraps
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import TYPE_CHECKING, Any, TypeVar
 
 import click
 
-from orchestrator.ansible import ansible_environment
-from orchestrator.ansible.config_file import Config
 from orchestrator.ansible.passwords import Passwords
+
+if TYPE_CHECKING:
+    from orchestrator.ansible.config_file import Config
 
 R = TypeVar("R")
 
@@ -129,6 +132,8 @@ def prompt_for_passwords(options: Asked) -> Passwords:
 
     Raises click.UsageError if there is no terminal where the user can type.
     """
+    from orchestrator.ansible import ansible_environment
+
     config = ansible_environment.load_environment(os.environ).config
     given = {
         SSH: options.connection_password_file,

@@ -5,8 +5,7 @@ from typing import NoReturn
 
 import click
 
-from orchestrator.cli import ending, options, reading, stations
-from orchestrator.console import differences, documents, placements, plans
+from orchestrator.cli import ending, options
 
 
 @click.command(epilog=ending.EXIT_CODES)
@@ -23,6 +22,9 @@ def plan(
 
     With --kubeconfig and -f, the plan is for the manifest in the file, as if it were applied.
     """
+    from orchestrator.cli import reading, stations
+    from orchestrator.console import differences, documents, placements, plans
+
     station = stations.build_workstation(target, reading.quiet_progress_view(), preview=True)
     station.world.thorough = thorough
     wanted, seen = station.plan()

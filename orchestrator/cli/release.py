@@ -7,11 +7,8 @@ from typing import NoReturn
 
 import click
 
-from orchestrator import app
-from orchestrator.cli import ending, options, passwords, reading
+from orchestrator.cli import ending, options, passwords
 from orchestrator.cli.sources import Sources
-from orchestrator.console import documents, plans
-from orchestrator.planner import Release
 
 
 @click.command(epilog=ending.EXIT_CODES)
@@ -40,6 +37,11 @@ def release(  # noqa: PLR0913 - one for each option
     Files, users and units become as they were found. What the manifest has added or changed since,
     such as OSDs, pools and options, stays. Another `run` adopts the cluster again.
     """
+    from orchestrator import app
+    from orchestrator.cli import reading
+    from orchestrator.console import documents, plans
+    from orchestrator.planner import Release
+
     view, found = reading.progress_view(output), reading.manifest(manifest, name, warn=False)
     found = replace(found, cluster=replace(found.cluster, deleting=False))
     given = passwords.prompt_for_passwords(asked)

@@ -8,10 +8,8 @@ from pathlib import Path
 
 import click
 
-from orchestrator import app
-from orchestrator.cli import ending, options, reading
+from orchestrator.cli import ending, options
 from orchestrator.cli.sources import Sources
-from orchestrator.report import making
 
 
 @click.command()
@@ -28,6 +26,10 @@ from orchestrator.report import making
 @ending.report_user_errors
 def report(manifest: Sources | None, name: str, output: Path) -> None:
     """Write an HTML page about the last run: its changes with reasons, times, and hosts."""
+    from orchestrator import app
+    from orchestrator.cli import reading
+    from orchestrator.report import making
+
     home = reading.state_directory()
     key = reading.cluster_key(home, manifest, name, warn=False)
     page = making.render_last_run(home, key, app.last_status(home, key), datetime.now(UTC))

@@ -1,14 +1,18 @@
 """`orchestrator run`: changes the hosts until they match the manifest."""
 
+from __future__ import annotations
+
 import sys
-from typing import NoReturn
+from typing import TYPE_CHECKING, NoReturn
 
 import click
 
-from orchestrator import app
-from orchestrator.cli import consent, ending, options, reading, stations, watch
-from orchestrator.console import differences, documents, plans, progress
-from orchestrator.reconcile import Result
+from orchestrator.cli import ending, options
+
+if TYPE_CHECKING:
+    from orchestrator import app
+    from orchestrator.console import progress
+    from orchestrator.reconcile import Result
 
 
 @click.command(epilog=ending.EXIT_CODES)
@@ -47,6 +51,9 @@ def run(  # noqa: PLR0913 - one for each option
     interval: float,
 ) -> NoReturn:
     """Change the hosts, or the daemons in Kubernetes, until they match the manifest."""
+    from orchestrator.cli import consent, reading, stations, watch
+    from orchestrator.console import documents
+
     if check and watching:
         raise click.UsageError("--check and --watch cannot be used together")
     view = reading.progress_view(output)
@@ -78,6 +85,8 @@ def run(  # noqa: PLR0913 - one for each option
 
 def _run_check_mode(station: app.Workstation, view: progress.ProgressView, output: str) -> NoReturn:
     """Show what a run would change. The exit code is the same as for `plan`."""
+    from orchestrator.console import differences, documents, plans
+
     with view.showing(check=True):
         wanted, seen = station.plan()
         ending.exit_if_no_facts(station, seen)

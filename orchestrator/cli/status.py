@@ -5,11 +5,8 @@ import time
 from typing import Any, NoReturn
 
 import click
-from rich.console import Console
 
-from orchestrator import app
-from orchestrator.cli import ending, kubernetes, options, reading, stations
-from orchestrator.console import documents, statuses
+from orchestrator.cli import ending, options
 from orchestrator.model.names import ClusterKey
 
 HEALTHY = "HEALTH_OK"
@@ -38,6 +35,11 @@ def status(target: options.Target, output: str, wait_seconds: float) -> NoReturn
     With -f and -i, it reads the status from the hosts. Without -i, it shows the last saved status.
     With --kubeconfig, it reads the status from Kubernetes.
     """
+    from rich.console import Console
+
+    from orchestrator.cli import kubernetes
+    from orchestrator.console import documents, statuses
+
     seen = _status_from_kubernetes if kubernetes.is_meant(target) else _status_from_hosts
     key, found, healthy = seen(target, wait_seconds)
     if not found:
@@ -57,6 +59,8 @@ def _status_from_kubernetes(target: options.Target, wait_seconds: float) -> Seen
 
     The operator updates this status.
     """
+    from orchestrator.cli import kubernetes
+
     end = time.monotonic() + wait_seconds
     while True:
         key, found = kubernetes.status(target)
@@ -67,6 +71,9 @@ def _status_from_kubernetes(target: options.Target, wait_seconds: float) -> Seen
 
 
 def _status_from_hosts(target: options.Target, wait_seconds: float) -> Seen:
+    from orchestrator import app
+    from orchestrator.cli import reading
+
     if (target.inventories or wait_seconds) and not (target.manifest and target.inventories):
         raise click.UsageError("looking at the hosts needs both -f and -i")
     home = reading.state_directory()
@@ -76,6 +83,8 @@ def _status_from_hosts(target: options.Target, wait_seconds: float) -> Seen:
 
 
 def _refresh_status(target: options.Target, wait_seconds: float) -> bool:
+    from orchestrator.cli import reading, stations
+
     if not target.inventories:
         return True
     station = stations.build_workstation(target, reading.quiet_progress_view(), warn=False)

@@ -1,17 +1,17 @@
 """`orchestrator upgrade`: shows, pauses and resumes an upgrade of Ceph."""
 
+from __future__ import annotations
+
 import sys
-from typing import NoReturn
+from typing import TYPE_CHECKING, NoReturn
 
 import click
 
-from orchestrator import reconcile
-from orchestrator.ansible.variables import Variables
-from orchestrator.cli import ending, kubernetes, options, reading, stations
-from orchestrator.console import documents, plans, upgrades
-from orchestrator.model.facts import DaemonType
-from orchestrator.model.spec import CephCluster
+from orchestrator.cli import ending, options
 from orchestrator.model.upgrade import ORDER, PAUSE_ANNOTATION
+
+if TYPE_CHECKING:
+    from orchestrator.model.spec import CephCluster
 
 
 @click.group()
@@ -28,6 +28,9 @@ def upgrade() -> None:
 @ending.report_user_errors
 def status(target: options.Target, output: str) -> NoReturn:
     """Show how far the upgrade is, and what it waits for."""
+    from orchestrator.cli import reading, stations
+    from orchestrator.console import documents, plans, upgrades
+
     station = stations.build_workstation(target, reading.quiet_progress_view(), warn=False)
     plan, seen = station.plan()
     ending.exit_if_no_facts(station, seen)
@@ -54,6 +57,8 @@ def pause(target: options.Target, before: str | None) -> None:
 
     The pause is stored in the cluster. It also applies to an upgrade that has not begun yet.
     """
+    from orchestrator.cli import kubernetes
+
     if kubernetes.is_meant(target):
         key = kubernetes.annotate(target, PAUSE_ANNOTATION, before or "true")
     else:
@@ -66,6 +71,8 @@ def pause(target: options.Target, before: str | None) -> None:
 @ending.report_user_errors
 def resume(target: options.Target) -> None:
     """End a pause. The next `run`, `run --watch` or the operator goes on with the upgrade."""
+    from orchestrator.cli import kubernetes
+
     if kubernetes.is_meant(target):
         key = kubernetes.annotate(target, PAUSE_ANNOTATION, None)
         click.echo(f"{key}: upgrades are not paused")
@@ -80,6 +87,11 @@ def resume(target: options.Target) -> None:
 
 
 def _store_pause(target: options.Target, *, paused: bool, before: str = "") -> CephCluster:
+    from orchestrator import reconcile
+    from orchestrator.ansible.variables import Variables
+    from orchestrator.cli import reading, stations
+    from orchestrator.model.facts import DaemonType
+
     station = stations.build_workstation(target, reading.quiet_progress_view(), warn=False)
     with station.interruption.noticed():
         facts, seen = reconcile.get_or_gather_facts(

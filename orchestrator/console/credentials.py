@@ -1,10 +1,15 @@
 """Prints what an application needs to reach the cluster: as files, for a shell, or as JSON."""
 
+from __future__ import annotations
+
 import json
 import shlex
-from collections.abc import Callable, Mapping
+from typing import TYPE_CHECKING
 
-from orchestrator.model.access import Credentials
+if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping
+
+    from orchestrator.model.access import Credentials
 
 
 def as_text(credentials: Credentials) -> str:
