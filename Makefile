@@ -89,7 +89,7 @@ test-long: venv ## run all tests, also the slow ones with more cases and old ver
 	pytest -m '' --numprocesses $(LABS) --dist loadgroup
 	@$(MAKE) test-oldest
 
-reliability: ## run the fault matrix, and write its results into docs/reliability.md
+reliability: ## run the fault matrix, and write its results into docs/speed.md
 	@$(TOGETHER) venv $(IMAGES)
 	rm -rf .cache/reliability
 	code=0; pytest -m fault tests/e2e || code=$$?; python -m tests.faults.table; exit $$code

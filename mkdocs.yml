@@ -42,56 +42,62 @@ not_in_nav: /decisions/0*.md
 
 nav:
   - Home: index.md
-  - First cluster:
-      - On hosts: first-cluster.md
-      - On Kubernetes: first-cluster-kubernetes.md
+  - Start:
+      - A first cluster on hosts: first-cluster.md
+      - A first cluster on Kubernetes: first-cluster-kubernetes.md
       - Store your first object: first-object.md
-  - How it works: architecture.md
-  - Which tool to take: choosing.md
-  - Coming from:
-      - ceph-ansible: from-ceph-ansible.md
-      - cephadm: from-cephadm.md
-      - Rook: from-rook.md
-  - Describing a cluster:
-      - Every field: manifest.md
-      - Other kinds: kinds/
-      - Hosts and placement: placement.md
-      - Networks: networks.md
-      - Zones and stretch clusters: stretch.md
-      - Mons and OSDs on volume claims: claims.md
+      - Supported versions: versions.md
+      - Which tool to take: choosing.md
+      - From ceph-ansible: from-ceph-ansible.md
+      - From cephadm: from-cephadm.md
+      - From Rook: from-rook.md
+  - Cluster:
+      - Files and folders: files.md
+      - Connecting to hosts: connecting.md
+      - Packages: packages.md
       - Disks: storage.md
-      - Upgrades: upgrades.md
-      - Pools and their safety: pools.md
+      - Placement: placement.md
+      - Networks: networks.md
+      - Options and mgr modules: configuration.md
+      - Logs and resources: services.md
+      - Stretch clusters: stretch.md
+  - Storage for applications:
+      - Block pools: block-pools.md
+      - Safety of pools: pools.md
       - Filesystems: filesystems.md
       - NFS: nfs.md
-      - Adopt and release a cluster: adoption.md
-      - Options, secrets, mgr modules: configuration.md
-      - Services and limits: services.md
       - Object stores: object-stores.md
       - Buckets on request: buckets.md
-      - Several sites: sites.md
-      - Mirroring: mirroring.md
       - Bucket notifications: notifications.md
-      - COSI and NVMe-oF: cosi-and-nvmeof.md
-      - Access for applications: applications.md
-  - Running it:
-      - Connecting to hosts: connecting.md
-      - Every command: commands.md
-      - Packages on hosts: packages.md
+      - Users and credentials: applications.md
+      - Mirroring: mirroring.md
+      - Several sites: sites.md
+  - Operations:
       - Daily operations: operations.md
+      - Monitoring: monitoring.md
+      - Watching as a service: watch.md
       - Edits and changes by hand: laws.md
-      - Replace disks, take hosts out: disks-and-hosts.md
-      - Files and folders: files.md
-      - Watching, as a service: watch.md
-      - On Kubernetes: kubernetes.md
-      - The operator: operator.md
-      - Objects in Kubernetes: kubernetes-objects.md
-      - When something fails: reliability.md
-      - How long it takes: speed.md
-      - Troubleshooting: troubleshooting.md
-      - Security: security.md
+      - Replace disks and hosts: disks-and-hosts.md
+      - Upgrades: upgrades.md
       - Rotating keys: keys.md
-  - Using and testing the collection:
-      - Roles, modules, playbooks: collection.md
+      - Adoption: adoption.md
+      - Failures and backups: reliability.md
+      - Security: security.md
+      - Troubleshooting: troubleshooting.md
+  - Kubernetes:
+      - Deploy the operator: kubernetes.md
+      - What the operator does: operator.md
+      - Its objects: kubernetes-objects.md
+      - Volume claims and encryption: claims.md
+      - COSI and NVMe-oF: cosi-and-nvmeof.md
+  - Reference:
+      - Every command: commands.md
+      - CephCluster: manifest.md
+      - Other kinds: kinds/
+      - The Ansible collection: collection.md
       - Molecule: molecule.md
-  - Decisions: decisions/index.md
+      - What is tested: tested.md
+      - Measured figures: speed.md
+  - Internals:
+      - How it works: architecture.md
+      - Decisions: decisions/index.md

@@ -1,4 +1,4 @@
-"""Stores the result of each fault test, for the table in docs/reliability.md."""
+"""Stores the result of each fault test, for the table in docs/speed.md."""
 
 import json
 from collections.abc import Iterator

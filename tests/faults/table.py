@@ -1,4 +1,4 @@
-"""Writes the stored results into docs/reliability.md: `python -m tests.faults.table`."""
+"""Writes the stored results into docs/speed.md: `python -m tests.faults.table`."""
 
 import re
 from collections.abc import Mapping
@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from tests.e2e.site import ROOT
 from tests.faults.results import Result, stored
 
-PAGE = ROOT / "docs" / "reliability.md"
+PAGE = ROOT / "docs" / "speed.md"
 TABLE = re.compile(r"^\| fault \| result \|.*?kill points in all\.\n", re.MULTILINE | re.DOTALL)
 COLUMNS = ("fault", "result", "writes", "lost", "longest pause", "a run names", "health at the end")
 
