@@ -136,7 +136,7 @@ def _monitoring(cluster: Cluster, options: Mapping[str, str]) -> Fields:
 
 def _crash_collector(facts: Facts, options: Mapping[str, str]) -> Fields:
     services = (one for host in facts.hosts.values() if host.daemons for one in host.services)
-    on = any(one.name == "crash" and (one.enabled or one.active == "active") for one in services)
+    on = any(one.name == "crash" and (one.enabled or one.running) for one in services)
     days, rest = divmod(_number(options.get("mgr/crash/retain_interval", "")), DAY_SECONDS)
     return {"disable": not on, **without_empty(daysToRetain=0 if rest else days)}
 

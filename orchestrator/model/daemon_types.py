@@ -1,17 +1,13 @@
 """Defines the types of Ceph daemons and their properties, for all plans and messages.
 
-The code on the hosts has its own table: `plugins/module_utils/common/daemon_types.py`.
+Names and ports come from `daemon_names`, a link to the table that the code on the hosts uses.
 """
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
 
-ANY = "*"
-"""The placeholder for a daemon's id in the names of units, folders and Ceph users."""
-
-OTHER_PORTS = ("6800-7568/tcp",)
-"""All daemons except mons choose their ports from this range."""
+from orchestrator.model import daemon_names
 
 _SIDECAR = "mgr-sidecar"
 """The key in `spec.resources` for the sidecar container in a mgr's pod."""
@@ -39,13 +35,12 @@ class DaemonType(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Description:
-    """The fixed properties of a daemon type. In names, `*` stands for the daemon's id.
+    """The fixed properties of a daemon type.
 
     - `singular`: the text for one daemon in messages, such as "an OSD"
-    - `units`, `folders`, `entities`: the names of the systemd unit, data folder and Ceph user
+    - `names`: the type's row in the hosts' table
     - `service`: the type's name in Ceph's service map; empty if the map does not list the type
     - `group`: the inventory group whose hosts may run daemons of this type
-    - `ports`: the ports that must be open in a firewall
     - `caps`: the caps of the daemon's Ceph user. If somebody changes them, we reset them.
     - `placement`, `resources`: this type's keys in `spec.placement` and `spec.resources`
     - `least_memory` (MiB): a lower memory limit is refused
@@ -56,13 +51,9 @@ class Description:
     """
 
     singular: str
-    program: str
-    units: str
-    folders: str
-    entities: str
+    names: daemon_names.DaemonType
     group: str
     service: str = ""
-    ports: tuple[str, ...] = OTHER_PORTS
     caps: Mapping[str, str] = field(default_factory=dict)
     placement: tuple[str, ...] = ()
     resources: tuple[str, ...] = ()
@@ -71,24 +62,26 @@ class Description:
     usual_memory: int = 0
     kept: bool = False
 
-    def unit(self, daemon_id: str) -> str:
-        return self.units.replace(ANY, daemon_id)
+    @property
+    def program(self) -> str:
+        return self.names.program
+
+    @property
+    def ports(self) -> tuple[str, ...]:
+        return self.names.ports
 
     def folder(self, daemon_id: str) -> str:
-        return self.folders.replace(ANY, daemon_id)
+        return f"/var/lib/ceph/{self.names.folder}/{self.names.data(daemon_id)}"
 
     def entity(self, daemon_id: str) -> str:
-        return self.entities.replace(ANY, daemon_id)
+        return self.names.entity(daemon_id)
 
 
 def default_description(name: str) -> Description:
-    """Return the default properties of a daemon type, such as the unit name `ceph-mds@ID`."""
+    """Return the default properties of a daemon type, such as the inventory group `mdss`."""
     return Description(
         singular=f"a {name}",
-        program=f"ceph-{name}",
-        units=f"ceph-{name}@{ANY}",
-        folders=f"/var/lib/ceph/{name}/ceph-{ANY}",
-        entities=f"{name}.{ANY}",
+        names=daemon_names.TYPES[name],
         group=f"{name}s",
         placement=(name,),
         resources=(name,),
@@ -98,7 +91,6 @@ def default_description(name: str) -> Description:
 DESCRIPTIONS: Mapping[DaemonType, Description] = {
     DaemonType.MON: replace(
         default_description("mon"),
-        ports=("3300/tcp", "6789/tcp"),
         least_memory=64,
         enough_memory=1024,
         usual_memory=1024,
@@ -137,10 +129,6 @@ DESCRIPTIONS: Mapping[DaemonType, Description] = {
     DaemonType.RGW: replace(
         default_description("rgw"),
         singular="a gateway",
-        program="radosgw",
-        units=f"ceph-radosgw@rgw.{ANY}",
-        folders=f"/var/lib/ceph/radosgw/ceph-rgw.{ANY}",
-        entities=f"client.rgw.{ANY}",
         service="rgw",
         caps={"mon": "allow rw", "osd": "allow rwx"},
         least_memory=128,
@@ -150,26 +138,18 @@ DESCRIPTIONS: Mapping[DaemonType, Description] = {
     ),
     DaemonType.RBD_MIRROR: Description(
         singular="an rbd-mirror",
-        program="rbd-mirror",
-        units=f"ceph-rbd-mirror@rbd-mirror.{ANY}",
-        folders=f"/var/lib/ceph/rbd-mirror/ceph-{ANY}",
-        entities=f"client.rbd-mirror.{ANY}",
+        names=daemon_names.TYPES["rbd-mirror"],
         group="rbdmirrors",
         service="rbd-mirror",
-        ports=(),
         caps={"mon": "profile rbd-mirror", "osd": "profile rbd"},
         least_memory=64,
         enough_memory=1024,
     ),
     DaemonType.FS_MIRROR: Description(
         singular="a cephfs-mirror",
-        program="cephfs-mirror",
-        units=f"cephfs-mirror@{ANY}",
-        folders=f"/var/lib/ceph/fs-mirror/ceph-{ANY}",
-        entities=f"client.{ANY}",
+        names=daemon_names.TYPES["fs-mirror"],
         group="fsmirrors",
         service="cephfs-mirror",
-        ports=(),
         caps={
             "mds": "allow r",
             "mgr": "allow r",
@@ -183,9 +163,6 @@ DESCRIPTIONS: Mapping[DaemonType, Description] = {
     DaemonType.NFS: replace(
         default_description("nfs"),
         singular="an NFS server",
-        program="ganesha.nfsd",
-        entities=f"client.nfs-ganesha.{ANY}",
-        ports=(),
         least_memory=128,
         enough_memory=1024,
         placement=(),

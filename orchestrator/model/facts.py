@@ -27,6 +27,7 @@ from orchestrator.model.platform import Platform
 from orchestrator.model.realms import Realm
 from orchestrator.model.store_contents import ObjectStores
 from orchestrator.model.subjects import Subject
+from orchestrator.model.supervisor import Supervised
 from orchestrator.model.upgrade import Upgrade
 from orchestrator.model.volume_claims import VolumeClaim
 from orchestrator.model.workloads import Workload
@@ -145,7 +146,7 @@ class MonmapEntry:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Daemon:
+class Daemon(Supervised):
     """The facts about one Ceph daemon on a host: its data, systemd unit and configuration.
 
     For all daemons:
@@ -226,10 +227,6 @@ class Daemon:
         return Subject(self.type, self.id)
 
     @property
-    def running(self) -> bool:
-        return self.active == "active"
-
-    @property
     def serves(self) -> bool:
         """Whether an MDS, gateway, NFS server or mirror daemon has a process that answers."""
         return self.running and self.running_seconds >= 0 and not self.not_serving
@@ -304,7 +301,7 @@ class Listener:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Service:
+class Service(Supervised):
     """An auxiliary service on a host, such as `crash` or `logrotate`.
 
     Fields such as `record` and `drifted` mean the same as in `Daemon`.

@@ -343,7 +343,7 @@ def unanswered_query_reasons(facts: Facts) -> Iterator[Reason]:
 
 def _no_quorum(facts: Facts) -> Reason:
     states = ", ".join(
-        f"mon.{mon.id} on {host.name} is {mon.mon_state or mon.active or 'unknown'}"
+        f"mon.{mon.id} on {host.name} is {mon.mon_state or mon.state_text('unknown')}"
         for host, mon in facts.daemons(DaemonType.MON)
     )
     return Reason(

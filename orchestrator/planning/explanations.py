@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
+from orchestrator.model import supervisor
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.names import HostName
 from orchestrator.model.placements import HostVerdict, Standing
@@ -76,7 +77,7 @@ def _finding(
 
 def _missing_program(kind: DaemonType, host: Host) -> str:
     program = kind.about.program
-    return "" if program in host.binaries else f"{program} is not installed"
+    return "" if supervisor.can_run(host, program) else f"{program} is not installed"
 
 
 def _score_texts(rules: Rules) -> dict[HostName, str]:

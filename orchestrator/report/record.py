@@ -151,7 +151,7 @@ def _host_summary(host: Host, facts: Facts) -> SeenHost:
 
 def _daemon_state_text(daemon: Daemon, facts: Facts) -> str:
     """Return the state of the systemd unit and the state in Ceph, such as `running, in quorum`."""
-    unit = "running" if daemon.running else daemon.active or "stopped"
+    unit = "running" if daemon.running else daemon.state_text("stopped")
     return ", ".join(word for word in (unit, _state_in_ceph(daemon, facts)) if word)
 
 

@@ -1,4 +1,4 @@
-"""The platform is known in one file. All other code asks it a question."""
+"""The platform and the supervisor are each known in one file. Other code asks them questions."""
 
 import re
 
@@ -30,3 +30,19 @@ def test_no_rule_of_the_plan_asks_which_platform_it_is_on():
 @pytest.mark.parametrize("question", QUESTIONS)
 def test_some_rule_asks_each_question(question):
     assert files_with(rf"platform\.{question}\b")
+
+
+@pytest.mark.parametrize(
+    "knowledge",
+    [
+        r"\.binaries\b|\bbinaries=",
+        r"\.active (==|!=|in|not in|or) [\"'{(]|\b(daemon|service|mon|osd)\.active\b",
+        r"\"(inactive|activating|deactivating)\"",
+        r"ceph[\w-]+@|\.units?\(|names\.(units|template|target)\b",
+        r"\b(systemctl|journalctl)\b|kubectl logs deployment",
+    ],
+)
+def test_one_file_knows_units_and_installed_programs(knowledge):
+    hosts_table, our_own_unit = "model/daemon_names.py", "watching/systemd.py"
+
+    assert files_with(knowledge) - {hosts_table, our_own_unit} == {"model/supervisor.py"}

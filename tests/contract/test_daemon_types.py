@@ -19,18 +19,6 @@ def test_both_tables_have_the_same_types_in_the_same_order() -> None:
     assert [one.name for one in daemon_types.TYPES.values()] == list(daemon_types.TYPES)
 
 
-@pytest.mark.parametrize("kind", DaemonType)
-def test_both_tables_give_a_daemon_the_same_names(kind: DaemonType) -> None:
-    here, there = kind.about, daemon_types.TYPES[kind]
-    assert f"{here.units}.service" == there.units
-    assert here.folders == f"/var/lib/ceph/{there.folders}"
-    assert (here.program, here.entities, here.ports) == (
-        there.program,
-        there.entities,
-        there.ports,
-    )
-
-
 def test_the_role_cleanup_takes_daemons_of_all_types() -> None:
     options = role("cleanup", "meta/argument_specs.yml")["argument_specs"]["main"]["options"]
     assert options["cleanup_daemons"]["options"]["type"]["choices"] == list(DaemonType)

@@ -7,7 +7,7 @@ from functools import cached_property
 from orchestrator.kinds import known
 from orchestrator.kinds.daemon_sets import order, ports
 from orchestrator.kinds.daemon_sets.wanted import DaemonSet, Placed, SetPlan, Work
-from orchestrator.model import retirement
+from orchestrator.model import retirement, supervisor
 from orchestrator.model.facts import Daemon, DaemonType, Facts, HeldPort, Host
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.spec import CephClusterSpec
@@ -191,7 +191,7 @@ class HostSet:
     def _unfit(self, host: Host) -> Reason | None:
         about = self.wanted.type.about
         subject = f"{about.singular} of {self.wanted.owner}"
-        if about.program not in host.binaries:
+        if not supervisor.can_run(host, about.program):
             packages = self.packages or f"the package {about.program}"
             text = f"{about.program} is not installed; install {packages} to place {subject} here"
             return Reason(code="MissingPackage", host=host.name, message=text)

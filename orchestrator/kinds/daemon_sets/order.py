@@ -9,6 +9,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from orchestrator.kinds.daemon_sets.wanted import DaemonSet, SetPlan, Work
+from orchestrator.model import supervisor
 from orchestrator.model.facts import Daemon, Facts, Host
 from orchestrator.model.plan import Reason
 
@@ -92,8 +93,8 @@ def outage(host: Host, daemon: Daemon, why: str) -> Reason:
             f"{daemon.name} does not serve: {why}: kubectl get pods -l app=rook-ceph-{daemon.type}"
         )
         return Reason(code="NotServing", message=text, transient=True)
-    unit = daemon.type.about.unit(daemon.id)
-    text = f"{daemon.name} runs and does not serve: {why}: journalctl -u {unit}"
+    log = supervisor.log_command(host, daemon.type, daemon.id)
+    text = f"{daemon.name} runs and does not serve: {why}: {log}"
     return Reason(code="NotServing", host=host.name, message=text, transient=not daemon.stuck)
 
 

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
+from orchestrator.model import supervisor
 from orchestrator.model.facts import DaemonType, Facts, HeldPort, Host
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Reason
@@ -46,7 +47,7 @@ def in_use(host: Host, subject: str, rival: HeldPort, field: str) -> Reason:
     text = f"{subject}: {rival.daemon or 'another program'} uses port {rival.port}{program}; "
     text += f"choose another port in {field}, or free this one"
     if program and rival.program == DaemonType.NFS.about.program:
-        text += ". If nobody uses nfs-ganesha.service: systemctl disable --now nfs-ganesha.service"
+        text += f". {supervisor.STOP_PACKAGED_NFS}"
     return Reason(code="PortInUse", host=host.name, message=text)
 
 

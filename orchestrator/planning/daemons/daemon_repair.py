@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from orchestrator.model import endpoints
+from orchestrator.model import endpoints, supervisor
 from orchestrator.model.facts import Daemon, DaemonType, Host
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import Action, Change, PlacedMon
@@ -120,9 +120,9 @@ def _version_fault(daemon: Daemon) -> tuple[Action, str] | None:
 
 
 def _unit_fault(daemon: Daemon) -> tuple[Action, str] | None:
-    unit = daemon.type.about.unit(daemon.id)
+    unit = supervisor.unit_name(daemon.type, daemon.id)
     if not daemon.running:
-        return Action.START, f"{unit} is {daemon.active or 'not loaded'}"
+        return Action.START, f"{unit} is {daemon.state_text()}"
     if not daemon.enabled:
         return Action.REPAIR, f"{unit} is not enabled, so a reboot would leave it stopped"
     return None

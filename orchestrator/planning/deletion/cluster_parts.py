@@ -158,5 +158,4 @@ def installed_daemons(
 
 def _is_set_up(daemon: Daemon) -> bool:
     """Return whether the daemon runs, may start again, or still has its configuration."""
-    idle = daemon.active in {"", "inactive"}
-    return not idle or daemon.enabled or bool(daemon.record or daemon.drifted)
+    return not daemon.stopped or daemon.enabled or bool(daemon.record or daemon.drifted)

@@ -11,6 +11,7 @@ both devices.
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
+from orchestrator.model import supervisor
 from orchestrator.model.facts import Daemon, DaemonType, Device, Facts, Host
 from orchestrator.model.names import Fsid, HostName, OsdId
 from orchestrator.model.plan import Reason
@@ -109,7 +110,7 @@ def _place_on_other_host(host: Host, daemon: Daemon, locations: Places) -> Place
 
 def moved_osd_notice(moved_osd: Moved) -> Reason:
     """Say that the disk of an OSD has moved, and what happens to the unit on the old host."""
-    unit = f"ceph-osd@{moved_osd.daemon.id}"
+    unit = supervisor.unit_name(moved_osd.daemon.type, moved_osd.daemon.id)
     text = (
         f"the disk of {moved_osd.daemon.name} is now {moved_osd.new.path} on {moved_osd.new.host}; "
     )

@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from types import MappingProxyType
 
-from orchestrator.model import inventory_groups
+from orchestrator.model import inventory_groups, supervisor
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.names import Fsid, HostName, is_localhost
 from orchestrator.model.plan import Reason
@@ -192,5 +192,6 @@ def notices(facts: Facts) -> Iterator[Reason]:
     """Yield a notice if `localhost` has Ceph installed, but is excluded from the cluster."""
     for name, why in unrelated_hosts(facts):
         host = facts.hosts[name]
-        if is_localhost(name) and {"ceph-mon", "ceph-osd"} & set(host.binaries):
+        has_ceph = supervisor.can_run(host, "ceph-mon") or supervisor.can_run(host, "ceph-osd")
+        if is_localhost(name) and has_ceph:
             yield Reason(code="HostExcluded", host=name, message=f"nothing is done here: {why}")

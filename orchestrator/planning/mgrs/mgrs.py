@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from orchestrator.model import retirement
+from orchestrator.model import retirement, supervisor
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host, Mgr
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import (
@@ -217,7 +217,7 @@ def evicted_mgrs(context: Context) -> dict[str, tuple[HostName, str]]:
 
 
 def _hosts_with_mgr_package(context: Context) -> tuple[Host, ...]:
-    return tuple(host for host in candidates(context) if "ceph-mgr" in host.binaries)
+    return tuple(host for host in candidates(context) if supervisor.can_run(host, "ceph-mgr"))
 
 
 def _existing_ids(facts: Facts) -> set[str]:
@@ -332,7 +332,7 @@ def _shortfall(context: Context) -> Iterator[Reason]:
         yield from unlabelled
         return
     for host in candidates(context):
-        if host.reachable and "ceph-mgr" not in host.binaries:
+        if host.reachable and not supervisor.can_run(host, "ceph-mgr"):
             text = "ceph-mgr is not installed; install the package ceph-mgr to place one here"
             yield Reason(code="MissingPackage", host=host.name, message=text)
     count = context.spec.mgr.count

@@ -26,7 +26,7 @@ def _start_failed(facts: Facts, mon: PlacedMon) -> bool:
     """Return whether systemd or Kubernetes has stopped trying to start the mon."""
     host = facts.hosts.get(mon.host) if mon.host else None
     own = host.daemons_of(DaemonType.MON) if host else ()
-    return any(mon_members.is_data_of(one, mon) and one.active == "failed" for one in own)
+    return any(mon_members.is_data_of(one, mon) and one.failed for one in own)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

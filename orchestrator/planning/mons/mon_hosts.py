@@ -4,7 +4,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 
-from orchestrator.model import claim_templates, endpoints, mon_zones
+from orchestrator.model import claim_templates, endpoints, mon_zones, supervisor
 from orchestrator.model.endpoints import MSGR1_PORT, MSGR2_PORT, Ports
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.plan import PlacedMon, Reason
@@ -245,4 +245,4 @@ class Places:
 
 
 def _has_programs(host: Host) -> bool:
-    return host.reachable and "ceph-mon" in host.binaries
+    return host.reachable and supervisor.can_run(host, "ceph-mon")

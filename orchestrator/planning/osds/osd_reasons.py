@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
-from orchestrator.model import retirement
+from orchestrator.model import retirement, supervisor
 from orchestrator.model.facts import DaemonType, Device, Host, Osd
 from orchestrator.model.names import OsdId
 from orchestrator.model.plan import Reason
@@ -20,7 +20,7 @@ SHOWN = 8
 
 def hosts_ready_for_osds(hosts: Iterable[Host]) -> tuple[Host, ...]:
     """Return the hosts that are reachable and have `ceph-osd` and `ceph-volume` installed."""
-    return tuple(host for host in hosts if host.reachable and set(host.binaries) >= PROGRAMS)
+    return tuple(host for host in hosts if host.reachable and supervisor.can_run(host, *PROGRAMS))
 
 
 def format_names(names: Sequence[str]) -> str:
@@ -131,7 +131,7 @@ def _unused_disk_notices(context: Context, host: Host) -> Iterator[Reason]:
         return  # a node's disks are scanned only once the mons answer
     selector = context.survey.selector(host)
     decisions = context.survey.decisions[host.name]
-    if selector and set(host.binaries) >= PROGRAMS:
+    if selector and supervisor.can_run(host, *PROGRAMS):
         yield from unused_disks.unused_device_notices(
             host, selector, decisions, context.survey.disks_of_few_hosts
         )

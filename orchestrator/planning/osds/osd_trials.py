@@ -11,6 +11,7 @@ started with, and Ceph reports which OSDs are up.
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 
+from orchestrator.model import supervisor
 from orchestrator.model.facts import Daemon, DaemonType, Host
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import Reason
@@ -79,9 +80,8 @@ class Trials:
 
 
 def _log_hint(osd: OsdId, host: Host) -> str:
-    if host.pods:
-        return f"`kubectl logs deployment/rook-ceph-osd-{osd}` says why"
-    return f"`journalctl -u ceph-osd@{osd}` on {host.name} says why"
+    where = "" if host.pods else f" on {host.name}"
+    return f"`{supervisor.log_command(host, DaemonType.OSD, str(osd))}`{where} says why"
 
 
 def evaluate_canaries(context: Context, expected: Callable[[Host, Daemon], str]) -> Trials:

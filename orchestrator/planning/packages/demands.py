@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
-from orchestrator.model import retirement
+from orchestrator.model import retirement, supervisor
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.objects import Objects
 from orchestrator.model.packages import Policy
@@ -68,7 +68,11 @@ def _managed_hosts(facts: Facts) -> list[Host]:
         and host.packages.manager
         and (
             host_target.is_managed(host)
-            or (fills_empty and host.package_policy is Policy.UNSET and not host.binaries)
+            or (
+                fills_empty
+                and host.package_policy is Policy.UNSET
+                and supervisor.has_no_programs(host)
+            )
         )
     ]
 
@@ -88,7 +92,7 @@ def _cluster_version(asked: Tag, facts: Facts) -> Tag:
     """
     mons = facts.daemons(DaemonType.MON)
     running = versions(mon.version or host.ceph_version for host, mon in mons)
-    servers = (host for host in facts.hosts.values() if "ceph-mon" in host.binaries)
+    servers = (host for host in facts.hosts.values() if supervisor.can_run(host, MON_PROGRAM))
     installed = matching(asked, versions(host.ceph_version for host in servers))
     return min(running, default=None) or max(installed, default=None) or asked
 

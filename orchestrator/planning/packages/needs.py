@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterator
 from dataclasses import replace
 
-from orchestrator.model import inventory_groups
+from orchestrator.model import inventory_groups, supervisor
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Objects
@@ -63,8 +63,10 @@ def _programs_of(kinds: Collection[DaemonType], *, dashboard: bool) -> Iterator[
 
 
 def lacking(host: Host, needed: Collection[str]) -> tuple[str, ...]:
-    present = {*host.binaries, *(f"ceph-mgr-{module}" for module in host.mgr_modules)}
-    return tuple(program for program in needed if program not in present)
+    modules = {f"ceph-mgr-{module}" for module in host.mgr_modules}
+    return tuple(
+        name for name in needed if name not in modules and not supervisor.can_run(host, name)
+    )
 
 
 def packages(host: Host, needed: Collection[str], release: int = _VOLUME_APART) -> tuple[str, ...]:
@@ -89,9 +91,8 @@ def with_programs(host: Host, needed: Collection[str], version: str) -> Host:
     added = lacking(host, needed)
     dashboard = ("dashboard",) if DASHBOARD in added and host.mgr_modules else ()
     return replace(
-        host,
+        supervisor.with_programs(host, *added),
         ceph_version=host.ceph_version or version,
-        binaries=(*host.binaries, *added),
         mgr_modules=(*host.mgr_modules, *dashboard),
         services=tuple(replace(service, installed=True) for service in host.services),
     )

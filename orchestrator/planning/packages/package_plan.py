@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
+from orchestrator.model import supervisor
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Objects
@@ -166,9 +167,7 @@ def _too_old_for_a_mon(facts: Facts) -> dict[HostName, Host]:
     """
     hosts = _old_hosts(facts) if demands.mons_are_upgraded(facts) else ()
     return {
-        host.name: replace(
-            host, binaries=tuple(one for one in host.binaries if one != demands.MON_PROGRAM)
-        )
+        host.name: supervisor.without_program(host, demands.MON_PROGRAM)
         for host in hosts
         if not host.daemons_of(DaemonType.MON)
     }
@@ -200,7 +199,7 @@ def _from_offers(found: Sequence[Demand], asked: Tag, *, begun: bool) -> Package
             one.host.name: needs.with_programs(one.host, one.programs, order.version)
             for one, order in now
         }
-        | {host.name: replace(host, binaries=()) for host in unfit},
+        | {host.name: supervisor.without_any_program(host) for host in unfit},
         blocked=tuple(_unavailable(one, order, asked) for one, order in refused),
         notices=tuple(
             _unread_repository(demand.host) for demand, _ in now if _offers(demand.host).error

@@ -7,7 +7,7 @@ The placement rules move the host's mons, mgrs and gateways to other hosts.
 from collections.abc import Iterator
 from dataclasses import replace
 
-from orchestrator.model import retirement
+from orchestrator.model import retirement, supervisor
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host, RequestState
 from orchestrator.model.plan import (
     AbsentStep,
@@ -71,7 +71,7 @@ def _is_dead(uuid: str, host: Host | None) -> bool:
         return False
     if any(one.osd_uuid == uuid and one.claim for one in host.daemons):
         return False
-    failed = any(one.osd_uuid == uuid and one.active == "failed" for one in host.daemons)
+    failed = any(one.osd_uuid == uuid and one.failed for one in host.daemons)
     return failed or not retired_disks.data_devices(host, uuid)
 
 
@@ -140,7 +140,7 @@ def _mds_removal(plan: Plan, host: Host, facts: Facts, cluster: Cluster) -> Iter
     others = [
         one
         for one in facts.hosts.values()
-        if "ceph-mds" in one.binaries and not retirement.host_refusal(facts, one.name)
+        if supervisor.can_run(one, "ceph-mds") and not retirement.host_refusal(facts, one.name)
     ]
     if mds and others and plan.admin_host:
         why = "the host is drained"

@@ -114,7 +114,7 @@ class RetiringOsd:
             return False
         wanted = self.request.was_up and not self.request.force
         needed = wanted or movement.is_data_unavailable(self.cluster)
-        return needed and self.unit[1].active in {"", "inactive"}
+        return needed and self.unit[1].stopped
 
     @property
     def stop_obstacle(self) -> str:

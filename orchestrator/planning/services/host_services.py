@@ -305,9 +305,9 @@ def _setup_action(service: Service, desired: WantedService) -> tuple[Action, str
         return None
     if not service.record:
         return Action.CREATE, f"as {FIELDS[desired.name]} says"
-    if service.active != "active" or not service.enabled:
+    if not service.running or not service.enabled:
         enabled = "" if service.enabled else " and not enabled"
-        return Action.START, f"it is {service.active or 'not loaded'}{enabled}"
+        return Action.START, f"it is {service.state_text()}{enabled}"
     return _difference(service, desired)
 
 
@@ -336,7 +336,7 @@ def _removal_action(service: Service, *, forbidden: bool) -> tuple[Action, str] 
             Action.REMOVE,
             f"the manifest does not ask for it here{kept_items_note(service, off=forbidden)}",
         )
-    if service.name == CRASH and forbidden and (service.enabled or service.active == "active"):
+    if service.name == CRASH and forbidden and (service.enabled or service.running):
         return Action.DISABLE, "spec.crashCollector.disable is true"
     return None
 

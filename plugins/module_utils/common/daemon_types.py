@@ -1,6 +1,6 @@
 """Defines the names (on hosts and in Kubernetes) and the ports of each type of Ceph daemon.
 
-`orchestrator/model/daemon_types.py` describes the same types for the workstation.
+The planner has a link to this file. Import only Python's own library here.
 """
 
 from __future__ import annotations
