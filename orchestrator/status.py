@@ -27,6 +27,7 @@ from orchestrator.model import (
     losses,
     mgr_report,
     mon_outages,
+    overview,
 )
 from orchestrator.model.decisions import Decision, State
 from orchestrator.model.facts import Cluster, DaemonType, Facts
@@ -370,7 +371,7 @@ def _nfs_servers(facts: Facts) -> list[dict[str, Any]]:
 def after_health_check(
     cluster: Cluster | None, previous: Mapping[str, Any], now: datetime, why: str = ""
 ) -> dict[str, Any]:
-    """Return the status after a periodic health check. Only health and redundancy are updated.
+    """Return the status after a periodic health check. It updates health, redundancy and counts.
 
     If Ceph did not answer, the argument `why` is the error message. The phase, the message and all
     other fields stay unchanged.
@@ -384,7 +385,9 @@ def after_health_check(
     if not ceph:
         return dict(previous)
     known = previous.get("conditions") or ()
-    known = condition_times.with_redundancy(known, cluster, now) if cluster else known
+    if cluster:
+        known = condition_times.with_redundancy(known, cluster, now)
+        previous = overview.after_health_check(previous, cluster, condition_times.timestamp(now))
     return {**previous, "ceph": ceph, "conditions": condition_times.with_health(known, ceph, now)}
 
 

@@ -9,6 +9,7 @@ model.crd.status.Status:
   mgr: The mgrs, and the URLs that they serve.
   mon: Mons that are out of quorum.
   observedGeneration: The last `metadata.generation` that was fully applied.
+  overview: Which daemons serve, which hosts do not answer, and which requests are open.
   phase: &phase The state in one word. It is `Ready` when the spec has been applied.
   replication: The pools, directories and zones that are copied to or from other sites.
   state: An older form of `phase`, such as `Creating`, `Created` or `Error`.
@@ -119,6 +120,23 @@ model.crd.status.Mgr:
 model.crd.status.Mon:
   lastChecked: When the quorum was last checked.
   outOfQuorum: Each mon that is out of quorum, and since when.
+
+model.crd.status.Overview:
+  daemons: One count for each type of daemon. Without a quorum, the last counts stay.
+  requests: The open requests to take OSDs or hosts out of service.
+  silentHosts: The hosts that did not answer the last look.
+
+model.crd.status.DaemonCount:
+  down: The ids of up to 50 daemons that exist and do not serve.
+  lastChecked: When the daemons were counted.
+  running: How many are in quorum, are up, or answer their clients.
+  type: The type of daemon, such as `mon` or `rgw`.
+  wanted: How many the manifests ask for.
+
+model.crd.status.Request:
+  goal: What was asked for, such as `drain`, `replace` or `maintenance`.
+  host: The host, or the host of the OSD.
+  osd: The id of the OSD. A request for a whole host has none.
 
 model.crd.status.NfsServer:
   name: The id of the server, such as shares.a.

@@ -1,6 +1,6 @@
 """Prints the cluster's status as a table, with kubectl's columns and more details from Ceph."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import UTC, datetime
 from typing import Any
 
@@ -9,38 +9,43 @@ from rich.console import Group, RenderableType
 from rich.table import Table
 from rich.text import Text
 
+from orchestrator.model import overview, wording
 from orchestrator.model.names import ClusterKey
 
 HEALTH_STYLES = {"HEALTH_OK": "green", "HEALTH_WARN": "yellow", "HEALTH_ERR": "red"}
 _TWO_HOURS = 7200
+_FRESH_SECONDS = 120
+_MOST_NAMES = 8
+_AT_WORK = {"mon": "in quorum", "mgr": "up", "osd": "up"}
 
 
 def status_table(key: ClusterKey, status: Mapping[str, Any]) -> RenderableType:
-    """Return a table with one row for the cluster, followed by the details."""
+    """Return one row for the cluster, then its message, then the details."""
     ceph = status.get("ceph") or {}
-    table = Table(box=box.SIMPLE, header_style="bold", pad_edge=False)
-    for name in ("NAMESPACE", "NAME", "PHASE", "MESSAGE", "HEALTH", "FSID"):
+    # Like Rook, the status has HEALTH_ERR if Ceph did not answer.
+    health = "unknown" if _is_silent(ceph) else str(ceph.get("health", ""))
+    table = Table(box=box.SIMPLE, header_style="bold", pad_edge=False, show_edge=False)
+    for name in ("NAMESPACE", "NAME", "PHASE", "HEALTH"):
         table.add_column(name, overflow="fold")
     table.add_row(
         key.namespace,
         key.name,
         str(status.get("phase", "")),
-        Text(str(status.get("message", ""))),
-        _health(str(ceph.get("health", ""))),
-        str(ceph.get("fsid", "")),
+        Text(health + _as_of(ceph.get("lastChecked", "")), style=HEALTH_STYLES.get(health, "red")),
     )
-    return Group(table, *_details(ceph, status))
+    return Group(table, Text(f"\n{status.get('message', '')}\n"), *_details(ceph, status))
 
 
-def _health(health: str) -> Text:
-    return Text(health, style=HEALTH_STYLES.get(health, ""))
+def _is_silent(ceph: Mapping[str, Any]) -> bool:
+    return "error" in (ceph.get("details") or {})
 
 
 def _details(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[RenderableType]:
     rows = [
+        *([("fsid", str(ceph["fsid"]))] if ceph.get("fsid") else []),
         *_daemons(ceph, status),
-        *_nfs_rows(status),
-        *_services(status),
+        *_hosts_and_requests(ceph, status.get(overview.FIELD) or {}),
+        *_services(ceph, status),
         *_capacity(ceph),
         *_health_check_rows(ceph),
         *_replication_rows(status),
@@ -48,7 +53,7 @@ def _details(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[Ren
     ]
     if rows:
         table = Table(box=None, show_header=False, pad_edge=False)
-        table.add_column(style="bold")
+        table.add_column(style="bold", no_wrap=True)
         table.add_column(overflow="fold")
         for name, value in rows:
             table.add_row(name, Text(value))
@@ -56,38 +61,48 @@ def _details(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[Ren
 
 
 def _daemons(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
-    missing = _missing_daemons(status)
-    for kind, versions in (ceph.get("versions") or {}).items():
-        if kind != "overall":
-            parts = (
-                f"{count} on {_version_number(version)}" for version, count in versions.items()
-            )
-            yield kind, "; ".join((", ".join(parts), *missing.get(kind, ())))
+    counts = {row["type"]: row for row in (status.get(overview.FIELD) or {}).get("daemons", ())}
+    versions = ceph.get("versions") or {}
+    for kind in counts or (kind for kind in versions if kind != "overall"):
+        count, seen = counts.get(kind, {}), versions.get(kind, {})
+        text = ", ".join(f"{number} on {_version_number(name)}" for name, number in seen.items())
+        if count:
+            wanted = f" of {count['wanted']}" if "wanted" in count else ""
+            release = f"Ceph {_version_number(*seen)}" if len(seen) == 1 else text
+            text = f"{count.get('running', '?')}{wanted} {_AT_WORK.get(kind, 'serving')}"
+            text += f", {release}" if release and count.get("running") else ""
+        age = _as_of(count.get("lastChecked", ""), outdated=_is_silent(ceph))
+        yield kind, "; ".join((text, *_missing(kind, count.get("down", ()), status))) + age
 
 
-def _nfs_rows(status: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
-    if servers := status.get("nfs"):
-        idle = [
-            f"nfs.{server.get('name')} does not" for server in servers if not server.get("serving")
-        ]
-        yield "nfs", "; ".join((f"{len(servers) - len(idle)} of {len(servers)} serving", *idle))
+def _missing(kind: str, down: Sequence[str], status: Mapping[str, Any]) -> Iterator[str]:
+    if kind == "mon" and (mons := (status.get("mon") or {}).get("outOfQuorum")):
+        for mon in mons:
+            yield f"mon.{mon.get('name')} is out of quorum{_age_suffix(str(mon.get('since')))}"
+    elif down:
+        more = " and others" if len(down) > _MOST_NAMES else ""
+        yield f"down: {', '.join(f'{kind}.{name}' for name in down[:_MOST_NAMES])}{more}"
+    if kind == "mgr":  # Ceph still lists them for 30 seconds
+        for name in (status.get("mgr") or {}).get("unreachable") or ():
+            yield f"the host of mgr.{name} does not answer"
 
 
-def _missing_daemons(status: Mapping[str, Any]) -> dict[str, list[str]]:
-    """Return a message for each mon that is out of quorum, and for each unreachable mgr.
-
-    The messages are grouped by daemon type. They are needed because `ceph versions` still counts
-    these daemons, so the daemon counts look normal.
-    """
-    mons = (status.get("mon") or {}).get("outOfQuorum") or ()
-    mgrs = (status.get("mgr") or {}).get("unreachable") or ()
-    return {
-        "mon": [
-            f"mon.{one.get('name')} is out of quorum{_age_suffix(str(one.get('since')))}"
-            for one in mons
-        ],
-        "mgr": [f"the host of mgr.{name} does not answer" for name in mgrs],
-    }
+def _hosts_and_requests(
+    ceph: Mapping[str, Any], seen: Mapping[str, Any]
+) -> Iterator[tuple[str, str]]:
+    """Tell planned work from a failure: a host in maintenance may well be switched off."""
+    silent, requests = seen.get("silentHosts", ()), seen.get("requests", ())
+    planned = {request["host"] for request in requests if request["goal"] == "maintenance"}
+    if failed := [host for host in silent if host not in planned]:
+        yield "no answer", wording.join_limited(failed, _MOST_NAMES)
+    age = _as_of("", outdated=_is_silent(ceph))
+    for request in requests:
+        host, goal = request["host"], request["goal"]
+        if goal == "maintenance":
+            yield goal, f"{host}{age}{', which does not answer' if host in silent else ''}"
+        else:
+            subject = f"osd.{request['osd']} on" if "osd" in request else "host"
+            yield "request", f"{goal} {subject} {host}{age}"
 
 
 def _version_number(version: str) -> str:
@@ -95,7 +110,7 @@ def _version_number(version: str) -> str:
     return words[2] if words[:2] == ["ceph", "version"] and len(words) > 2 else version  # noqa: PLR2004
 
 
-def _services(status: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+def _services(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     """Return the active mgr and the URLs of its services.
 
     If no mgr is active now, the last active mgr is returned.
@@ -104,7 +119,7 @@ def _services(status: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     if mgr.get("active"):
         host = f" on {mgr['host']}" if mgr.get("host") else ""
         absent = "" if mgr.get("available") else ", and no mgr is active now"
-        yield "active mgr", f"{mgr['active']}{host}{absent}"
+        yield "active mgr", f"{mgr['active']}{host}{absent}{_as_of('', outdated=_is_silent(ceph))}"
     for name, url in (mgr.get("services") or {}).items():
         yield name, str(url)
 
@@ -113,7 +128,8 @@ def _capacity(ceph: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     capacity = ceph.get("capacity") or {}
     if capacity.get("bytesTotal"):
         used, total = (capacity.get(name, 0) / 1024**3 for name in ("bytesUsed", "bytesTotal"))
-        yield "capacity", f"{used:.1f} of {total:.1f} GiB used"
+        age = _as_of(capacity.get("lastUpdated", ""), outdated=_is_silent(ceph))
+        yield "capacity", f"{used:.1f} of {total:.1f} GiB used{age}"
 
 
 def _health_check_rows(ceph: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
@@ -130,9 +146,22 @@ def _replication_rows(status: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
 
 
 def _conditions(status: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
-    for one in status.get("conditions") or ():
-        since = _age_suffix(str(one.get("lastTransitionTime", "")))
-        yield f"{one.get('type')}={one.get('status')}", f"{one.get('message')}{since}"
+    """Leave out what the phase, the health and the message have said already."""
+    message = str(status.get("message", ""))
+    for condition in status.get("conditions") or ():
+        if condition.get("type") not in {"Ready", "Progressing", "Healthy"}:
+            text = str(condition.get("message", ""))
+            text = text.replace(message, "see above") if message else text
+            since = _age_suffix(str(condition.get("lastTransitionTime", "")))
+            yield f"{condition.get('type')}={condition.get('status')}", f"{text}{since}"
+
+
+def _as_of(stamp: str, *, outdated: bool = False) -> str:
+    """Return the age of a value that is old, or that the last look could not renew."""
+    seconds = _seconds_since(stamp)
+    if seconds is None:
+        return " (last known)" if outdated else ""
+    return f" ({_duration(max(0, seconds))} ago)" if outdated or seconds > _FRESH_SECONDS else ""
 
 
 def _age_suffix(stamp: str) -> str:

@@ -142,6 +142,26 @@ class NfsServer(Section):
     serving: bool = False
 
 
+class DaemonCount(Section):
+    down: tuple[str, ...] = ()
+    last_checked: str = ""
+    running: int = 0
+    type: str = ""
+    wanted: int = 0
+
+
+class Request(Section):
+    goal: str = ""
+    host: str = ""
+    osd: int = 0
+
+
+class Overview(Section):
+    daemons: tuple[DaemonCount, ...] = ()
+    requests: tuple[Request, ...] = ()
+    silent_hosts: tuple[str, ...] = ()
+
+
 class Replication(Section):
     """A pool, directory or zone that is copied to or from another site."""
 
@@ -167,6 +187,7 @@ class Status(Section):
     mon: Mon = Mon()
     nfs: tuple[NfsServer, ...] = ()
     observed_generation: Int64 = 0
+    overview: Overview = Overview()
     phase: str = ""
     replication: tuple[Replication, ...] = ()
     state: str = ""

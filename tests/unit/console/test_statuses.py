@@ -15,7 +15,7 @@ STATUS = {
     "message": "Cluster created successfully",
     "conditions": [
         {
-            "type": "Ready",
+            "type": "UpToDate",
             "status": "True",
             "message": "Cluster created successfully",
             "lastTransitionTime": "2020-01-02T03:04:05Z",
@@ -69,21 +69,21 @@ def test_missing_mons_and_mgrs_stand_beside_their_counts():
 def test_the_table_has_kubectls_columns_and_cephs_details():
     lines = shown(STATUS)
 
-    assert lines[0] == ["NAMESPACE", "NAME", "PHASE", "MESSAGE", "HEALTH", "FSID"]
-    assert lines[2][:3] == ["rook-ceph", "test", "Ready"]
-    assert lines[2][-2:] == ["HEALTH_WARN", OURS]
+    assert lines[0] == ["NAMESPACE", "NAME", "PHASE", "HEALTH"]
+    assert lines[2] == ["rook-ceph", "test", "Ready", "HEALTH_WARN"]
+    assert ["fsid", OURS] in lines
     assert ["mon", "3", "on", "20.2.4"] in lines
     assert ["capacity", "1.0", "of", "30.0", "GiB", "used"] in lines
     assert ["OSD_DOWN", "1", "osds", "[down]"] in lines
     assert not [line for line in lines if line[0] == "overall"]
-    assert lines[-1][0] == "Ready=True"
+    assert lines[-1][0] == "UpToDate=True"
     assert lines[-1][-2:] == ["(since", "2020-01-02T03:04:05Z)"]
 
 
 def test_a_cluster_that_was_never_seen_has_a_row_all_the_same():
     lines = shown({"phase": "Progressing", "message": "Configuring Ceph Mons"})
 
-    assert lines[-1] == ["rook-ceph", "test", "Progressing", "Configuring", "Ceph", "Mons"]
+    assert lines[-2:] == [["rook-ceph", "test", "Progressing"], ["Configuring", "Ceph", "Mons"]]
 
 
 @pytest.mark.parametrize(
