@@ -270,6 +270,7 @@ def build_workstation(
         now=lambda: datetime.now(UTC),
         owner=files.read_lock_owner(home, cluster.key),
         on_step=recorder.on_step,
+        on_result=view.on_result,
         on_wait=view.on_wait,
         pause=interruption.sleep,
         cache=reconcile.Cache(facts=facts),

@@ -127,6 +127,7 @@ def _repeat_passes(key: ClusterKey, world: World, patience: Patience) -> Result:
     while True:
         began = patience.clock()
         result = reconcile(key, world)
+        world.on_result(result)
         if result.failed:
             return result
         if result.step is None and not _is_waiting(result):

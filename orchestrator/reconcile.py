@@ -16,9 +16,9 @@ from orchestrator.ansible import facts as answers
 from orchestrator.ansible import locking, variables
 from orchestrator.ansible.facts import Member
 from orchestrator.ansible.variables import Variables
-from orchestrator.condition_times import Condition
+from orchestrator.condition_times import Condition, timestamp
 from orchestrator.kinds import replicated
-from orchestrator.model import mon_outages, refusal
+from orchestrator.model import mon_outages, overview, refusal
 from orchestrator.model.decisions import Decision
 from orchestrator.model.facts import Facts, Lock, Restarts, StoredIdentity
 from orchestrator.model.names import ClusterKey, Fsid, HostName
@@ -92,6 +92,7 @@ class World:
     now: Callable[[], datetime]
     owner: Owner
     on_step: Callable[[Plan, Step], None] = lambda _plan, _step: None
+    on_result: Callable[["Result"], None] = lambda _result: None
     on_wait: Callable[[Reason], None] = lambda _reason: None
     pause: Callable[[float], None] = lambda _seconds: None
     at_work: Callable[[], AbstractContextManager[None]] = nullcontext
@@ -440,9 +441,13 @@ def _write_status(
 
     def updated(previous: dict[str, Any]) -> dict[str, Any]:
         summary = status.build_status(cluster, facts, condition, previous, now)
+        counts = overview.wanted_by_cluster(cluster.spec, facts, devices) if facts else {}
         if facts and world.has_all_children:
             wanted = Objects(cluster=cluster, children=world.children(cluster))
             summary = replicated.into_status(summary, replicated.collect(wanted, facts), now)
+            counts |= overview.wanted_by_resources(wanted)
+        if facts:
+            summary = overview.after_look(summary, facts, counts, timestamp(now))
         return refusal.with_refused_since(status.with_devices(summary, devices), since)
 
     world.statuses.change(cluster.key, updated)

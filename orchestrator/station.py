@@ -244,6 +244,7 @@ def build_station(
         managed.world.children = _merged_children_lister(managed.world.children, selection.children)
     managed.beside.inner.use_secrets(secret_names(managed.world.children(cluster)))
     managed.world.on_step = recorder.on_step  # without Events, because `--check` writes nothing
+    managed.world.on_result = view.on_result
     managed.world.on_wait = view.on_wait
     return Station(
         cluster=cluster,
@@ -254,7 +255,7 @@ def build_station(
         managed=managed,
         lease=lease,
         passes=Passes(connection=connection, tell=event_writer(connection), profiles=drivers),
-        object_passes=object_passes(connection, drivers, settings.environment),
+        object_passes=replace(object_passes(connection, drivers, settings.environment), view=view),
     )
 
 

@@ -19,6 +19,7 @@ from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Difference, Failure, Outcome
 
 FACTS_MODULE = "ceph_host_info"
+READY_MODULE = "ceph_ready_info"
 LOCK_MODULE = "ceph_lock"
 LONGEST_MESSAGE = 2000
 NO_RESULT = "Ansible has ended without a result from this host, so its state is not known"
@@ -41,6 +42,8 @@ class Progress:
     changed: bool = False
     message: str = ""
     seconds: float = 0.0
+    quorum: tuple[str, ...] = ()
+    """The mons that the task has seen in quorum."""
 
 
 KINDS = {
@@ -141,6 +144,8 @@ class Fold:
 
     def _progress(self, kind: str, data: Mapping[str, Any]) -> Progress:
         result = data.get("res") or {}
+        has_waited = str(data.get("task_action", "")).rpartition(".")[2] == READY_MODULE
+        mons = result.get("mons", ()) if has_waited else ()
         return Progress(
             run=self.run,
             playbook=self.playbook,
@@ -150,6 +155,7 @@ class Fold:
             changed=bool(result.get("changed")),
             message=failure_message(result) if kind in {"failed", "unreachable"} else "",
             seconds=float(data.get("duration") or 0.0),
+            quorum=tuple(mon["name"] for mon in mons if mon.get("in_quorum")),
         )
 
     def outcome(self, *, rc: int, canceled: bool, seconds: float, output: str) -> Outcome:

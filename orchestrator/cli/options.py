@@ -15,6 +15,7 @@ from orchestrator.model.owner import LOCK_SECONDS
 
 R = TypeVar("R")
 
+VERBOSE = "orchestrator.verbose"
 FILE = click.Path(exists=True, dir_okay=False, path_type=Path)
 
 Decorator = Callable[[Callable[..., Any]], Callable[..., Any]]
@@ -64,13 +65,26 @@ manifest_option = _manifest(required=True)
 known_manifest_option = _manifest("Not needed if only one cluster is known here.")
 name_option = click.option("--name", default="", help="Which CephCluster, if there are several.")
 inventory_option = _inventory(required=True)
-output_option = click.option(
-    "-o",
-    "--output",
-    type=click.Choice(["auto", "plain", "json"]),
-    default="auto",
-    help="auto: live on a terminal, else plain lines; json: one event a line.",
-)
+
+
+def output_option(command: Callable[..., R]) -> Callable[..., R]:
+    """Add the options -o and -v, for `reading.progress_view`."""
+    form = click.option(
+        "-o",
+        "--output",
+        type=click.Choice(["auto", "plain", "json"]),
+        default="auto",
+        help="auto: live on a terminal, else plain lines; json: one event a line.",
+    )
+    verbose = click.option(
+        "-v",
+        "--verbose",
+        is_flag=True,
+        expose_value=False,
+        callback=lambda context, _option, given: context.meta.update({VERBOSE: given}),
+        help="Also show Ansible's tasks.",
+    )
+    return form(verbose(command))
 
 
 def output_format_option(human_format: str) -> Decorator:

@@ -4,12 +4,12 @@ They read the manifest, find the state directory, and choose how progress is sho
 """
 
 import os
+import sys
 from collections.abc import Collection
 
 import click
-from rich.console import Console
 
-from orchestrator.cli import ending
+from orchestrator.cli import ending, options
 from orchestrator.cli.sources import Sources
 from orchestrator.console import progress
 from orchestrator.console.waiting import Waiting
@@ -80,10 +80,12 @@ def progress_view(output: str) -> progress.ProgressView:
     """Choose how progress is shown: as JSON, as a live view on a terminal, or as plain lines."""
     if output == "json":
         return progress.Json(click.echo)
-    console = Console(stderr=True)
-    if output == "auto" and console.is_terminal:
-        return progress.Terminal(console)
-    return progress.Plain(click.echo)
+    verbose = click.get_current_context().meta[options.VERBOSE]
+    if output == "auto" and sys.stderr.isatty():
+        from orchestrator.console.terminal import Terminal
+
+        return Terminal(verbose=verbose)
+    return progress.Plain(click.echo, verbose=verbose)
 
 
 def quiet_progress_view() -> progress.ProgressView:

@@ -42,12 +42,12 @@ def _details(part: Part) -> Iterator[str]:
 
 def _previous_duration_text(last: Duration) -> str:
     daemons = wording.pluralize(last.daemons, "daemon")
-    text = f"last time (to {last.version}): {_time(last.seconds)} for {daemons}"
+    text = f"last time (to {last.version}): {duration_text(last.seconds)} for {daemons}"
     waited = last.elapsed - last.seconds
-    return f"{text}, and {_time(waited)} of waits and pauses" if waited >= MINUTE else text
+    return f"{text}, and {duration_text(waited)} of waits and pauses" if waited >= MINUTE else text
 
 
-def _time(seconds: float) -> str:
+def duration_text(seconds: float) -> str:
     if seconds < 2 * MINUTE:
         return f"{seconds:.0f} s"
     return f"{seconds / MINUTE:.0f} min" if seconds < 2 * HOUR else f"{seconds / HOUR:.1f} h"

@@ -7,6 +7,7 @@ from contextlib import AbstractContextManager, nullcontext
 from orchestrator.ansible.events import Progress
 from orchestrator.model import wording
 from orchestrator.model.plan import Plan, Reason, Step
+from orchestrator.reconcile import Result
 
 PATIENCE_SECONDS = 10.0
 MOST_NAMES = 4
@@ -32,6 +33,9 @@ class Waiting:
 
     def on_step(self, plan: Plan, step: Step) -> None:
         """Show nothing, because `orchestrator plan --diff` prints its steps at the end."""
+
+    def on_result(self, result: Result) -> None:
+        """Show nothing, because nothing is changed."""
 
     def on_wait(self, reason: Reason) -> None:
         """Do nothing, because only `orchestrator run` waits, and it uses another view."""

@@ -10,6 +10,8 @@ from typing import Any
 
 from orchestrator import planning
 from orchestrator.ansible import variables
+from orchestrator.condition_times import timestamp
+from orchestrator.console.progress import ProgressView
 from orchestrator.controller.announcements import Tell, announce, notices_by_resource
 from orchestrator.controller.logs import log
 from orchestrator.controller.managed_cluster import ManagedCluster
@@ -18,18 +20,19 @@ from orchestrator.controller.verdict import RESYNC_SECONDS
 from orchestrator.kinds import dependents, replicated, states, upgrading
 from orchestrator.kinds import planning as beside
 from orchestrator.kinds.states import Phase, State
-from orchestrator.model import key_generations, losses
+from orchestrator.model import key_generations, losses, overview
 from orchestrator.model.derived import grouped
 from orchestrator.model.facts import Facts
 from orchestrator.model.manifest import SpecError, parse_object
 from orchestrator.model.names import Fsid, ObjectKey
 from orchestrator.model.objects import Objects
-from orchestrator.model.outcome import Failure
+from orchestrator.model.outcome import Failure, Outcome
 from orchestrator.model.plan import ObjectPlan, ObjectStep, Plan
 from orchestrator.model.replication import Replication
 from orchestrator.model.spec import CephCluster
 from orchestrator.planning import stretch
 from orchestrator.planning.keys import members
+from orchestrator.reconcile import Result
 from orchestrator.stores import SilentError, StoreError
 from orchestrator.stores.kubernetes import client_profiles, objects
 from orchestrator.stores.kubernetes.client_profiles import LEAVING, UNSERVED
@@ -84,6 +87,7 @@ class ObjectPasses:
 
     objects: objects.Objects
     tell: Tell
+    view: ProgressView | None = None  # of the command line
     unwritten: set[ObjectKey] = field(default_factory=set)
 
     def run(self, managed: ManagedCluster) -> float | None:
@@ -200,15 +204,20 @@ class ObjectPasses:
         failures: tuple[Failure, ...] = ()
         self._announce_notices(managed, valid, wanted, facts)
         step = _plan_step(wanted, free, facts)
+        self._show(managed, wanted, free, facts)
         if step:
+            if self.view:
+                self.view.on_step(_whole_plan(wanted, free, facts), step)
             self._warn_of_risks(managed, step)
             self._warn_of_losses(valid, step)
             fsid, before = step.fsid or Fsid(""), facts.upgrade
-            failures = managed.beside.apply(variables.for_step(step, facts, fsid)).failures
+            outcome = managed.beside.apply(variables.for_step(step, facts, fsid))
+            failures = outcome.failures
             facts = upgrading.mark_daemons(wanted, managed.beside.facts())
             valid, free = self._with_fresh_context(cluster, valid, free)
             wanted = replace(wanted, children=tuple(one.child for one in valid))
             self._announce_notices(managed, valid, wanted, facts)
+            self._show(managed, wanted, free, facts, (step, outcome))
             upgraded = before and before != facts.upgrade
             if not failures and (upgraded or _is_new_work(_plan_step(wanted, free, facts), step)):
                 self._release_removed(free, facts)
@@ -232,6 +241,27 @@ class ObjectPasses:
         polls = (one.kind.poll_seconds(one.child) or RESYNC_SECONDS for one in (*valid, *free))
         again = min(polls, default=RESYNC_SECONDS)
         return again if phases <= {Phase.READY} and gone == [True] * deleted else None
+
+    def _show(
+        self,
+        managed: ManagedCluster,
+        wanted: Objects,
+        to_remove: Sequence[Found],
+        facts: Facts,
+        ran: tuple[ObjectStep, Outcome] | None = None,
+    ) -> None:
+        """Tell the CephCluster's status and the command line what a look has found."""
+        counts, stamp = overview.wanted_by_resources(wanted), timestamp(managed.world.now())
+
+        def counted(old: dict[str, Any]) -> dict[str, Any]:
+            new = overview.with_counts(old, facts, counts, stamp)
+            return old if overview.numbers(new) == overview.numbers(old) else new
+
+        managed.statuses.change(managed.key, counted)
+        if self.view:
+            step, outcome = ran or (None, None)
+            plan = _whole_plan(wanted, to_remove, facts)
+            self.view.on_result(Result(plan=plan, facts=facts, step=step, outcome=outcome))
 
     def _may_go(
         self, managed: ManagedCluster, cluster: CephCluster, resource: Found, facts: Facts
@@ -492,6 +522,11 @@ def _plan_step(wanted: Objects, to_remove: Sequence[Found], facts: Facts) -> Obj
     known = _where_to_run(wanted.cluster, facts)
     removals = [one.kind.remove(one.child, facts) for one in to_remove if one.kind.remove]
     return beside.merge_into_step([*beside.plan_each_kind(wanted, facts), *removals], known)
+
+
+def _whole_plan(wanted: Objects, to_remove: Sequence[Found], facts: Facts) -> Plan:
+    step = _plan_step(wanted, to_remove, facts)
+    return replace(beside.plan(wanted, facts, Plan()), steps=(step,) if step else ())
 
 
 def _where_to_run(cluster: CephCluster, facts: Facts) -> Plan:

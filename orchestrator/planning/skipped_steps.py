@@ -59,4 +59,4 @@ def _reasons(
     for step in dropped_steps:
         for change, one in zip(step.changes, change_keys(step), strict=True):
             text = f"{change.action} {change.subject} was tried in this run: {failed_changes[one]}"
-            yield Reason(code="StepFailed", host=change.host, message=text)
+            yield Reason(code="StepFailed", host=change.host, message=text, subject=change.subject)

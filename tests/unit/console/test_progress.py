@@ -8,6 +8,7 @@ from rich.console import Console
 
 from orchestrator.ansible.events import Progress
 from orchestrator.console import progress
+from orchestrator.console.terminal import Terminal
 from orchestrator.model.plan import Action, Change, OsdStep, Plan
 from tests.fakes.facts import MONS, OURS
 
@@ -60,9 +61,9 @@ def test_a_step_is_one_line(changes, steps, expected):
         ),
     ],
 )
-def test_a_log_gets_plain_lines(one, lines):
+def test_a_verbose_log_gets_the_tasks(one, lines):
     said = []
-    view = progress.Plain(said.append)
+    view = progress.Plain(said.append, verbose=True)
 
     with view.showing():
         view.on_progress(one)
@@ -85,10 +86,10 @@ def test_programs_get_one_json_object_a_line():
 
 def terminal():
     out = io.StringIO()
-    return progress.Terminal(Console(file=out, force_terminal=True, width=100)), out
+    return Terminal(console=Console(file=out, force_terminal=True, width=100)), out
 
 
-def test_a_terminal_shows_the_step_and_what_changed_or_failed():
+def test_a_terminal_shows_the_step_and_what_failed():
     view, out = terminal()
 
     with view.showing():
@@ -99,19 +100,19 @@ def test_a_terminal_shows_the_step_and_what_changed_or_failed():
 
     text = out.getvalue()
     assert "run osd: prepare osd 0 on store-0" in text
-    assert "store-1: Make OSDs (2.0 s)" in text
+    assert "Make OSDs" not in text
     assert "store-2: failed: [red]busy[/red]" in text
 
 
 def test_a_terminal_says_what_is_waited_for():
     view, _ = terminal()
 
-    assert "starting Ansible" in str(view._status_line().text)
+    view._clock = lambda: view._began + 3
     view.on_progress(event("task"))
     for number in (1, 2):
         view.on_progress(event("start", host=f"store-{number}"))
     view.on_progress(event("ok", host="store-1"))
 
-    line = str(view._status_line().text)
-    assert line.startswith("osd: Make OSDs  0 s")
-    assert line.endswith("waiting for store-2")
+    assert view.live_line() == "looking at the hosts, 3 s; waiting for store-2"
+    view.on_step(Plan(steps=(step(1), step(3))), step(1))
+    assert view.live_line() == "0 of 3 done, 3 s; waiting for osd 0 on store-0"

@@ -1,0 +1,161 @@
+"""Ticks off the lines of the plan during a run.
+
+A playbook that succeeds proves little. A line is done when the plan after the next look no longer
+has it. If it sets up a daemon, that look must also show that the daemon serves.
+"""
+
+from collections.abc import Callable, Collection, Iterator, Mapping
+from dataclasses import dataclass
+
+from orchestrator.console.upgrades import duration_text
+from orchestrator.model import deltas, overview
+from orchestrator.model.daemon_types import DaemonType
+from orchestrator.model.names import HostName
+from orchestrator.model.plan import (
+    Action,
+    Change,
+    ConfigStep,
+    ObjectStep,
+    Plan,
+    RetirementStep,
+    Step,
+)
+from orchestrator.model.subjects import Subject
+from orchestrator.reconcile import Result
+
+_STARTS = {Action.CREATE, Action.START, Action.PREPARE, Action.ACTIVATE}
+_RENEWS = {Action.REPAIR, Action.UPDATE, Action.UPGRADE, Action.RESTART}
+_SERVES = {DaemonType.MON: "in quorum", DaemonType.MGR: "up", DaemonType.OSD: "up"}
+
+
+@dataclass(slots=True)
+class _Line:
+    """A change whose step has begun. `applied` means that its playbook has succeeded."""
+
+    change: Change
+    step: Step
+    began: float
+    applied: bool = False
+
+
+class Checklist:
+    """The changes of one run. Their total grows if a later plan finds more work."""
+
+    def __init__(self, clock: Callable[[], float]) -> None:
+        self._clock = clock
+        self._open: dict[tuple[str, Action], _Line] = {}
+        self._first_batches: dict[DaemonType, tuple[float, int]] = {}
+        self.done = self.total = 0
+        self.time_left = ""
+
+    @property
+    def awaited(self) -> list[str]:
+        return [name for name, _ in tuple(self._open)]  # a copy, as another thread may tick
+
+    def begin(self, plan: Plan, step: Step) -> None:
+        self._open |= {_key(change): _Line(change, step, self._clock()) for change in step.changes}
+        self._count(plan)
+        self.time_left = self._estimate(plan, step)
+
+    def after_quorum(self, mons: Collection[str]) -> Iterator[str]:
+        """Tick off new mons at once, because the playbook of a new cluster goes on for long."""
+        joined = {Subject(DaemonType.MON, name) for name in mons}
+        for line in tuple(self._open.values()):
+            if line.change.action is Action.CREATE and line.change.subject in joined:
+                yield self._tick(line, [line.change.subject])
+
+    def after_pass(self, result: Result) -> Iterator[str]:
+        """Yield a text for each line that the result proves to be done."""
+        for line in self._open.values():
+            line.applied |= line.step is result.step and not result.failed
+        if result.facts is None or not self._open:
+            return
+        plan, rolls = result.plan, overview.serving(result.facts)
+        self._count(plan)
+        due = {_key(change) for change in (*plan.changes, *plan.later)}
+        held = {reason.subject for reason in plan.blocked if reason.subject}
+        unfinished = {*held, *(change.subject for change in (*plan.changes, *plan.later))}
+        touched = {whole for subject in unfinished for whole in subject.lineage}
+        all_compared = bool(rolls) and all(reason.code == "StepFailed" for reason in plan.blocked)
+        osds = {(device.host, device.disk.stable_path): device.osds for device in plan.devices}
+        for key, line in tuple(self._open.items()):
+            subject, daemons = line.change.subject, _daemons(line, osds)
+            if key in due or subject in held or daemons is None:
+                continue
+            # A playbook that failed may have done a part. But a line also leaves a blocked plan.
+            proven = (daemons and line.change.action in _STARTS) or (
+                all_compared
+                and type(line.step) in {ObjectStep, ConfigStep}
+                and touched.isdisjoint(subject.lineage)
+            )
+            serve = (rolls.get(DaemonType(d.noun), {}).get(d.name) for d in daemons)
+            if (line.applied or proven) and all(serve):
+                yield self._tick(line, daemons)
+
+    def _tick(self, line: _Line, daemons: list[Subject]) -> str:
+        change = line.change
+        del self._open[_key(change)]
+        self.done += 1
+        name, words = label(change), [_participle(change.action)]
+        if change.differs:
+            words[0] += f" ({deltas.text(change.differs)})"
+        if daemons:
+            state = _SERVES.get(DaemonType(daemons[0].noun), "serves")
+            words = [] if change.action in _STARTS else words
+            words += [state, duration_text(self._clock() - line.began)]
+        if daemons and change.action is Action.PREPARE:
+            name = f"{', '.join(daemons)} on {change.host} ({change.subject.of})"
+        return f"[{self.done:>{len(str(self.total))}}/{self.total}] {name}: {', '.join(words)}"
+
+    def _count(self, plan: Plan) -> None:
+        changes = (*(line.change for line in self._open.values()), *plan.changes, *plan.later)
+        queued = {name for names in _queues(plan).values() for name in names}
+        unlisted = queued - {change.subject for change in changes}
+        self.total = self.done + len(set(map(_key, changes))) + len(unlisted)
+
+    def _estimate(self, plan: Plan, step: Step) -> str:
+        """Say how long rolling restarts will take: at this run's pace, or at the last upgrade's."""
+        parts = plan.upgrade.parts if plan.upgrade else ()
+        for kind, queue in _queues(plan).items():
+            if any(change.subject in queue for change in step.changes):
+                began, queued = self._first_batches.setdefault(kind, (self._clock(), len(queue)))
+                seconds, daemons = self._clock() - began, queued - len(queue)
+                last = next((part.last_time for part in parts if part.type is kind), None)
+                if last and daemons <= 0:
+                    seconds, daemons = last.seconds, last.daemons
+                if daemons > 0:
+                    left = duration_text(seconds / daemons * len(queue))
+                    return f"about {left} left for the {kind} daemons"
+        return ""
+
+
+def label(change: Change) -> str:
+    return f"{change.subject} on {change.host}" if change.host else change.subject
+
+
+def _key(change: Change) -> tuple[str, Action]:
+    return label(change), change.action
+
+
+def _participle(action: Action) -> str:
+    return action if action in {Action.SET, Action.UNSET} else f"{action.removesuffix('e')}ed"
+
+
+def _queues(plan: Plan) -> dict[DaemonType, set[str]]:
+    """Return the daemons that await a rolling restart. A plan has lines only for the next batch."""
+    queues = {part.type: set(part.waiting) for part in plan.upgrade.parts} if plan.upgrade else {}
+    for osd in plan.restarts.waiting if plan.restarts else ():
+        queues.setdefault(DaemonType.OSD, set()).add(Subject(DaemonType.OSD, osd))
+    return queues
+
+
+def _daemons(
+    line: _Line, osds: Mapping[tuple[HostName, str], Collection[int]]
+) -> list[Subject] | None:
+    """Return the daemons that must serve before a line is done. None if they do not exist yet."""
+    change, subject = line.change, line.change.subject
+    if change.action is Action.PREPARE and change.host and subject.of:
+        made = osds.get((change.host, subject.of.name), ())
+        return [Subject(DaemonType.OSD, osd) for osd in made] or None
+    stays = change.action in _STARTS | _RENEWS and not isinstance(line.step, RetirementStep)
+    return [subject] if stays and isinstance(subject.noun, DaemonType) else []

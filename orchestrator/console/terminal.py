@@ -1,0 +1,61 @@
+"""Shows a run on a terminal: the lines of a log, and below them a live line."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+from rich.console import Console
+from rich.live import Live
+from rich.spinner import Spinner
+from rich.text import Text
+
+from orchestrator.ansible.events import Progress
+from orchestrator.console.plans import reason_text
+from orchestrator.console.progress import MOST_NAMES, Plain
+from orchestrator.console.upgrades import duration_text
+from orchestrator.model import wording
+from orchestrator.model.plan import Reason
+
+
+class Terminal(Plain):
+    """A separate thread draws the live line, so that a slow terminal doesn't delay the run."""
+
+    def __init__(self, *, verbose: bool = False, console: Console | None = None) -> None:
+        super().__init__(self._say, verbose=verbose)
+        self._console = console or Console(stderr=True)
+        self._busy_hosts: dict[str, None] = {}
+        self._began = self._clock()
+        self._spinner = Spinner("dots")
+
+    def _say(self, line: str, style: str = "") -> None:
+        self._console.print(Text(line, style=style))
+
+    def on_wait(self, reason: Reason) -> None:
+        self._waiting = reason
+
+    def on_progress(self, progress: Progress) -> None:
+        if progress.kind == "task":
+            self._busy_hosts = {}
+        elif progress.kind == "start":
+            self._busy_hosts[progress.host] = None
+        else:
+            self._busy_hosts.pop(progress.host, None)
+        super().on_progress(progress)
+
+    def live_line(self) -> str:
+        lines, reason = self._checklist, self._waiting
+        state = f"{lines.done} of {lines.total} done" if lines.total else "looking at the hosts"
+        names = wording.join_limited(lines.awaited or tuple(self._busy_hosts), MOST_NAMES)
+        awaited = f"waiting: {reason_text(reason)}" if reason else names and f"waiting for {names}"
+        elapsed = duration_text(self._clock() - self._began)
+        return "; ".join(filter(None, (f"{state}, {elapsed}", lines.time_left, awaited)))
+
+    def _draw(self) -> Spinner:
+        self._spinner.update(text=Text(self.live_line()))
+        return self._spinner
+
+    @contextmanager
+    def showing(self, *, check: bool = False) -> Iterator[None]:
+        self._began = self._clock()
+        live = Live(console=self._console, get_renderable=self._draw, transient=True)
+        with super().showing(check=check), live:
+            yield
