@@ -6,10 +6,9 @@ not answer, so the caller must check for that first.
 
 from bisect import bisect_left, bisect_right
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
 
 from orchestrator.model.derived import derived
-from orchestrator.model.facts import Cluster, Daemon, Filesystem, Pool
+from orchestrator.model.facts import Cluster, Filesystem, Pool
 
 
 @derived
@@ -63,12 +62,3 @@ def valid_text(record: str, pool: Pool | None) -> str | None:
     """
     text, _, pool_id = record.rpartition("-")
     return text if pool and pool_id == str(pool.id) else None
-
-
-def with_lost_user(daemon: Daemon, cluster: Cluster | None) -> Daemon:
-    """Mark a daemon of ours whose user was removed. It works only until its tickets expire."""
-    user = daemon.type.about.entity(daemon.id)
-    if not (daemon.record and cluster and cluster.auth) or user in users(user, cluster):
-        return daemon
-    lost = f"Ceph no longer has its user {user}, so it restarts with a new key"
-    return replace(daemon, drifted=(*daemon.drifted, lost))

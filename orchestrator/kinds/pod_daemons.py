@@ -8,7 +8,6 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Any
 
-from orchestrator.kinds import known
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.names import HostName
@@ -20,6 +19,7 @@ from orchestrator.planning.daemons.daemon_repair import needed_repair
 from orchestrator.planning.mons import mon_members
 from orchestrator.planning.options.records import config_hash
 from orchestrator.planning.upgrades import turns
+from orchestrator.planning.users import caps
 
 _OF_PODS = frozenset(
     {
@@ -93,7 +93,7 @@ def plan_change(
     host, daemon = found
     repair = needed_repair(
         host,
-        known.with_lost_user(daemon, facts.cluster),
+        caps.with_lost_user(daemon, facts.cluster),
         record=wanted["record"],
         fsid=facts.cluster.fsid if facts.cluster else None,
         mons=mon_members.members(facts),

@@ -19,6 +19,7 @@ from orchestrator.planning.daemons.daemon_repair import Repair, needed_repair
 from orchestrator.planning.mons import mon_members
 from orchestrator.planning.placement import host_choice, host_rules
 from orchestrator.planning.placement.host_rules import Rules
+from orchestrator.planning.users import caps
 
 
 def ids_with_keys(kind: DaemonType, beginning: str, facts: Facts) -> list[str]:
@@ -246,7 +247,7 @@ class HostSet:
     def _repair(self, host: Host, daemon: Daemon) -> Repair | None:
         fsid = self.facts.cluster.fsid if self.facts.cluster else None
         record, mons = self.wanted.describe(daemon.id)["record"], mon_members.members(self.facts)
-        daemon = known.with_lost_user(daemon, self.facts.cluster)
+        daemon = caps.with_lost_user(daemon, self.facts.cluster)
         repair = needed_repair(host, daemon, record=record, fsid=fsid, mons=mons)
         if daemon.left_alone:
             return None  # even for ceph.conf, its role would start it

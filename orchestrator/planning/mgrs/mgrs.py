@@ -298,21 +298,14 @@ def _repairs(context: Context) -> Iterator[Work]:
         if host.skipped or mgr.held:
             continue
         target = _target(context, mgr.id, host.name)
-        seen = _with_lost_user(context, mgr)
+        # The removal of a mgr begins with its user, which must not come back then.
+        too_many = len(_existing_mgrs(context.facts)) > context.spec.mgr.count
+        seen = mgr if too_many else caps.with_lost_user(mgr, context.facts.cluster)
         need = needed_repair(host, seen, record=target.record, fsid=context.fsid, mons=context.mons)
         if need:
             yield Work(change=need.change, target=target, alone=need.restarts)
         elif change := firewall.open_ports_change(host, mgr.name, target.closed_ports):
             yield Work(change=change, target=target)
-
-
-def _with_lost_user(context: Context, mgr: Daemon) -> Daemon:
-    """Mark a mgr whose user is gone, unless mgrs are being removed: the user goes first then."""
-    too_many = len(_existing_mgrs(context.facts)) > context.spec.mgr.count
-    if too_many or not mgr.record or not caps.is_lost(mgr.name, context.facts.cluster):
-        return mgr
-    lost = f"Ceph no longer has its user {mgr.name}, so it restarts with a new key"
-    return replace(mgr, drifted=(*mgr.drifted, lost))
 
 
 def notices(context: Context) -> Iterator[Reason]:

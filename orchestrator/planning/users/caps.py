@@ -6,9 +6,10 @@ daemon restarts.
 """
 
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 
 from orchestrator.model.derived import derived
-from orchestrator.model.facts import AuthEntity, Cluster, DaemonType, Facts
+from orchestrator.model.facts import AuthEntity, Cluster, Daemon, DaemonType, Facts
 from orchestrator.model.plan import Action, Change, User
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.adoption import as_found
@@ -76,6 +77,15 @@ def plan_repairs(facts: Facts, *, crashes: bool = False) -> Iterator[tuple[Chang
 def is_lost(entity: str, cluster: Cluster | None) -> bool:
     """Return whether Ceph lacks this user. A list without the admin is not a whole list."""
     return ADMIN in _entities(cluster) and entity not in _entities(cluster)
+
+
+def with_lost_user(daemon: Daemon, cluster: Cluster | None) -> Daemon:
+    """Mark a daemon of ours whose user was removed. It works only until its tickets expire."""
+    user = daemon.type.about.entity(daemon.id)
+    if not daemon.record or not is_lost(user, cluster):
+        return daemon
+    lost = f"Ceph no longer has its user {user}, so it restarts with a new key"
+    return replace(daemon, drifted=(*daemon.drifted, lost))
 
 
 @derived
