@@ -1,8 +1,7 @@
-"""Computes the hash of a daemon's configuration. The code calls this hash a `record`.
+"""Computes the hash of a daemon's configuration.
 
-The hash is saved when the daemon is set up. If the desired configuration later has a
-different hash, the daemon needs an update. Rook's last-applied annotation works the same
-way.
+The hash is saved in the daemon's record when it is set up. If the desired configuration later has
+a different hash, the daemon needs an update. Rook's last-applied annotation works the same way.
 
 The hash covers only values whose change needs a restart or a new unit file. It does not
 cover the list of mons, because ceph.conf is compared separately.

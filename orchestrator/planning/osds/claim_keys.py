@@ -36,7 +36,8 @@ def _work(
 ) -> Iterator[claim_orders.Work]:
     held = group.claims[DATA].rotation
     if why := _why_not_rotated(context, group, osd):
-        yield from [claim_steps.rotation_removal(held, why)] if held else ()
+        if held:
+            yield claim_steps.rotation_removal(held, why)
     elif deployed:
         order = _order(context, group, osd)
         if held is None or held.record != order["record"]:

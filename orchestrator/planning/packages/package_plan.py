@@ -87,15 +87,15 @@ def plan_packages(wanted: Objects, seen: Facts) -> PackagePlan:
     if any(upgrade_refusals.blocking_reasons(spec, facts)):
         return PackagePlan(notices=notices)
     begun = facts.upgrade is not None and any(part.upgraded for part in facts.upgrade.parts)
-    found = [one for one in demands.find_demands(wanted, facts) if one.due or not begun]
-    behind = () if begun else tuple(_left_behind(facts, found))
-    found = [one for one in found if not (behind and one.upgrades)]
-    if unasked := [one for one in found if one.host.packages.offers is None]:
-        queries = {one.host.name: _order(one, asked, None) for one in unasked}
+    due = [demand for demand in demands.find_demands(wanted, facts) if demand.due or not begun]
+    behind = () if begun else tuple(_left_behind(facts, due))
+    allowed = [demand for demand in due if not (behind and demand.upgrades)]
+    if unasked := [demand for demand in allowed if demand.host.packages.offers is None]:
+        queries = {demand.host.name: _order(demand, asked, None) for demand in unasked}
         return PackagePlan(queries=queries, blocked=(UNASKED,), notices=notices)
-    incomplete = [one for one in found if _others_not_offered(one)]
-    found = [*(one for one in found if one not in incomplete), *_without_ganesha(incomplete)]
-    plan = _from_offers(found, asked, begun=begun)
+    incomplete = [demand for demand in allowed if _others_not_offered(demand)]
+    complete = [demand for demand in allowed if demand not in incomplete]
+    plan = _from_offers([*complete, *_without_ganesha(incomplete)], asked, begun=begun)
     return replace(
         plan,
         afterwards={**_too_old_for_a_mon(facts), **plan.afterwards},

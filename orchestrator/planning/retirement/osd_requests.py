@@ -85,7 +85,7 @@ def _require_possible(osd: RetiringOsd, goal: OsdGoal) -> RetiringOsd:
             f"{request.name} is on the drained host {request.host}; "
             f"use `orchestrator host return {request.host}` first"
         )
-    if goal in {OsdGoal.DRAIN, OsdGoal.KEEP} and osd.unit and osd.unit[1].replace_request:
+    if goal in {OsdGoal.DRAIN, OsdGoal.KEEP} and osd.unit and osd.unit.daemon.replace_request:
         raise RefusedError(
             f"an annotation asks to replace {request.name}; remove it with "
             f"`kubectl annotate deployment rook-ceph-osd-{request.id} {ANNOTATION}-`"

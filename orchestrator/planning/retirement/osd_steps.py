@@ -71,7 +71,7 @@ def _destruction(osd: RetiringOsd) -> Work:
     return Work(
         Action.DESTROY,
         request.name,
-        osd.unit[0].name if osd.unit else request.host,
+        osd.unit.host.name if osd.unit else request.host,
         f"Ceph says that {why}; it stops, and {then}",
         {"checked": {"key": request.key, "action": "check"}, **_order(request, "destroy")},
         stop if osd.unit else {},
@@ -101,7 +101,7 @@ def _unit_work(osd: RetiringOsd, *, reused: bool) -> Iterator[Work]:
     During a replacement in Kubernetes, the work updates the progress on the Deployment instead.
     `reused` is true if this plan gives the OSD's id to a new disk.
     """
-    if osd.unit is None or osd.may_be_destroyed or osd.unit[1].left_alone:
+    if osd.unit is None or osd.may_be_destroyed or osd.unit.daemon.left_alone:
         return
     (host, daemon), name = osd.unit, osd.request.name
     stage = "ready-for-swap" if osd.awaits_disk else "in-progress"
@@ -224,7 +224,7 @@ def _movement_reason(moving: Sequence[RetiringOsd]) -> Reason:
 def _hint(osd: RetiringOsd) -> str:
     if osd.old is None or osd.should_run or osd.host is None or drains.is_whole(osd.cluster):
         return ""
-    if osd.unit and deleted_claims.lost_by(osd.facts, osd.unit[1]):
+    if osd.unit and deleted_claims.lost_by(osd.facts, osd.unit.daemon):
         return " (it is down, and its claim is gone)"
     return f" (it is down; if its data is needed, `orchestrator osd cancel {osd.old.id}` starts it)"
 

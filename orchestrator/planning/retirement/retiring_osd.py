@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import cached_property
+from typing import NamedTuple
 
 from orchestrator.model import retirement
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host, Osd, RequestState
@@ -11,6 +12,11 @@ from orchestrator.planning.disks.retired_disks import data_devices
 from orchestrator.planning.retirement import movement
 
 NOT_ASKED = RequestState(objection="Ceph has not said yet whether it is safe to destroy")
+
+
+class OsdUnit(NamedTuple):
+    host: Host
+    daemon: Daemon
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -51,7 +57,7 @@ class RetiringOsd:
         return found if found and found.reachable else None
 
     @cached_property
-    def unit(self) -> tuple[Host, Daemon] | None:
+    def unit(self) -> OsdUnit | None:
         """The unit or Deployment of the old OSD, with the host that reports it."""
         return next((pair for pair in osd_units(self.facts) if self._is_unit(*pair)), None)
 
@@ -114,11 +120,11 @@ class RetiringOsd:
             return False
         wanted = self.request.was_up and not self.request.force
         needed = wanted or movement.is_data_unavailable(self.cluster)
-        return needed and self.unit[1].stopped
+        return needed and self.unit.daemon.stopped
 
     @property
     def stop_obstacle(self) -> str:
-        if self.unit and self.unit[1].left_alone:
+        if self.unit and self.unit.daemon.left_alone:
             return "its Deployment has the label ceph.rook.io/do-not-reconcile; remove the label"
         if self.old and self.old.up and not self.unit:
             return "it runs, but on no host that answers; bring the host back, or switch it off"
@@ -153,8 +159,9 @@ def find_all(facts: Facts) -> list[RetiringOsd]:
     return [RetiringOsd(request=one, facts=facts, cluster=cluster) for one in requests]
 
 
-def osd_units(facts: Facts) -> Iterator[tuple[Host, Daemon]]:
+def osd_units(facts: Facts) -> Iterator[OsdUnit]:
     """Yield each OSD unit or Deployment that a reachable host reports, with that host."""
     for host in facts.hosts.values():
         if host.reachable:
-            yield from ((host, one) for one in (*host.daemons_of(DaemonType.OSD), *host.stranded))
+            for daemon in (*host.daemons_of(DaemonType.OSD), *host.stranded):
+                yield OsdUnit(host, daemon)

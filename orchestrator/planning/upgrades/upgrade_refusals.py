@@ -148,8 +148,9 @@ def _services_of_others(facts: Facts) -> Iterator[str]:
         are_replicas = (
             facts.platform.places_daemons and ours[name]
         )  # a Deployment counts as one daemon
-        if name not in {"overall", *releases.ALWAYS_UPGRADED} and not are_replicas:
-            yield from [name] if listed > ours[name] else ()
+        has_others = listed > ours[name] and not are_replicas
+        if has_others and name not in {"overall", *releases.ALWAYS_UPGRADED}:
+            yield name
 
 
 def _refuse_if_unhealthy(
