@@ -32,7 +32,7 @@ from orchestrator.model.outcome import Outcome
 from orchestrator.model.placements import HostVerdict
 from orchestrator.model.plan import Plan, Step
 from orchestrator.model.spec import CephCluster
-from orchestrator.report.record import Record, document
+from orchestrator.report.record import RunRecord, document
 from orchestrator.report.recorder import Recorder
 from orchestrator.stores import files, optional_writes
 
@@ -293,7 +293,7 @@ def create_recorder(
 ) -> Recorder:
     """Create the Recorder that writes last-run.json for `orchestrator report`."""
 
-    def write(record: Record) -> None:
+    def write(record: RunRecord) -> None:
         files.LastRunFile(home).put(cluster.key, document(record))
 
     return Recorder(view, write, lambda: datetime.now(UTC), get_facts)

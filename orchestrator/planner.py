@@ -21,7 +21,7 @@ from orchestrator.planning import skipped_steps
 from orchestrator.planning.adoption import release
 from orchestrator.planning.packages.package_plan import PackagePlan, plan_packages
 from orchestrator.planning.retirement import in_service
-from orchestrator.planning.skipped_steps import Work
+from orchestrator.planning.skipped_steps import ChangeKey
 from orchestrator.planning.upgrades import upgrade_reasons
 
 
@@ -49,7 +49,7 @@ class Memory:
 
     errand: ObjectDeletion | Release | None = None
     failed_hosts: dict[HostName, Failure] = field(default_factory=dict)
-    given_up: dict[Work, str] = field(default_factory=dict)
+    given_up: dict[ChangeKey, str] = field(default_factory=dict)
     wiped: StoredIdentity | None = None
 
 

@@ -11,18 +11,18 @@ from dataclasses import replace
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import AbsentStep, CreationStep, KeyStep, MonStep, Plan, Reason, Step
 
-Work = tuple[type[Step], str, HostName | None]
+ChangeKey = tuple[type[Step], str, HostName | None]
 """Identifies a change: the kind of its step, its subject and its host.
 
 The reason of the change is left out, because it may differ between attempts.
 """
 
 
-def change_keys(step: Step) -> tuple[Work, ...]:
+def change_keys(step: Step) -> tuple[ChangeKey, ...]:
     return tuple((type(step), change.subject, change.host) for change in step.changes)
 
 
-def drop_failed_steps(plan: Plan, given_up: Mapping[Work, str]) -> Plan:
+def drop_failed_steps(plan: Plan, given_up: Mapping[ChangeKey, str]) -> Plan:
     """Remove failed steps from the plan, and report their changes in `Plan.blocked`.
 
     `given_up` maps each failed change to the cause. A step counts as failed if all its changes
@@ -54,7 +54,7 @@ def changes_mons(step: Step) -> bool:
 
 
 def _reasons(
-    dropped_steps: tuple[Step, ...], failed_changes: Mapping[Work, str]
+    dropped_steps: tuple[Step, ...], failed_changes: Mapping[ChangeKey, str]
 ) -> Iterator[Reason]:
     for step in dropped_steps:
         for change, one in zip(step.changes, change_keys(step), strict=True):

@@ -14,7 +14,7 @@ from orchestrator.model.plan import Reason
 from orchestrator.model.wording import format_bytes
 from orchestrator.report import sections
 from orchestrator.report.cleaning import clean
-from orchestrator.report.record import Ending, Record
+from orchestrator.report.record import Ending, RunRecord
 from orchestrator.report.timeline import duration, timeline
 
 HERE = Path(__file__).parent
@@ -32,7 +32,7 @@ HEALTHS = {"HEALTH_OK": "good", "HEALTH_WARN": "warn", "HEALTH_ERR": "bad"}
 
 
 def page(
-    record: Record,
+    record: RunRecord,
     tasks: sections.Tasks,
     status: Mapping[str, Any],
     created_at: datetime,
@@ -69,7 +69,7 @@ def page(
     )
 
 
-def _reasons(record: Record) -> tuple[tuple[str, Reason], ...]:
+def _reasons(record: RunRecord) -> tuple[tuple[str, Reason], ...]:
     return (
         *(("blocked", one) for one in record.blocked),
         *(("note", one) for one in record.notices),

@@ -65,7 +65,7 @@ class SeenHost:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Record:
+class RunRecord:
     """The data about one `orchestrator run` that is saved for the HTML report.
 
     Times are in ISO 8601. The field `left` lists the changes that are still to be done.
@@ -86,16 +86,16 @@ class Record:
     hosts: tuple[SeenHost, ...] = ()
 
 
-_RECORD = TypeAdapter(Record)
+_RECORD = TypeAdapter(RunRecord)
 
 
-def document(record: Record) -> dict[str, Any]:
+def document(record: RunRecord) -> dict[str, Any]:
     """Convert the record of a run to a dict that can be stored as JSON."""
     found: dict[str, Any] = _RECORD.dump_python(record, mode="json")
     return found
 
 
-def parse(document: dict[str, Any]) -> Record | None:
+def parse(document: dict[str, Any]) -> RunRecord | None:
     """Parse a stored run record. Return None if its format is unknown, such as an older one."""
     try:
         return _RECORD.validate_python(document)
@@ -103,7 +103,7 @@ def parse(document: dict[str, Any]) -> Record | None:
         return None
 
 
-def with_end(record: Record, result: Result, ended: str) -> Record:
+def with_end(record: RunRecord, result: Result, ended: str) -> RunRecord:
     """Return a copy of the run record with the run's end time and result."""
     outcome = result.outcome
     known = {run.run for run in record.runs}

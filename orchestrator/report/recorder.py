@@ -15,7 +15,7 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Change, Plan, Reason, Step
 from orchestrator.model.spec import CephCluster
 from orchestrator.reconcile import Result
-from orchestrator.report.record import PlaybookRun, Record, host_summaries, with_end
+from orchestrator.report.record import PlaybookRun, RunRecord, host_summaries, with_end
 from orchestrator.stores import StoreError
 
 
@@ -30,7 +30,7 @@ class Recorder:
     def __init__(
         self,
         view: ProgressView,
-        write: Callable[[Record], None],
+        write: Callable[[RunRecord], None],
         now: Callable[[], datetime],
         known: Callable[[], Facts | None],
     ) -> None:
@@ -38,7 +38,7 @@ class Recorder:
         self._write = write
         self._known = known
         self._now = now
-        self._record: Record | None = None
+        self._record: RunRecord | None = None
         self._planned: tuple[Change, ...] = ()
         self._troubles: list[str] = []
 
@@ -52,7 +52,7 @@ class Recorder:
         The saved data of the previous run stays until the first playbook of the new run begins.
         """
         self._planned = ()
-        self._record = Record(
+        self._record = RunRecord(
             namespace=cluster.key.namespace,
             name=cluster.key.name,
             generation=cluster.generation,
@@ -70,7 +70,7 @@ class Recorder:
             self._record_playbook_run(record, progress)
         self._view.on_progress(progress)
 
-    def _record_playbook_run(self, record: Record, progress: Progress) -> None:
+    def _record_playbook_run(self, record: RunRecord, progress: Progress) -> None:
         run = PlaybookRun(run=progress.run, playbook=progress.playbook, changes=self._planned)
         self._planned = ()
         facts = self._known()
@@ -95,7 +95,7 @@ class Recorder:
         self._troubles = []
         return replace(result, plan=replace(result.plan, notices=notices))
 
-    def _save_record(self, record: Record) -> None:
+    def _save_record(self, record: RunRecord) -> None:
         self._record = record
         try:
             self._write(record)

@@ -7,7 +7,7 @@ from typing import Any
 
 from orchestrator.model import wording
 from orchestrator.model.plan import Change
-from orchestrator.report.record import PlaybookRun, Record, SeenHost
+from orchestrator.report.record import PlaybookRun, RunRecord, SeenHost
 from orchestrator.report.tasks import TaskResult, TaskState
 from orchestrator.report.timeline import BAD, Span
 
@@ -59,7 +59,7 @@ class HostCard:
     disks: tuple[Mapping[str, Any], ...]
 
 
-def run_rows(record: Record, tasks: Tasks, spans: Sequence[Span]) -> tuple[RunRow, ...]:
+def run_rows(record: RunRecord, tasks: Tasks, spans: Sequence[Span]) -> tuple[RunRow, ...]:
     """Return a table row for each playbook run."""
     return tuple(
         _run_row(number, run, _sort_by_host(record, tasks.get(run.run, ())), span)
@@ -111,7 +111,7 @@ def slowest_tasks(rows: Sequence[RunRow]) -> tuple[TaskRow, ...]:
     return tuple(sorted(every, key=lambda task: task.seconds, reverse=True)[:SLOWEST])
 
 
-def spans(record: Record, tasks: Tasks) -> tuple[Span, ...]:
+def spans(record: RunRecord, tasks: Tasks) -> tuple[Span, ...]:
     """Return the start and end time of each playbook run.
 
     The name of a run begins with a timestamp, which gives the start time. The end time is
@@ -136,7 +136,7 @@ def _parse_start_time(run: str) -> float:
     return found.timestamp()
 
 
-def host_cards(record: Record, status: Mapping[str, Any]) -> tuple[HostCard, ...]:
+def host_cards(record: RunRecord, status: Mapping[str, Any]) -> tuple[HostCard, ...]:
     """Return a HostCard for each host in `record.hosts` or in `status.storage.devices`."""
     disks: dict[str, list[Mapping[str, Any]]] = {}
     for one in (status.get("storage") or {}).get("devices") or ():
@@ -149,17 +149,17 @@ def host_cards(record: Record, status: Mapping[str, Any]) -> tuple[HostCard, ...
     )
 
 
-def results_in_host_order(record: Record, tasks: Tasks) -> list[TaskResult]:
+def results_in_host_order(record: RunRecord, tasks: Tasks) -> list[TaskResult]:
     """Return all task results, sorted by the order of hosts in the inventory."""
     return _sort_by_host(record, [one for found in tasks.values() for one in found])
 
 
-def _sort_by_host(record: Record, results: Sequence[TaskResult]) -> list[TaskResult]:
+def _sort_by_host(record: RunRecord, results: Sequence[TaskResult]) -> list[TaskResult]:
     order = {host.name: number for number, host in enumerate(record.hosts)}
     return sorted(results, key=lambda one: order.get(one.host, len(order)))
 
 
-def total_seconds(record: Record, run_spans: Sequence[Span]) -> float:
+def total_seconds(record: RunRecord, run_spans: Sequence[Span]) -> float:
     """Return the duration of the whole `orchestrator run` in seconds.
 
     If no end time was saved, count until the end of the last known task.

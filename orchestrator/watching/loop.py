@@ -64,7 +64,7 @@ class Ways:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class _Work:
+class _CurrentRun:
     """The current run: its Workstation, and the CephCluster as it was when the run began."""
 
     station: Workstation
@@ -91,7 +91,7 @@ class Watch:
     _glimpse: tuple[str, str] = ("", "")
     _changed: bool = False
     _complaint: str = ""
-    _work: _Work | None = None
+    _work: _CurrentRun | None = None
 
     def until_ended(self) -> int:
         """Reconcile in a loop until a signal ends it, and return the signal's number.
@@ -120,7 +120,7 @@ class Watch:
         try:
             cluster = self._read_cluster()
             station = self.ways.station(cluster)
-            with self._poll_in_background(_Work(station=station, cluster=cluster)):
+            with self._poll_in_background(_CurrentRun(station=station, cluster=cluster)):
                 result = self.ways.run(station)
         except UnusableError as error:
             self._stuck = True
@@ -175,7 +175,7 @@ class Watch:
             self.ways.pause(LOOK_SECONDS)
 
     @contextmanager
-    def _poll_in_background(self, work: _Work) -> Iterator[None]:
+    def _poll_in_background(self, work: _CurrentRun) -> Iterator[None]:
         """Poll the watched files in another thread until the `with` statement ends.
 
         A run may take minutes, and a change of the files must be noticed during that time.

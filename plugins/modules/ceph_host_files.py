@@ -117,7 +117,7 @@ class State:
     keyrings: tuple[str, ...] = ()
     crashes: tuple[str, ...] = ()
     tools: tuple[str, ...] = ()
-    records: tuple[prepare_records.Record, ...] = ()
+    records: tuple[prepare_records.PrepareRecord, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -131,7 +131,7 @@ class Changes:
     folders: tuple[str, ...] = ()
     keyrings: tuple[str, ...] = ()
     crashes: tuple[str, ...] = ()
-    records: tuple[prepare_records.Record, ...] = ()
+    records: tuple[prepare_records.PrepareRecord, ...] = ()
     tools: tuple[str, ...] = ()
     conf: ManagedFile | None = None
     note: str = ""  # the record of our lines in ceph.conf

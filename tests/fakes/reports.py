@@ -8,7 +8,7 @@ from typing import Any
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Failure
 from orchestrator.model.plan import Action, Change, Reason
-from orchestrator.report.record import Ending, PlaybookRun, Record, SeenDaemon, SeenHost
+from orchestrator.report.record import Ending, PlaybookRun, RunRecord, SeenDaemon, SeenHost
 
 HOSTILE = (
     "<script>document.title='owned'</script>\"'><img src=x onerror=\"document.title='owned'\">"
@@ -56,10 +56,10 @@ def write_events(artifacts: Path, run: str, events: list[dict[str, Any]]) -> Non
         (directory / f"{number}-0000-aa.json").write_text(json.dumps({**event, "counter": number}))
 
 
-def record(**values: Any) -> Record:
+def record(**values: Any) -> RunRecord:
     plain = {"namespace": "rook-ceph", "name": "test", "generation": 3, "version": "0.1.0"}
     begun = {"started": BEGIN.isoformat(timespec="milliseconds")}
-    return Record(**{**plain, **begun, **values})
+    return RunRecord(**{**plain, **begun, **values})
 
 
 def change(subject: str = "mon.a", host: str | None = "store-1", reason: str = "new") -> Change:
@@ -67,7 +67,7 @@ def change(subject: str = "mon.a", host: str | None = "store-1", reason: str = "
     return Change(action=Action.CREATE, subject=subject, host=where, reason=reason)
 
 
-def full(names: list[str], word: str = "plain") -> Record:
+def full(names: list[str], word: str = "plain") -> RunRecord:
     """Return the record of a failed run that fills every section of the report.
 
     Every text in the record contains `word`.

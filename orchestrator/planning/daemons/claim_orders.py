@@ -9,14 +9,16 @@ from orchestrator.model.plan import Action, Change, ClaimStep
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.model.volume_claims import VolumeClaim
 
-Work = tuple[tuple[Change, ...], dict[str, Any]]
+ClaimChanges = tuple[tuple[Change, ...], dict[str, Any]]
 """A pair: the changes to show in the plan, and the input that tells Ansible to make them.
 
 The input goes to the Ansible role `volume_claims`.
 """
 
 
-def step(work: Iterable[Work], fsid: Fsid | None, admin_host: HostName) -> Iterator[ClaimStep]:
+def step(
+    work: Iterable[ClaimChanges], fsid: Fsid | None, admin_host: HostName
+) -> Iterator[ClaimStep]:
     if found := list(work):
         yield ClaimStep(
             changes=tuple(change for changes, _ in found for change in changes),
@@ -27,7 +29,7 @@ def step(work: Iterable[Work], fsid: Fsid | None, admin_host: HostName) -> Itera
         )
 
 
-def discarding(claim: VolumeClaim) -> Work:
+def discarding(claim: VolumeClaim) -> ClaimChanges:
     why = "it never got a volume, and its template has changed"
     subject = Subject(Noun.VOLUME_CLAIM, claim.name)
     change = Change(action=Action.REMOVE, subject=subject, reason=why)

@@ -33,7 +33,7 @@ from orchestrator.planning.users import caps, unfinished_creation
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Work:
+class MgrChange:
     """The creation or repair of one mgr.
 
     `alone` is true if a running mgr must restart. This work then gets a separate step in the plan.
@@ -105,7 +105,7 @@ def _has_active_mgr(context: Context) -> bool:
 
 
 def _step(
-    context: Context, work: Sequence[Work], module_settings: tuple[ModuleSetting, ...]
+    context: Context, work: Sequence[MgrChange], module_settings: tuple[ModuleSetting, ...]
 ) -> MgrStep:
     return MgrStep(
         changes=(
@@ -171,7 +171,7 @@ def _exists(mgr: Daemon) -> bool:
     return mgr.data or mgr.running or bool(mgr.record)
 
 
-def _new_mgrs(context: Context) -> Iterator[Work]:
+def _new_mgrs(context: Context) -> Iterator[MgrChange]:
     existing = _existing_mgrs(context.facts)
     places = host_choice.choose(
         _missing_count(context),
@@ -186,7 +186,7 @@ def _new_mgrs(context: Context) -> Iterator[Work]:
     losses = [f"Ceph does not hear mgr.{name} any more" for name in lost]
     exist = ", ".join([f"{pluralize(len(existing), 'exists', 'exist')}", *leavers, *losses])
     for letter, host in zip(letters, places, strict=True):
-        yield Work(
+        yield MgrChange(
             change=Change(
                 action=Action.CREATE,
                 subject=Subject(DaemonType.MGR, letter),
@@ -293,7 +293,7 @@ def candidates(context: Context) -> tuple[Host, ...]:
     return host_choice.eligible_hosts(context.facts, DaemonType.MGR)
 
 
-def _repairs(context: Context) -> Iterator[Work]:
+def _repairs(context: Context) -> Iterator[MgrChange]:
     for host, mgr in _existing_mgrs(context.facts):
         if host.skipped or mgr.held:
             continue
@@ -303,9 +303,9 @@ def _repairs(context: Context) -> Iterator[Work]:
         seen = mgr if too_many else caps.with_lost_user(mgr, context.facts.cluster)
         need = needed_repair(host, seen, record=target.record, fsid=context.fsid, mons=context.mons)
         if need:
-            yield Work(change=need.change, target=target, alone=need.restarts)
+            yield MgrChange(change=need.change, target=target, alone=need.restarts)
         elif change := firewall.open_ports_change(host, mgr.name, target.closed_ports):
-            yield Work(change=change, target=target)
+            yield MgrChange(change=change, target=target)
 
 
 def notices(context: Context) -> Iterator[Reason]:

@@ -33,7 +33,7 @@ def _encrypted(groups: Sequence[Group]) -> Iterator[tuple[Group, ClaimedOsd]]:
 
 def _work(
     context: Context, group: Group, osd: ClaimedOsd, *, deployed: bool
-) -> Iterator[claim_orders.Work]:
+) -> Iterator[claim_orders.ClaimChanges]:
     held = group.claims[DATA].rotation
     if why := _why_not_rotated(context, group, osd):
         if held:

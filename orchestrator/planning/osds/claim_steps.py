@@ -17,7 +17,7 @@ from orchestrator.model.subjects import Noun, Subject
 from orchestrator.model.volume_claims import DATA, ClaimJob, JobState, Rotation, VolumeClaim
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import claim_orders
-from orchestrator.planning.daemons.claim_orders import Work
+from orchestrator.planning.daemons.claim_orders import ClaimChanges
 from orchestrator.planning.options.records import config_hash
 from orchestrator.planning.osds import claim_settings
 from orchestrator.planning.osds.claim_groups import Group
@@ -53,7 +53,7 @@ def _device_sets(context: Context) -> tuple[StorageClassDeviceSet, ...]:
 
 def _new_groups(
     context: Context, device_set: StorageClassDeviceSet, groups: Sequence[Group]
-) -> Iterator[Work]:
+) -> Iterator[ClaimChanges]:
     indexes = [one.index for one in groups if one.device_set == device_set.name]
     first = max(indexes, default=-1) + 1
     for index in range(first, first + device_set.count - len(indexes)):
@@ -61,7 +61,7 @@ def _new_groups(
         yield _preparation(context, device_set, group)
 
 
-def _group_work(context: Context, group: Group) -> Iterator[Work]:
+def _group_work(context: Context, group: Group) -> Iterator[ClaimChanges]:
     if group.osd and not group.deleting:
         yield from _osd_notes(group)
     if group.job and (why := _why_job_ends(context, group, group.job)):
@@ -105,17 +105,17 @@ def _why_job_ends(context: Context, group: Group, job: ClaimJob) -> str:
     return "" if same else "its settings have changed"
 
 
-def job_removal(job: ClaimJob, why: str) -> Work:
+def job_removal(job: ClaimJob, why: str) -> ClaimChanges:
     change = Change(action=Action.REMOVE, subject=Subject(Noun.JOB, job.name), reason=why)
     return (change,), {"action": "remove_job", "name": job.name}
 
 
-def rotation_removal(rotation: Rotation, why: str) -> Work:
+def rotation_removal(rotation: Rotation, why: str) -> ClaimChanges:
     change = Change(action=Action.REMOVE, subject=Subject(Noun.CRON_JOB, rotation.name), reason=why)
     return (change,), {"action": "remove_rotation", "name": rotation.name}
 
 
-def _preparation(context: Context, device_set: StorageClassDeviceSet, group: Group) -> Work:
+def _preparation(context: Context, device_set: StorageClassDeviceSet, group: Group) -> ClaimChanges:
     templates, name = claim_templates.by_role(device_set), f"{device_set.name}/{group.index}"
     changes = [
         Change(
@@ -146,14 +146,14 @@ def _preparation(context: Context, device_set: StorageClassDeviceSet, group: Gro
     }
 
 
-def _osd_notes(group: Group) -> Iterator[Work]:
+def _osd_notes(group: Group) -> Iterator[ClaimChanges]:
     for claim in group.used:
         if group.osd and not claim.fsid:
             kept = {**asdict(group.osd), "settings": {}} if claim.role == DATA else {}
             yield _note(claim, f"osd.{group.osd.id}", kept)
 
 
-def _mon_notes(context: Context) -> Iterator[Work]:
+def _mon_notes(context: Context) -> Iterator[ClaimChanges]:
     cluster = context.facts.cluster
     members = cluster.quorum_names if cluster else ()
     used = {mon.claim for _, mon in context.facts.daemons(DaemonType.MON) if mon.id in members}
@@ -162,14 +162,14 @@ def _mon_notes(context: Context) -> Iterator[Work]:
             yield _note(claim, f"mon.{claim.mon}", {})
 
 
-def _note(claim: VolumeClaim, daemon: str, osd: dict[str, Any]) -> Work:
+def _note(claim: VolumeClaim, daemon: str, osd: dict[str, Any]) -> ClaimChanges:
     why = f"an annotation says that it holds {daemon}"
     subject = Subject(Noun.VOLUME_CLAIM, claim.name)
     change = Change(action=Action.UPDATE, subject=subject, reason=why)
     return (change,), {"action": "note", "name": claim.name, "osd": osd}
 
 
-def _growth(context: Context, groups: Sequence[Group]) -> Iterator[Work]:
+def _growth(context: Context, groups: Sequence[Group]) -> Iterator[ClaimChanges]:
     for claim, template in claims_with_templates(context, groups):
         size = claim_templates.size(template)
         if size > max(claim.requested, claim.capacity) and claim.capacity and not claim.deleting:

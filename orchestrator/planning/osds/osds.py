@@ -60,7 +60,7 @@ class Part:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Work:
+class OsdChanges:
     """The OSD work that one step does on one host.
 
     - `ignored`: the uuids of the OSDs that the step leaves alone
@@ -90,7 +90,7 @@ class HostWork:
     - `never`: the uuids of OSDs that must not run on this host
     """
 
-    quiet: Work
+    quiet: OsdChanges
     restarts: Mapping[OsdId, Change]
     present: Mapping[OsdId, str]
     never: frozenset[str]
@@ -188,14 +188,14 @@ def _steps(
         yield replace(step, need_consent=restart_round.batch.consented, next=restart_round.next)
 
 
-def _restart_work(work: HostWork, batch: frozenset[OsdId]) -> Work:
+def _restart_work(work: HostWork, batch: frozenset[OsdId]) -> OsdChanges:
     """Return the work that restarts the OSDs in `batch` on one host.
 
     OSDs outside `batch` are not touched, even if they need a restart.
     """
     now = {osd: change for osd, change in work.restarts.items() if osd in batch}
     waiting = {work.present[osd] for osd in work.restarts if osd not in batch}
-    return Work(
+    return OsdChanges(
         host=work.quiet.host,
         osds=tuple((change, osd) for osd, change in now.items()),
         ignored=tuple(sorted(work.never | waiting)),
@@ -203,7 +203,7 @@ def _restart_work(work: HostWork, batch: frozenset[OsdId]) -> Work:
     )
 
 
-def _step(context: Context, works: Sequence[Work]) -> OsdStep:
+def _step(context: Context, works: Sequence[OsdChanges]) -> OsdStep:
     return OsdStep(
         changes=tuple(change for work in works for change in work.changes),
         fsid=context.fsid,
@@ -213,7 +213,7 @@ def _step(context: Context, works: Sequence[Work]) -> OsdStep:
     )
 
 
-def _host(context: Context, work: Work) -> OsdHost:
+def _host(context: Context, work: OsdChanges) -> OsdHost:
     spec, buckets = context.spec, context.survey.buckets
     location = crush_line.desired_location(spec, buckets, work.host)
     weighted = any(device.initial_weight for _, device in work.devices)
@@ -291,7 +291,7 @@ def _work(context: Context, host: Host, expected: _Hashes) -> HostWork:
         present.values()
     ) | blocked
     return HostWork(
-        quiet=Work(
+        quiet=OsdChanges(
             host=host,
             devices=tuple((_prepare(host, one), one.wanted) for one in decisions if one.wanted),
             cleaning=tuple(_cleanup_changes(context, host, decisions)),

@@ -24,7 +24,7 @@ from orchestrator.model.retirement import HostGoal, HostRequest
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.disks import retired_disks
 from orchestrator.planning.retirement import work
-from orchestrator.planning.retirement.work import Work
+from orchestrator.planning.retirement.work import RetirementChange
 
 UNKNOWN_MGRS = "any mgr that it had (unknown until Ceph and all other hosts answer)"
 MDS_HINT = " (an active MDS needs a standby for that: metadataServer.activeStandby)"
@@ -100,22 +100,26 @@ def without_osd_restarts(plan: Plan, facts: Facts, cluster: Cluster) -> Plan:
     return replace(plan, steps=steps, blocked=(*plan.blocked, reason))
 
 
-def flag_work(facts: Facts, cluster: Cluster) -> Iterator[Work]:
+def flag_work(facts: Facts, cluster: Cluster) -> Iterator[RetirementChange]:
     """Yield the work that keeps `noout` set during a host's maintenance, and unsets it later."""
     for request in retirement.host_requests(facts):
         host, key = request.host, request.key
         end = {"orders": {"key": key, "action": "return"}}
         if request.goal is HostGoal.RETURN:
-            yield Work(Action.RELEASE, Subject(Noun.HOST, host), host, "it returns to service", end)
+            yield RetirementChange(
+                Action.RELEASE, Subject(Noun.HOST, host), host, "it returns to service", end
+            )
         elif request.goal is HostGoal.DRAIN:
             continue
         elif is_back(request, facts) and not _missing_daemons(request, facts, cluster):
             subject = Subject(Noun.HOST, host)
-            yield Work(Action.RELEASE, subject, host, "it is back from maintenance", end)
+            yield RetirementChange(
+                Action.RELEASE, subject, host, "it is back from maintenance", end
+            )
         elif _state(request, facts).lacks_noout:
             order = {"orders": {"key": key, "action": "noout"}}
             subject = Subject(Noun.PART, "noout")
-            yield Work(Action.SET, subject, host, "the host is in maintenance", order)
+            yield RetirementChange(Action.SET, subject, host, "the host is in maintenance", order)
 
 
 def drain_steps(plan: Plan, facts: Facts, cluster: Cluster) -> Iterator[Step]:
@@ -220,13 +224,15 @@ def _lost_mgrs(facts: Facts, cluster: Cluster) -> set[str] | None:
     return {one.entity for one in cluster.auth if one.entity.startswith("mgr.")} - seen
 
 
-def _completion(request: HostRequest, facts: Facts, cluster: Cluster) -> Work:
+def _completion(request: HostRequest, facts: Facts, cluster: Cluster) -> RetirementChange:
     host = facts.hosts.get(request.host)
     users = [] if host and host.reachable else sorted(_lost_mgrs(facts, cluster) or ())
     text = "it has no daemons any more, and leaves the CRUSH map"
     text += f"; the keys of {', '.join(users)} are deleted" if users else ""
     order = {"orders": {"key": request.key, "action": "drained", "users": users}}
-    return Work(Action.REMOVE, Subject(Noun.HOST, request.host), request.host, text, order)
+    return RetirementChange(
+        Action.REMOVE, Subject(Noun.HOST, request.host), request.host, text, order
+    )
 
 
 def notices(facts: Facts, cluster: Cluster) -> Iterator[Reason]:

@@ -17,14 +17,14 @@ from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.crush.crush_names import Buckets
 from orchestrator.planning.retirement import osd_requests, retiring_osd, room, succession
 from orchestrator.planning.retirement.retiring_osd import RetiringOsd
-from orchestrator.planning.retirement.work import Work, store_order
+from orchestrator.planning.retirement.work import RetirementChange, store_order
 
 ANNOTATION = osd_requests.ANNOTATION
 
 
 def work(
     spec: CephClusterSpec, facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]
-) -> Iterator[Work]:
+) -> Iterator[RetirementChange]:
     """Yield the work that stores new OSD requests, and cancels obsolete ones.
 
     A request is obsolete if its annotation was removed, or if its Node exists again.
@@ -37,7 +37,7 @@ def work(
 
 def _annotations(
     spec: CephClusterSpec, facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]
-) -> Iterator[Work]:
+) -> Iterator[RetirementChange]:
     known = {osd.uuid: osd for osd in cluster.osds}
     stored = {one.request.uuid: one.request for one in osds}
     for new, obstacle in _new_replacements(spec, facts, cluster, osds):
@@ -56,7 +56,9 @@ def _annotations(
         elif daemon.replace_stage and not replacing:
             subject = Subject(Noun.PART, f"{daemon.name} {daemon.replace_stage}")
             reset = {"deployments": {"id": daemon.id, "stage": "none"}}
-            yield Work(Action.UNSET, subject, host.name, "it is not replaced", {}, reset)
+            yield RetirementChange(
+                Action.UNSET, subject, host.name, "it is not replaced", {}, reset
+            )
 
 
 def _is_asked(daemon: Daemon) -> bool:
@@ -90,7 +92,9 @@ def _lacking_room(cluster: Cluster, leaving: set[OsdId]) -> str:
     return why and f"{why}. Add disks, or use `orchestrator osd replace --force`"
 
 
-def _gone_nodes(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) -> Iterator[Work]:
+def _gone_nodes(
+    facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]
+) -> Iterator[RetirementChange]:
     """Yield the work that requests the removal of a deleted Node's OSDs.
 
     The removal is requested only after Ceph has rebuilt the OSD's data on other OSDs. It is
@@ -127,9 +131,9 @@ def _without_node(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) -
     ]
 
 
-def _store(request: OsdRequest, why: str) -> Work:
+def _store(request: OsdRequest, why: str) -> RetirementChange:
     order = store_order(request)
-    return Work(
+    return RetirementChange(
         Action.CREATE, request.name.part("request", f"to {request.goal}"), request.host, why, order
     )
 

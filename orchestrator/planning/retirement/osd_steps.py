@@ -17,7 +17,7 @@ from orchestrator.planning.disks import retired_disks
 from orchestrator.planning.osds import drains
 from orchestrator.planning.retirement import movement, retiring_osd, room, work
 from orchestrator.planning.retirement.retiring_osd import RetiringOsd
-from orchestrator.planning.retirement.work import Work
+from orchestrator.planning.retirement.work import RetirementChange
 
 TIB = 1024**4
 SAME_SIZE = 0.1
@@ -40,7 +40,7 @@ def steps(plan: Plan, facts: Facts, osds: Sequence[RetiringOsd]) -> Iterator[Ret
     yield from work.steps(plan, (item for one in osds for item in _completion(one)))
 
 
-def out_or_in_work(osd: RetiringOsd) -> Iterator[Work]:
+def out_or_in_work(osd: RetiringOsd) -> Iterator[RetirementChange]:
     """Yield the work that marks the OSD `out`.
 
     If the admin has canceled the drain, removal or replacement, the work restores the OSD's
@@ -51,11 +51,13 @@ def out_or_in_work(osd: RetiringOsd) -> Iterator[Work]:
         text = "the request was taken back"
         order = _order(request, "restore", osd.wanted_weight)
         subject = Subject(Noun.PART, f"{request.name} as before")
-        yield Work(Action.SET, subject, request.host, text, order)
+        yield RetirementChange(Action.SET, subject, request.host, text, order)
     elif osd.must_go_out:
         text = f"its data moves to other OSDs (osd {request.goal})"
         order = _order(request, "out", osd.wanted_weight)
-        yield Work(Action.SET, Subject(Noun.PART, f"{request.name} out"), request.host, text, order)
+        yield RetirementChange(
+            Action.SET, Subject(Noun.PART, f"{request.name} out"), request.host, text, order
+        )
 
 
 def _order(request: OsdRequest, action: str, weight: float | None = None) -> dict[str, Any]:
@@ -63,12 +65,12 @@ def _order(request: OsdRequest, action: str, weight: float | None = None) -> dic
     return {"orders": {"key": request.key, "action": action, **more}}
 
 
-def _destruction(osd: RetiringOsd) -> Work:
+def _destruction(osd: RetiringOsd) -> RetirementChange:
     request = osd.request
     why = "all data is available without it" if request.force else "it is safe to destroy"
     then = "its id waits for a new disk" if request.goal is OsdGoal.REPLACE else "is purged"
     stop = _deployment(osd, "stopped") if _keeps_deployment(osd) else _unit_removal(request.id)
-    return Work(
+    return RetirementChange(
         Action.DESTROY,
         request.name,
         osd.unit.host.name if osd.unit else request.host,
@@ -95,7 +97,7 @@ def _unit_removal(osd: object, data: str = "delete") -> dict[str, Any]:
     return {"units": {"id": str(osd), "data": data}}
 
 
-def _unit_work(osd: RetiringOsd, *, reused: bool) -> Iterator[Work]:
+def _unit_work(osd: RetiringOsd, *, reused: bool) -> Iterator[RetirementChange]:
     """Yield the work that removes the unit or Deployment of a destroyed OSD.
 
     During a replacement in Kubernetes, the work updates the progress on the Deployment instead.
@@ -108,14 +110,16 @@ def _unit_work(osd: RetiringOsd, *, reused: bool) -> Iterator[Work]:
     if osd.old is None and (reused or osd.successor or not _keeps_deployment(osd)):
         text = "Ceph no longer has this OSD"
         subject = Subject(Noun.PART, f"old {name}")
-        yield Work(Action.REMOVE, subject, host.name, text, {}, _unit_removal(daemon.id))
+        yield RetirementChange(
+            Action.REMOVE, subject, host.name, text, {}, _unit_removal(daemon.id)
+        )
     elif _keeps_deployment(osd) and daemon.replace_stage != stage:
         text = "its Deployment shows how far the replacement is"
         subject = Subject(Noun.PART, f"{name} {stage}")
-        yield Work(Action.SET, subject, host.name, text, {}, _deployment(osd, stage))
+        yield RetirementChange(Action.SET, subject, host.name, text, {}, _deployment(osd, stage))
 
 
-def _units_of_purged_osds(facts: Facts, osds: Sequence[RetiringOsd]) -> Iterator[Work]:
+def _units_of_purged_osds(facts: Facts, osds: Sequence[RetiringOsd]) -> Iterator[RetirementChange]:
     """Yield the work that cleans up after an admin has purged an OSD by hand.
 
     The OSD's systemd unit or Deployment is removed, but only if its disk is gone too.
@@ -132,10 +136,10 @@ def _units_of_purged_osds(facts: Facts, osds: Sequence[RetiringOsd]) -> Iterator
             text = "its disk is gone, and Ceph no longer has this OSD"
             removal = _unit_removal(daemon.id, "aside")
             subject = Subject(Noun.PART, f"old {daemon.name}")
-            yield Work(Action.REMOVE, subject, host.name, text, {}, removal)
+            yield RetirementChange(Action.REMOVE, subject, host.name, text, {}, removal)
 
 
-def _newly_found_disks(osd: RetiringOsd) -> Iterator[Work]:
+def _newly_found_disks(osd: RetiringOsd) -> Iterator[RetirementChange]:
     """Yield the work that updates the stored list of a removed OSD's disks.
 
     The listed disks must stay unused. After a wipe, only the list shows that they belonged to
@@ -150,10 +154,12 @@ def _newly_found_disks(osd: RetiringOsd) -> Iterator[Work]:
         if disks and disks != request.disks:
             order = work.store_order(replace(request, disks=disks))
             text = f"{', '.join(disks)} must stay unused"
-            yield Work(Action.SET, request.name.part("disk", "of old"), request.host, text, order)
+            yield RetirementChange(
+                Action.SET, request.name.part("disk", "of old"), request.host, text, order
+            )
 
 
-def _wipe(osd: RetiringOsd) -> Iterator[Work]:
+def _wipe(osd: RetiringOsd) -> Iterator[RetirementChange]:
     request = osd.request
     if request.destroys and request.needs_wipe and osd.old is None and osd.host:
         what, why = "database", "the new OSD needs its room on the metadata device"
@@ -161,24 +167,32 @@ def _wipe(osd: RetiringOsd) -> Iterator[Work]:
             what, why = "devices", f"--zap was given: {', '.join(request.disks) or 'if found'}"
         why = "; ".join((why, *retired_disks.partition_warnings(osd.host, request.uuid)))
         wipe = {"key": request.key, "uuid": request.uuid, "data": request.zap}
-        yield Work(Action.DESTROY, request.name.part(what), request.host, why, {}, {"wiped": wipe})
+        yield RetirementChange(
+            Action.DESTROY, request.name.part(what), request.host, why, {}, {"wiped": wipe}
+        )
 
 
-def _completion(osd: RetiringOsd) -> Iterator[Work]:
+def _completion(osd: RetiringOsd) -> Iterator[RetirementChange]:
     request, new = osd.request, osd.successor
     if request.done or osd.old or request.goal is OsdGoal.KEEP:
         return
     subject = request.name.part("request", "for")
     if request.goal is OsdGoal.DRAIN:
         order = _order(request, "restore")
-        yield Work(Action.REMOVE, subject, request.host, "Ceph no longer has this OSD", order)
+        yield RetirementChange(
+            Action.REMOVE, subject, request.host, "Ceph no longer has this OSD", order
+        )
     elif request.goal is OsdGoal.REMOVE:
         order = _order(request, "destroy")
-        yield Work(Action.RELEASE, request.name.part("id"), request.host, "it is removed", order)
+        yield RetirementChange(
+            Action.RELEASE, request.name.part("id"), request.host, "it is removed", order
+        )
     elif new and new.up:
         weight = _weight_of_new_disk(osd, new.uuid)
         text = "the new OSD is up" + (f"; its size asks for the weight {weight}" if weight else "")
-        yield Work(Action.RELEASE, subject, request.host, text, _order(request, "finish", weight))
+        yield RetirementChange(
+            Action.RELEASE, subject, request.host, text, _order(request, "finish", weight)
+        )
 
 
 def _weight_of_new_disk(osd: RetiringOsd, uuid: str) -> float | None:

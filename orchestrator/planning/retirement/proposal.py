@@ -14,7 +14,7 @@ from orchestrator.model.retirement import HostGoal, OsdGoal, Request
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.retirement import osd_steps, retiring_osd, work
 from orchestrator.planning.retirement.retiring_osd import RetiringOsd
-from orchestrator.planning.retirement.work import Work
+from orchestrator.planning.retirement.work import RetirementChange
 
 
 class NotFoundError(Exception):
@@ -101,12 +101,12 @@ def _is_new_disk(decision: Decision, request: retirement.OsdRequest) -> bool:
     return is_blocked and decision.host == request.host
 
 
-def _work(action: Action, verb: str, request: Request) -> Work:
+def _work(action: Action, verb: str, request: Request) -> RetirementChange:
     document = retirement.documents([request])[request.key]
     order = {"key": request.key, "action": verb, "request": document}
     name = request.name if isinstance(request, retirement.OsdRequest) else request.host
     subject = Subject(Noun.PART, f"request for {name}")
-    return Work(action, subject, request.host, request.goal, {"orders": order})
+    return RetirementChange(action, subject, request.host, request.goal, {"orders": order})
 
 
 def require_cluster(facts: Facts) -> Cluster:

@@ -14,7 +14,7 @@ from orchestrator.model.subjects import Subject
 
 
 @dataclass(frozen=True, slots=True)
-class Work:
+class RetirementChange:
     """One change that the Ansible role `retirement` makes, such as marking an OSD out.
 
     The plan shows the change as one line. The dicts `in_ceph` and `on_host` are the input for the
@@ -34,13 +34,13 @@ class Work:
 
 
 def store_order(request: retirement.Request) -> dict[str, Any]:
-    """Return the value of `Work.in_ceph` that stores a request."""
+    """Return the value of `RetirementChange.in_ceph` that stores a request."""
     document = retirement.documents([request])[request.key]
     return {"orders": {"key": request.key, "action": "store", "request": document}}
 
 
 def steps(
-    plan: Plan, works: Iterable[Work], kind: type[RetirementStep] = RetirementStep
+    plan: Plan, works: Iterable[RetirementChange], kind: type[RetirementStep] = RetirementStep
 ) -> Iterator[RetirementStep]:
     """Yield one step that does all of `works`.
 

@@ -66,7 +66,7 @@ UNSERVED = Reason(
 This does not block the plan, because Prometheus can read the same metrics from the Services.
 """
 
-Work = tuple[Change, WantedService]
+ServiceChange = tuple[Change, WantedService]
 
 
 def add_to_steps(context: Context, steps: Sequence[Step]) -> tuple[Step, ...]:
@@ -98,7 +98,7 @@ def add_to_steps(context: Context, steps: Sequence[Step]) -> tuple[Step, ...]:
 
 def _work_by_host(
     context: Context, steps: Sequence[Step]
-) -> Iterator[tuple[HostName, tuple[Work, ...]]]:
+) -> Iterator[tuple[HostName, tuple[ServiceChange, ...]]]:
     busy, off = _hosts_with_daemons(context, steps), context.spec.crash_collector.disable
     for host in context.facts.hosts.values():
         if host.skipped:

@@ -15,7 +15,7 @@ FOLDER = Path("/var/lib/ceph-orchestrator/as-found")
 
 
 @dataclass(frozen=True)
-class Record:
+class HostAsFound:
     """The state of a host at the time when its cluster was adopted.
 
     - `daemons`: maps each daemon's name to its uuid (only OSDs have a uuid)
@@ -42,13 +42,13 @@ def conf_path() -> Path:
     return FOLDER / "ceph.conf"
 
 
-def read() -> Record | None:
+def read() -> HostAsFound | None:
     """Read the state that this host had before its adoption.
 
     Return None if the host was not adopted. Raise HostError if the file is damaged.
     """
     try:
-        return Record(**json.loads(record_path().read_bytes()))
+        return HostAsFound(**json.loads(record_path().read_bytes()))
     except FileNotFoundError:
         return None
     except (OSError, TypeError, ValueError) as error:

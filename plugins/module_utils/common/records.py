@@ -20,7 +20,7 @@ _TIMEOUT_TOO_SHORT = "gives the start of an OSD 90 s, and opening volumes can ta
 
 
 @dataclass(frozen=True)
-class Record:
+class SetupRecord:
     """What a host remembers about our setup of a daemon or a service.
 
     - `text`: a hash of the settings that we applied; empty if the host remembers nothing
@@ -49,22 +49,22 @@ def recorded_daemons() -> set[tuple[str, str]]:
     return {(kind, daemon_id) for kind, daemon_id in found if kind in daemon_types.TYPES}
 
 
-def read(kind: str, daemon_id: str) -> Record:
+def read(kind: str, daemon_id: str) -> SetupRecord:
     path = path_of(kind, daemon_id)
     try:
         return _parse_record(json.loads(path.read_bytes()))
     except FileNotFoundError:
-        return Record()
+        return SetupRecord()
     except (OSError, ValueError) as error:
-        return Record(damage=f"{path}: unreadable ({error})")
+        return SetupRecord(damage=f"{path}: unreadable ({error})")
 
 
-def _parse_record(document: Any) -> Record:  # noqa: ANN401 - JSON
+def _parse_record(document: Any) -> SetupRecord:  # noqa: ANN401 - JSON
     if not isinstance(document, dict) or not isinstance(document.get("files", {}), dict):
         raise ValueError("not a record")  # noqa: TRY004 - the content is damaged, like broken JSON
     files = {str(path): str(digest) for path, digest in document.get("files", {}).items()}
     was_on = document.get("was_on")
-    return Record(
+    return SetupRecord(
         text=str(document.get("record") or ""),
         files=files,
         was_on=was_on if isinstance(was_on, bool) else None,

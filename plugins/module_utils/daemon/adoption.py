@@ -35,7 +35,7 @@ def facts(errors: list[str]) -> dict[str, Any]:
     """Return the section `adoption` of the host's facts. Only files are read."""
     found: dict[str, Any] = {"recorded": as_found.record_path().exists()}
     try:
-        record = as_found.read() or as_found.Record()
+        record = as_found.read() or as_found.HostAsFound()
         found["moved"] = record.moved
         found["dependent_osds"] = dependent_osds(record)
         found["other_units"] = _other_units()
@@ -56,8 +56,8 @@ def record_files() -> list[managed_file.ManagedFile]:
         *Path(cluster.CONF).parent.glob("*keyring"),
         *found_daemons.DATA.glob("*/*/keyring"),
     )
-    ours = dependent_osds(as_found.Record())  # an earlier release has left their drop-ins
-    record = as_found.Record(
+    ours = dependent_osds(as_found.HostAsFound())  # an earlier release has left their drop-ins
+    record = as_found.HostAsFound(
         daemons={name: uuid for name, uuid in daemons().items() if name not in ours},
         keyrings=sorted(map(str, keyrings)),
         links=links(),
@@ -77,7 +77,7 @@ def files_without(moved: Mapping[str, Mapping[str, str]]) -> list[managed_file.M
     An option is removed only if it has the same value in ceph.conf and in `moved`. Return [] if
     there is nothing to remove.
     """
-    text, record = managed_file.read(cluster.CONF), as_found.read() or as_found.Record()
+    text, record = managed_file.read(cluster.CONF), as_found.read() or as_found.HostAsFound()
     there = ceph_conf.parse(text)
     going = {
         section: dict(options.items() & there.get(section, {}).items())
@@ -111,7 +111,7 @@ def links() -> list[str]:
     return sorted(map(str, unit_states.ETC.glob("*.wants/ceph*")))
 
 
-def dependent_osds(record: as_found.Record) -> list[str]:
+def dependent_osds(record: as_found.HostAsFound) -> list[str]:
     """List the OSDs that need our systemd drop-in to start.
 
     There are two cases:

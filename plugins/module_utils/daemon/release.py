@@ -68,7 +68,7 @@ def changes(returning: Sections, *, mons_changed: bool) -> Changes:
     Its ceph.conf and its keyrings then stay unchanged.
     """
     record = as_found.read()
-    osds = adoption.dependent_osds(record or as_found.Record())
+    osds = adoption.dependent_osds(record or as_found.HostAsFound())
     files, remove = [], [*_unit_files(osds), *_service_files()]
     if record:
         new = adoption.daemons().keys() - record.daemons.keys()
@@ -155,7 +155,7 @@ def _services_started_by_us() -> Iterator[str]:
         yield "ceph-crash.service"
 
 
-def _added_keyrings(record: as_found.Record, new: Collection[str]) -> Iterator[Path]:
+def _added_keyrings(record: as_found.HostAsFound, new: Collection[str]) -> Iterator[Path]:
     """Yield the paths of the keyrings that were added after the adoption and must be deleted.
 
     The admin keyring always stays if this host may have the only copy. There are two such cases:
@@ -170,7 +170,7 @@ def _added_keyrings(record: as_found.Record, new: Collection[str]) -> Iterator[P
             yield Path(path)
 
 
-def _added_links(record: as_found.Record, new: Collection[str]) -> Iterator[Path]:
+def _added_links(record: as_found.HostAsFound, new: Collection[str]) -> Iterator[Path]:
     """Yield the systemd symlinks that were added after the adoption and may be deleted.
 
     These symlinks enable units at boot. The following units stay enabled:

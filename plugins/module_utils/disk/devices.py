@@ -52,7 +52,7 @@ def collect(timeout: float, errors: list[str] | None = None) -> list[Device]:
     return devices
 
 
-def _add_udev_facts(devices: Sequence[Device], records: Mapping[str, udev.Record]) -> None:
+def _add_udev_facts(devices: Sequence[Device], records: Mapping[str, udev.UdevEntry]) -> None:
     links = udev.links_by_target(link for entry in records.values() for link in entry.links)
     unsafe = udev.ambiguous_links(records.values())
     for device in devices:

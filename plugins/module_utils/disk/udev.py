@@ -25,7 +25,7 @@ _FROM_CONTENT = "lvm-pv-uuid-"
 
 
 @dataclass(frozen=True)
-class Record:
+class UdevEntry:
     """What udev knows about a device; `known` is false if udev has no entry for it."""
 
     known: bool = False
@@ -33,16 +33,16 @@ class Record:
     properties: Mapping[str, str] = field(default_factory=dict)
 
 
-def read_record(number: str) -> Record:
+def read_record(number: str) -> UdevEntry:
     """Read udev's entry for a device number such as 8:16."""
     try:
         raw = (DATABASE / f"b{number}").read_bytes()
     except OSError:
-        return Record()
+        return UdevEntry()
     return parse(raw.decode("utf-8", "backslashreplace"))
 
 
-def parse(text: str) -> Record:
+def parse(text: str) -> UdevEntry:
     links, properties = [], {}
     for line in text.splitlines():
         if line.startswith("S:"):
@@ -50,7 +50,7 @@ def parse(text: str) -> Record:
         elif line.startswith("E:"):
             name, _sign, value = line[2:].partition("=")
             properties[name] = value
-    return Record(known=True, links=tuple(links), properties=properties)
+    return UdevEntry(known=True, links=tuple(links), properties=properties)
 
 
 def links_by_target(udev_links: Iterable[str]) -> dict[str, tuple[str, ...]]:
@@ -76,7 +76,7 @@ def _is_printable(link: str) -> bool:
     return link.isprintable()
 
 
-def ambiguous_links(records: Iterable[Record]) -> frozenset[str]:
+def ambiguous_links(records: Iterable[UdevEntry]) -> frozenset[str]:
     """Return the symlinks that udev lists for more than one device.
 
     These symlinks are unreliable: udev may point them to a different device at any time.

@@ -189,7 +189,7 @@ def _check_and_prepare(
 
 
 def _prepare(
-    plan: prepare_orders.Plan, record: prepare_records.Record, fsid: str, lock: int
+    plan: prepare_orders.Plan, record: prepare_records.PrepareRecord, fsid: str, lock: int
 ) -> str:
     try:
         for number in range(plan.count):
@@ -201,7 +201,9 @@ def _prepare(
     return f"ceph-volume left {missing}" if missing else ""
 
 
-def _command(plan: prepare_orders.Plan, number: int, record: prepare_records.Record) -> list[str]:
+def _command(
+    plan: prepare_orders.Plan, number: int, record: prepare_records.PrepareRecord
+) -> list[str]:
     """Create the logical volumes that one OSD needs, and return ceph-volume's arguments."""
     if plan.mode == "raw":
         return ceph_volume_commands.raw(plan.order)
@@ -211,7 +213,7 @@ def _command(plan: prepare_orders.Plan, number: int, record: prepare_records.Rec
 
 
 def _describe_missing_osds(
-    plan: prepare_orders.Plan, record: prepare_records.Record, fsid: str
+    plan: prepare_orders.Plan, record: prepare_records.PrepareRecord, fsid: str
 ) -> str:
     """Describe the planned OSDs that ceph-volume did not create. Return "" if all exist.
 

@@ -32,7 +32,7 @@ _NEW_VOLUME = re.compile(r"\blvcreate .{0,200}?-n (osd-[a-z]+-[0-9a-f-]{36}) (\S
 
 
 @dataclass(frozen=True)
-class Record:
+class PrepareRecord:
     """One attempt to create OSDs on one device.
 
     - `by_id`, `size`: the device's stable path and its size. A later run recognizes the device
@@ -86,9 +86,9 @@ class Record:
 
 def write(  # noqa: PLR0913 - the fields of a record
     by_id: str, device: str, size: int, fsid: str, mode: str, *, epoch: int = 0
-) -> Record:
+) -> PrepareRecord:
     """Record an attempt to prepare a device, sync the record to disk, and return it."""
-    record = Record(str(uuid.uuid4()), by_id, device, size, fsid, mode, epoch)
+    record = PrepareRecord(str(uuid.uuid4()), by_id, device, size, fsid, mode, epoch)
     managed_file.write(
         managed_file.ManagedFile(str(record.path), json.dumps(asdict(record)), 0o600)
     )
@@ -96,7 +96,7 @@ def write(  # noqa: PLR0913 - the fields of a record
     return record
 
 
-def delete(record: Record) -> None:
+def delete(record: PrepareRecord) -> None:
     """Delete the record of an OSD preparation, and the saved output of ceph-volume.
 
     The output is removed first, because it can only be found through the record.
@@ -107,15 +107,15 @@ def delete(record: Record) -> None:
     _sync_folder()
 
 
-def all_records() -> list[Record]:
+def all_records() -> list[PrepareRecord]:
     """Read the records of all unfinished OSD preparations. Skip invalid files."""
     return [record for path in sorted(FOLDER.glob("*.json")) for record in _read(path)]
 
 
-def _read(path: Path) -> Iterable[Record]:
+def _read(path: Path) -> Iterable[PrepareRecord]:
     try:
         document = json.loads(managed_file.read(str(path)))
-        yield Record(
+        yield PrepareRecord(
             name=path.stem,
             by_id=str(document["by_id"]),
             device=str(document["device"]),

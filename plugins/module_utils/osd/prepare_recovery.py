@@ -61,7 +61,7 @@ class Map(Protocol):
         """Remove the OSD with `osd purge-new`. Ceph refuses if the OSD has ever been up."""
 
 
-def recover_attempt(record: prepare_records.Record, osd_map: Map) -> str:
+def recover_attempt(record: prepare_records.PrepareRecord, osd_map: Map) -> str:
     """Complete or clean up one recorded OSD preparation. Return a message with the outcome."""
     uuids = record.uuids()
     _wait_for_processes(uuids)
@@ -92,7 +92,7 @@ def _read_osd_map(uuids: Collection[str], osd_map: Map) -> dict[str, prepare_ver
     return osd_map.known()
 
 
-def inspect_device(record: prepare_records.Record) -> prepare_verdict.Found:
+def inspect_device(record: prepare_records.PrepareRecord) -> prepare_verdict.Found:
     """Inspect the device on which an earlier attempt tried to create an OSD.
 
     If the device's size has changed since the attempt, we assume that it is a different disk.
@@ -221,7 +221,7 @@ def _processes(uuids: Collection[str]) -> Iterator[str]:
                 yield f"{os.path.basename(words[0])} ({path.parent.name})"  # noqa: PTH119
 
 
-def recover(fsid: str, osd_map: Map, records: Sequence[prepare_records.Record]) -> list[str]:
+def recover(fsid: str, osd_map: Map, records: Sequence[prepare_records.PrepareRecord]) -> list[str]:
     """Complete or clean up each recorded OSD preparation of the given cluster.
 
     Return one message for each, with the outcome or the error. An error does not stop the rest.

@@ -35,7 +35,7 @@ _TAG = "ceph.osd_fsid="
 
 
 def destroy_unfinished(
-    record: prepare_records.Record, osds_in_map: Mapping[str, prepare_verdict.Known]
+    record: prepare_records.PrepareRecord, osds_in_map: Mapping[str, prepare_verdict.Known]
 ) -> prepare_verdict.Verdict:
     """Destroy the volumes of unfinished OSDs. The result lists the OSDs to purge from Ceph."""
     uuids = record.uuids()

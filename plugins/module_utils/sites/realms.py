@@ -17,7 +17,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites impor
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.records import (
     GROUP,
     REALM,
-    Work,
+    SiteRecorder,
 )
 
 if TYPE_CHECKING:
@@ -36,7 +36,7 @@ def ensure_realm(
     admin: Admin, records: Records, entry: Mapping[str, Any], given: Keys | None
 ) -> None:
     """Create or pull the realm, and store its keys. `given` are the keys that the user chose."""
-    work, found = Work(records, REALM, entry), admin.find("realm", "get")
+    work, found = SiteRecorder(records, REALM, entry), admin.find("realm", "get")
     if not found and work.was_finished and restoring.realm(admin, records.groups_of(admin.realm)):
         found = admin.find("realm", "get")
     used = realm_keys.in_use(admin) if found else None
@@ -96,7 +96,7 @@ def ensure_group(admin: Admin, records: Records, entry: Mapping[str, Any]) -> No
         return admin.note("zonegroup", "create")
     if not realm:
         raise HostError(f"its realm {admin.realm} is not there")
-    work, found = Work(records, GROUP, entry), admin.find("zonegroup", "get")
+    work, found = SiteRecorder(records, GROUP, entry), admin.find("zonegroup", "get")
     if not found and work.was_finished and restoring.group(admin):
         found = admin.find("zonegroup", "get")
     if found and found["realm_id"] != realm["id"]:

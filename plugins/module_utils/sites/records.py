@@ -65,7 +65,7 @@ class Records:
         ]
 
 
-class Work:
+class SiteRecorder:
     """Updates the stored record of one realm, zone group or zone while we create or change it."""
 
     def __init__(self, records: Records, kind: str, entry: Mapping[str, Any]) -> None:

@@ -19,7 +19,10 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites impor
     restoring,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.periods import Period
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.records import ZONE, Work
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.records import (
+    ZONE,
+    SiteRecorder,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
@@ -37,7 +40,7 @@ def ensure_zone(admin: Admin, records: Records, entry: Raw, given: Keys | None) 
     group, zone = admin.find("zonegroup", "get"), admin.find("zone", "get")
     if admin.check and not (group and zone):
         return admin.note("zone", "create")
-    work = Work(records, ZONE, entry)
+    work = SiteRecorder(records, ZONE, entry)
     if not zone and work.was_finished and _restore(admin, records, entry, given):
         group, zone = admin.find("zonegroup", "get"), admin.find("zone", "get")
     if not zone:

@@ -6,7 +6,7 @@ from orchestrator.ansible.events import Progress
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import MgrStep, Plan
 from orchestrator.reconcile import Result
-from orchestrator.report.record import Ending, Record
+from orchestrator.report.record import Ending, RunRecord
 from orchestrator.report.recorder import Recorder
 from tests.fakes import facts as fakes
 from tests.fakes import reports
@@ -38,7 +38,7 @@ def progress(run: str, playbook: str = "facts.yml") -> Progress:
     return Progress(run=run, playbook=playbook, kind="task")
 
 
-def recorder() -> tuple[Recorder, ProgressView, list[Record]]:
+def recorder() -> tuple[Recorder, ProgressView, list[RunRecord]]:
     view, written = ProgressView(), []
     return Recorder(view, written.append, lambda: NOW, lambda: None), view, written
 

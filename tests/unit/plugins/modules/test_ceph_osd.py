@@ -128,7 +128,7 @@ def test_impossible_wishes_are_refused(monkeypatch: pytest.MonkeyPatch) -> None:
 class Host:
     def __init__(self) -> None:
         self.looks = {"/dev/sdb": look("/dev/sdb"), "/dev/sdc": look("/dev/sdc", size=0)}
-        self.records: list[prepare_records.Record] = []
+        self.records: list[prepare_records.PrepareRecord] = []
         self.prepared: list[str] = []
         self.failure = ""
 
@@ -152,7 +152,7 @@ def host(monkeypatch: pytest.MonkeyPatch) -> Host:
     def asked(parameters: dict[str, Any]) -> Iterator[str]:
         yield parameters["cleaner_key"]
 
-    def recover(_fsid: str, osds: str, records: list[prepare_records.Record]) -> list[str]:
+    def recover(_fsid: str, osds: str, records: list[prepare_records.PrepareRecord]) -> list[str]:
         assert osds == "AQB"
         host.records = []
         return [f"{record.by_id}: cleared away" for record in records]
@@ -191,7 +191,7 @@ def test_a_failed_device_is_listed_as_refused(run, host) -> None:
 
 
 def test_check_mode_changes_nothing(run, host) -> None:
-    host.records = [prepare_records.Record("x", "/dev/sdz", "/dev/sdz", 1, FSID)]
+    host.records = [prepare_records.PrepareRecord("x", "/dev/sdz", "/dev/sdz", 1, FSID)]
     result = run(ceph_osd, check=True, fsid=FSID, devices=DEVICES)
     assert (result["changed"], result["blank"], host.prepared) == (True, ["/dev/sdb"], [])
     assert result["unfinished"][0]["by_id"] == "/dev/sdz"
@@ -199,7 +199,7 @@ def test_check_mode_changes_nothing(run, host) -> None:
 
 
 def test_interrupted_attempts_are_always_cleaned_up(run, host) -> None:
-    host.records = [prepare_records.Record("x", "/dev/sdz", "/dev/sdz", 1, FSID)]
+    host.records = [prepare_records.PrepareRecord("x", "/dev/sdz", "/dev/sdz", 1, FSID)]
     result = run(ceph_osd, fsid=FSID, devices=[], **KEYS)
     assert (result["changed"], result["settled"]) == (True, ["/dev/sdz: cleared away"])
     assert result["unfinished"] == []

@@ -53,8 +53,8 @@ class Machine:
         monkeypatch.setattr(devices, "_read_head", self.head)
         monkeypatch.setattr(child, "call_for_each", self.each)
 
-    def record(self, number: str) -> udev.Record:
-        return udev.Record(known=True, properties=self.properties.get(number, {}))
+    def record(self, number: str) -> udev.UdevEntry:
+        return udev.UdevEntry(known=True, properties=self.properties.get(number, {}))
 
     def ask(self, path: str, seconds: float) -> None:
         self.asked.append(path)
@@ -183,7 +183,7 @@ def test_a_hanging_device_is_given_up_after_its_time_limit(
     good.write_bytes(b"\0" * 4096)
     nodes = [node("a", path=str(hanging)), node("b", path=str(good))]
     monkeypatch.setattr(lsblk, "_lsblk", lambda: json.dumps({"blockdevices": nodes}))
-    monkeypatch.setattr(udev, "read_record", lambda _number: udev.Record(known=True))
+    monkeypatch.setattr(udev, "read_record", lambda _number: udev.UdevEntry(known=True))
     monkeypatch.setattr(probe, "read_signatures", lambda _path: probe.Content())
     slow, fine = devices.collect(0.3)
     assert slow.error == "no answer within 0.3 s"

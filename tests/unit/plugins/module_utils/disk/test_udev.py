@@ -49,7 +49,7 @@ def test_the_most_stable_name_is_chosen(links: list[str], expected: str) -> None
 
 
 def test_a_name_that_two_devices_claim_is_not_stable() -> None:
-    unsafe = udev.ambiguous_links([udev.Record(links=(WWN, ATA)), udev.Record(links=(WWN,))])
+    unsafe = udev.ambiguous_links([udev.UdevEntry(links=(WWN, ATA)), udev.UdevEntry(links=(WWN,))])
     assert unsafe == {WWN}
     assert udev.stable_name("/dev/sda", [WWN, ATA], unsafe) == ATA
 

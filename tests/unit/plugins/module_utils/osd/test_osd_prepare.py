@@ -81,7 +81,7 @@ class Host:
         yield
         self.kept.append(())
 
-    def settle(self, record: prepare_records.Record, _osds: object) -> str:
+    def settle(self, record: prepare_records.PrepareRecord, _osds: object) -> str:
         assert self.kept[-1:] == [()]  # what it clears away must not be held
         self.settled.append(record.name)
         prepare_records.delete(record)
@@ -217,7 +217,7 @@ def test_unfinished_osds_of_ours_are_recognised(
     unfinished: bool,  # noqa: FBT001
 ) -> None:
     prepare_records.write("/dev/sdb", "/dev/sdb", 1, FSID, "raw")
-    monkeypatch.setattr(prepare_records.Record, "uuids", lambda _record: uuids)
+    monkeypatch.setattr(prepare_records.PrepareRecord, "uuids", lambda _record: uuids)
     seen = blank.Look("/dev/sdb", "/dev/sdb", label=bluestore_label.parse(label(meta)))
     assert osd_prepare.is_unfinished(seen) is unfinished
 

@@ -12,7 +12,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import 
 
 Share = osd_volumes.Share
 OSD = "11111111-0000-4000-8000-000000000001"
-RECORD = prepare_records.Record("x", "/dev/sdb", "/dev/sdb", 1, "f", "volume")
+RECORD = prepare_records.PrepareRecord("x", "/dev/sdb", "/dev/sdb", 1, "f", "volume")
 
 
 class Lvm:

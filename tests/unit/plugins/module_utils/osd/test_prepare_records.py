@@ -33,7 +33,7 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path / "prepare"
 
 
-def record() -> prepare_records.Record:
+def record() -> prepare_records.PrepareRecord:
     return prepare_records.write("/dev/disk/by-id/x", "/dev/sdb", 6 << 30, FSID, "raw")
 
 
@@ -85,5 +85,5 @@ def test_files_that_are_no_records_are_skipped(folder: Path, text: str) -> None:
 def test_the_device_is_found_by_its_link(tmp_path: Path) -> None:
     (tmp_path / "sdc").touch()
     (tmp_path / "link").symlink_to(tmp_path / "sdc")
-    moved = prepare_records.Record("x", str(tmp_path / "link"), "/dev/sdb", 1, FSID)
+    moved = prepare_records.PrepareRecord("x", str(tmp_path / "link"), "/dev/sdb", 1, FSID)
     assert moved.device_now() == str(tmp_path / "sdc")

@@ -99,8 +99,8 @@ def test_unfinished_osds_are_zapped_by_their_uuid(
 
     monkeypatch.setattr(program, "run", run)
     monkeypatch.setattr(prepare_orders, "list_lvm_osds", lambda: [osd, other])
-    monkeypatch.setattr(prepare_records.Record, "uuids", lambda _record: (UUID,))
-    record = prepare_records.Record("x", "/dev/sdb", "/dev/sdb", 1, "f", mode)
+    monkeypatch.setattr(prepare_records.PrepareRecord, "uuids", lambda _record: (UUID,))
+    record = prepare_records.PrepareRecord("x", "/dev/sdb", "/dev/sdb", 1, "f", mode)
     known = {UUID: prepare_verdict.Known(4, new=True), OTHER: prepare_verdict.Known(9, new=True)}
     verdict = prepare_volumes.destroy_unfinished(record, known)
     assert (verdict.purge, verdict.dead) == ((4,), (UUID,))
@@ -147,11 +147,13 @@ def test_a_complete_osd_that_ceph_does_not_know_is_kept(
 
     monkeypatch.setattr(program, "run", run)
     monkeypatch.setattr(prepare_orders, "list_lvm_osds", lambda: [osd])
-    monkeypatch.setattr(prepare_records.Record, "uuids", lambda _record: (UUID,))
-    monkeypatch.setattr(prepare_records.Record, "groups", lambda _record: ("ceph-a",))
-    monkeypatch.setattr(prepare_records.Record, "volumes", lambda _record: ("ceph-a/osd-block-1",))
+    monkeypatch.setattr(prepare_records.PrepareRecord, "uuids", lambda _record: (UUID,))
+    monkeypatch.setattr(prepare_records.PrepareRecord, "groups", lambda _record: ("ceph-a",))
+    monkeypatch.setattr(
+        prepare_records.PrepareRecord, "volumes", lambda _record: ("ceph-a/osd-block-1",)
+    )
     verdict = prepare_volumes.destroy_unfinished(
-        prepare_records.Record("x", "/dev/sdb", "/dev/sdb", 1, "f", "batch"), {}
+        prepare_records.PrepareRecord("x", "/dev/sdb", "/dev/sdb", 1, "f", "batch"), {}
     )
     assert (verdict.purge, verdict.dead) == ((), ())
     assert {argv[0] for argv in ran} == {"lvs", "pvs"}
