@@ -20,6 +20,9 @@ Other kinds have pages of their own, such as [CephBlockPool](kinds/CephBlockPool
 | **as is** | only the value in the table is possible; with another value you get a warning |
 | no | it has no effect, and you get a warning |
 
+In Kubernetes, `network.provider: multus` and `volumeClaimTemplates` directly in `storage` or in a
+node [block the plan](troubleshooting.md#notbuiltyet), because it is not safe to ignore them.
+
 A field that does not exist gives a warning too, with the name of the closest field that exists. If
 it could choose disks or hosts, the manifest is refused
 ([decision 5](decisions/0005-unknown-fields.md)). A mistake in a field that has no effect on hosts
@@ -44,8 +47,8 @@ PAGES = {
     "logCollector": "services.md#logs",
     "mgr": "configuration.md#mgr-modules",
     "mon": "operations.md#mons",
-    "monitoring": "configuration.md#mgr-modules",
-    "network": "operations.md#mons",
+    "monitoring": "monitoring.md",
+    "network": "networks.md",
     "placement": "placement.md",
     "removeOSDsIfOutAndSafeToRemove": "kubernetes-objects.md#osds-that-are-gone-for-good",
     "resources": "services.md#resources",

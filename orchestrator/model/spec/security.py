@@ -16,7 +16,7 @@ class KeyPolicy(Section):
 
 
 class CsiKeyPolicy(KeyPolicy):
-    keep_prior_key_count_max: Annotated[int, Field(ge=0, le=10)] = 0
+    keep_prior_key_count_max: Annotated[int, Field(ge=0, le=10)] | None = None
 
 
 class Cephx(Section):

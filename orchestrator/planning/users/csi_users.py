@@ -70,7 +70,7 @@ def _retired(spec: CephClusterSpec, cluster: Cluster | None) -> list[str]:
     field, all old users are kept, because mounted volumes may still need them.
     """
     policy = spec.security.cephx.csi
-    if not (cluster and rotation(spec) and "keep_prior_key_count_max" in policy.model_fields_set):
+    if not (cluster and rotation(spec) and policy.keep_prior_key_count_max is not None):
         return []
     return [
         users[number]
