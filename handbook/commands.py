@@ -1,5 +1,6 @@
 """Makes the page about all commands and options from click's definitions."""
 
+import re
 from collections.abc import Iterator
 from typing import Any
 
@@ -22,6 +23,16 @@ Usage: orchestrator plan [OPTIONS]
 | command | what it does |
 |---|---|
 """
+PASSWORDS = """
+## Options for passwords
+
+They work [as in Ansible](connecting.md#passwords).
+
+| option | meaning |
+|---|---|
+"""
+PASSWORD_ROW = re.compile(r"^\| [^|]*`--[a-z-]+-pass(?:word-file)?`.*\n", re.MULTILINE)
+PASSWORD_LINK = "| `--ask-pass` and others | See [passwords](#options-for-passwords). |\n"
 EXIT_CODES = """
 ## Exit codes
 
@@ -48,7 +59,14 @@ def page(group: click.Group) -> str:
         for name, command in found.items()
     ]
     parts = [_command(command, name, context) for name, command in found.items()]
-    return HEAD + "".join(rows) + "".join(parts) + EXIT_CODES
+    passwords = dict.fromkeys(PASSWORD_ROW.findall("".join(parts)))
+    return "".join([HEAD, *rows, *map(_link_passwords, parts), PASSWORDS, *passwords, EXIT_CODES])
+
+
+def _link_passwords(section: str) -> str:
+    """Replace the options for passwords, which most commands share, with one link."""
+    rest, removed = PASSWORD_ROW.subn("", section)
+    return rest + PASSWORD_LINK if removed else rest
 
 
 def _leaves(group: click.Group, prefix: str = "") -> Iterator[tuple[str, click.Command]]:

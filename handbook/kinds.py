@@ -11,9 +11,7 @@ PAGE = """\
 
 {kind.about}
 
-The orchestrator makes what such an object describes.
-
-Its `apiVersion` is `{kind.api_version}`. It has the namespace of its `CephCluster`, and on hosts it
+Its `apiVersion` is `{kind.api_version}`. {namespace}, and on hosts it
 is in one of the [files of the manifest](../files.md).{blocks}
 
 Paths are below `spec`. `[]` stands for any element of a list, `*` for any key of a map. `null`
@@ -24,6 +22,8 @@ If you set a field that has no effect, a warning or the plan names it.
 | field | type | default | has an effect | meaning |
 |---|---|---|---|---|
 {rows}"""
+OWN_NAMESPACE = "It has the namespace of its `CephCluster`"
+ANY_NAMESPACE = "It may be in any namespace"
 BLOCKS = " In Kubernetes a cluster is not deleted while it has one."
 
 
@@ -35,6 +35,7 @@ def pages() -> dict[str, str]:
 def _page(kind: Kind) -> str:
     return PAGE.format(
         kind=kind,
+        namespace=ANY_NAMESPACE if kind.cluster_namespace else OWN_NAMESPACE,
         blocks=BLOCKS if kind.blocks_deletion else "",
         rows="".join(_row(kind, one) for one in fields(kind.spec)) if kind.spec else "",
     )

@@ -1,5 +1,5 @@
-# One pass, as docs/images/pass.svg draws it: `make reference`. Places are column and row.
-title: "One pass: from the manifest to the hosts, and facts back"
+# One round, as docs/images/pass.svg draws it: `make reference`. Places are column and row.
+title: "One round: from the manifest to the hosts, and facts back"
 boxes:
   manifest: {at: [0, 0], kind: world, text: [cluster.yaml, Rook's CephCluster]}
   spec: {at: [1, 0], kind: value, text: [spec, parsed and checked once]}
@@ -25,7 +25,7 @@ arrows:
   - from: hosts
     to: facts
     via: [[1, 2]]
-    text: every run ends with a look at the hosts; the next pass plans again, until nothing is left
+    text: every run ends with a look at the hosts; the next round plans again, until nothing is left
 legend:
   pure: pure, no client, clock or file
   value: values

@@ -93,6 +93,20 @@ def test_a_command_is_shown_with_its_options_and_their_defaults() -> None:
     assert "secret" not in page
 
 
+@pytest.mark.parametrize(
+    ("page", "words"),
+    [
+        # A reader who copied a default of 0 would remove the users of mounted volumes.
+        ("manifest.md", "keepPriorKeyCountMax` | integer, 0 to 10 |  |"),
+        ("kinds/ObjectBucketClaim.md", "It may be in any namespace"),
+        ("kinds/CephClient.md", "It has the namespace of its `CephCluster`"),
+        ("commands.md", "`--vault-password-file`"),
+    ],
+)
+def test_the_reference_says_it_once(page: str, words: str) -> None:
+    assert (DOCS / page).read_text().count(words) == 1
+
+
 def test_a_decision_has_the_number_of_its_file(tmp_path: Path) -> None:
     (tmp_path / "0007-x.md").write_text("# 8. Wrong\n")
     with pytest.raises(ValueError, match=r"0007-x\.md: the first line is"):
