@@ -92,10 +92,16 @@ def outage(host: Host, daemon: Daemon, why: str) -> Reason:
         text = (
             f"{daemon.name} does not serve: {why}: kubectl get pods -l app=rook-ceph-{daemon.type}"
         )
-        return Reason(code="NotServing", message=text, transient=True)
+        return Reason(code="NotServing", subject=daemon.subject, message=text, transient=True)
     log = supervisor.log_command(host, daemon.type, daemon.id)
     text = f"{daemon.name} runs and does not serve: {why}: {log}"
-    return Reason(code="NotServing", host=host.name, message=text, transient=not daemon.stuck)
+    return Reason(
+        code="NotServing",
+        subject=daemon.subject,
+        host=host.name,
+        message=text,
+        transient=not daemon.stuck,
+    )
 
 
 def other_outages(facts: Facts, told: Sequence[Reason]) -> Iterator[Reason]:
