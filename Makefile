@@ -41,7 +41,7 @@ LINTERS := ruff format mypy mypy-plugins imports yaml ansible docs
 QUICK_LINTERS := $(filter-out lint-ansible,$(LINTERS:%=lint-%))
 
 .PHONY: help demo demo-kubernetes demo-down test test-fast test-hosts test-kubernetes test-long lint bench molecule \
-  reliability test-oldest format crds docs reference picture clean clean-cache packages venv kubernetes \
+  reliability test-oldest test-parts format crds docs reference picture clean clean-cache packages venv kubernetes \
   test-packaging-after-kubernetes $(LINTERS:%=lint-%)
 
 help: ## show this list
@@ -83,11 +83,19 @@ test-hosts:
 	pytest -m 'not long' --numprocesses $(LABS) --dist loadgroup tests/e2e
 
 # Many long tests go on with the cluster that a short one has left, so the short ones run too.
-test-long: venv ## run all tests, also the slow ones with more cases and old versions
+test-long: venv ## run all tests, also the slow ones; or one part of them with PART=upgrades
+	@python -m tests.parts $(PART) >/dev/null
 	@$(MAKE) packages PACKAGES='$(TEST_PACKAGES) $(LONG_TEST_PACKAGES) $(KUBERNETES_PACKAGES)'
 	@$(TOGETHER) $(IMAGES) kubernetes
+ifdef PART
+	python -m tests.parts $(PART) | xargs --delimiter '\n' pytest -m '' --numprocesses $(LABS) --dist loadgroup
+else
 	pytest -m '' --numprocesses $(LABS) --dist loadgroup
 	@$(MAKE) test-oldest
+endif
+
+test-parts: ## list the parts of test-long
+	@$(PYTHON) -m tests.parts
 
 reliability: ## run the fault matrix, and write its results into docs/speed.md
 	@$(TOGETHER) venv $(IMAGES)
