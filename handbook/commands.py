@@ -32,7 +32,7 @@ They work [as in Ansible](connecting.md#passwords).
 |---|---|
 """
 PASSWORD_ROW = re.compile(r"^\| [^|]*`--[a-z-]+-pass(?:word-file)?`.*\n", re.MULTILINE)
-PASSWORD_LINK = "| `--ask-pass` and others | See [passwords](#options-for-passwords). |\n"
+LINK_ROW = "| `--ask-pass` and others | See [passwords](#options-for-passwords). |\n"
 EXIT_CODES = """
 ## Exit codes
 
@@ -66,7 +66,7 @@ def page(group: click.Group) -> str:
 def _link_passwords(section: str) -> str:
     """Replace the options for passwords, which most commands share, with one link."""
     rest, removed = PASSWORD_ROW.subn("", section)
-    return rest + PASSWORD_LINK if removed else rest
+    return rest + LINK_ROW if removed else rest
 
 
 def _leaves(group: click.Group, prefix: str = "") -> Iterator[tuple[str, click.Command]]:
