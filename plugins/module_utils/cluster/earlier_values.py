@@ -20,14 +20,14 @@ if TYPE_CHECKING:
         CephClient,
     )
 
-    Record = Mapping[str, Any]
+    EarlierRecord = Mapping[str, Any]
 
 _TOPIC = "earlier/"
 PREFIX = f"{intents.PREFIX}{_TOPIC}"
 
 
 def noted(
-    record: Record, current: Mapping[str, object], wanted: Mapping[str, object]
+    record: EarlierRecord, current: Mapping[str, object], wanted: Mapping[str, object]
 ) -> dict[str, Any]:
     """Return the record that must be stored before the settings get the `wanted` values.
 
@@ -45,17 +45,19 @@ def noted(
     return {**record, "values": values} if values else dict(record)
 
 
-def without(record: Record, names: Collection[str]) -> dict[str, Any]:
+def without(record: EarlierRecord, names: Collection[str]) -> dict[str, Any]:
     values = {name: entry for name, entry in record.get("values", {}).items() if name not in names}
     return {**record, "values": values} if "values" in record else dict(record)
 
 
-def read(client: CephClient) -> dict[str, Record]:
+def read(client: CephClient) -> dict[str, EarlierRecord]:
     stored = intents.parse(client.command("config-key dump", key=PREFIX))
     return {name.removeprefix(_TOPIC): record for name, record in stored.items()}
 
 
-def write(client: CephClient, before: Mapping[str, Record], after: Mapping[str, Record]) -> None:
+def write(
+    client: CephClient, before: Mapping[str, EarlierRecord], after: Mapping[str, EarlierRecord]
+) -> None:
     """Store the records that have changed, all at the same time."""
     due = [
         ("config-key set", {"key": f"{PREFIX}{scope}", "inbuf": json.dumps(record).encode()})
