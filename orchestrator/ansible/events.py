@@ -16,7 +16,7 @@ from orchestrator.ansible import error_messages
 from orchestrator.ansible.differences import secret_changes_summary, task_differences
 from orchestrator.model.facts import Lock
 from orchestrator.model.names import HostName
-from orchestrator.model.outcome import Difference, Failure, Outcome
+from orchestrator.model.outcome import Cause, Difference, Failure, Outcome
 
 FACTS_MODULE = "ceph_host_info"
 READY_MODULE = "ceph_ready_info"
@@ -64,6 +64,7 @@ class Fold:
     check: bool = False
     reports: dict[HostName, Mapping[str, Any]] = field(default_factory=dict)
     failures: dict[HostName, Failure] = field(default_factory=dict)
+    causes: dict[HostName, list[Cause]] = field(default_factory=dict)
     changed: int = 0
     lost: frozenset[str] = frozenset()
     holder: Lock | None = None
@@ -82,6 +83,8 @@ class Fold:
             self.awaited.pop(HostName(str(data.get("host"))), None)
         if event.get("event") == "playbook_on_stats":
             self._read_totals(data)
+        if kind and (causes := _causes(data.get("res") or {})):
+            self.causes.setdefault(HostName(str(data.get("host"))), []).extend(causes)
         if kind is None or data.get("ignore_errors"):
             return None
         if kind != "failed" and str(data.get("task", "")).startswith(ARGUMENT_CHECK):
@@ -140,6 +143,7 @@ class Fold:
             task=str(data.get("task", "")),
             message=failure_message(result),
             unreachable=kind == "unreachable",
+            causes=tuple(dict.fromkeys(self.causes.get(host, ()))),
         )
 
     def _progress(self, kind: str, data: Mapping[str, Any]) -> Progress:
@@ -187,6 +191,22 @@ class Fold:
             holder=self.holder,
             differences=tuple(self.differences),
         )
+
+
+def _causes(result: Mapping[str, Any]) -> list[Cause]:
+    """Read the `failures` of a module. If `no_log` hides them, its role sets `ROLE_failures`."""
+    noted = (result.get("ansible_facts") or {}).items()
+    lists = (
+        result.get("failures"),
+        *(value for name, value in noted if name.endswith("_failures")),
+    )
+    return [
+        Cause(entry["object"], entry["code"], entry["message"][:LONGEST_MESSAGE])
+        for entries in lists
+        if isinstance(entries, list)
+        for entry in entries
+        if isinstance(entry, Mapping)  # the module dnf has a list of texts with this name
+    ]
 
 
 def _parse_lock(raw: Mapping[str, Any]) -> Lock:

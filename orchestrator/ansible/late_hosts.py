@@ -9,10 +9,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from orchestrator.model.names import HostName
-from orchestrator.model.outcome import Outcome
-
-TOO_LATE = "the host gave no facts within"
-"""The error text that the action plugin `ceph_host_info` reports when a host times out."""
+from orchestrator.model.outcome import TOO_LATE, Outcome
 
 REMEMBERED_SECONDS = 600.0
 """How long a host keeps the shorter timeout after it has timed out.
@@ -28,7 +25,11 @@ class LateHosts:
 
     def note(self, outcome: Outcome) -> None:
         now = self.clock()
-        late = (one.host for one in outcome.unreachable if TOO_LATE in one.message)
+        late = (
+            failure.host
+            for failure in outcome.unreachable
+            if any(cause.code == TOO_LATE for cause in failure.causes)
+        )
         known = {host: until for host, until in self._until.items() if until > now}
         found = dict.fromkeys(late, now + REMEMBERED_SECONDS) | known
         self._until = {host: until for host, until in found.items() if host not in outcome.reports}

@@ -11,6 +11,7 @@ from orchestrator.cli import ending
 from orchestrator.kinds import leaving
 from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.objects import Child, Children
+from orchestrator.model.outcome import causes_of
 from orchestrator.model.plan import Plan, Reason
 from orchestrator.planner import ObjectDeletion
 
@@ -30,12 +31,9 @@ def plan(station: app.Workstation, wanted: Mapping[str, Kind]) -> Plan:
     )
     found, _ = station.plan()
     rehearsed = station.rehearse() if found.steps else ()
-    reasons = tuple(
-        Reason(code="ObjectNotDeleted", message=part)
-        for _, outcome in rehearsed
-        for failure in outcome.failures
-        for part in dict.fromkeys(failure.message.split("; "))
-    )
+    failures = [failure for _, outcome in rehearsed for failure in outcome.failures]
+    texts = [*map(str, causes_of(failures))] or [failure.message for failure in failures]
+    reasons = tuple(Reason(code="ObjectNotDeleted", message=text) for text in dict.fromkeys(texts))
     return replace(found, steps=(), blocked=reasons) if reasons else found
 
 

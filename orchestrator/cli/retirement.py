@@ -16,6 +16,7 @@ from orchestrator.cli import consent, ending, reading, stations
 from orchestrator.cli.request_options import Invocation
 from orchestrator.console import documents, plans
 from orchestrator.model.facts import Facts
+from orchestrator.model.outcome import REFUSED, causes_of
 from orchestrator.model.plan import Plan, RetirementStep
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.hosts import cluster_hosts
@@ -106,9 +107,9 @@ class _Session:
             return
         with self._view.showing(check=self._call.check):
             outcome = self.station.request(self.step, check=self._call.check)
-        for failure in outcome.failures:
-            if failure.message.startswith("refused: "):
-                _refuse(failure.message.removeprefix("refused: "))
+        for cause in causes_of(outcome.failures):
+            if cause.code == REFUSED:
+                _refuse(cause.message)
         if not outcome.ok:
             self.finish(Result(plan=Plan(), step=self.step, outcome=outcome))
 

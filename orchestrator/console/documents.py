@@ -58,6 +58,8 @@ def _change_document(change: Change) -> dict[str, Any]:
         "host": change.host,
         "reason": change.reason,
         **({"risk": change.risk} if change.risk else {}),
+        **({"object": asdict(change.object)} if change.object else {}),
+        **({"differs": list(map(asdict, change.differs))} if change.differs else {}),
     }
 
 
@@ -67,6 +69,8 @@ def _reason_document(reason: Reason) -> dict[str, Any]:
         "host": reason.host,
         "message": reason.message,
         "help": links.help_link(reason.code),
+        **({"object": asdict(reason.object)} if reason.object else {}),
+        **({"subject": str(reason.subject)} if reason.subject else {}),
     }
 
 

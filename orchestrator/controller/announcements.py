@@ -1,17 +1,13 @@
 """Turns the notes and reasons of a plan into Events, so that kubectl tells what `plan` tells."""
 
 import textwrap
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable
 from typing import Protocol
 
 from orchestrator.controller.object_changes import Raw
-from orchestrator.kinds import replicated
 from orchestrator.model.derived import grouped
-from orchestrator.model.facts import Facts
-from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Plan, Reason
 from orchestrator.stores.kubernetes.events import LONGEST_MESSAGE, NORMAL, WARNING
-from orchestrator.stores.kubernetes.objects import Found
 
 ABOUT_THE_PLAN = frozenset({"NoQuorum", "RestartsFollow"})
 """The only notes that get no Event. They say that the printed plan is not the whole work."""
@@ -54,21 +50,3 @@ def announce(tell: Tell, raw: Raw, reasons: Iterable[Reason]) -> None:
         parts = textwrap.wrap(text, LONGEST_MESSAGE - len(start), break_on_hyphens=False)
         for number, part in enumerate(parts):
             tell(raw, NORMAL if harmless else WARNING, code, start + part, f"{start}{number}")
-
-
-def notices_by_resource(
-    resources: Sequence[Found], wanted: Objects, facts: Facts
-) -> Iterator[tuple[Found, Sequence[Reason]]]:
-    """Yield the resources of one kind that have notes. Halving finds a few among thousands."""
-    kind = resources[0].kind
-    children = [resource.child for resource in resources]
-    notices = kind.plan(wanted.only(children), facts).notices
-    notices += tuple(
-        replicated.notices(Objects(cluster=wanted.cluster, children=tuple(children)), facts)
-    )
-    if notices and len(resources) == 1:
-        yield resources[0], notices
-    elif notices:
-        middle = len(resources) // 2
-        yield from notices_by_resource(resources[:middle], wanted, facts)
-        yield from notices_by_resource(resources[middle:], wanted, facts)

@@ -12,7 +12,7 @@ from orchestrator import planning
 from orchestrator.ansible import variables
 from orchestrator.condition_times import timestamp
 from orchestrator.console.progress import ProgressView
-from orchestrator.controller.announcements import Tell, announce, notices_by_resource
+from orchestrator.controller.announcements import Tell, announce
 from orchestrator.controller.logs import log
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.object_changes import cluster_view
@@ -26,7 +26,7 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.manifest import SpecError, parse_object
 from orchestrator.model.names import Fsid, ObjectKey
 from orchestrator.model.objects import Objects
-from orchestrator.model.outcome import Failure, Outcome
+from orchestrator.model.outcome import Failure, Outcome, causes_of
 from orchestrator.model.plan import ObjectPlan, ObjectStep, Plan
 from orchestrator.model.replication import Replication
 from orchestrator.model.spec import CephCluster
@@ -202,34 +202,34 @@ class ObjectPasses:
             return WAITING_SECONDS
         free = [one for one in free if self._may_go(managed, cluster, one, facts)]
         failures: tuple[Failure, ...] = ()
-        self._announce_notices(managed, valid, wanted, facts)
-        step = _plan_step(wanted, free, facts)
+        plans, own = self._plan_and_announce(managed, valid, wanted, facts)
+        step = _plan_step(cluster, plans, free, facts)
         self._show(managed, wanted, free, facts)
         if step:
             if self.view:
                 self.view.on_step(_whole_plan(wanted, free, facts), step)
             self._warn_of_risks(managed, step)
-            self._warn_of_losses(valid, step)
+            self._warn_of_losses(valid, own)
             fsid, before = step.fsid or Fsid(""), facts.upgrade
             outcome = managed.beside.apply(variables.for_step(step, facts, fsid))
             failures = outcome.failures
             facts = upgrading.mark_daemons(wanted, managed.beside.facts())
             valid, free = self._with_fresh_context(cluster, valid, free)
             wanted = replace(wanted, children=tuple(one.child for one in valid))
-            self._announce_notices(managed, valid, wanted, facts)
+            plans, own = self._plan_and_announce(managed, valid, wanted, facts)
             self._show(managed, wanted, free, facts, (step, outcome))
             upgraded = before and before != facts.upgrade
-            if not failures and (upgraded or _is_new_work(_plan_step(wanted, free, facts), step)):
+            if not failures and (
+                upgraded or _is_new_work(_plan_step(cluster, plans, free, facts), step)
+            ):
                 self._release_removed(free, facts)
                 return NEXT_PART_SECONDS  # the work that is due now is new, and has not failed
-        settled, profiles = _up_to_date_keys(valid, wanted, facts), self._profiles(valid)
+        profiles = self._profiles(valid)
         phases = {
             self._write_profile_and_status(
                 one,
                 profiles,
-                states.ready_state(one.kind, one.child, facts)
-                if one.child.key in settled
-                else states.compute_after_run(one.kind, one.child, wanted, facts, failures),
+                states.compute_after_run(one.kind, one.child, own[one.child.key], facts, failures),
             )
             for one in valid
         }
@@ -287,31 +287,29 @@ class ObjectPasses:
                 variables.for_step(step, facts, step.fsid or Fsid("")), check=True
             )
             if not outcome.ok:
-                text = "; ".join(dict.fromkeys(failure.message for failure in outcome.failures))
-                self._write_status(resource, states.held_state(resource.kind, text))
+                held = states.held_state(
+                    resource.kind, causes_of(outcome.failures), outcome.failures
+                )
+                self._write_status(resource, held)
                 return False
         affected = dependents.notices(resource.kind, resource.child, facts) if plan.changes else ()
         for notice in (*plan.notices, *affected):
             self.tell(resource.raw, WARNING, notice.code, notice.message)
         return True
 
-    def _announce_notices(
+    def _plan_and_announce(
         self, managed: ManagedCluster, resources: Sequence[Found], wanted: Objects, facts: Facts
-    ) -> None:
-        """Give each resource its notes, and the CephCluster those that concern no single one."""
-        told = {losses.CODE}  # `_warn_of_losses` and a condition tell of these
-        notices = [
-            note for note in beside.plan(wanted, facts, Plan()).notices if note.code not in told
-        ]
-        if not notices:
-            return
-        for of_kind in grouped(resources, lambda resource: resource.kind.name).values():
-            for resource, own in notices_by_resource(of_kind, wanted, facts):
-                announce(self.tell, resource.raw, own)
-                told |= {note.code for note in own}
-        announce(
-            self.tell, managed.source.latest, (note for note in notices if note.code not in told)
-        )
+    ) -> tuple[list[ObjectPlan], dict[ObjectKey, ObjectPlan]]:
+        """Return the plan of each kind and of each resource, and write their notes as Events."""
+        plans = beside.plan_each_kind(wanted, facts)
+        own = beside.by_object(plans, wanted)
+        stuck = grouped(replicated.notices(wanted, facts), lambda notice: notice.object)
+        for resource in resources:
+            key = resource.child.key
+            announce(self.tell, resource.raw, (*own[key].notices, *stuck.get(key, ())))
+        if excess := beside.placement_group_excess(plans, facts):
+            announce(self.tell, managed.source.latest, excess)
+        return plans, own
 
     def _warn_of_risks(self, managed: ManagedCluster, step: ObjectStep) -> None:
         key = managed.key
@@ -319,11 +317,9 @@ class ObjectPasses:
         if text and (raw := self.objects.connection.get(CEPH_CLUSTER, key.namespace, key.name)):
             self.tell(raw, WARNING, "LessSafe", text)
 
-    def _warn_of_losses(self, resources: Sequence[Found], step: ObjectStep) -> None:
-        by_owner = grouped(losses.planned(step.changes), lambda loss: loss.owner)
-        for resource in resources if by_owner else ():
-            owner = f"{resource.kind.name}/{resource.kind.called(resource.child)}"
-            for notice in losses.notices(by_owner.get(owner, ())):
+    def _warn_of_losses(self, valid: Sequence[Found], own: Mapping[ObjectKey, ObjectPlan]) -> None:
+        for resource in valid:
+            for notice in losses.notices(losses.planned(own[resource.child.key].changes)):
                 self.tell(resource.raw, WARNING, notice.code, notice.message)
 
     def _release_removed(self, resources: Sequence[Found], facts: Facts) -> None:
@@ -470,7 +466,7 @@ class ObjectPasses:
         name = f'{resource.kind.name} "{key_of(resource.raw)}"'
         if state.phase is Phase.READY:
             self.tell(resource.raw, NORMAL, "ReconcileSucceeded", f"successfully configured {name}")
-        elif state.message == states.LEAVING:
+        elif state.leaving:
             self.tell(resource.raw, NORMAL, "Deleting", f"deleting {name}")
             self.tell(resource.raw, NORMAL, "ReconcileStarted", f"starting the deletion of {name}")
         elif state.phase is Phase.PROGRESSING:
@@ -508,24 +504,17 @@ def _is_new_work(due: ObjectStep | None, done: ObjectStep) -> bool:
     return due is not None and subjects.isdisjoint(one.subject for one in due.changes)
 
 
-def _up_to_date_keys(valid: Sequence[Found], wanted: Objects, facts: Facts) -> frozenset[ObjectKey]:
-    kinds = {one.kind.name: one.kind for one in valid}
-    return frozenset(
-        key
-        for name, kind in kinds.items()
-        for key in states.up_to_date_keys(kind, wanted.of(name), wanted, facts)
-    )
-
-
-def _plan_step(wanted: Objects, to_remove: Sequence[Found], facts: Facts) -> ObjectStep | None:
+def _plan_step(
+    cluster: CephCluster, kind_plans: Sequence[ObjectPlan], to_remove: Sequence[Found], facts: Facts
+) -> ObjectStep | None:
     """Plan all work on child resources as one step. Return None if there is nothing to do."""
-    known = _where_to_run(wanted.cluster, facts)
+    known = _where_to_run(cluster, facts)
     removals = [one.kind.remove(one.child, facts) for one in to_remove if one.kind.remove]
-    return beside.merge_into_step([*beside.plan_each_kind(wanted, facts), *removals], known)
+    return beside.merge_into_step([*kind_plans, *removals], known)
 
 
 def _whole_plan(wanted: Objects, to_remove: Sequence[Found], facts: Facts) -> Plan:
-    step = _plan_step(wanted, to_remove, facts)
+    step = _plan_step(wanted.cluster, beside.plan_each_kind(wanted, facts), to_remove, facts)
     return replace(beside.plan(wanted, facts, Plan()), steps=(step,) if step else ())
 
 

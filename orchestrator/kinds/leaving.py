@@ -29,7 +29,7 @@ def kind_and_ceph_name(child: Child[Any]) -> Identity:
 
 def label(child: Child[Any]) -> str:
     """Return the resource's name for `orchestrator delete`, such as `CephBlockPool/replicapool`."""
-    return "/".join(kind_and_ceph_name(child))
+    return _kind(child).label(child)
 
 
 def _kind(child: Child[Any]) -> Kind:

@@ -12,7 +12,10 @@ from orchestrator.kinds.pools import crush_roots
 from orchestrator.kinds.pools.placement_groups import Budget
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model import losses
+from orchestrator.model.derived import grouped
 from orchestrator.model.facts import Facts
+from orchestrator.model.manifest.kind import Kind
+from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Children, Objects
 from orchestrator.model.plan import ObjectPlan, ObjectStep, OsdStep, Plan, Reason, Step
 from orchestrator.planning import stretch
@@ -33,7 +36,7 @@ def plan(wanted: Objects, facts: Facts, cluster: Plan) -> Plan:
     rule = crush_roots.plan_cephs_rule(crush_roots.of_cluster(wanted), facts.cluster)
     found = [rule, *plan_each_kind(wanted, facts)]
     work = merge_into_step(found, cluster)
-    blocked = (*cluster.blocked, *chain.from_iterable(one.blocked for one in found))
+    blocked = (*cluster.blocked, *dict.fromkeys(why for one in found for why in one.blocked))
     return replace(
         cluster,
         steps=_insert_step(work, cluster.steps) if work else cluster.steps,
@@ -42,8 +45,8 @@ def plan(wanted: Objects, facts: Facts, cluster: Plan) -> Plan:
         notices=(
             *cluster.notices,
             *_loss_notices(work, wanted, facts),
-            *chain.from_iterable(one.notices for one in found),
-            *_placement_group_excess(found, facts),
+            *dict.fromkeys(notice for one in found for notice in one.notices),
+            *placement_group_excess(found, facts),
             *replicated.notices(wanted, facts),
             *order.other_outages(facts, blocked),
         ),
@@ -53,7 +56,7 @@ def plan(wanted: Objects, facts: Facts, cluster: Plan) -> Plan:
 def _loss_notices(work: ObjectStep | None, wanted: Objects, facts: Facts) -> tuple[Reason, ...]:
     recorded = losses.recorded(facts.cluster)
     owners = dict.fromkeys(
-        f"{kind.name}/{kind.called(child)}"
+        kind.label(child)
         for kind in (CHILDREN if recorded else ())
         for child in wanted.of(kind.name)
     )
@@ -61,7 +64,7 @@ def _loss_notices(work: ObjectStep | None, wanted: Objects, facts: Facts) -> tup
     return losses.notices(losses.planned(work.changes if work else ()), earlier)
 
 
-def _placement_group_excess(kind_plans: Sequence[ObjectPlan], facts: Facts) -> tuple[Reason, ...]:
+def placement_group_excess(kind_plans: Sequence[ObjectPlan], facts: Facts) -> tuple[Reason, ...]:
     """Warn if all planned pools together would exceed `mon_max_pg_per_osd`.
 
     This can happen even if the pools of each single resource stay within the limit.
@@ -94,7 +97,43 @@ def secret_names(children: Children) -> frozenset[str]:
 
 def plan_each_kind(wanted: Objects, facts: Facts) -> list[ObjectPlan]:
     """Return one plan for each kind in the manifests, in the order of the table of kinds."""
-    return [kind.plan(wanted, facts) for kind in CHILDREN if wanted.of(kind.name)]
+    return [_plan_kind(kind, wanted, facts) for kind in CHILDREN if wanted.of(kind.name)]
+
+
+def _plan_kind(kind: Kind, wanted: Objects, facts: Facts) -> ObjectPlan:
+    """Plan a kind, and give each loss its owner. The first resource stands for all."""
+    planned, children = kind.plan(wanted, facts), wanted.of(kind.name)
+    if not losses.planned(planned.changes):
+        return planned
+    first, owners = children[0].key, {child.key: kind.label(child) for child in children}
+    changes = (
+        replace(change, loss=replace(change.loss, owner=owners[change.object or first]))
+        if change.loss
+        else change
+        for change in planned.changes
+    )
+    return replace(planned, changes=tuple(changes))
+
+
+def by_object(kind_plans: Sequence[ObjectPlan], wanted: Objects) -> dict[ObjectKey, ObjectPlan]:
+    """Return the changes and reasons of each resource, from the result of `plan_each_kind`.
+
+    Resources with one name in Ceph share their changes, which the plan has only once.
+    """
+    plans = {}
+    kinds = (kind for kind in CHILDREN if wanted.of(kind.name))
+    for kind, planned in zip(kinds, kind_plans, strict=True):
+        names = {child.key: kind.called(child) for child in wanted.of(kind.name)}
+        changes = grouped(planned.changes, lambda change: change.object and names[change.object])  # noqa: B023 - used at once
+        blocked = grouped(planned.blocked, lambda reason: reason.object)
+        notices = grouped(planned.notices, lambda reason: reason.object)
+        for key, name in names.items():
+            plans[key] = ObjectPlan(
+                changes=(*changes.get(None, ()), *changes.get(name, ())),
+                blocked=(*blocked.get(None, ()), *blocked.get(key, ())),
+                notices=(*notices.get(None, ()), *notices.get(key, ())),
+            )
+    return plans
 
 
 def merge_into_step(kind_plans: Sequence[ObjectPlan], cluster_plan: Plan) -> ObjectStep | None:

@@ -33,7 +33,7 @@ def notices(wanted: Objects, facts: Facts) -> Iterator[Reason]:
     for state in collect(wanted, facts) or ():
         if state.problem:
             code = "ReplicationStuck" if state.health is Health.STUCK else "ReplicationUnknown"
-            yield Reason(code=state.code or code, message=state.problem)
+            yield Reason(code=state.code or code, message=state.problem, object=state.object)
 
 
 def into_status(

@@ -15,21 +15,13 @@ from orchestrator.kinds.pools import owners
 from orchestrator.model import losses, redundancy, replication
 from orchestrator.model.facts import Facts
 from orchestrator.model.manifest.kind import Kind
-from orchestrator.model.names import ObjectKey
-from orchestrator.model.objects import Child, Objects
-from orchestrator.model.outcome import Failure
-from orchestrator.model.plan import Change, Loss, Reason
+from orchestrator.model.objects import Child
+from orchestrator.model.outcome import NOT_EMPTY, Cause, Failure, causes_of
+from orchestrator.model.plan import Change, Loss, ObjectPlan, Reason
 from orchestrator.model.replication import Replication
-
-NOT_EMPTY = "is not empty"
-"""Text in an Ansible role's error which tells us that a resource still has data.
-
-The role has then refused to remove the resource.
-"""
 
 READY = "Ready"
 DEPENDENTS = "DeletionIsBlocked"
-LEAVING = "it is being removed from Ceph"
 
 
 class Phase(StrEnum):
@@ -58,6 +50,7 @@ class State:
       (type, blocked, reason, message). `blocked` is True if something prevents the deletion.
     - `risks`: the condition that says which failures can lose the data of its pools
     - `replications`: what it copies to or from other sites
+    - `leaving`: its removal from Ceph begins
     - `lost`: what Ceph had lately lost of the resource; None if unknown
     """
 
@@ -67,59 +60,23 @@ class State:
     held: tuple[tuple[str, bool, str, str], ...] = ()
     risks: tuple[str, bool, str, str] | None = None
     replications: tuple[Replication, ...] = ()
+    leaving: bool = False
     lost: Sequence[Loss] | None = None
 
 
 def compute_after_run(
-    kind: Kind, child: Child[Any], wanted: Objects, facts: Facts, failures: Sequence[Failure]
+    kind: Kind, child: Child[Any], left: ObjectPlan, facts: Facts, failures: Sequence[Failure]
 ) -> State:
-    """Compute the state of a resource after a run.
-
-    The state is based on the run's failures, and on facts that were gathered after the run.
-    """
-    found = kind.plan(wanted.only((child,)), facts)
-    own, lost = status_fields(kind, child, facts), _losses(kind, child, facts)
-    replications = tuple(kind.replicated(child, facts))
-    if found.blocked:
-        waiting = all(reason.transient for reason in found.blocked)
-        phase = Phase.PROGRESSING if waiting else Phase.FAILURE
-        return State(
-            phase=phase,
-            message=_join_messages(found.blocked),
-            fields=own,
-            replications=replications,
-            lost=lost,
-        )
-    if found.changes:
-        return State(
-            phase=Phase.FAILURE,
-            message=_explain_pending_changes(found.changes, failures),
-            fields=own,
-            replications=replications,
-            lost=lost,
-        )
-    return replace(ready_state(kind, child, facts), message=_join_messages(found.notices))
-
-
-def up_to_date_keys(
-    kind: Kind, children: Sequence[Child[Any]], wanted: Objects, facts: Facts
-) -> Iterator[ObjectKey]:
-    """Yield the key of each resource that is up to date.
-
-    A resource is up to date if its plan is empty: no changes, no blockers and no notices.
-
-    To stay fast with thousands of resources, we first make one plan for all of them. If that plan
-    has any entries, we split the resources into two halves and check each half in the same way.
-    """
-    if not children:
-        return
-    found = kind.plan(wanted.only(children), facts)
-    if not (found.blocked or found.changes or found.notices):
-        yield from (one.key for one in children)
-    elif len(children) > 1:
-        middle = len(children) // 2
-        yield from up_to_date_keys(kind, children[:middle], wanted, facts)
-        yield from up_to_date_keys(kind, children[middle:], wanted, facts)
+    """Compute the state of a resource from a run's failures, and from what is `left` to do."""
+    ready = ready_state(kind, child, facts)
+    if left.blocked:
+        waiting = all(reason.transient for reason in left.blocked)
+        phase, text = Phase.PROGRESSING if waiting else Phase.FAILURE, _join_messages(left.blocked)
+    elif left.changes:
+        phase, text = Phase.FAILURE, _explain(_own_causes(left, failures), failures, left.changes)
+    else:
+        return replace(ready, message=_join_messages(left.notices))
+    return replace(ready, phase=phase, message=text, risks=None)
 
 
 def ready_state(kind: Kind, child: Child[Any], facts: Facts) -> State:
@@ -140,7 +97,7 @@ def ready_state(kind: Kind, child: Child[Any], facts: Facts) -> State:
 def _losses(kind: Kind, child: Child[Any], facts: Facts) -> Sequence[Loss] | None:
     if facts.cluster is None or facts.cluster.intents is None:
         return None
-    return losses.recorded(facts.cluster).get(f"{kind.name}/{kind.called(child)}", ())
+    return losses.recorded(facts.cluster).get(kind.label(child), ())
 
 
 def status_fields(kind: Kind, child: Child[Any], facts: Facts) -> Mapping[str, Any]:
@@ -158,29 +115,31 @@ def state_after_removal(
     """Return the state of a deleted resource after a run. None if its removal is complete."""
     if kind.remove is None:
         raise AssertionError(f"{kind.name} is never removed from Ceph")
-    found = kind.remove(child, facts)
-    if not found.changes and not found.blocked:
-        return None
-    text = (
-        _explain_pending_changes(found.changes, failures)
-        if found.changes
-        else _join_messages(found.blocked)
+    left = kind.remove(child, facts)
+    if left.changes:
+        return held_state(kind, _own_causes(left, failures), failures, left.changes)
+    return (
+        State(phase=Phase.DELETING, message=_join_messages(left.blocked)) if left.blocked else None
     )
-    return held_state(kind, text)
 
 
-def held_state(kind: Kind, text: str) -> State:
-    """Return the state of a deleted resource that cannot go yet. `text` says why."""
+def held_state(
+    kind: Kind, causes: Sequence[Cause], failures: Sequence[Failure], left: Sequence[Change] = ()
+) -> State:
+    """Return the state of a deleted resource that a run has not removed."""
+    text, has_data = _explain(causes, failures, left), NOT_EMPTY in {cause.code for cause in causes}
     reason = f"{kind.contents}NotEmpty" if kind.contents else "ObjectHasDependents"
     held = (f"{kind.contents}{DEPENDENTS}", True, reason, text)
-    return State(phase=Phase.DELETING, message=text, held=(held,) if NOT_EMPTY in text else ())
+    return State(phase=Phase.DELETING, message=text, held=(held,) if has_data else ())
 
 
 def deleting_state(kind: Kind, child: Child[Any]) -> State:
     """Return the state of a deleted resource that has no dependents."""
     text = f"{_resource_label(kind, child)} can be deleted safely"
     held = (DEPENDENTS, False, "ObjectHasNoDependents", text)
-    return State(phase=Phase.DELETING, message=LEAVING, held=(held,))
+    return State(
+        phase=Phase.DELETING, message="it is being removed from Ceph", held=(held,), leaving=True
+    )
 
 
 def _resource_label(kind: Kind, child: Child[Any]) -> str:
@@ -204,24 +163,19 @@ def blocked_by_dependents_state(
 
 
 def _join_messages(reasons: Iterable[Reason]) -> str:
-    return "; ".join(reason.message for reason in reasons)
+    return "; ".join(reason.message for reason in dict.fromkeys(reasons))
 
 
-def _explain_pending_changes(changes: Sequence[Change], failures: Sequence[Failure]) -> str:
-    """Return a message that explains why a run did not apply some planned changes.
-
-    Prefer the run's errors that are about these changes. If there are none, use all errors of the
-    run. If the run had no errors, say which changes are still needed.
-    """
-    told = [part for failure in failures for part in failure.message.split("; ")]
-    own = [part for part in told if _is_about(part, changes)]
-    needs = (f"{one.action} {one.subject} is still needed: {one.reason}" for one in changes)
-    return "; ".join(dict.fromkeys(own or told or needs))
+def _own_causes(left: ObjectPlan, failures: Sequence[Failure]) -> list[Cause]:
+    subjects = {*left.checked, *(one for change in left.changes for one in change.subject.lineage)}
+    return [cause for cause in causes_of(failures) if cause.object in subjects]
 
 
-def _is_about(text: str, changes: Sequence[Change]) -> bool:
-    subject, colon, _ = text.partition(": ")
-    return bool(colon) and any(f" {one.subject}".endswith(f" {subject}") for one in changes)
+def _explain(causes: Sequence[Cause], failures: Sequence[Failure], left: Sequence[Change]) -> str:
+    """Tell a resource's own errors, or else all errors of the run, or else what is still needed."""
+    told = [*map(str, causes)] or [failure.message for failure in failures]
+    needs = (f"{one.action} {one.subject} is still needed: {one.reason}" for one in left)
+    return "; ".join(dict.fromkeys(told or needs))
 
 
 def build_status(

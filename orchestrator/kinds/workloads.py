@@ -29,7 +29,7 @@ def plan_each(
     staying = [one for one in children if not one.deleting]
     if not facts.platform.places_daemons:
         return ObjectPlan(notices=tuple(_no_equivalent(one, instead) for one in staying))
-    plans = [plan_one(one) for one in staying]
+    plans = [plan_one(one).about(one.key) for one in staying]
     entries = [entry for one in plans for role in one.roles.values() for entry in role[_WANTED]]
     return ObjectPlan(
         changes=tuple(change for one in plans for change in one.changes),
@@ -45,7 +45,7 @@ def _roles(entries: Sequence[Entry]) -> dict[str, dict[str, Any]]:
 
 def _no_equivalent(child: Child[Any], instead: str) -> Reason:
     text = f"{label(child)} has no equivalent on hosts, so nothing is made of it: {instead}"
-    return Reason(code="NoEquivalentOnHosts", message=text)
+    return Reason(code="NoEquivalentOnHosts", message=text, object=child.key)
 
 
 def label(child: Child[Any]) -> str:

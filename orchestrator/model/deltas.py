@@ -1,10 +1,11 @@
 """Says which values of a daemon, a pool or another subject differ from the manifest."""
 
 from collections.abc import Iterable
-from typing import NamedTuple
+from dataclasses import dataclass
 
 
-class Delta(NamedTuple):
+@dataclass(frozen=True, slots=True)
+class Delta:
     """A value that a change replaces. "" means that it is not set, and None that it is unknown."""
 
     name: str

@@ -20,14 +20,9 @@ DAYS = 7
 _TOPIC = "lost/"
 
 
-def mark(change: Change, kind: str, name: str, cost: str = "what it held is lost") -> Change:
-    """Mark a change that creates something which our record knows and Ceph has lost.
-
-    `kind` and `name` are those of the resource that it belongs to, as `Kind.called` names it.
-    """
-    return replace(
-        change, loss=Loss(owner=f"{kind}/{name}", subject=str(change.subject), cost=cost)
-    )
+def mark(change: Change, cost: str = "what it held is lost") -> Change:
+    """Mark a change that creates something which our record knows and Ceph has lost."""
+    return replace(change, loss=Loss(subject=str(change.subject), cost=cost))
 
 
 def planned(changes: Iterable[Change]) -> tuple[Loss, ...]:

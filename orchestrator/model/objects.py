@@ -38,34 +38,18 @@ Children = tuple[Child[Any], ...]
 
 @dataclass(frozen=True, slots=True, kw_only=True, weakref_slot=True)
 class Objects:
-    """The input for planning: the CephCluster and its resources, which may refer to each other.
-
-    `children` are the resources to plan. If they are only some of their kind, `part_of` has all
-    resources. The planner reads these, for example to detect two with the same name in Ceph.
-    """
+    """The input for planning: the CephCluster and its resources, which refer to each other."""
 
     cluster: CephCluster
     children: Children = ()
-    part_of: "Objects | None" = None
-
-    @property
-    def whole(self) -> "Objects":
-        """All resources of the cluster, also those that are not planned now."""
-        return self.part_of or self
-
-    def only(self, children: Sequence[Child[Any]]) -> "Objects":
-        """Return the input for planning only these resources, which are of one kind."""
-        return Objects(cluster=self.cluster, children=tuple(children), part_of=self.whole)
 
     def of(self, kind: str) -> Children:
         """Return the child resources of the given kind, in the order of the manifest."""
-        if self.part_of and self.children:
-            return self.children if self.children[0].key.kind == kind else self.part_of.of(kind)
         return _of_kind(kind, self)
 
     def named(self, kind: str, name: str) -> Sequence[Child[Any]]:
         """Return all resources with this kind and name. Each namespace can have one."""
-        return _by_name(kind, self.whole).get(name, ())
+        return _by_name(kind, self).get(name, ())
 
 
 @derived

@@ -1,25 +1,48 @@
 """How one run of a playbook ended, and what its hosts reported."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
 from orchestrator.model.facts import Lock
 from orchestrator.model.names import HostName
 
+NOT_EMPTY, REFUSED, TOO_LATE = "NotEmpty", "Refused", "TooLate"
+"""The codes of causes that the orchestrator acts on."""
+
+
+@dataclass(frozen=True, slots=True)
+class Cause:
+    """An entry of a module's `failures`. `object` equals the subject that it is about."""
+
+    object: str
+    code: str
+    message: str
+
+    def __str__(self) -> str:
+        return f"{self.object}: {self.message}"
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Failure:
-    """A failed task on a host, with the error message from Ceph or Ansible. Secrets are removed."""
+    """A failed task on a host, with the error message from Ceph or Ansible. Secrets are removed.
+
+    `causes` has what the modules on this host have reported about single objects.
+    """
 
     host: HostName
     task: str
     message: str
     unreachable: bool = False
+    causes: tuple[Cause, ...] = ()
 
     def __str__(self) -> str:
         where = f'{self.host}: task "{self.task}"' if self.task else str(self.host)
         return f"{where}: {self.message}"
+
+
+def causes_of(failures: Iterable[Failure]) -> tuple[Cause, ...]:
+    return tuple(dict.fromkeys(cause for failure in failures for cause in failure.causes))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

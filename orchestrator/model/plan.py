@@ -7,6 +7,7 @@ of a step to Ansible variables.
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
+from itertools import chain
 from typing import Any, TypeVar
 
 from orchestrator.model import endpoints
@@ -49,12 +50,12 @@ class Action(StrEnum):
 class Loss:
     """Something that our record knows and Ceph has lost. See `orchestrator.model.losses`.
 
-    - `owner`: the resource that it belongs to, such as `CephBlockPool/images`
+    - `owner`: the resource that it belongs to, as `Kind.label` names it
     - `cost`: what does not come back with it
     - `written`: when a run recorded the loss; empty before that run
     """
 
-    owner: str
+    owner: str = ""
     subject: str
     cost: str
     written: str = ""
@@ -110,8 +111,8 @@ Line = TypeVar("Line", Change, Reason)
 
 
 def about(key: ObjectKey | None, *groups: Iterable[Line]) -> tuple[Line, ...]:
-    """Return changes or reasons as those of one resource."""
-    return tuple(replace(line, object=key) for lines in groups for line in lines)
+    """Return changes or reasons as those of one resource, each once."""
+    return tuple(replace(line, object=key) for line in dict.fromkeys(chain(*groups)))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -597,6 +598,8 @@ class ObjectPlan:
     """The number of placement group copies that the planned changes add to the cluster."""
     checks: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
     """Roles that must succeed in check mode before a deleted resource loses its finalizer."""
+    checked: tuple[Subject, ...] = ()
+    """What the roles check before the changes. Its failures explain why these were not made."""
 
     def about(self, key: ObjectKey | None) -> "ObjectPlan":
         """Return this plan as that of one resource."""

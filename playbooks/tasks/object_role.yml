@@ -10,4 +10,5 @@
       ansible.builtin.set_fact:
         objects_lacking: >-
           {{ objects_lacking | default([]) + [ansible_failed_result.msg | default(ansible_failed_task.name)] }}
+        objects_failures: "{{ ansible_failed_result.failures | default([]) }}"
       when: ansible_failed_result is defined  # after run_once, only one host has the error

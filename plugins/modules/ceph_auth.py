@@ -125,6 +125,11 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+failures:
+  description: What has failed, each with C(object), C(code) and C(message).
+  returned: if single objects have failed
+  type: list
+  elements: dict
 fsid:
   description: The cluster's fsid. It is empty in check mode if the cluster does not exist yet.
   returned: always
@@ -153,6 +158,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     key_rotation,
     made_objects,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import Failure
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping, Sequence
@@ -272,10 +278,9 @@ def apply(client: CephClient, changes: Sequence[Change]) -> dict[str, CephError]
             _retry_new_key_type(client, change, answer) if isinstance(answer, CephError) else None
         )
         if error:
-            named = CephError(error.errno, f"{change.entity}: {error.message}")
             if not error.refused:
-                raise named from error
-            refused[change.entity] = named
+                raise CephError(error.errno, f"{change.entity}: {error.message}") from error
+            refused[change.entity] = error
     return refused
 
 
@@ -370,9 +375,10 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     changed = bool(changes or ciphers or rotated)
     result = {"changed": changed, "fsid": fsid, "keys": keys, "diff": shown}
     if refused:
-        errors = list(refused.values())
-        text = "; ".join(error.message for error in errors)
-        module.fail_json(msg=text, errno=errors[0].errno, **result)
+        text = "; ".join(f"{entity}: {error}" for entity, error in refused.items())
+        failures = [vars(Failure(f"user {entity}", error)) for entity, error in refused.items()]
+        number = next(iter(refused.values())).errno
+        module.fail_json(msg=text, errno=number, failures=failures, **result)
     return result
 
 

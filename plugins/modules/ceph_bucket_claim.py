@@ -85,6 +85,11 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+failures:
+  description: What has failed, each with C(object), C(code) and C(message).
+  returned: if single objects have failed
+  type: list
+  elements: dict
 commands:
   description: What was done. In check mode it names the claims that would be worked on.
   returned: always
@@ -126,6 +131,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     cluster,
     commands,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import Failure
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
 )
@@ -173,7 +179,7 @@ class Claims:
         self._ceph, self._namespace, self._check = ceph, namespace, check
         self._stores: dict[str, Store] = {}
         self.done: list[str] = []
-        self.failures: list[str] = []
+        self.failures: list[Failure] = []
         self.results: dict[str, Any] = {"secrets": {}, "variables": {}, "reclaimed": []}
 
     def attempt(self, work: Callable[[Store, Records, Entry], None], given: Entry) -> None:
@@ -181,9 +187,7 @@ class Claims:
         try:
             work(self._store(entry), Records(self._ceph, entry["claim"], entry["binding"]), entry)
         except (CephError, HostError, KubernetesError, ValueError) as error:
-            # Replace semicolons, because the orchestrator splits the error text at semicolons to
-            # get one message per claim.
-            self.failures.append(f"bucket claim {entry['claim']}: {error}".replace("; ", ", "))
+            self.failures.append(Failure(f"bucket claim {entry['claim']}", error))
 
     def serve(self, store: Store, records: Records, entry: Entry) -> None:
         claim, work = entry["claim"], Provisioning(store, records, entry)

@@ -146,6 +146,11 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+failures:
+  description: What has failed, each with C(object), C(code) and C(message).
+  returned: if single objects have failed
+  type: list
+  elements: dict
 commands:
   description: What was done, or would be done in check mode.
   returned: always
@@ -168,6 +173,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     made_objects,
     object_stores,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import Failure
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
 )
@@ -236,7 +242,7 @@ class Work:
         self._failed_topics: set[tuple[str, str]] = set()
         self.written: set[tuple[str, ...]] = set()
         self.done: list[str] = []
-        self.failures: list[str] = []
+        self.failures: list[Failure] = []
 
     def apply(self, entries: Sequence[Entry], state: str, action: Callable[[Entry], bool]) -> None:
         for entry in (one for one in entries if one["state"] == state):
@@ -245,7 +251,7 @@ class Work:
                     verb = "write" if state == "present" else "remove"
                     self.done.append(f"{verb} {_subject(entry)}")
             except (CephError, HostError, kubernetes_api.KubernetesError) as error:  # noqa: PERF203 - the others go on
-                self.failures.append(f"{_subject(entry)}: {error}")
+                self.failures.append(Failure(_subject(entry), error))
                 if "bucket" not in entry:
                     self._failed_topics.add((entry["store"], entry["name"]))
 

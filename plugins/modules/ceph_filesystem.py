@@ -98,6 +98,11 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+failures:
+  description: What has failed, each with C(object), C(code) and C(message).
+  returned: if single objects have failed
+  type: list
+  elements: dict
 commands:
   description: What was done, or would be done in check mode.
   returned: always
@@ -122,8 +127,11 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     filesystem_removal,
     filesystems,
     made_objects,
-    pool_removal,
     pools,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import (
+    Failure,
+    NotEmptyError,
 )
 
 if TYPE_CHECKING:
@@ -185,10 +193,10 @@ def _ensure_filesystem(
     existing: Mapping[str, Mapping[str, Any]],
     command_log: list[str],
     deadline: float | None,
-) -> Iterator[str]:
+) -> Iterator[Failure]:
     """Create or update one CephFS filesystem.
 
-    Stop at the first failure and yield its message. Append the Ceph commands to `command_log`.
+    Stop at the first failure and yield it. Append the Ceph commands to `command_log`.
     An MDS must become active before `deadline`. In check mode, `deadline` is None and no
     command is sent.
     """
@@ -205,7 +213,7 @@ def _ensure_filesystem(
         if deadline is not None:
             _wait_and_add_csi_group(client, wanted, deadline)
     except CephError as error:
-        yield f"filesystem {wanted['name']}: {error}"
+        yield Failure(f"filesystem {wanted['name']}", error)
 
 
 def _remove_filesystem(
@@ -214,7 +222,7 @@ def _remove_filesystem(
     existing: Mapping[str, Mapping[str, Any]],
     command_log: list[str],
     deadline: float | None,
-) -> Iterator[str]:
+) -> Iterator[Failure]:
     """Delete a filesystem and its pools. If that is not possible, yield the reason.
 
     Nothing is deleted if the filesystem has the option `preserve`, or in check mode
@@ -226,7 +234,7 @@ def _remove_filesystem(
     try:
         left = _contents(client, existing[name], deadline) if name in existing else ""
         if left:
-            yield f"filesystem {name}: it {pool_removal.NOT_EMPTY}: {left}"
+            yield Failure(f"filesystem {name}", NotEmptyError(left))
         if left or filesystem["preserve"]:
             return
         rules = client.command("osd crush rule dump")
@@ -236,7 +244,7 @@ def _remove_filesystem(
                 client.command(command.prefix, **command.arguments)
             command_log.append(command.shown)
     except CephError as error:
-        yield f"filesystem {name}: {error}"
+        yield Failure(f"filesystem {name}", error)
 
 
 def _observe_until(deadline: float, client: CephClient) -> Mapping[str, Any]:

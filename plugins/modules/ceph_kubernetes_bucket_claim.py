@@ -73,6 +73,11 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+failures:
+  description: What has failed, each with C(object), C(code) and C(message).
+  returned: if single objects have failed
+  type: list
+  elements: dict
 commands:
   description: What was written. In check mode it names the claims that would be worked on.
   returned: always
@@ -86,6 +91,7 @@ from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import commands
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import Failure
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     api as kubernetes_api,
 )
@@ -127,14 +133,14 @@ def _reconcile(given: dict[str, Any], *, check: bool) -> dict[str, Any]:
         return commands.result(list(work))
     api = kubernetes_api.Api("")
     done: list[str] = []
-    failures: list[str] = []
+    failures: list[Failure] = []
     for claim, entry in work.items():
         try:
             done += [f"{claim}: {kind}" for kind in _write(api, claim, entry, given)]
         except kubernetes_api.KubernetesError as error:  # noqa: PERF203 - the others go on
-            failures.append(f"bucket claim {claim}: {error}".replace("; ", ", "))
+            failures.append(Failure(f"bucket claim {claim}", error))
     if failures:
-        raise kubernetes_api.KubernetesError("; ".join(failures))
+        raise kubernetes_api.ObjectsError(failures)
     return commands.result(done)
 
 

@@ -64,6 +64,11 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+failures:
+  description: What has failed, each with C(object), C(code) and C(message).
+  returned: if single objects have failed
+  type: list
+  elements: dict
 written:
   description: Secrets that were written.
   returned: always
@@ -82,6 +87,7 @@ removed:
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import Failure
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     api as kubernetes_api,
 )
@@ -104,7 +110,7 @@ class Secrets:
         self._api = kubernetes_api.Api(cluster.namespace)
         self.written: list[str] = []
         self.removed: list[str] = []
-        self.failures: list[str] = []
+        self.failures: list[Failure] = []
 
     def keep(self, entry: Mapping[str, Any]) -> None:
         name, present = entry["name"], entry["state"] == "present"
@@ -112,13 +118,13 @@ class Secrets:
             live = self._api.get("Secret", name)
             if live and kubernetes_user_secrets.owner_uid(live) != entry["owner"]["uid"]:
                 if present:
-                    self.failures.append(f"Secret {name}: {_name_conflict_message(entry)}")
+                    self.failures.append(Failure(f"Secret {name}", _name_conflict_message(entry)))
             elif present:
                 self._write(entry, live)
             elif live:
                 self._remove(name)
         except kubernetes_api.KubernetesError as error:
-            self.failures.append(f"Secret {name}: {error}")
+            self.failures.append(Failure(f"Secret {name}", error))
 
     def _write(self, entry: Mapping[str, Any], live: dict[str, Any] | None) -> None:
         wanted = kubernetes_user_secrets.secret(self._cluster, entry)
@@ -149,7 +155,7 @@ def _reconcile(parameters: dict[str, Any], *, check: bool) -> dict[str, Any]:
     for entry in parameters["secrets"]:
         secrets.keep(entry)
     if secrets.failures:
-        raise kubernetes_api.KubernetesError("; ".join(secrets.failures))
+        raise kubernetes_api.ObjectsError(secrets.failures)
     done = {"written": secrets.written, "removed": secrets.removed}
     return {"changed": any(done.values()), **done}
 

@@ -64,6 +64,11 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+failures:
+  description: What has failed, each with C(object), C(code) and C(message).
+  returned: if single objects have failed
+  type: list
+  elements: dict
 objects:
   description: What was done, or would be done in check mode.
   returned: success
@@ -77,6 +82,7 @@ from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import ceph_client
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import Failure
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     api as kubernetes_api,
 )
@@ -100,6 +106,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.api import (
     KubernetesError,
+    ObjectsError,
 )
 
 if TYPE_CHECKING:
@@ -207,9 +214,9 @@ def _reconcile(parameters: dict[str, Any], *, check: bool) -> dict[str, Any]:
         try:
             done += workloads.write(one) if one["state"] == "present" else workloads.remove(one)
         except KubernetesError as error:  # noqa: PERF203 - the others go on
-            failures.append(f"Deployment {one['name']}: {error}")
+            failures.append(Failure(f"Deployment {one['name']}", error))
     if failures:
-        raise KubernetesError("; ".join(failures))
+        raise ObjectsError(failures)
     return {"changed": bool(done), "objects": done}
 
 

@@ -130,6 +130,11 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+failures:
+  description: What has failed, each with C(object), C(code) and C(message).
+  returned: if single objects have failed
+  type: list
+  elements: dict
 commands:
   description: What was done, or would be done in check mode.
   returned: always
@@ -158,6 +163,10 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     mirror_steps,
     mirror_tokens,
     pool_removal,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import (
+    Failure,
+    NotEmptyError,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
@@ -224,7 +233,7 @@ class Work:
             if state == "deleting" and (
                 left := filesystem_removal.describe_contents(self._client, place)
             ):
-                raise HostError(f"the filesystem {pool_removal.NOT_EMPTY}: {left}")
+                raise NotEmptyError(left, "the filesystem")
             mirroring.turn_off()
 
     def _exists(self, name: str) -> bool:
@@ -276,11 +285,11 @@ def _subject(name: str) -> str:
     return f"mirroring of {''.join(f'namespace {one} of ' for one in namespace)}{kind} {own}"
 
 
-def _attempt(subject: str, action: Callable[[], None]) -> Iterator[str]:
+def _attempt(subject: str, action: Callable[[], None]) -> Iterator[Failure]:
     try:
         action()
     except (CephError, HostError) as error:
-        yield f"{subject}: {error}"
+        yield Failure(subject, error)
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:

@@ -96,6 +96,11 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+failures:
+  description: What has failed, each with C(object), C(code) and C(message).
+  returned: if single objects have failed
+  type: list
+  elements: dict
 commands:
   description: What was done, or would be done in check mode.
   returned: always
@@ -115,6 +120,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     commands,
     export_changes,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import Failure
 
 _EXPORT: dict[str, dict[str, Any]] = {
     "cluster": {"type": "str", "required": True},
@@ -139,7 +145,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         shown = (f"nfs export apply {one['cluster']} {one['pseudo_path']}" for one in wanted)
         return commands.result(list(shown))
     done: list[str] = []
-    failures: list[str] = []
+    failures: list[Failure] = []
     with cluster.connect(module.params) as client:
         for name in dict.fromkeys(export["cluster"] for export in wanted):
             try:
@@ -147,7 +153,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
                 failures += keeper.keep([export for export in wanted if export["cluster"] == name])
                 done += keeper.done
             except CephError as error:  # noqa: PERF203 - the other clusters go on
-                failures.append(f"NFS cluster {name}: {error}")
+                failures.append(Failure(f"NFS cluster {name}", error))
     return commands.result_or_fail(module, done, failures)
 
 

@@ -95,6 +95,11 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+failures:
+  description: What has failed, each with C(object), C(code) and C(message).
+  returned: if single objects have failed
+  type: list
+  elements: dict
 commands:
   description: What was done, or would be done in check mode.
   returned: always
@@ -115,8 +120,11 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     commands,
     object_store_removal,
     object_stores,
-    pool_removal,
     pools,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import (
+    Failure,
+    NotEmptyError,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
@@ -173,10 +181,10 @@ def _ensure_store(
     command_log: list[str],
     *,
     check: bool,
-) -> Iterator[str]:
+) -> Iterator[Failure]:
     """Create or update an object store's realm, zone group and zone.
 
-    Stop at the first failure and yield its message. The Ceph commands for this change are logged in
+    Stop at the first failure and yield it. The Ceph commands for this change are logged in
     the list `command_log`.
     """
     name = store["name"]
@@ -185,7 +193,7 @@ def _ensure_store(
         command_log.extend(_creation_commands(store))
         return
     if missing:
-        yield f"object store {name}: the pools {', '.join(missing)} are not there"
+        yield Failure(f"object store {name}", f"the pools {', '.join(missing)} are not there")
         return
     try:
         found = object_stores.observe(name)
@@ -194,15 +202,15 @@ def _ensure_store(
             restores = words == object_stores.RESTORE_GROUP
             admin.change(*words, document=found.committed if restores else None)
     except HostError as error:
-        yield f"object store {name}: {error}"
+        yield Failure(f"object store {name}", error)
 
 
 def _remove_store(
     client: CephClient, store: Mapping[str, Any], command_log: list[str], *, check: bool
-) -> Iterator[str]:
+) -> Iterator[Failure]:
     """Remove an object store unless it has buckets.
 
-    Stop at the first failure and yield its message. The Ceph commands for this change are logged in
+    Stop at the first failure and yield it. The Ceph commands for this change are logged in
     the list `command_log`.
     """
     name = store["name"]
@@ -211,7 +219,7 @@ def _remove_store(
         there = {one["name"]: one for one in pools.pools(client.command("osd dump"), rules, {})}
         found = object_store_removal.observe(name, there)
         if left := object_store_removal.describe_buckets(name, there, found):
-            yield f"object store {name}: it {pool_removal.NOT_EMPTY}: buckets: [{left}]"
+            yield Failure(f"object store {name}", NotEmptyError(f"buckets: [{left}]"))
             return
         for words in object_store_removal.realm_commands(name, found):
             if not check:
@@ -223,7 +231,7 @@ def _remove_store(
                 client.command(command.prefix, **command.arguments)
             command_log.append(command.shown)
     except (CephError, HostError) as error:
-        yield f"object store {name}: {error}"
+        yield Failure(f"object store {name}", error)
 
 
 def _format_command(store: Mapping[str, Any], arguments: Collection[str]) -> str:

@@ -148,6 +148,11 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+failures:
+  description: What has failed, each with C(object), C(code) and C(message).
+  returned: if single objects have failed
+  type: list
+  elements: dict
 commands:
   description: What was done, or would be done in check mode.
   returned: always
@@ -177,6 +182,10 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     object_stores,
     object_users,
     pool_removal,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import (
+    Failure,
+    NotEmptyError,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
@@ -228,7 +237,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         )
         return commands.result(list(new))
     done: list[str] = []
-    failures: list[str] = []
+    failures: list[Failure] = []
     foreign: list[dict[str, str]] = []
     with cluster.connect(module.params) as client:
         pools = {
@@ -242,7 +251,9 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             try:
                 failures += _ensure_user(client, user, pools, done, check=module.check_mode)
             except (CephError, HostError) as error:  # noqa: PERF203 - the others go on
-                failures.append(f"user {user['name']} of object store {user['store']}: {error}")
+                failures.append(
+                    Failure(f"user {user['name']} of object store {user['store']}", error)
+                )
                 if isinstance(error, made_objects.ForeignError):
                     foreign.append({"name": user["name"], "store": user["store"]})
         failures += [
@@ -261,14 +272,14 @@ def _keep_account(
     account: Mapping[str, Any],
     pools: Mapping[str, int],
     command_log: list[str],
-) -> Iterator[str]:
+) -> Iterator[Failure]:
     """Create, update or remove one account. Yield a message if that fails."""
     key = f"{account['store']}/{account['name']}"
     there = pools.get(object_stores.meta_pool(account))
     subject = f"account {account['name']} of object store {account['store']}"
     check, absent = module.check_mode, account.get("absent")
     if there is None:
-        yield from () if check or absent else [f"{subject}: there is no such object store"]
+        yield from () if check or absent else [Failure(subject, "there is no such object store")]
         return
     record = made_objects.Record(client, accounts.KIND, key, there, check=check)
     leaving = [one["name"] for one in module.params["removed"] if check]
@@ -281,7 +292,7 @@ def _keep_account(
             record.write(account["record"])
             _note_sync(client, account, check=check)
     except (CephError, HostError) as error:
-        yield f"{subject}: {error}"
+        yield Failure(subject, error)
 
 
 def _ensure_user(
@@ -291,7 +302,7 @@ def _ensure_user(
     command_log: list[str],
     *,
     check: bool,
-) -> Iterator[str]:
+) -> Iterator[Failure]:
     """Create, adopt or update one object store user.
 
     Yield a message if the object store is missing. Other failures raise an error. The Ceph commands
@@ -300,7 +311,7 @@ def _ensure_user(
     name, store = user["name"], user["store"]
     there = pools.get(object_stores.meta_pool(user))
     if there is None and not check:
-        yield f"user {name}: there is no object store {store}"
+        yield Failure(f"user {name} of object store {store}", f"there is no object store {store}")
         return
     found = None if there is None else _read_user(user)
     if found and user["account_id"] not in {"", found.get("account_id")}:
@@ -337,7 +348,7 @@ def _remove_user(
     command_log: list[str],
     *,
     check: bool,
-) -> Iterator[str]:
+) -> Iterator[Failure]:
     """Remove an object store user unless it owns buckets. Also delete our record of the user.
 
     If the store's metadata pool is missing, the user is already gone. We then skip
@@ -349,13 +360,13 @@ def _remove_user(
             # In an account, the buckets belong to the account and not to the user.
             if not found.get("account_id") and (buckets := _buckets(user)):
                 left = f"buckets: {pool_removal.abbreviate_names(buckets)}"
-                yield f"user {name} of object store {store}: it {pool_removal.NOT_EMPTY}: {left}"
+                yield Failure(f"user {name} of object store {store}", NotEmptyError(left))
                 return
             _run(user, [("user", "rm", f"--uid={name}")], command_log, check=check)
         if not check:
             made_objects.delete_record(client, KIND, f"{store}/{name}")
     except (CephError, HostError) as error:
-        yield f"user {name} of object store {store}: {error}"
+        yield Failure(f"user {name} of object store {store}", error)
 
 
 def _buckets(user: Mapping[str, Any]) -> list[str]:

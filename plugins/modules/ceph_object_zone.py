@@ -171,6 +171,11 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+failures:
+  description: What has failed, each with C(object), C(code) and C(message).
+  returned: if single objects have failed
+  type: list
+  elements: dict
 commands:
   description: What was done, or would be done in check mode.
   returned: always
@@ -198,6 +203,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     commands,
     object_store_removal,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import Failure
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
 )
@@ -250,7 +256,7 @@ class _Task:
     def __init__(self, given: Entry, records: Records, pools: Collection[str]) -> None:
         self._given, self._records, self._pools = given, records, pools
         self.done: list[str] = []
-        self.failures: list[str] = []
+        self.failures: list[Failure] = []
         self.missing: list[str] = []
 
     def create(self) -> None:
@@ -298,7 +304,7 @@ class _Task:
             yield Admin(realm, zonegroup, zone, check=self._records.check, log=self.done)
         except (CephError, HostError) as error:
             noun = "zone" if zone else "zone group" if zonegroup else "realm"
-            self.failures.append(f"{noun} {zone or zonegroup or realm}: {error}")
+            self.failures.append(Failure(f"{noun} {zone or zonegroup or realm}", error))
 
     def _keys(self, entry: Entry) -> Keys | None:
         if not entry["keys_from"]:

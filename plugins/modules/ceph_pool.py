@@ -148,6 +148,11 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+failures:
+  description: What has failed, each with C(object), C(code) and C(message).
+  returned: if single objects have failed
+  type: list
+  elements: dict
 commands:
   description: What was done, or would be done in check mode.
   returned: always
@@ -178,6 +183,10 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     pools,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import (
+    Failure,
+    NotEmptyError,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
 )
@@ -284,7 +293,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         failures += _remove_pools(
             client, module.params["removed"], found, done, check=module.check_mode
         )
-        stay = {one.partition(": ")[0] for one in failures}
+        stay = {failure.object for failure in failures}
         gone = [name for name in module.params["removed"] if f"pool {name}" not in stay]
         failures += _set_rbd_statistics(client, wanted, gone, done, check=module.check_mode)
     return commands.result_or_fail(module, done, failures)
@@ -301,14 +310,14 @@ def _record_earlier_values(
     )
 
 
-def _record_pools(client: CephClient, finished: Iterable[Mapping[str, Any]]) -> Iterator[str]:
+def _record_pools(client: CephClient, finished: Iterable[Mapping[str, Any]]) -> Iterator[Failure]:
     """Record which pools there are now. Yield a message if that fails."""
     try:
         stored, (existing_pools, _) = earlier_values.read(client), observe(client)
         records = pool_records.after_changes(stored, finished, existing_pools)
         earlier_values.write(client, stored, records)
     except CephError as error:
-        yield f"the record of the pools: {error}"
+        yield Failure("the record of the pools", error)
 
 
 def _add_crush_rules(
@@ -317,7 +326,7 @@ def _add_crush_rules(
     command_log: list[str],
     *,
     check: bool,
-) -> Iterator[str]:
+) -> Iterator[Failure]:
     """Add the CRUSH rules that require a rewrite of the whole CRUSH map.
 
     `pending_commands` has a list of commands for each pool. The commands that add these rules
@@ -337,34 +346,34 @@ def _add_crush_rules(
             pending_commands[pool] = [one for one in found if one not in rules]
         except (CephError, HostError) as error:
             pending_commands[pool] = []
-            yield f"pool {pool}: {error}"
+            yield Failure(f"pool {pool}", error)
 
 
 def _set_roots(
     client: CephClient, roots: Mapping[str, str], command_log: list[str], *, check: bool
-) -> Iterator[str]:
-    """Give CRUSH rules other roots. Yield a message for each failure."""
+) -> Iterator[Failure]:
+    """Give CRUSH rules other roots. Yield each failure."""
     rules = pools.rules(client.command("osd crush rule dump")) if roots else []
     present = {rule["name"]: rule["root"] for rule in rules}
     for name, root in roots.items():
         if name not in present:
-            yield f"CRUSH rule {name}: it does not exist"
+            yield Failure(f"CRUSH rule {name}", "it does not exist")
         elif present[name] != root:
             try:
                 if not check:
                     crush_text.set_root(client, name, root)
                 command_log.append(f"CRUSH rule {name}: take {root}")
             except (CephError, HostError) as error:
-                yield f"CRUSH rule {name}: {error}"
+                yield Failure(f"CRUSH rule {name}", error)
 
 
-def _start_emptying_pools(client: CephClient, names: Iterable[str]) -> Iterator[str]:
-    """Start deleting the RBD images in the named pools. Yield a message for each failure."""
+def _start_emptying_pools(client: CephClient, names: Iterable[str]) -> Iterator[Failure]:
+    """Start deleting the RBD images in the named pools. Yield each failure."""
     for name in names:
         try:
             pool_emptying.start_for_pool(client, name)
         except (CephError, HostError) as error:  # noqa: PERF203 - the others go on
-            yield f"pool {name}: {error}"
+            yield Failure(f"pool {name}", error)
 
 
 def _remove_pools(
@@ -374,17 +383,17 @@ def _remove_pools(
     command_log: list[str],
     *,
     check: bool,
-) -> Iterator[str]:
+) -> Iterator[Failure]:
     """Delete the named pools if they are empty. If a pool cannot be deleted, yield the reason."""
     for name in names:
         used = {str(pool["rule"]) for pool in existing_pools.values() if pool["name"] != name}
         try:
             left = _rbd_contents(existing_pools[name]) if name in existing_pools else ""
         except (CephError, HostError) as error:
-            yield f"pool {name}: {error}"
+            yield Failure(f"pool {name}", error)
             continue
         if left:
-            yield f"pool {name}: it {pool_removal.NOT_EMPTY}: {left}"
+            yield Failure(f"pool {name}", NotEmptyError(left))
         else:
             due = {name: list(pool_removal.commands(name, existing_pools.get(name), used))}
             yield from _send_commands(client, due, command_log, check=check)
@@ -397,7 +406,7 @@ def _set_rbd_statistics(
     command_log: list[str],
     *,
     check: bool,
-) -> Iterator[str]:
+) -> Iterator[Failure]:
     """Enable or disable RBD statistics as each pool requests. Disable them for deleted pools."""
     told = {one["name"]: one["statistics"] for one in pools}
     wanted = {name: on for name, on in told.items() if on is not None}
@@ -423,7 +432,7 @@ def _send_commands(
     command_log: list[str],
     *,
     check: bool,
-) -> Iterator[str]:
+) -> Iterator[Failure]:
     """Send the pending Ceph commands of all pools.
 
     The commands are sent in rounds, with one command per pool in each round. If a command fails,
@@ -440,11 +449,11 @@ def _send_commands(
         try:
             errors = {} if check else send_batch(client, wave)
         except CephError as error:  # the connection is lost
-            yield f"pools {', '.join(wave)}: {error}"
+            yield Failure(f"pools {', '.join(wave)}", error)
             return
         failed |= errors.keys()
         command_log.extend(command.shown for pool, command in wave.items() if pool not in errors)
-        yield from (f"pool {pool}: {error}" for pool, error in errors.items())
+        yield from (Failure(f"pool {pool}", error) for pool, error in errors.items())
 
 
 def main() -> None:

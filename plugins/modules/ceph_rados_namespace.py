@@ -62,6 +62,11 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+failures:
+  description: What has failed, each with C(object), C(code) and C(message).
+  returned: if single objects have failed
+  type: list
+  elements: dict
 commands:
   description: What was done, or would be done in check mode.
   returned: always
@@ -86,6 +91,10 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     pool_removal,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import (
+    Failure,
+    NotEmptyError,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
 )
@@ -140,7 +149,7 @@ class Namespaces:
         """Remove a RADOS namespace and our record of it. Raise HostError if it has images."""
         if pool in self._pools and name in _namespace_names(pool):
             if left := pool_removal.namespace_contents(pool, name):
-                raise HostError(f"it {pool_removal.NOT_EMPTY}: {left}")
+                raise NotEmptyError(left)
             self._run("remove", pool, name)
         if not self._check:
             made_objects.delete_record(self._client, KIND, f"{pool}/{name}")
@@ -182,12 +191,12 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     return commands.result_or_fail(module, work.done, failures)
 
 
-def _apply_to_each(action: Any, namespaces: list[dict[str, str]]) -> Iterator[str]:  # noqa: ANN401 - a method
+def _apply_to_each(action: Any, namespaces: list[dict[str, str]]) -> Iterator[Failure]:  # noqa: ANN401 - a method
     for one in namespaces:
         try:
             action(one["pool"], one["name"])
         except (CephError, HostError) as error:  # noqa: PERF203 - the others go on
-            yield f"namespace {one['name']} of pool {one['pool']}: {error}"
+            yield Failure(f"namespace {one['name']} of pool {one['pool']}", error)
 
 
 def main() -> None:

@@ -64,6 +64,11 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+failures:
+  description: The order that was refused, with C(object), C(code) and C(message).
+  returned: if an order was refused
+  type: list
+  elements: dict
 commands:
   description: What was done, or would be done in check mode.
   returned: always
@@ -79,6 +84,7 @@ objections:
 """
 
 
+import errno
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
@@ -87,6 +93,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     commands,
     retirement_orders,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import Failure
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
@@ -95,10 +102,14 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     with cluster.connect(module.params) as client:
         for given in module.params["orders"]:
             order = retirement_orders.Order(client, given, check=module.check_mode)
-            if given["action"] == "check":
-                objections.append(order.objection())
-            else:
-                retirement_orders.ACTIONS[given["action"]](order)
+            try:
+                if given["action"] == "check":
+                    objections.append(order.objection())
+                else:
+                    retirement_orders.ACTIONS[given["action"]](order)
+            except retirement_orders.RefusedError as why:
+                failures = [vars(Failure(given["key"], why, "Refused"))]
+                module.fail_json(msg=f"refused: {why}", errno=errno.EBUSY, failures=failures)
             done += order.done
     return {**commands.result(done), "objections": list(filter(None, objections))}
 

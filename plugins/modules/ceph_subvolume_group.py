@@ -94,6 +94,11 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+failures:
+  description: What has failed, each with C(object), C(code) and C(message).
+  returned: if single objects have failed
+  type: list
+  elements: dict
 commands:
   description: What was done, or would be done in check mode.
   returned: always
@@ -115,6 +120,10 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     made_objects,
     pool_removal,
     subvolume_groups,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import (
+    Failure,
+    NotEmptyError,
 )
 
 if TYPE_CHECKING:
@@ -190,10 +199,10 @@ def _ensure_group(
     command_log: list[str],
     *,
     check: bool,
-) -> Iterator[str]:
+) -> Iterator[Failure]:
     """Create or update one subvolume group.
 
-    Stop at the first failure and yield its message. The Ceph commands for this change are logged in
+    Stop at the first failure and yield it. The Ceph commands for this change are logged in
     the list `command_log`.
     """
     try:
@@ -220,7 +229,7 @@ def _ensure_group(
         if group["record"]:
             record.write(group["record"])
     except (CephError, made_objects.ForeignError) as error:
-        yield f"group {group['name']} of filesystem {group['filesystem']}: {error}"
+        yield Failure(f"group {group['name']} of filesystem {group['filesystem']}", error)
 
 
 def _remove_group(
@@ -230,7 +239,7 @@ def _remove_group(
     command_log: list[str],
     *,
     check: bool,
-) -> Iterator[str]:
+) -> Iterator[Failure]:
     """Remove a subvolume group and our record of it. Yield an error if it has subvolumes."""
     name, filesystem = group["name"], group["filesystem"]
     place = {"vol_name": filesystem, "group_name": name}
@@ -238,8 +247,8 @@ def _remove_group(
         if filesystem in filesystems and observe(client, group) is not None:
             if held := client.command("fs subvolume ls", target="mgr", **place):
                 names = pool_removal.abbreviate_names([str(one["name"]) for one in held])
-                why = f"it {pool_removal.NOT_EMPTY}: subvolumes: {names}{group['hint']}"
-                yield f"group {name} of filesystem {filesystem}: {why}"
+                why = NotEmptyError(f"subvolumes: {names}{group['hint']}")
+                yield Failure(f"group {name} of filesystem {filesystem}", why)
                 return
             removal = commands.Command("fs subvolumegroup rm", place)
             if not check:
@@ -248,7 +257,7 @@ def _remove_group(
         if not check:
             made_objects.delete_record(client, KIND, f"{filesystem}/{name}")
     except CephError as error:
-        yield f"group {name} of filesystem {filesystem}: {error}"
+        yield Failure(f"group {name} of filesystem {filesystem}", error)
 
 
 def main() -> None:

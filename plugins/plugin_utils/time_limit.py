@@ -15,7 +15,6 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any, NoReturn
 
-from ansible.errors import AnsibleConnectionFailure
 from ansible.plugins.action.normal import ActionModule as Normal
 
 SECONDS = 120
@@ -45,7 +44,8 @@ class Look(Normal):  # type: ignore[misc]  # Ansible has no types
                 f"the host gave no facts within {seconds} seconds; see whether a login or a disk "
                 "hangs there, or raise facts_timeout in the inventory"
             )
-            raise AnsibleConnectionFailure(text) from None
+            failure = {"object": "host", "code": "TooLate", "message": text}
+            return {"unreachable": True, "msg": text, "failures": [failure]}
         finally:
             signal.alarm(0)
             signal.signal(signal.SIGALRM, before)

@@ -22,7 +22,7 @@ from orchestrator.model import losses
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import HostName, ObjectKey
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 
 ROLE = "buckets"
 UNKNOWN = Reason(
@@ -51,13 +51,21 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     if facts.cluster is not None and facts.cluster.made is None and claims:
         return ObjectPlan(blocked=(UNKNOWN,))
     work = _plan_claims(wanted, facts)
-    changes = tuple(change for one in work for change in (*one.changes, *one.delivered.changes))
+    changes = tuple(
+        change
+        for one in work
+        for change in about(one.claim.key, one.changes, one.delivered.changes)
+    )
     return ObjectPlan(
         changes=changes,
         roles={ROLE: _role_variables(work, facts)} if changes else {},
         hosts=file_variables([(one.claim, one.delivered) for one in work]),
-        blocked=tuple(reason for one in work for reason in (*one.blocked, *one.delivered.blocked)),
-        notices=tuple(notice for one in claims for notice in _notices(one, facts)),
+        blocked=tuple(
+            reason
+            for one in work
+            for reason in about(one.claim.key, one.blocked, one.delivered.blocked)
+        ),
+        notices=tuple(notice for one in claims for notice in about(one.key, _notices(one, facts))),
     )
 
 
@@ -184,7 +192,7 @@ def _changes(
     if drifted.lost_bucket:
         again = Change(action=Action.CREATE, subject=subject, reason=f"{bucket} is gone from Ceph")
         cost = f"the objects of bucket {binding.bucket} are lost"
-        yield losses.mark(again, names.KIND, names.qualified(claim), cost)
+        yield losses.mark(again, cost)
         return
     moved = (before.host, before.port) != (binding.host, binding.port)
     parts = [

@@ -18,7 +18,7 @@ from orchestrator.model.derived import derived
 from orchestrator.model.facts import AuthEntity, Cluster, Facts
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 from orchestrator.model.subjects import Noun, Subject
 
 UNKNOWN = Reason(
@@ -50,25 +50,26 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     clients = [child for child in wanted.of(access.KIND) if not child.deleting]
     if facts.cluster is not None and not facts.cluster.auth:
         return ObjectPlan(blocked=(UNKNOWN,))
-    named = _name_counts(wanted.whole)
+    named = _name_counts(wanted)
     refused = {client.key: _refusal_text(client, named, facts.cluster) for client in clients}
     users = _users(facts.cluster)
-    found = [_plan_client(client, users, facts) for client in clients if not refused[client.key]]
-    due = [one for one in found if one.changes]
+    allowed = (client for client in clients if not refused[client.key])
+    found = {client.key: _plan_client(client, users, facts) for client in allowed}.items()
+    due = [user for _, user in found if user.changes]
     files = _keyrings_by_host(due)
     return ObjectPlan(
-        changes=tuple(change for one in due for change in one.changes),
+        changes=tuple(change for key, user in found for change in about(key, user.changes)),
         roles={"clients": _variables(due)} if due else {},
         hosts={host: {"clients_keyrings": entries} for host, entries in files.items()},
         blocked=(
             *(
-                _refusal_reason(client, refused[client.key])
+                replace(_refusal_reason(client, refused[client.key]), object=client.key)
                 for client in clients
                 if refused[client.key]
             ),
-            *(reason for one in found for reason in (*one.blocked, *one.files.blocked)),
+            *(why for key, user in found for why in about(key, user.blocked, user.files.blocked)),
         ),
-        notices=tuple(reason for one in found for reason in one.notices),
+        notices=tuple(notice for key, user in found for notice in about(key, user.notices)),
     )
 
 
@@ -136,10 +137,7 @@ def _plan_client(
     found = users.get(entity)
     own = tuple(_changes(spec, entity, found))
     if found is None and _was_ours(entity, facts.cluster):
-        own = tuple(
-            losses.mark(change, access.KIND, entity.removeprefix("client."), NEW_KEY)
-            for change in own
-        )
+        own = tuple(losses.mark(change, NEW_KEY) for change in own)
     entry: dict[str, Any] = {"entity": entity, "caps": dict(spec.caps)}
     if found and facts.cluster and not is_managed(found, facts.cluster):
         if own and not takeover.is_allowed(client):

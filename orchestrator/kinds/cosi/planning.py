@@ -52,7 +52,7 @@ def _problem(child: Child[CosiDriverSpec], wanted: Objects, facts: Facts) -> str
     """
     if len(child.key.name) > _LONGEST_NAME:
         return f"its name has more than {_LONGEST_NAME} characters; shorten it"
-    every = wanted.whole.of(KIND)
+    every = wanted.of(KIND)
     first = min(
         (one for one in every if one.spec.deployment_strategy != "Never"),
         key=lambda one: (not workloads.existing(one, facts), one.key.name),

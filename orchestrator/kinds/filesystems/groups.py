@@ -16,7 +16,7 @@ from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.file_facts import SubvolumeGroup, Tree
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.mgrs import failed_modules
 from orchestrator.planning.options.records import config_hash
@@ -43,12 +43,12 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     blocked: list[Reason] = []
     for child in children:
         if child.spec.filesystem_name not in usable:
-            blocked.append(_wait_reason(child, wanted))
+            blocked.append(replace(_wait_reason(child, wanted), object=child.key))
         elif change := _change(child, facts):
             obstacles = (*module_obstacles(child, facts), *_pool_refusal(child, wanted, facts))
-            blocked += obstacles
+            blocked += about(child.key, obstacles)
             if not obstacles:
-                changes.append(change)
+                changes.append(replace(change, object=child.key))
                 entries.append(_entry_with_takeover(child, facts))
     on_hosts = () if facts.platform.stores_objects else children
     return ObjectPlan(
@@ -56,7 +56,11 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         roles={"subvolume_groups": {"subvolume_groups_wanted": entries}} if entries else {},
         blocked=tuple(blocked),
         notices=(
-            *(reason for child in on_hosts for reason in _ignored_field_notices(child)),
+            *(
+                reason
+                for child in on_hosts
+                for reason in about(child.key, _ignored_field_notices(child))
+            ),
             *_unread_notices(children, facts),
         ),
     )
@@ -133,7 +137,7 @@ def _change(child: Child[GroupSpec], facts: Facts) -> Change | None:
     in_ceph = facts.cluster.files.trees.get(filesystem, Tree()).groups
     group = in_ceph.get(name)
     if group is None and name in in_ceph:
-        return losses.mark(creation, KIND, f"{filesystem}/{name}")
+        return losses.mark(creation)
     if _is_edited(child, facts):
         reason = f"its description changed; {limit}"
     else:
@@ -180,9 +184,10 @@ def _pool_refusal(child: Child[GroupSpec], wanted: Objects, facts: Facts) -> Ite
 
 def _unread_notices(children: Sequence[Child[GroupSpec]], facts: Facts) -> Iterator[Reason]:
     errors = facts.cluster.files.tree_errors if facts.cluster else {}
-    for name in sorted({child.spec.filesystem_name for child in children} & errors.keys()):
-        text = f"the groups of filesystem {name} were not compared with Ceph: {errors[name]}"
-        yield Reason(code="FilesUnread", message=text)
+    for child in children:
+        if (name := child.spec.filesystem_name) in errors:
+            text = f"the groups of filesystem {name} were not compared with Ceph: {errors[name]}"
+            yield Reason(code="FilesUnread", message=text, object=child.key)
 
 
 def _resets(child: Child[GroupSpec], facts: Facts) -> dict[str, Any]:

@@ -20,7 +20,7 @@ from orchestrator.kinds.pools.planning import WantedPool
 from orchestrator.model import adoption
 from orchestrator.model.facts import Cluster, Facts, Filesystem
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.upgrades import health_checks
 from orchestrator.planning.upgrades.mds_ranks import RankChange
@@ -49,27 +49,25 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     due = [one for one in found if one.is_ours or not one.held]
     own = ObjectPlan(
         changes=(
-            *(change for one in due for change in one.stored.changes),
-            *(change for one in due for change in one.changes),
+            *(change for one in due for change in about(one.key, one.stored.changes)),
+            *(change for one in due for change in about(one.key, one.changes)),
         ),
         roles=_roles(due),
         hosts=host_variables(
             mds_daemons=(work for filesystem in due for work in filesystem.work),
             mds_removed=(work for filesystem in due for work in filesystem.surplus),
         ),
-        later=tuple(change for filesystem in due for change in filesystem.mds.plan.later),
+        later=tuple(change for one in due for change in about(one.key, one.mds.plan.later)),
         placement_groups=sum(one.stored.placement_groups for one in due),
         blocked=tuple(
-            dict.fromkeys(
-                reason
-                for one in found
-                for reason in (*one.stored.blocked, *one.blocked, *one.mds.plan.blocked)
-            )
+            reason
+            for one in found
+            for reason in about(one.key, one.stored.blocked, one.blocked, one.mds.plan.blocked)
         ),
-        notices=tuple(reason for one in found for reason in one.notices),
+        notices=tuple(reason for one in found for reason in about(one.key, one.notices)),
     )
     usable = (child for child, one in zip(children, found, strict=True) if not one.held)
-    return join((own, *(mirroring.plan(child, wanted, facts) for child in usable)))
+    return join((own, *(mirroring.plan(child, wanted, facts).about(child.key) for child in usable)))
 
 
 def usable_filesystem_names(wanted: Objects, facts: Facts) -> frozenset[str]:

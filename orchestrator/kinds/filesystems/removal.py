@@ -65,6 +65,7 @@ def plan(child: Child[FilesystemSpec], facts: Facts) -> ObjectPlan:
     hosts = () if facts.platform.places_daemons else facts.daemons(DaemonType.MDS)
     return ObjectPlan(
         changes=changes,
+        checked=mirroring.target_of(child).subject.lineage,
         roles={ROLE: {VARIABLE: [entry]}} if changes else {},
         hosts={host.name: {} for host, one in hosts if mds.belongs_to_filesystem(name, one.id)}
         if changes

@@ -10,7 +10,7 @@ from orchestrator.kinds.mirroring.peers import daemon_reasons
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 
 ROLE = "mirror_daemons"
 KINDS = {DaemonType.RBD_MIRROR: "CephRBDMirror", DaemonType.FS_MIRROR: "CephFilesystemMirror"}
@@ -22,9 +22,11 @@ def plan(kind: DaemonType, wanted: Objects, facts: Facts) -> ObjectPlan:
     A cluster can have only one resource of each kind. Additional resources are refused.
     """
     children = [one for one in wanted.of(KINDS[kind]) if not one.deleting]
-    every = (one for one in wanted.whole.of(KINDS[kind]) if not one.deleting)
+    every = (one for one in wanted.of(KINDS[kind]) if not one.deleting)
     first = min((one.key.name for one in every), default="")
-    refused = tuple(_refusal(one, first) for one in children if one.key.name != first)
+    refused = tuple(
+        replace(_refusal(one, first), object=one.key) for one in children if one.key.name != first
+    )
     child = next((one for one in children if one.key.name == first), None)
     if child is None:
         return ObjectPlan(blocked=refused)
@@ -32,9 +34,9 @@ def plan(kind: DaemonType, wanted: Objects, facts: Facts) -> ObjectPlan:
         own = daemons.plan_pods(kind, child, facts)
     else:
         own = daemons.plan_hosts(kind, child, wanted.cluster.spec, facts)
-    found = _object_plan(kind, own, daemons.daemon_ids(kind, child.spec.daemons))
+    found = _object_plan(kind, own, daemons.daemon_ids(kind, child.spec.daemons)).about(child.key)
     unused = daemon_reasons(child, wanted, facts) if kind is DaemonType.RBD_MIRROR else ()
-    return replace(found, blocked=(*refused, *found.blocked, *unused))
+    return replace(found, blocked=(*refused, *found.blocked, *about(child.key, unused)))
 
 
 def _refusal(child: Child[MirrorSpec], first: str) -> Reason:

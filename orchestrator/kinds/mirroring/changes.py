@@ -103,7 +103,7 @@ def join(plans: Iterable[ObjectPlan]) -> ObjectPlan:
     All plans after the first may use only the Ansible role `mirroring`, and must not set
     `hosts`.
     """
-    first, *others = every = list(plans)
+    first, *_ = every = list(plans)
     variables: dict[str, Any] = {}
     for name, value in chain.from_iterable(one.roles.get(ROLE, {}).items() for one in every):
         variables[name] = [*variables.get(name, ()), *value] if isinstance(value, list) else value
@@ -111,7 +111,7 @@ def join(plans: Iterable[ObjectPlan]) -> ObjectPlan:
         first,
         changes=tuple(dict.fromkeys(change for one in every for change in one.changes)),
         roles={**first.roles, **({ROLE: variables} if variables else {})},
-        blocked=(*first.blocked, *dict.fromkeys(each for one in others for each in one.blocked)),
+        blocked=tuple(reason for one in every for reason in one.blocked),
         notices=tuple(reason for one in every for reason in one.notices),
     )
 

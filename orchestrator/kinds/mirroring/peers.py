@@ -41,7 +41,7 @@ def entries(names: Iterable[str], facts: Facts, *, kept: bool = False) -> list[d
 
 def from_daemons(pool: str, wanted: Objects, facts: Facts) -> list[str]:
     """Return the names of the peer Secrets for this pool, taken from all CephRBDMirrors."""
-    return [name for name in _secrets_of_daemons(wanted.whole) if _is_for_pool(name, pool, facts)]
+    return [name for name in _secrets_of_daemons(wanted) if _is_for_pool(name, pool, facts)]
 
 
 @derived

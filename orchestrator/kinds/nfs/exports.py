@@ -11,7 +11,6 @@ from typing import Any
 from orchestrator.kinds import known, takeover
 from orchestrator.kinds.nfs import shared_pool
 from orchestrator.kinds.nfs.drift import InCeph
-from orchestrator.kinds.nfs.servers import KIND
 from orchestrator.kinds.nfs.spec import Export, NfsSpec
 from orchestrator.model import losses
 from orchestrator.model.facts import Facts
@@ -64,7 +63,7 @@ def to_write(
         change = Change(action=action, subject=_subject(name, export.pseudo_path), reason=reason)
         if is_current and in_ceph.has_lost_directory(export):
             cost = f"its directory {export.path} was removed or renamed"
-            change = losses.mark(change, KIND, name, cost)
+            change = losses.mark(change, cost)
         more = {"servers": serving, "new_filesystem": in_ceph.has_lost_filesystem(export)}
         entry |= {option: value for option, value in more.items() if value}
         yield Work(change, {**entry, "record": record, **takeover.module_option(child)})

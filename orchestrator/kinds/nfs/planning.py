@@ -5,6 +5,7 @@ The order is: the pool `.nfs`, the RADOS objects in that pool, the exports, the 
 
 import re
 from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
 from typing import Any
 
 from orchestrator.kinds import known, takeover
@@ -16,7 +17,7 @@ from orchestrator.kinds.nfs.servers import KIND, NFS
 from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.model.wording import pluralize
 from orchestrator.planning.mgrs import failed_modules, modules
@@ -53,7 +54,8 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     found = list(_compare([one for one in children if one not in refused], wanted, facts))
     due = [one for one in found if one.is_possible]
     module = tuple(_module_changes(wanted, facts)) if due else ()
-    changes = (*(pool.changes if due else ()), *module, *(c for one in due for c in one.changes))
+    own = (change for nfs in due for change in about(nfs.key, nfs.changes))
+    changes = (*(pool.changes if due else ()), *module, *own)
     variables = {
         "nfs_create_pool": bool(pool.changes),
         "nfs_enable_module": bool(module),
@@ -68,9 +70,12 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
             nfs_servers=(work for one in due for work in one.servers.work),
             nfs_removed=(work for one in due for work in one.servers.surplus),
         ),
-        blocked=(*map(_name_refusal, refused), *(one for nfs in found for one in nfs.blocked())),
-        notices=tuple(one for nfs in found for one in nfs.notices()),
-        later=tuple(change for nfs in due for change in nfs.servers.later),
+        blocked=(
+            *(replace(_name_refusal(child), object=child.key) for child in refused),
+            *(one for nfs in found for one in about(nfs.key, nfs.blocked())),
+        ),
+        notices=tuple(one for nfs in found for one in about(nfs.key, nfs.notices())),
+        later=tuple(change for nfs in due for change in about(nfs.key, nfs.servers.later)),
     )
 
 
@@ -125,7 +130,7 @@ class _Nfs:
         filesystems: Collection[str],
     ) -> None:
         self._child, self._name, self._facts = child, child.key.name, facts
-        self.servers, self._filesystems = own, filesystems
+        self.key, self.servers, self._filesystems = child.key, own, filesystems
         self._forbidden = _is_module_forbidden(wanted)
         self._in_ceph = InCeph(self._name, facts)
         # A server that is about to start or to go says nothing about an export.

@@ -19,7 +19,7 @@ from orchestrator.kinds.object_stores import contents
 from orchestrator.model.derived import derived, grouped
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import Action, ObjectPlan, Reason
+from orchestrator.model.plan import Action, ObjectPlan, Reason, about
 from orchestrator.model.store_contents import Bucket
 from orchestrator.planning.options.records import config_hash
 
@@ -28,15 +28,13 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     if records.are_unknown(facts):
         return ObjectPlan(blocked=(records.UNKNOWN,))
     every = [
-        _Notification(
-            child=one, neighbours=_neighbours(wanted.whole)[one.key.namespace], facts=facts
-        )
+        _Notification(child=one, neighbours=_neighbours(wanted)[one.key.namespace], facts=facts)
         for one in wanted.of(NOTIFICATION)
         if not one.deleting
     ]
     found = work.to_plan(
-        (found for one in every for found in (*one.removals(), *one.additions())),
-        (notice for one in every for notice in one.notices()),
+        (found for one in every for found in work.of(one.child, one.removals(), one.additions())),
+        (notice for one in every for notice in about(one.child.key, one.notices())),
     )
     return found if facts.platform.objects_may_follow else _without_waiting(found)
 

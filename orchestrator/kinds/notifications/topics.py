@@ -27,7 +27,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     usable = stores.usability_by_store(wanted, facts)
     topics = (one for one in wanted.of(TOPIC) if not one.deleting)
     return work.to_plan(
-        found for one in topics for found in _plan_topic(one, usable, wanted, facts)
+        found for one in topics for found in work.of(one, _plan_topic(one, usable, wanted, facts))
     )
 
 
@@ -50,8 +50,7 @@ def _plan_topic(
     if gone and due.change.action is Action.UPDATE:
         due = due.because(Action.CREATE, f"{contents.GONE}; {purpose}")
         if topic.spec.persistent:
-            name, cost = f"{after.store}/{after.namespace}/{after.name}", "queued events are lost"
-            due = replace(due, change=losses.mark(due.change, TOPIC, name, cost))
+            due = replace(due, change=losses.mark(due.change, "queued events are lost"))
     elif applied:
         due = due.because(Action.UPDATE, f"{contents.differs(differing)}; {purpose}")
     return obstacles or [due]

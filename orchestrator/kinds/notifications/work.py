@@ -1,7 +1,8 @@
 """Joins the changes of topics and notifications into a plan for the role `notifications`."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
+from itertools import chain
 from typing import Any
 
 from orchestrator.kinds import takeover
@@ -39,6 +40,15 @@ def writing(
 def removal(record: Record, reason: str, facts: Facts) -> Work:
     change = Change(action=Action.REMOVE, subject=record.subject, reason=reason)
     return Work(change, {**record.module_input(facts), "state": "absent"})
+
+
+def of(child: Child[Any], *groups: Iterable[Work | Reason]) -> Iterator[Work | Reason]:
+    """Yield work and reasons as those of one resource."""
+    for item in chain(*groups):
+        if isinstance(item, Work):
+            yield replace(item, change=replace(item.change, object=child.key))
+        else:
+            yield replace(item, object=child.key)
 
 
 def to_plan(found: Iterable[Work | Reason], notices: Iterable[Reason] = ()) -> ObjectPlan:

@@ -2,6 +2,7 @@
 
 import hashlib
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from typing import Any
 
 from orchestrator.kinds import sites, takeover, user_secrets
@@ -14,7 +15,7 @@ from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.options.records import config_hash
 
@@ -65,12 +66,12 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     """Return the plan for all CephObjectStoreAccounts."""
     usable = planning.usability_by_store(wanted, facts)
     children = [one for one in wanted.of(KIND) if not one.deleting]
-    blocked = {one.key: tuple(blocking_reasons(one, usable, facts)) for one in children}
+    blocked = {one.key: about(one.key, blocking_reasons(one, usable, facts)) for one in children}
     changes: list[Change] = []
     variables: dict[str, list[Any]] = {}
     for account in (one for one in children if not blocked[one.key]):
         own, more = _plan_account(account, wanted, facts)
-        changes += own
+        changes += about(account.key, own)
         for name in filter(more.get, more):
             variables.setdefault(name, []).extend(more[name])
     return ObjectPlan(
@@ -78,7 +79,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         roles={ROLE: variables} if variables else {},
         blocked=tuple(reason for reasons in blocked.values() for reason in reasons),
         notices=tuple(
-            notice
+            replace(notice, object=account.key)
             for account in children
             for notice in contents.suspension_notices(
                 ids(account, facts)[1], account.spec.store, facts
@@ -143,7 +144,7 @@ def _changes(account: Account, entry: Mapping[str, Any], facts: Facts) -> Iterat
         yield Change(action=Action.CREATE, subject=_subject(account), reason=reason)
     elif contents.is_gone(entry["id"], contents.of_store(account.spec.store, facts).accounts):
         again = Change(action=Action.CREATE, subject=_subject(account), reason=contents.GONE)
-        yield losses.mark(again, KIND, qualified_name(account), contents.NEW_KEYS)
+        yield losses.mark(again, contents.NEW_KEYS)
     elif stored.text != entry["record"]:
         reason = "its description changed"
         yield Change(action=Action.UPDATE, subject=_subject(account), reason=reason)

@@ -29,7 +29,7 @@ from orchestrator.kinds.sites import ROOT
 from orchestrator.model import adoption
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 from orchestrator.model.subjects import Noun, Subject
 
 KIND = "CephObjectStore"
@@ -41,24 +41,25 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     found = list(_compare_stores(wanted, facts))
     due = [one for one in found if one.changes and not one.blocked]
     return ObjectPlan(
-        changes=tuple(change for one in due for change in one.changes),
+        changes=tuple(change for one in due for change in about(one.key, one.changes)),
         roles=_roles(due),
         hosts=host_variables(
             rgw_daemons=(work for store in due for work in store.gateways.plan.work),
             rgw_removed=(work for store in due for work in store.gateways.plan.surplus),
         ),
         later=tuple(
-            change for store in found if not store.blocked for change in store.gateways.plan.later
+            change
+            for store in found
+            if not store.blocked
+            for change in about(store.key, store.gateways.plan.later)
         ),
         placement_groups=sum(one.stored.placement_groups for one in due),
         blocked=tuple(
-            dict.fromkeys(
-                reason
-                for store in found
-                for reason in (*store.blocked, *store.gateways.plan.blocked)
-            )
+            reason
+            for store in found
+            for reason in about(store.key, store.blocked, store.gateways.plan.blocked)
         ),
-        notices=tuple(reason for one in found for reason in one.notices),
+        notices=tuple(reason for one in found for reason in about(one.key, one.notices)),
     )
 
 
@@ -93,7 +94,7 @@ def _compare_stores(wanted: Objects, facts: Facts) -> Iterator["_Store"]:
     needs port 80 too, then B's new gateways go to other hosts.
     """
     children = [one for one in wanted.of(KIND) if not one.deleting]
-    named = {ROOT} & zone_obstacles.block_pools(wanted.whole)
+    named = {ROOT} & zone_obstacles.block_pools(wanted)
     if zone_pools.has_root(facts) or wanted.of(sites.REALM):  # the plan of a realm creates it
         named.add(ROOT)
     for child in children:

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from functools import partial
 from typing import Any
 
@@ -15,7 +16,7 @@ from orchestrator.model import losses
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.options import quantities
 from orchestrator.planning.options.records import config_hash
@@ -46,13 +47,14 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     usable = planning.usability_by_store(wanted, facts)
     stores = {one.key.name: one for one in wanted.of(planning.KIND) if one.key.name in usable}
     blocked = {
-        one.key.name: (
-            *_blocking_reasons(one, stores.get(one.spec.store), usable, facts),
-            *_account_obstacles(one, wanted, usable, facts),
+        one.key: about(
+            one.key,
+            _blocking_reasons(one, stores.get(one.spec.store), usable, facts),
+            _account_obstacles(one, wanted, usable, facts),
         )
         for one in children
     }
-    free = [one for one in children if not blocked[one.key.name]]
+    free = [one for one in children if not blocked[one.key]]
     changes = {user.key: _change(user, _entry(user, wanted, facts), known, facts) for user in free}
     due = [user for user in free if changes[user.key]]
     renewed = {one.key for one in due}
@@ -63,12 +65,12 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     variables = _variables(due, work, wanted, facts)
     return ObjectPlan(
         changes=(
-            *filter(None, changes.values()),
-            *(change for _, one in work for change in one.changes),
+            *(replace(change, object=key) for key, change in changes.items() if change),
+            *(change for user, secret in work for change in about(user.key, secret.changes)),
         ),
         roles={"object_users": variables} if variables else {},
         blocked=tuple(reason for reasons in blocked.values() for reason in reasons),
-        notices=tuple(notice for user in free for notice in _notices(user, facts)),
+        notices=tuple(notice for user in free for notice in about(user.key, _notices(user, facts))),
     )
 
 
@@ -132,7 +134,7 @@ def _change(
         return change(action=Action.CREATE, reason=reason)
     if contents.is_gone(name, present.users):
         again = change(action=Action.CREATE, reason=contents.GONE)
-        return losses.mark(again, KIND, f"{store}/{name}", contents.NEW_KEYS)
+        return losses.mark(again, contents.NEW_KEYS)
     if record != entry["record"]:
         return change(action=Action.UPDATE, reason="its description changed")
     user = present.users.get(name)

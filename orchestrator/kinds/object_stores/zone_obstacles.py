@@ -90,7 +90,7 @@ def of_zone(zone: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]
     there = (
         known.pools(facts.cluster),
         {pool.name for pool in described},
-        block_pools(wanted.whole),
+        block_pools(wanted),
     )
     if missing := [name for name in needed_pools(zone) if not any(name in one for one in there)]:
         shared = bool(set(missing) & set(shared_pools.pool_names(zone.spec.shared_pools)))

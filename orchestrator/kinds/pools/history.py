@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from orchestrator.kinds import takeover
-from orchestrator.kinds.pools import changes, owners, safety
+from orchestrator.kinds.pools import changes, safety
 from orchestrator.kinds.pools.spec import PoolSpec
 from orchestrator.model import losses
 from orchestrator.model.derived import derived
@@ -21,15 +21,14 @@ _WORDS = (
 """The parameters that Ceph clears with `unset`. It clears numbers and flags with 0."""
 
 
-def mark_if_lost(creation: Change, name: str, owner_tag: str, cluster: Cluster) -> Change:
+def mark_if_lost(creation: Change, name: str, cluster: Cluster) -> Change:
     """Mark the creation of a pool if Ceph has had this pool before."""
     pool_id = earlier_values.record(f"{_SCOPE}{name}", cluster).get("id")
     if pool_id is None and name not in _lost_without_record(cluster):
         return creation
-    kind, owner = owners.parse_owner(owner_tag)
     if renamed := next((pool.name for pool in cluster.pools or () if pool.id == pool_id), ""):
-        return losses.mark(creation, kind, owner, f"its data is in the pool now named {renamed}")
-    return losses.mark(creation, kind, owner)
+        return losses.mark(creation, f"its data is in the pool now named {renamed}")
+    return losses.mark(creation)
 
 
 @derived

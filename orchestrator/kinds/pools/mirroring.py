@@ -14,7 +14,7 @@ from orchestrator.model.client_profiles import IMPLICIT
 from orchestrator.model.derived import derived, grouped
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import ObjectPlan, Reason
+from orchestrator.model.plan import ObjectPlan, Reason, about
 from orchestrator.model.replication import Replication
 
 Pool = Child[BlockPoolSpec]
@@ -46,20 +46,20 @@ def plan_pools(children: Sequence[Pool], wanted: Objects, facts: Facts) -> Itera
     `children` are the pools that will exist after this run.
     """
     on = [child for child in children if is_mirrored(child)]
-    found = [_turn_on(child, wanted, facts) for child in on]
+    found = [_turn_on(child, wanted, facts).about(child.key) for child in on]
     key = peer_key.plan(wanted, facts, needed=any(one.changes for one in found))
     yield from (key, *found)
     for child, own in zip(on, found, strict=True):
         renewed = bool(own.changes or key.changes)
-        yield tokens.plan_secret(child, pool_target(child), facts, renewed=renewed)
-        yield ObjectPlan(notices=tuple(reported.notices(pool_target(child), facts)))
+        yield tokens.plan_secret(child, pool_target(child), facts, renewed=renewed).about(child.key)
+        yield ObjectPlan(notices=about(child.key, reported.notices(pool_target(child), facts)))
     if on:
         owner, renewed = tokens.cluster_as_owner(wanted), any(one.changes for one in (key, *found))
-        yield tokens.plan_secret(owner, pool_target(on[0]), facts, renewed=renewed)
-    shared = _mirrored_pools(wanted.whole)
+        yield tokens.plan_secret(owner, pool_target(on[0]), facts, renewed=renewed).about(on[0].key)
+    shared = _mirrored_pools(wanted)
     for child in children:
         if pool_target(child) not in shared:
-            yield _turn_off(child, wanted, facts)
+            yield _turn_off(child, wanted, facts).about(child.key)
 
 
 def _turn_on(child: Pool, wanted: Objects, facts: Facts) -> ObjectPlan:
@@ -74,7 +74,7 @@ def _turn_on(child: Pool, wanted: Objects, facts: Facts) -> ObjectPlan:
         "peers": [*peers.entries(own, facts), *peers.entries(older, facts, kept=True)],
         **takeover.module_option(child),
     }
-    for one in _mirrored_namespaces(wanted.whole).get(target.name, ()):
+    for one in _mirrored_namespaces(wanted).get(target.name, ()):
         if namespace_target(one) == target and _fits(one, child):
             unnamed = _namespace_entry(one)
             more = [each for each in unnamed["schedules"] if each not in entry["schedules"]]
@@ -94,7 +94,7 @@ def _turn_off(child: Pool, wanted: Objects, facts: Facts) -> ObjectPlan:
     found = changes.turn_off(
         target, facts, asked="enabled" in child.spec.mirroring.model_fields_set
     )
-    mirrored = _mirrored_namespaces(wanted.whole).get(target.name, ()) if found.changes else ()
+    mirrored = _mirrored_namespaces(wanted).get(target.name, ()) if found.changes else ()
     if names := [one.key.name for one in mirrored]:
         text = f"the {target.subject} stays: its namespaces {', '.join(names)} ask for mirroring"
         return ObjectPlan(blocked=(Reason(code="MirroringImpossible", message=text),))
@@ -110,20 +110,21 @@ def plan_namespaces(
 
     `children` are the namespaces that will exist after this run.
     """
-    first = _first_mirrored_namespaces(wanted.whole)
+    first = _first_mirrored_namespaces(wanted)
     for child in children:
         target = namespace_target(child)
         if not child.spec.mirroring:
             if target.namespace and target not in first:
-                yield changes.turn_off(target, facts, asked=False)
+                yield changes.turn_off(target, facts, asked=False).about(child.key)
         elif why := _obstacle(
             child, first[target], wanted.named(_POOLS, child.spec.block_pool_name)[0]
         ):
             text = f"{child.key} is not mirrored as it asks: {why}"
-            yield ObjectPlan(blocked=(Reason(code="MirroringImpossible", message=text),))
+            refusal = Reason(code="MirroringImpossible", message=text, object=child.key)
+            yield ObjectPlan(blocked=(refusal,))
         elif target.namespace and first[target].key == child.key:
-            yield changes.turn_on(target, _namespace_entry(child), facts)
-            yield ObjectPlan(notices=tuple(reported.notices(target, facts)))
+            yield changes.turn_on(target, _namespace_entry(child), facts).about(child.key)
+            yield ObjectPlan(notices=about(child.key, reported.notices(target, facts)))
 
 
 def _obstacle(child: Namespace, first: Namespace, pool: Pool) -> str:

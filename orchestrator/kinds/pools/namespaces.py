@@ -5,6 +5,7 @@ namespace is ours. Whether it is still there, its pool tells.
 """
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from orchestrator.kinds import known, takeover
 from orchestrator.kinds.mirroring.changes import after_deletion, join
@@ -18,7 +19,7 @@ from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 from orchestrator.model.subjects import Noun, Subject
 
 KIND = "CephBlockPoolRadosNamespace"
@@ -37,7 +38,9 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         return ObjectPlan()
     if facts.cluster and None in (facts.cluster.made, facts.cluster.pools):
         return ObjectPlan(blocked=(UNKNOWN,))
-    blocked = {child.key: tuple(_blocking_reasons(child, wanted, facts)) for child in children}
+    blocked = {
+        child.key: about(child.key, _blocking_reasons(child, wanted, facts)) for child in children
+    }
     there = _finished_namespaces(facts.cluster)
     due = {
         pool_and_namespace(child): child
@@ -46,7 +49,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     }
     entries = [{"pool": pool, "name": name} for pool, name in due]
     stored = ObjectPlan(
-        changes=tuple(_change(pool, name, facts.cluster) for pool, name in due),
+        changes=tuple(_change(child, facts.cluster) for child in due.values()),
         roles={ROLE: {"rados_namespaces_wanted": entries}} if due else {},
         blocked=tuple(reason for reasons in blocked.values() for reason in reasons),
         notices=tuple(_unread_pools(children, facts.cluster)),
@@ -142,10 +145,11 @@ def _finished_namespaces(cluster: Cluster | None) -> frozenset[tuple[str, str]]:
 def _unread_pools(
     children: list[Child[NamespaceSpec]], cluster: Cluster | None
 ) -> Iterator[Reason]:
-    for pool in dict.fromkeys(child.spec.block_pool_name for child in children):
+    for child in children:
+        pool = child.spec.block_pool_name
         if cluster and cluster.rados_namespaces.get(pool, ()) is None:
             text = f"pool {pool} could not be read, so it is unknown if its namespaces are there"
-            yield Reason(code=UNKNOWN.code, message=text)
+            yield Reason(code=UNKNOWN.code, message=text, object=child.key)
 
 
 def _managed_namespaces(
@@ -191,17 +195,20 @@ def _blocking_reasons(
 
 def _is_pool_blocked(parent: Child[BlockPoolSpec], wanted: Objects, facts: Facts) -> bool:
     """Return whether something blocks the creation of the RADOS namespace's pool."""
-    return bool(planning.plan_without_mirroring(wanted.only((parent,)), facts).blocked)
+    return bool(planning.plan_without_mirroring(replace(wanted, children=(parent,)), facts).blocked)
 
 
 def _subject(pool: str, name: str) -> Subject:
     return Subject(Noun.NAMESPACE, name, Subject(Noun.POOL, pool))
 
 
-def _change(pool: str, name: str, cluster: Cluster | None) -> Change:
+def _change(child: Child[NamespaceSpec], cluster: Cluster | None) -> Change:
+    pool, name = pool_and_namespace(child)
     reason = "it separates the images of one tenant from others"
-    creation = Change(action=Action.CREATE, subject=_subject(pool, name), reason=reason)
+    creation = Change(
+        action=Action.CREATE, subject=_subject(pool, name), reason=reason, object=child.key
+    )
     record = takeover.stored_record(f"{KIND}/{pool}/{name}", cluster)
     is_there = cluster and name in (cluster.rados_namespaces.get(pool) or ())
     is_lost = record and not record.startswith(takeover.NEW) and not is_there
-    return losses.mark(creation, KIND, f"{pool}/{name}") if is_lost else creation
+    return losses.mark(creation) if is_lost else creation

@@ -24,8 +24,9 @@ from orchestrator.kinds.pools.placement_groups import Budget
 from orchestrator.kinds.pools.spec import BlockPoolSpec, PoolSpec
 from orchestrator.model import quantities
 from orchestrator.model.facts import Cluster, Facts, Pool
+from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import Change, ObjectPlan, Reason
+from orchestrator.model.plan import Change, ObjectPlan, Reason, about
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.options import earlier_values
 
@@ -50,6 +51,7 @@ class WantedPool:
     - `name`: the pool's name in Ceph
     - `application`: what uses the pool, such as `rbd`
     - `owner`: the tag that names the owning resource, such as `CephFilesystem=files`
+    - `key`: the resource, if it is a CephBlockPool
     - `statistics`: turns per-image RBD statistics on or off; None means no change
     """
 
@@ -57,6 +59,7 @@ class WantedPool:
     application: str
     spec: PoolSpec
     owner: str = ""
+    key: ObjectKey | None = None
     statistics: bool | None = None
     take_over: bool = False
     """Whether we may change the pool's settings even if somebody else created the pool."""
@@ -96,6 +99,7 @@ def _wanted_pool(child: Child[BlockPoolSpec], cluster: Cluster | None) -> Wanted
         application=child.spec.application or own,
         spec=child.spec,
         owner=owners.build_tag(KIND, name),
+        key=child.key,
         take_over=takeover.is_allowed(child),
         statistics=statistics.state_to_set(name, child.spec, cluster),
     )
@@ -117,12 +121,12 @@ def plan_pools(wanted: list[WantedPool], cluster: Cluster | None, root: str) -> 
     added = _reserve_placement_groups(found, pools, Budget(cluster)) if cluster else 0
     due = [one for one in found if one.changes and not one.blocked]
     return ObjectPlan(
-        changes=tuple(change for one in due for change in one.changes),
+        changes=tuple(change for one in due for change in about(one.wanted.key, one.changes)),
         roles={ROLE: {VARIABLE: [module_input(one.wanted, one.rule) for one in due]}}
         if due
         else {},
-        blocked=tuple(reason for one in found for reason in one.blocked),
-        notices=tuple(reason for one in found for reason in one.notices),
+        blocked=tuple(reason for one in found for reason in about(one.wanted.key, one.blocked)),
+        notices=tuple(reason for one in found for reason in about(one.wanted.key, one.notices)),
         placement_groups=added,
     )
 
@@ -179,7 +183,7 @@ class _Judged:
             self._compare(existing, cluster)
         elif cluster:
             self.changes = tuple(
-                history.mark_if_lost(change, name, wanted.owner, cluster) for change in self.changes
+                history.mark_if_lost(change, name, cluster) for change in self.changes
             )
 
     def _compare(self, existing: Pool, cluster: Cluster) -> None:

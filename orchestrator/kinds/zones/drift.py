@@ -26,7 +26,7 @@ def of_realm(child: Child[RealmSpec], wanted: Objects, facts: Facts) -> str:
     if not realm.exists:
         return GONE
     # If several ask to be the default, each run would take it from the other.
-    rivals = (*wanted.whole.of(sites.REALM), *wanted.whole.of("CephObjectStore"))
+    rivals = (*wanted.of(sites.REALM), *wanted.of("CephObjectStore"))
     alone = [rival.key for rival in rivals if rival.spec.default_realm] == [child.key]
     return "it is no longer the default realm" if alone and not realm.default else ""
 

@@ -25,8 +25,13 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     children = [one for one in wanted.of(ZONE) if not one.deleting]
     children.sort(key=lambda one: groups.get(one.spec.zone_group, 0))
     urls = stores.endpoints_by_zone(wanted, facts)
-    plans = (_plan_zone(zone, urls.get(zone.key.name, []), wanted, facts) for zone in children)
-    return realms.join([part for parts in plans for part in parts])
+    return realms.join(
+        [
+            part.about(zone.key)
+            for zone in children
+            for part in _plan_zone(zone, urls.get(zone.key.name, []), wanted, facts)
+        ]
+    )
 
 
 def _plan_zone(

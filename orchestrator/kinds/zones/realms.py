@@ -25,7 +25,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     """Return the plan for all CephObjectRealms, and for the pool `.rgw.root` that holds them."""
     children = [one for one in wanted.of(REALM) if not one.deleting]
     root = root_pool.plan(wanted, facts)
-    found = [_plan_realm(one, wanted, facts) for one in children if not root.blocked]
+    found = [_plan_realm(one, wanted, facts).about(one.key) for one in children if not root.blocked]
     return join([root, *found])
 
 
@@ -68,7 +68,8 @@ def _plan_secret(realm: Child[RealmSpec], facts: Facts) -> Work:
 
 def plan_groups(wanted: Objects, facts: Facts) -> ObjectPlan:
     """Return the plan for all CephObjectZoneGroups."""
-    return join([_plan_group(one, wanted, facts) for one in wanted.of(GROUP) if not one.deleting])
+    groups = (group for group in wanted.of(GROUP) if not group.deleting)
+    return join([_plan_group(group, wanted, facts).about(group.key) for group in groups])
 
 
 def _plan_group(group: Child[ZoneGroupSpec], wanted: Objects, facts: Facts) -> ObjectPlan:
@@ -119,7 +120,7 @@ def join(plans: Sequence[ObjectPlan]) -> ObjectPlan:
     return ObjectPlan(
         changes=changes,
         roles={role: own for role, own in roles.items() if own or (roles[ROLE] and changes)},
-        blocked=tuple(dict.fromkeys(reason for one in plans for reason in one.blocked)),
+        blocked=tuple(reason for one in plans for reason in one.blocked),
         notices=tuple(reason for one in plans for reason in one.notices),
         placement_groups=sum(one.placement_groups for one in plans),
     )

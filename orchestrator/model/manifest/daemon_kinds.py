@@ -70,4 +70,4 @@ def _unknown_key_warnings(
         if key not in valid_keys:
             near = fields.suggest_name(key, valid_keys, keys)
             remedy = near or f"use one of {', '.join(valid_keys)}"
-            yield Finding((field, key), "is no kind of daemon: ignored", remedy)
+            yield Finding((field, key), "is no kind of daemon: ignored", remedy, ignored=True)

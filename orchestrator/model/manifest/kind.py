@@ -176,6 +176,10 @@ class Kind:
         """The plural that the API server uses, such as cephblockpools."""
         return self.plural.lower()
 
+    def label(self, child: Child[Any]) -> str:
+        """Return the kind and the name in Ceph, such as `CephBlockPool/images`."""
+        return f"{self.name}/{self.called(child)}"
+
     def answers_to(self, word: str) -> bool:
         """Return whether the word is a name that kubectl accepts for this kind."""
         return word.lower() in {self.name.lower(), self.resource, *self.short_names}

@@ -47,7 +47,8 @@ def warn_unknown_keys(spec: CephClusterSpec) -> Iterator[Finding]:
     for path, config in configs(spec):
         for key, value in config.items():
             if key not in _checks_by_key(path):
-                yield Finding((*path, key), *_unknown_key_message(path, key, config), value)
+                message, remedy = _unknown_key_message(path, key, config)
+                yield Finding((*path, key), message, remedy, value, ignored=True)
 
 
 def warn_wal_size_without_device(spec: CephClusterSpec) -> Iterator[Finding]:

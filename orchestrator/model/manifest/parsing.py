@@ -165,7 +165,7 @@ class _Reader:
             raise SpecError(refused)
         harmless = [error for error in errors if not effects.matters(error, self.platform)]
         warned = (*map(effects.add_no_effect_note, harmless), *_warnings(spec, strange))
-        ignored = tuple(one.path for one in warned if one.message.endswith(": ignored"))
+        ignored = tuple(warning.path for warning in warned if warning.ignored)
         return Manifest(
             cluster=_cluster(meta.model, spec.model),
             warnings=(
@@ -213,7 +213,7 @@ def _warnings(
     """
     for finding in unknown_fields:
         if not misplaced.seems_to_limit_osds(finding):
-            yield replace(finding, message=f"{finding.message}: ignored")
+            yield replace(finding, message=f"{finding.message}: ignored", ignored=True)
     yield from _prefix_with_spec(rule.apply(rules.WARNINGS, spec.model, ()))
 
 
@@ -223,7 +223,7 @@ def _invalid_paths(spec: validation.Checked[CephClusterSpec]) -> tuple[Path, ...
 
 def _prefix_with_spec(findings: Iterable[Finding]) -> Iterable[Finding]:
     for finding in findings:
-        yield Finding(("spec", *finding.path), finding.message, finding.remedy, finding.value)
+        yield replace(finding, path=("spec", *finding.path))
 
 
 def _cluster(meta: metadata.Metadata, spec: CephClusterSpec) -> CephCluster:

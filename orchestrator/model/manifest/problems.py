@@ -42,6 +42,8 @@ class Finding:
     message: str
     remedy: str = ""
     value: object = ABSENT
+    ignored: bool = False
+    """The field is unknown, so no other warning needs to say that it has no effect."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

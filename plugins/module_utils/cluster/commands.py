@@ -5,6 +5,11 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import (
+    Failure,
+    report,
+)
+
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
@@ -33,12 +38,15 @@ def result(sent_commands: Sequence[str]) -> dict[str, Any]:
 
 
 def result_or_fail(
-    module: AnsibleModule, sent_commands: Sequence[str], failures: Sequence[str], **details: object
+    module: AnsibleModule,
+    sent_commands: Sequence[str],
+    failures: Sequence[Failure],
+    **details: object,
 ) -> dict[str, Any]:
     """Fail the Ansible module if there were failures. Otherwise return its result.
 
     In both cases, the result lists the Ceph commands that the module sent.
     """
     if failures:
-        module.fail_json(msg="; ".join(failures), **result(sent_commands), **details)
+        module.fail_json(**report(failures), **result(sent_commands), **details)
     return result(sent_commands)

@@ -17,6 +17,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     file_trees,
     made_objects,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import Failure
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.nfs import (
     exports,
     ganesha_conf,
@@ -66,8 +67,8 @@ class Exports:
         self._has_replaced = self._awaits_restart = False
         self.done: list[str] = []
 
-    def keep(self, given: Sequence[Export]) -> Iterator[str]:
-        """Make the changes, and yield a message for each export that fails."""
+    def keep(self, given: Sequence[Export]) -> Iterator[Failure]:
+        """Make the changes, and yield a failure for each export that fails."""
         wanted = [export for export in given if export["state"] == "present"]
         wanted.sort(key=lambda export: export["pseudo_path"])  # an export before those below it
         leaving = [export for export in given if export["state"] == "absent"]
@@ -80,7 +81,7 @@ class Exports:
         if not self._check and not self._awaits_restart:
             written = [export for export in wanted if export["pseudo_path"] not in failures]
             failures.update(self._wait_for_servers(written))
-        return (f"export {path} of {self._cluster}: {why}" for path, why in failures.items())
+        return (Failure(f"export {path} of {self._cluster}", why) for path, why in failures.items())
 
     def _each(
         self, change: Callable[[Export], None], given: Sequence[Export]

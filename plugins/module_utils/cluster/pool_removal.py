@@ -19,11 +19,6 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.word
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping
 
-NOT_EMPTY = "is not empty"
-"""Part of the message for a pool that was not removed because it still has data.
-
-The operator recognizes this case by searching for this text.
-"""
 OWN_RULE = "replicated_rule"
 """Ceph's default CRUSH rule. It is never removed, because other pools use it."""
 _SECONDS = 60.0

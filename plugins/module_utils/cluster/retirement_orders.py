@@ -9,12 +9,8 @@ mistake. For example, the user may have cancelled the request, or a new OSD may 
 
 from __future__ import annotations
 
-import errno
-from typing import TYPE_CHECKING, Any, NoReturn
+from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
     commands,
     intents,
@@ -58,14 +54,14 @@ class Order:
         if request["goal"] == "maintenance":
             self._begin_maintenance(request)
         elif request["goal"] == "keep" and not self._checks.old_osd(request):
-            _refuse(f"osd.{request['id']} is destroyed already")
+            raise RefusedError(f"osd.{request['id']} is destroyed already")
         else:
             self._put(request)
 
     def _begin_maintenance(self, request: Mapping[str, Any]) -> None:
         why = "" if request["force"] else "; ".join(self._checks.objections_to_stopping(request))
         if why:
-            _refuse(f"{why}. Wait until the cluster has recovered, or use --force")
+            raise RefusedError(f"{why}. Wait until the cluster has recovered, or use --force")
         ours = bool(self._request.get("noout"))
         self._put({**request, "epoch": self._checks.dump["epoch"], "noout": ours})
         self.set_noout()
@@ -99,7 +95,7 @@ class Order:
         if request.get("goal") not in _DESTROYING or request["done"]:
             return
         if self._old and self._old["in"]:
-            _refuse(f"osd.{request['id']} was marked in again, so it is not destroyed")
+            raise RefusedError(f"osd.{request['id']} was marked in again, so it is not destroyed")
         if self._old and self._old["up"]:
             self._send("osd down", ids=[str(request["id"])])
         if request["goal"] == "remove":
@@ -194,5 +190,5 @@ ACTIONS = {
 }
 
 
-def _refuse(why: str) -> NoReturn:
-    raise CephError(errno.EBUSY, f"refused: {why}")
+class RefusedError(Exception):
+    """An order is not safe now."""

@@ -9,6 +9,10 @@ import time
 from typing import TYPE_CHECKING, Any
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import (
+    Failure,
+    report,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     cluster as kubernetes_cluster,
 )
@@ -285,10 +289,20 @@ def _fetch_all_pages(get: Callable[..., Any], **given: Any) -> Objects:  # noqa:
             return found
 
 
+class ObjectsError(KubernetesError):
+    """Some objects have failed, and the others are done."""
+
+    def __init__(self, failures: list[Failure]) -> None:
+        self.result = report(failures)
+        super().__init__(self.result["msg"])
+
+
 def run_and_exit(module: AnsibleModule, reconcile: Callable[..., dict[str, Any]]) -> None:
     """Run an Ansible module's main function, then exit the module with the result or error."""
     try:
         module.exit_json(**reconcile(module.params, check=module.check_mode))
+    except ObjectsError as error:
+        module.fail_json(**error.result)
     except (managed_file.HostError, KubernetesError) as error:
         module.fail_json(msg=str(error))
 

@@ -9,6 +9,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     object_users,
     pool_removal,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import (
+    NotEmptyError,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
 )
@@ -68,7 +71,7 @@ def removal(account: Raw, leaving: Collection[str]) -> list[Words]:
         going = {account["root_user"], *leaving} if noun == "user" else set()
         if left := [str(one) for one in listed or () if one not in going]:
             names = pool_removal.abbreviate_names(left)
-            raise HostError(f"it {pool_removal.NOT_EMPTY}: {noun}s: [{names}]")
+            raise NotEmptyError(f"{noun}s: [{names}]")
     words: list[Words] = [("user", "rm", f"--uid={account['root_user']}")] if root else []
     return [*words, ("account", "rm", own)] if found else words
 

@@ -6,6 +6,9 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import TYPE_CHECKING, Any
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import pool_removal
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import (
+    NotEmptyError,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
 )
@@ -41,8 +44,8 @@ def refuse(admin: Admin, buckets: Sequence[str]) -> None:
     else:
         at_risk = list(buckets)
     if at_risk:
-        raise HostError(
-            f"it {pool_removal.NOT_EMPTY}: buckets: [{pool_removal.abbreviate_names(at_risk)}] are "
+        raise NotEmptyError(
+            f"buckets: [{pool_removal.abbreviate_names(at_risk)}] are "
             f"not known to be whole in another zone{''.join(f', {text}' for text in problems)}. "
             "Let its gateways run until they are copied, or set preservePoolsOnDelete: true. To "
             f"lose their objects, name these buckets in the zone's annotation {ANNOTATION}"

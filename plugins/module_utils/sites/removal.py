@@ -9,6 +9,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     pool_removal,
     pools,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import (
+    NotEmptyError,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
 )
@@ -62,9 +65,7 @@ def refuse_if_needed(admin: Admin, existing_pools: Mapping[str, Raw], *, buckets
     members = [one["name"] for one in period.group(admin.zonegroup).get("zones") or ()]
     alone = members == [admin.zone] or not period.zones
     if buckets and alone and (left := _buckets(admin, existing_pools)):
-        raise HostError(
-            f"it {pool_removal.NOT_EMPTY}: buckets: [{pool_removal.abbreviate_names(left)}]"
-        )
+        raise NotEmptyError(f"buckets: [{pool_removal.abbreviate_names(left)}]")
 
 
 def _buckets(admin: Admin, existing_pools: Mapping[str, Raw]) -> list[str]:

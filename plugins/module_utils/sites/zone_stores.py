@@ -12,6 +12,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     object_store_removal,
     object_users,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import Failure
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
 )
@@ -31,7 +32,7 @@ if TYPE_CHECKING:
     )
 
 
-def keep(client: CephClient, parameters: Mapping[str, Any], *, check: bool) -> Iterator[str]:
+def keep(client: CephClient, parameters: Mapping[str, Any], *, check: bool) -> Iterator[Failure]:
     """Record in the config-key store which RGW zone each object store uses.
 
     Also check the object stores that the caller wants to remove. Yield an error message for each
@@ -58,7 +59,7 @@ def keep(client: CephClient, parameters: Mapping[str, Any], *, check: bool) -> I
             yield from _refusal(store, pools)
 
 
-def _refusal(store: Mapping[str, Any], pools: Mapping[str, Any]) -> Iterator[str]:
+def _refusal(store: Mapping[str, Any], pools: Mapping[str, Any]) -> Iterator[Failure]:
     """Yield an error message if the last object store of a zone is still needed.
 
     Its gateways are needed if the zone is the master of other zones. They are also needed if the
@@ -68,4 +69,4 @@ def _refusal(store: Mapping[str, Any], pools: Mapping[str, Any]) -> Iterator[str
         admin = Admin(store["realm"], store["zonegroup"], store["zone"])
         removal.refuse_if_needed(admin, pools, buckets=True)
     except HostError as error:
-        yield f"object store {store['name']}: {error}"
+        yield Failure(f"object store {store['name']}", error)

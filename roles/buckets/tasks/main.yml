@@ -59,10 +59,16 @@
   when: buckets_released | length > 0
 
 - name: Report the claims that failed
-  ansible.builtin.fail:
-    msg: "{{ _buckets_failed | map(attribute='msg', default='a task for bucket claims failed') | join('; ') }}"
   vars:
     _buckets_failed: >-
       {{ [_buckets_served, _buckets_filed, _buckets_delivered, _buckets_ended, _buckets_marked]
          | select('failed') | list }}
   when: _buckets_failed | length > 0
+  block:
+    - name: Note the failures, which no_log has hidden
+      ansible.builtin.set_fact:
+        _buckets_failures: "{{ _buckets_failed | map(attribute='failures', default=[]) | flatten }}"
+
+    - name: Say why
+      ansible.builtin.fail:
+        msg: "{{ _buckets_failed | map(attribute='msg', default='a task for bucket claims failed') | join('; ') }}"

@@ -46,7 +46,13 @@
     - name: Note what could not be written
       ansible.builtin.set_fact:
         _clients_unwritten: "{{ ansible_failed_result.msg }}"
+        _clients_failures: "{{ ansible_failed_result.failures | default([]) }}"
       when: ansible_failed_result is defined  # after run_once, only one host has the error
+
+- name: Note the failures, which no_log has hidden
+  ansible.builtin.set_fact:
+    _clients_failures: "{{ _clients_auth.failures }}"
+  when: _clients_auth.failures is defined
 
 - name: Report what was refused
   ansible.builtin.fail:

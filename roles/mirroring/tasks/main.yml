@@ -23,6 +23,10 @@
       no_log: true
       when: mirroring_wanted | length > 0 or mirroring_peer_key_generation > 0
   rescue:
+    - name: Note the failures, which no_log has hidden
+      ansible.builtin.set_fact:
+        _mirroring_failures: "{{ ansible_failed_result.failures | default([]) }}"
+
     - name: Report what is not mirrored
       ansible.builtin.fail:
         msg: "{{ ansible_failed_result.msg }}"

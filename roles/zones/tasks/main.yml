@@ -28,6 +28,7 @@
     - name: Note the zones in which no gateway can start
       ansible.builtin.set_fact:
         _zones_missing: "{{ _zones_made.missing | default(zones_wanted | map(attribute='name') | list) }}"
+        _zones_failures: "{{ _zones_made.failures | default([]) }}"
 
     - name: Say why
       ansible.builtin.fail:

@@ -31,6 +31,18 @@ def folded(*events, rc=0, canceled=False, output=""):
     return fold.outcome(rc=rc, canceled=canceled, seconds=1.5, output=output)
 
 
+@pytest.mark.parametrize("hidden", [False, True])
+def test_the_failures_of_single_objects_outlive_the_task_that_reports_them(hidden):
+    listed = [{"object": "pool a", "code": "NotEmpty", "message": "images; snapshots"}]
+    first = event("runner_on_failed", res={"failures": listed}, ignore_errors=True)
+    if hidden:
+        first = event("runner_on_ok", res={"ansible_facts": {"_pools_failures": listed}})
+
+    (failure,) = folded(first, event("runner_on_failed", res={"msg": "all"}), rc=2).failures
+
+    assert list(map(dataclasses.asdict, failure.causes)) == listed
+
+
 def test_reports_and_changes_are_kept():
     found = folded(event("runner_on_ok", res={"changed": True}), facts(), stats())
 

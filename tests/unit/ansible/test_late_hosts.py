@@ -1,7 +1,9 @@
 from orchestrator.ansible.late_hosts import LateHosts
-from orchestrator.model.outcome import Failure, Outcome
+from orchestrator.model.outcome import TOO_LATE, Cause, Failure, Outcome
 
-HUNG = Failure(host="a", task="", message="the host gave no facts within 9", unreachable=True)
+HUNG = Failure(
+    host="a", task="", message="", causes=(Cause("host", TOO_LATE, ""),), unreachable=True
+)
 OFF = Failure(host="b", task="", message="Connection timed out", unreachable=True)
 
 

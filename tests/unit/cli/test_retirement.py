@@ -8,7 +8,7 @@ import pytest
 
 from orchestrator import app, reconcile
 from orchestrator.cli import retirement
-from orchestrator.model.outcome import Failure, Outcome
+from orchestrator.model.outcome import REFUSED, Cause, Failure, Outcome
 from orchestrator.stores import BusyError
 from tests.fakes import facts
 from tests.fakes.commands import KEY
@@ -34,7 +34,9 @@ class Script:
 
     def request(self, _station, step, *, check):
         if self.failure:
-            failure = Failure(host="store-a", task="Store", message=self.failure)
+            why = self.failure.partition("refused: ")[2]
+            causes = (Cause("host/store-c", REFUSED, why),) if why else ()
+            failure = Failure(host="store-a", task="Store", message=self.failure, causes=causes)
             return Outcome(ok=False, run="1", playbook="retirement.yml", failures=(failure,))
         if not check:
             self.stored += [one["action"] for one in step.roles["retirement"]["retirement_orders"]]

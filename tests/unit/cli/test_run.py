@@ -93,7 +93,13 @@ def test_a_failure_is_in_the_json_as_well(orchestrator, fake):
     last = json.loads(result.stdout.splitlines()[-1])
     assert (result.exit_code, last["ok"]) == (1, False)
     assert last["failures"] == [
-        {"host": "store-1", "task": "cut", "message": "interrupted", "unreachable": False}
+        {
+            "host": "store-1",
+            "task": "cut",
+            "message": "interrupted",
+            "unreachable": False,
+            "causes": [],
+        }
     ]
 
 

@@ -70,6 +70,7 @@ def test_a_result_tells_what_failed():
                 "task": "Make the mon",
                 "message": "no quorum",
                 "unreachable": False,
+                "causes": (),
             }
         ],
         **DOCUMENT,

@@ -205,7 +205,7 @@ def test_planning(platform, exist):
 
 
 def test_the_status_of_many_objects_that_are_not_ready():
-    """The operator plans each of them alone. A cluster has few objects with daemons or sites."""
+    """A cluster has few objects with daemons or sites."""
     single = {*OF_SITES, "CephFilesystem", "CephObjectStore", "CephNFS", "CephNVMeOFGateway"}
     single |= {"CephCOSIDriver", "CephFilesystemMirror", "CephRBDMirror"}
 
@@ -217,7 +217,8 @@ def test_the_status_of_many_objects_that_are_not_ready():
             seen, cluster=replace(seen.cluster, filesystems=seen.cluster.filesystems[:1])
         )
         return lambda: [
-            states.compute_after_run(KINDS[child.key.kind], child, wanted, seen, ())
+            states.compute_after_run(KINDS[child.key.kind], child, left[child.key], seen, ())
+            for left in [planning.by_object(planning.plan_each_kind(wanted, seen), wanted)]
             for child in wanted.children
         ]
 

@@ -62,7 +62,7 @@ def test_all_objects_that_need_work_share_one_run_after_the_clusters_own(monkeyp
     assert (step.fsid, step.mons, step.admin_host) == (facts.OURS, facts.MONS, ADMIN)
     assert [one.subject for one in step.changes] == ["A", "B"]
     assert list(step.roles) == ["pools", "clients"]
-    assert found.blocked == (WAITS, WAITS)
+    assert found.blocked == (WAITS,)
 
 
 def test_kinds_that_use_the_same_role_share_its_lists(monkeypatch):

@@ -3,7 +3,7 @@
 from dataclasses import replace
 from datetime import UTC, datetime
 
-from orchestrator.kinds import states
+from orchestrator.kinds import planning, states
 from orchestrator.kinds.pools import BLOCK_POOL
 from orchestrator.kinds.pools.spec import BlockPoolSpec
 from orchestrator.kinds.states import Phase, State
@@ -11,7 +11,8 @@ from orchestrator.model.client_profiles import ClientProfile
 from orchestrator.model.facts import Pool
 from orchestrator.model.names import HostName, ObjectKey
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.outcome import Failure
+from orchestrator.model.outcome import Cause, Failure
+from orchestrator.model.plan import ObjectPlan
 from tests.fakes.clusters import cluster
 from tests.unit.kinds.pools.test_pool_planning import room
 
@@ -23,20 +24,21 @@ def child(name):
     return Child(key=ObjectKey("CephBlockPool", "rook-ceph", name), spec=spec)
 
 
-def failed(message):
-    return (Failure(host=HostName("n1"), task="Keep the pools", message=message),)
+def failed(*causes, message="the text of the whole run"):
+    return (Failure(host=HostName("n1"), task="Keep the pools", message=message, causes=causes),)
 
 
 def judged(name, found, failures=()):
     wanted = Objects(cluster=cluster(), children=(child("images"), child("other")))
-    return states.compute_after_run(BLOCK_POOL, child(name), wanted, found, failures)
+    left = planning.by_object(planning.plan_each_kind(wanted, found), wanted)[child(name).key]
+    return states.compute_after_run(BLOCK_POOL, child(name), left, found, failures)
 
 
 def test_an_object_is_ready_although_another_one_failed():
     pool = Pool(
         id=7, name="images", rule="images", applications=("rbd",), owner="CephBlockPool=images"
     )
-    failures = failed("pool other: no such rule")
+    failures = failed(Cause("pool other", "Failed", "no such rule"))
     ready = judged("images", room(pool), failures)
     assert (ready.phase, ready.fields["poolID"]) == (Phase.READY, 7)
 
@@ -47,8 +49,7 @@ def test_an_object_is_ready_although_another_one_failed():
 def test_the_cluster_id_for_storage_classes_is_beside_the_other_information():
     profile = ClientProfile(cluster_id="team-a", section="rbd", fields={})
     kind = replace(BLOCK_POOL, profile=lambda _child: profile)
-    wanted = Objects(cluster=cluster(), children=(child("images"),))
-    found = states.compute_after_run(kind, child("images"), wanted, room(), ())
+    found = states.compute_after_run(kind, child("images"), ObjectPlan(), room(), ())
     assert found.fields["info"] == {
         "type": "Replicated",
         "failureDomain": "host",
@@ -57,9 +58,9 @@ def test_the_cluster_id_for_storage_classes_is_beside_the_other_information():
 
 
 def test_each_object_gets_its_own_failure_or_else_that_of_the_whole_run():
-    both = failed("pool images: refused; pool other: no such rule")
-    assert judged("other", room(), both).message == "pool other: no such rule"
-    assert judged("other", room(), failed("no mon answers")).message == "no mon answers"
+    both = failed(Cause("pool images", "Failed", "no"), Cause("pool other", "Failed", "a; b"))
+    assert judged("other", room(), both).message == "pool other: a; b"
+    assert judged("other", room(), failed(message="no mon answers")).message == "no mon answers"
     assert "create pool other is still needed" in judged("other", room()).message
 
 
@@ -81,8 +82,16 @@ def test_a_removed_pool_is_gone_and_one_with_images_is_named():
     pool = Pool(id=7, name="images", rule="images")
     assert states.state_after_removal(BLOCK_POOL, child("images"), room(crush_rules=()), ()) is None
 
-    text = "pool images: is not empty: 1 image (disk)"
-    found = states.state_after_removal(BLOCK_POOL, child("images"), room(pool), failed(text))
+    for cause in (
+        Cause("pool other", "NotEmpty", ""),
+        Cause("pool images", "Failed", "is not empty"),
+    ):
+        assert not states.state_after_removal(
+            BLOCK_POOL, child("images"), room(pool), failed(cause)
+        ).held
+
+    cause, text = Cause("pool images", "NotEmpty", "any words"), "pool images: any words"
+    found = states.state_after_removal(BLOCK_POOL, child("images"), room(pool), failed(cause))
     assert found
     assert found.held == (("PoolDeletionIsBlocked", True, "PoolNotEmpty", text),)
 
@@ -116,27 +125,3 @@ def test_dependents_are_named_by_kind():
         'CephBlockPool "rook-ceph/images" will not be deleted until all dependents are removed: '
         "CephBlockPoolRadosNamespaces: [a b]"
     )
-
-
-def test_only_objects_that_need_it_are_planned_alone():
-    names = [f"pool-{number}" for number in range(64)]
-    pools = [
-        Pool(id=1, name=name, rule=name, applications=("rbd",), owner=f"CephBlockPool={name}")
-        for name in names
-    ]
-    sizes = []
-
-    def plan(wanted, found):
-        sizes.append(len(wanted.children))
-        return BLOCK_POOL.plan(wanted, found)
-
-    counted = replace(BLOCK_POOL, plan=plan)
-    children = tuple(map(child, names))
-    wanted = Objects(cluster=cluster(), children=children)
-    assert len(set(states.up_to_date_keys(counted, children, wanted, room(*pools)))) == 64
-    assert sizes == [64]
-
-    lacking = room(*pools[:50], *pools[51:])
-    keys = {key.name for key in states.up_to_date_keys(counted, children, wanted, lacking)}
-    assert set(names) - keys == {"pool-50"}
-    assert len(sizes) < 20

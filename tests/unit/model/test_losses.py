@@ -15,9 +15,8 @@ NOON = datetime(2026, 1, 1, 12, tzinfo=UTC)
 WANTED = pools.described("CephBlockPool", {})
 CLUSTER_PLAN = Plan(admin_host=next(iter(pools.stored().hosts)))
 CREATION = Change(action=Action.CREATE, subject="pool images", reason="3 copies")
-STEP = planning.merge_into_step(
-    [ObjectPlan(changes=(losses.mark(CREATION, "CephBlockPool", "images"),))], CLUSTER_PLAN
-)
+LOSS = replace(losses.mark(CREATION).loss, owner="CephBlockPool/images")
+STEP = planning.merge_into_step([ObjectPlan(changes=(replace(CREATION, loss=LOSS),))], CLUSTER_PLAN)
 BEFORE = "pool images is gone from Ceph. It is made again, new and empty: what it held is lost"
 AFTER = (
     "pool images was gone from Ceph at 2026-01-01T11:00:00Z, so it is new and empty: what it held "

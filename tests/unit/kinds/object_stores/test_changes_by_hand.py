@@ -56,7 +56,7 @@ def test_a_user_is_compared_with_ceph(fields, reasons, notices):
 
 def test_a_user_is_lost_only_if_the_look_says_so():
     assert user_plan().changes == ()
-    assert user_plan(alice=None).changes[0].loss.owner == "CephObjectStoreUser/objects/alice"
+    assert user_plan(alice=None).changes[0].loss.subject == "user alice of object store objects"
 
 
 def test_the_plan_says_that_a_store_could_not_be_read():

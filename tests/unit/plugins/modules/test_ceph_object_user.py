@@ -99,7 +99,9 @@ def test_a_failure_names_the_user_and_no_key_and_the_others_are_made(run, sent):
 
 def test_a_user_needs_a_store(run, sent):
     result = run(ceph_object_user, users=[{**ALICE, "store": "other"}])
-    assert (result["msg"], sent) == ("user alice: there is no object store other", [])
+    failure = {"object": "user alice of object store other", "code": "Failed"}
+    assert result["failures"] == [{**failure, "message": "there is no object store other"}]
+    assert not sent
 
 
 def test_check_mode(run, sent):

@@ -3,7 +3,6 @@
 import json
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import pool_removal
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
@@ -128,5 +127,5 @@ def test_a_snapshot_with_a_clone_keeps_its_image(run, ceph, answers):
     assert sent(ceph) == []
 
 
-def test_the_operator_knows_these_words():
-    assert pool_removal.NOT_EMPTY == states.NOT_EMPTY
+def test_the_operator_knows_this_code():
+    assert ceph_pool.Failure("pool a", ceph_pool.NotEmptyError("images")).code == states.NOT_EMPTY

@@ -1,0 +1,61 @@
+"""No code reads a message or parses a subject, so better words never change what happens."""
+
+import ast
+from pathlib import Path
+
+import pytest
+
+ROOT = Path(__file__).parents[2] / "orchestrator"
+TEXTS = {"message", "reason", "subject", "risk"}
+PARSERS = {"startswith", "endswith", "removeprefix", "removesuffix", "find", "index", "count"}
+PARSERS |= {"split", "rsplit", "partition", "rpartition", "match", "fullmatch", "search", "findall"}
+
+
+def is_text(node, names=TEXTS):
+    if isinstance(node, ast.JoinedStr):
+        return any(is_text(getattr(part, "value", None), names) for part in node.values)
+    if isinstance(node, ast.Call) and getattr(node.func, "id", "") == "str":
+        return any(is_text(argument, names) for argument in node.args)
+    return getattr(node, "attr", "") in names or getattr(node, "id", "") in names & {"subject"}
+
+
+def reads(node):
+    match node:
+        case ast.Call(args=[ast.Constant(value="\n"), *_]):  # layout, such as the first line
+            return False
+        case ast.Call(func=ast.Attribute(attr=method, value=text)) if method in PARSERS:
+            return any(map(is_text, (text, *node.args)))
+        case ast.Compare(ops=[ast.In() | ast.NotIn()], comparators=[text]):
+            return is_text(text)
+        case ast.Compare(ops=[ast.Eq() | ast.NotEq()], left=left, comparators=[right]):
+            return any(is_text(side, TEXTS - {"subject"}) for side in (left, right))
+    return False
+
+
+def readings(source):
+    return [ast.unparse(node) for node in ast.walk(ast.parse(source)) if reads(node)]
+
+
+def test_no_code_reads_a_message_or_parses_a_subject():
+    sources = {path: path.read_text() for path in ROOT.rglob("*.py")}
+    assert [
+        f"{path.relative_to(ROOT)}: {line}"
+        for path, source in sources.items()
+        if any(name in source for name in TEXTS)
+        for line in readings(source)
+    ] == []
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "failure.message.split('; ')",
+        "'is not empty' in failure.message",
+        "change.reason == NOT_SET_UP",
+        "subject.startswith('pool ')",
+        "f' {change.subject}'.endswith(name)",
+        "re.match('osd', str(change.subject))",
+    ],
+)
+def test_each_way_to_read_is_found(line):
+    assert readings(line) == [line]

@@ -1,0 +1,56 @@
+"""Each change and reason names its resource, so that one plan gives the status of all."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.kinds import planning
+from orchestrator.kinds.table import CHILDREN
+from orchestrator.model.manifest import Platform, parse_files
+from orchestrator.model.objects import Objects
+from orchestrator.model.subjects import Subject
+from tests.unit.kinds.test_growth import facts_with, files
+
+SHARED = {"pool .nfs", "mgr module nfs", "pool .rgw.root"}
+
+
+def described(platform):
+    manifest = parse_files(files(2), source="all", kinds=CHILDREN, platform=platform)
+    return Objects(cluster=manifest.cluster, children=manifest.children)
+
+
+def own_plans(wanted, facts):
+    return planning.by_object(planning.plan_each_kind(wanted, facts), wanted)
+
+
+@pytest.mark.parametrize("platform", Platform)
+@pytest.mark.parametrize("existing", [0, 2])
+def test_every_kind_names_the_resource_of_each_line(platform, existing):
+    facts = facts_with(existing, pods=platform is Platform.KUBERNETES)
+    plans = planning.plan_each_kind(described(platform), facts)
+    for kind, plan in zip(CHILDREN, plans, strict=True):
+        assert all(isinstance(change.subject, Subject) for change in plan.changes)
+        lines = (*plan.changes, *plan.later, *plan.blocked, *plan.notices)
+        for line in lines:
+            if line.subject and line.subject.lineage[-1] in SHARED:
+                continue
+            assert line.object, line
+            assert line.object.kind == kind.name
+            if line.object.name.endswith("n0"):
+                assert "n1" not in (line.subject or "")
+
+
+def test_what_holds_up_several_resources_is_told_to_each():
+    wanted, facts = described(Platform.HOSTS), facts_with(0, pods=False)
+    own = own_plans(wanted, replace(facts, cluster=replace(facts.cluster, osds=())))
+    for kind in ("CephBlockPool", "CephFilesystem", "CephObjectStore"):
+        for child in wanted.of(kind):
+            assert "PoolsWait" in {reason.code for reason in own[child.key].blocked}
+
+
+def test_two_resources_for_one_pool_both_wait_for_it():
+    wanted = described(Platform.HOSTS)
+    first, second = wanted.of("CephBlockPool")
+    twin = replace(second, spec=second.spec.model_copy(update={"name": "n0"}))
+    own = own_plans(replace(wanted, children=(first, twin)), facts_with(0, pods=False))
+    assert [plan.changes[0].subject for plan in own.values()] == ["pool n0", "pool n0"]
