@@ -76,10 +76,10 @@ class Kubernetes:
         """The operator may be faster than any plan."""
 
     def repair(self, *, thorough: bool) -> None:
-        """Start a pass now. The operator's own comes within ten minutes."""
+        """Start the passes of cluster and object. The operator's own come within ten minutes."""
         flag = f"ceph-orchestrator/thorough={str(thorough).lower()}"
-        self._site.kubectl("annotate", "--overwrite", demo.NAME, flag)
         annotation = f"test/changed={time.time()}"
+        self._site.kubectl("annotate", "--overwrite", demo.NAME, flag, annotation)
         self._kubectl(self._manifests[-1:], "annotate", "--overwrite", annotation)
 
     def status(self) -> tuple[bool, str]:
