@@ -34,7 +34,7 @@ class Site:
 
 
 @dataclass(frozen=True, slots=True)
-class Record:
+class SiteRecord:
     """A record that we store in the mons for a realm, zone group, zone or object store.
 
     Only an object store that uses a CephObjectZone has such a record. The parts of the record
@@ -59,7 +59,7 @@ class Record:
 
 
 @derived
-def records(kind: str, cluster: Cluster | None) -> Mapping[str, Record]:
+def records(kind: str, cluster: Cluster | None) -> Mapping[str, SiteRecord]:
     """Return our records in the mons for one resource kind. The keys are the resource names.
 
     If the pool `.rgw.root` was deleted, all realms and zones were deleted with it. So records
@@ -69,7 +69,7 @@ def records(kind: str, cluster: Cluster | None) -> Mapping[str, Record]:
     for name, stored in known.records(kind, cluster).items():
         if (text := known.valid_text(stored, root)) is not None:
             own = text if kind == STORE else text.removeprefix(takeover.TAKEN)
-            found[name] = Record(tuple(own.split("/")), taken=own != text)
+            found[name] = SiteRecord(tuple(own.split("/")), taken=own != text)
     return found
 
 

@@ -38,7 +38,7 @@ class Wanted:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Work:
+class SecretChanges:
     """The planned changes to Secrets.
 
     `changes` is shown in the plan. `entries` is the input for the Ansible role `daemon`.
@@ -59,7 +59,9 @@ def _secrets_by_owner(facts: Facts) -> Mapping[str, Sequence[UserSecret]]:
     return grouped(every, lambda secret: secret.owner)
 
 
-def plan_secret(child: Child[Any], wanted: Wanted, facts: Facts, *, renewed: bool = False) -> Work:
+def plan_secret(
+    child: Child[Any], wanted: Wanted, facts: Facts, *, renewed: bool = False
+) -> SecretChanges:
     """Plan to create or update one Secret of a resource, and to remove its other Secrets.
 
     With `renewed=True`, the Secret is passed to the Ansible role even if it seems up to date.
@@ -82,20 +84,20 @@ def plan_secret(child: Child[Any], wanted: Wanted, facts: Facts, *, renewed: boo
         "labels": dict(wanted.labels),
     }
     changes = () if right else (_change(action, wanted.name, reason),)
-    return Work(changes=(*changes, *more.changes), entries=(entry, *more.entries))
+    return SecretChanges(changes=(*changes, *more.changes), entries=(entry, *more.entries))
 
 
-def plan_removal(child: Child[Any], facts: Facts, *, only: str = "") -> Work:
+def plan_removal(child: Child[Any], facts: Facts, *, only: str = "") -> SecretChanges:
     """Plan to remove the resource's Secrets. If `only` is set, remove only that Secret."""
     names = (one.name for one in owned_secrets(child, facts))
     return _plan_secret_removals(child, [name for name in names if only in {"", name}])
 
 
-def _plan_secret_removals(child: Child[Any], names: Iterable[str]) -> Work:
+def _plan_secret_removals(child: Child[Any], names: Iterable[str]) -> SecretChanges:
     entries = [{"name": name, "owner": _owner(child), "state": "absent"} for name in names]
     reason = f"{child.key.kind} {child.key.name} does not ask for it"
     changes = (_change(Action.REMOVE, str(one["name"]), reason) for one in entries)
-    return Work(changes=tuple(changes), entries=tuple(entries))
+    return SecretChanges(changes=tuple(changes), entries=tuple(entries))
 
 
 def _change(action: Action, name: str, reason: str) -> Change:

@@ -228,7 +228,7 @@ _NOTIFICATION = {
 }
 
 
-class Work:
+class NotificationWriter:
     """Writes and removes topics and bucket notifications.
 
     Each `write_*` and `remove_*` method returns whether it changed something.
@@ -430,7 +430,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             [f"write {_subject(one)}" for one in every if one["state"] == "present"]
         )
     with cluster.connect(given) as ceph:
-        work = Work(ceph, given, check=module.check_mode)
+        work = NotificationWriter(ceph, given, check=module.check_mode)
         entries = given["notifications"]
         staying = {_place(entry) for entry in entries if entry["state"] == "present"}
         ending = [entry for entry in entries if _place(entry) not in staying]

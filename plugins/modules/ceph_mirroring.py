@@ -178,7 +178,7 @@ if TYPE_CHECKING:
     Entry = Mapping[str, Any]
 
 
-class Work:
+class MirroringSetup:
     """Applies the task's mirroring settings to one pool, namespace or filesystem at a time."""
 
     def __init__(self, session: mirror_steps.Session, parameters: Entry) -> None:
@@ -219,7 +219,7 @@ class Work:
         name, state = entry["name"], entry["state"]
         stored = self._records.get(name, {})
         current = stored if mirror_records.is_current(name, stored, self._ids) else {}
-        record = mirror_records.Record(self._client, name, current, check=self._session.check)
+        record = mirror_records.MirrorRecord(self._client, name, current, check=self._session.check)
         place = name.partition("/")[2]
         kind = mirror_pools.Mirroring if _is_pool(entry) else mirror_filesystems.Mirroring
         mirroring = kind(self._session, place, record)
@@ -248,7 +248,7 @@ class Work:
         own = "".join(entry["name"].split("/")[2:])
         return {**entry, "peers": peers, "remote_namespace": own if remote is None else remote}
 
-    def _forget(self, name: str, record: mirror_records.Record) -> None:
+    def _forget(self, name: str, record: mirror_records.MirrorRecord) -> None:
         """Delete our saved mirroring settings for one pool, namespace or filesystem.
 
         If `name` is a deleted pool, also delete its peers from the config-key store. Ceph does not
@@ -301,7 +301,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         return commands.result([f"turn on the mirroring of {one['name']}" for one in entries])
     with cluster.connect(module.params) as client:
         session = mirror_steps.Session(client, check=module.check_mode)
-        work = Work(session, module.params)
+        work = MirroringSetup(session, module.params)
         failures = list(_attempt(f"key of {mirror_tokens.POOL_USER}", work.keep_peer_key))
         for one in entries:
             failures += _attempt(_subject(one["name"]), partial(work.apply, one))

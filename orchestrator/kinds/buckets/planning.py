@@ -35,7 +35,7 @@ Store = Child[ObjectStoreSpec]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class _Work:
+class _ClaimPlan:
     """The plan for one claim. `entry` is the input for the module `ceph_bucket_claim`."""
 
     claim: Claim
@@ -80,7 +80,7 @@ def expected(wanted: Objects, facts: Facts) -> dict[ObjectKey, Binding]:
     return {**planned, **{key: one for key, one in found.items() if one}}
 
 
-def _plan_claims(wanted: Objects, facts: Facts) -> list[_Work]:
+def _plan_claims(wanted: Objects, facts: Facts) -> list[_ClaimPlan]:
     usable = stores.usability_by_store(wanted, facts)
     known = {one.key.name: one for one in wanted.of(stores.KIND) if one.key.name in usable}
     claims = (one for one in wanted.of(names.KIND) if not one.deleting)
@@ -89,13 +89,13 @@ def _plan_claims(wanted: Objects, facts: Facts) -> list[_Work]:
     return [_located(one, locations) for one in work]
 
 
-def _located(work: _Work, locations: Mapping[str, Mapping[str, str]]) -> _Work:
+def _located(work: _ClaimPlan, locations: Mapping[str, Mapping[str, str]]) -> _ClaimPlan:
     if work.entry is None or work.binding is None:
         return work
     return replace(work, entry={**work.entry, "location": locations[work.binding.store]})
 
 
-def _role_variables(work: Sequence[_Work], facts: Facts) -> dict[str, Any]:
+def _role_variables(work: Sequence[_ClaimPlan], facts: Facts) -> dict[str, Any]:
     return {
         "buckets_namespace": facts.namespace if facts.platform.stores_objects else "",
         "buckets_wanted": [one.entry for one in work if one.entry],
@@ -114,20 +114,20 @@ def file_variables(work: Sequence[tuple[Claim, Delivery]]) -> dict[HostName, dic
 
 def _plan_claim(
     claim: Claim, known: Mapping[str, Store], usable: Mapping[str, bool], facts: Facts
-) -> _Work:
+) -> _ClaimPlan:
     before, asked = bindings.existing(claim, facts), claim.context.storage_class
     if before is None and asked is None:
         text = f"there is no StorageClass {claim.spec.storage_class_name}"
-        return _Work(claim=claim, blocked=(_impossible(claim, text),))
+        return _ClaimPlan(claim=claim, blocked=(_impossible(claim, text),))
     binding = before or bindings.new(claim, asked, facts)
     if refused := tuple(_impossible(claim, text) for text in _refusals(claim, binding, before)):
-        return _Work(claim=claim, blocked=refused)
+        return _ClaimPlan(claim=claim, blocked=refused)
     store = known.get(binding.store)
     work = _compare(claim, _updated(claim, binding, store, facts), before, facts)
     waits = (
         tuple(_store_obstacles(claim, binding.store, store, usable, facts)) if work.entry else ()
     )
-    return _Work(claim=claim, blocked=waits) if waits else work
+    return _ClaimPlan(claim=claim, blocked=waits) if waits else work
 
 
 def _updated(claim: Claim, binding: Binding, store: Store | None, facts: Facts) -> Binding:
@@ -142,7 +142,7 @@ def _updated(claim: Claim, binding: Binding, store: Store | None, facts: Facts) 
     return replace(binding, host=host, port=port, retain=retain)
 
 
-def _compare(claim: Claim, binding: Binding, before: Binding | None, facts: Facts) -> _Work:
+def _compare(claim: Claim, binding: Binding, before: Binding | None, facts: Facts) -> _ClaimPlan:
     digests = additional_config.digests(claim.spec.additional_config)
     keys = sorted({*digests, *binding.config})
     changed = [key for key in keys if digests.get(key) != binding.config.get(key)]
@@ -151,12 +151,12 @@ def _compare(claim: Claim, binding: Binding, before: Binding | None, facts: Fact
         text = f"bucket {binding.bucket} now belongs to the user {drifted.stranger}, and stays "
         text += "there. Delete the claim, or give the bucket back: `radosgw-admin bucket link "
         text += f"--bucket {binding.bucket} --uid {binding.user}`"
-        return _Work(claim=claim, blocked=(_impossible(claim, text),))
+        return _ClaimPlan(claim=claim, blocked=(_impossible(claim, text),))
     changes = tuple(_changes(claim, binding, before, changed, drifted))
     binding = replace(binding, config={**binding.config, **dict.fromkeys(drifted.config, "")})
     delivered = delivery.plan(claim, binding, facts, due=bool(changes), new_keys=drifted.lost_keys)
     if not (changes or delivered.objects or any(delivered.files.values())):
-        return _Work(claim=claim, delivered=delivered)
+        return _ClaimPlan(claim=claim, delivered=delivered)
     retained = bindings.retained(claim, binding.store, binding.bucket, facts)
     entry = {
         **module_input(claim, binding),
@@ -165,7 +165,9 @@ def _compare(claim: Claim, binding: Binding, before: Binding | None, facts: Fact
         "digests": digests,
         **({"grant_again": True} if drifted.lost_grant else {}),
     }
-    return _Work(claim=claim, binding=binding, changes=changes, entry=entry, delivered=delivered)
+    return _ClaimPlan(
+        claim=claim, binding=binding, changes=changes, entry=entry, delivered=delivered
+    )
 
 
 def module_input(claim: Claim, binding: Binding) -> dict[str, Any]:

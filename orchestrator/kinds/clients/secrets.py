@@ -7,7 +7,7 @@ from typing import Any
 from orchestrator.kinds import user_secrets
 from orchestrator.kinds.clients import access, keyrings, rotation
 from orchestrator.kinds.clients.spec import ClientSpec
-from orchestrator.kinds.user_secrets import Wanted, Work
+from orchestrator.kinds.user_secrets import SecretChanges, Wanted
 from orchestrator.model.facts import AuthEntity, Facts
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Reason
@@ -20,7 +20,7 @@ def secret_name(client: Child[ClientSpec]) -> str:
     return client.spec.secret_name or f"rook-ceph-client-{client.key.name}"
 
 
-def plan_secret(client: Child[ClientSpec], found: AuthEntity | None, facts: Facts) -> Work:
+def plan_secret(client: Child[ClientSpec], found: AuthEntity | None, facts: Facts) -> SecretChanges:
     """Plan the changes to a CephClient's Secret.
 
     `found` is None if the Ceph user does not exist yet.

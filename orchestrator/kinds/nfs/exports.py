@@ -23,7 +23,7 @@ RECORDS = "NfsExport"
 
 
 @dataclass(frozen=True, slots=True)
-class Work:
+class ExportChange:
     """A planned change to one export. `entry` describes it to the module `ceph_nfs_export`."""
 
     change: Change
@@ -41,7 +41,7 @@ def records(name: str, facts: Facts) -> dict[str, str]:
 
 def to_write(
     child: Child[NfsSpec], facts: Facts, filesystems: Collection[str], serving: int = 0
-) -> Iterator[Work]:
+) -> Iterator[ExportChange]:
     """Yield the work for new, edited and damaged exports. `serving` servers must load them."""
     name = child.key.name
     stored, in_ceph = records(name, facts), InCeph(name, facts)
@@ -66,7 +66,7 @@ def to_write(
             change = losses.mark(change, cost)
         more = {"servers": serving, "new_filesystem": in_ceph.has_lost_filesystem(export)}
         entry |= {option: value for option, value in more.items() if value}
-        yield Work(change, {**entry, "record": record, **takeover.module_option(child)})
+        yield ExportChange(change, {**entry, "record": record, **takeover.module_option(child)})
 
 
 def _content(export: Export) -> str:
@@ -83,7 +83,7 @@ def awaits_new(child: Child[NfsSpec], facts: Facts, filesystems: Collection[str]
     )
 
 
-def to_remove(name: str, kept: Collection[Export], facts: Facts) -> Iterator[Work]:
+def to_remove(name: str, kept: Collection[Export], facts: Facts) -> Iterator[ExportChange]:
     """Yield a change for each export that was removed from the manifest."""
     wanted = {export.pseudo_path for export in kept}
     for path, record in records(name, facts).items():
@@ -92,7 +92,7 @@ def to_remove(name: str, kept: Collection[Export], facts: Facts) -> Iterator[Wor
             if record.startswith(takeover.TAKEN):
                 action, reason = Action.RELEASE, "somebody else created it, so it stays"
             change = Change(action=action, subject=_subject(name, path), reason=reason)
-            yield Work(change, {"cluster": name, "pseudo_path": path, "state": "absent"})
+            yield ExportChange(change, {"cluster": name, "pseudo_path": path, "state": "absent"})
 
 
 def without_filesystem(

@@ -12,9 +12,9 @@ from orchestrator.kinds.buckets import bindings
 from orchestrator.kinds.buckets import names as claim_names
 from orchestrator.kinds.buckets.bindings import Binding, Claim
 from orchestrator.kinds.notifications import drift, records, topics, work
-from orchestrator.kinds.notifications.records import NOTIFICATION, TOPIC, Record
+from orchestrator.kinds.notifications.records import NOTIFICATION, TOPIC, NotificationRecord
 from orchestrator.kinds.notifications.spec import NotificationSpec
-from orchestrator.kinds.notifications.work import Work
+from orchestrator.kinds.notifications.work import NotificationChange
 from orchestrator.kinds.object_stores import contents
 from orchestrator.model.derived import derived, grouped
 from orchestrator.model.facts import Facts
@@ -99,7 +99,7 @@ class _Notification:
         return f"bucket-notification-{self.child.key.name}"
 
     @cached_property
-    def _records(self) -> Mapping[tuple[str, str, str], Record]:
+    def _records(self) -> Mapping[tuple[str, str, str], NotificationRecord]:
         own = records.of_resource(self.child.key, self.facts)
         return {(record.store, record.topic, record.bucket): record for record in own}
 
@@ -116,7 +116,7 @@ class _Notification:
         return self.neighbours.topics.get(self.child.spec.topic)
 
     @cached_property
-    def _ready_topic(self) -> Record | None:
+    def _ready_topic(self) -> NotificationRecord | None:
         """Our record of the notification's topic, or None if the topic is not up to date."""
         if self._topic is None or topics.is_gone(self._topic, self.facts):
             return None
@@ -124,7 +124,7 @@ class _Notification:
         settings = topics.wanted_record(self._topic, self.facts).settings
         return found if found and found.settings == settings else None
 
-    def additions(self) -> Iterator[Work | Reason]:
+    def additions(self) -> Iterator[NotificationChange | Reason]:
         name = self.child.spec.topic
         if self._topic is None:
             yield self._impossible(f"its namespace has no valid topic {name}; correct spec.topic")
@@ -134,7 +134,9 @@ class _Notification:
             for claim in self._joined:
                 yield from self._plan_claim(claim, self._ready_topic)
 
-    def _plan_claim(self, claim: Claim, topic: Record) -> Iterator[Work | Reason]:
+    def _plan_claim(
+        self, claim: Claim, topic: NotificationRecord
+    ) -> Iterator[NotificationChange | Reason]:
         bound, name = bindings.bound(claim, self.facts), claim.key.name
         if bound is None or contents.is_gone(bound.bucket, self._buckets_in(bound.store)):
             yield self._waits(f"the bucket of claim {name}")
@@ -149,9 +151,11 @@ class _Notification:
         else:
             yield from self._plan_bucket(claim, bound, topic)
 
-    def _plan_bucket(self, claim: Claim, bound: Binding, topic: Record) -> Iterator[Work]:
+    def _plan_bucket(
+        self, claim: Claim, bound: Binding, topic: NotificationRecord
+    ) -> Iterator[NotificationChange]:
         settings = {"user": bound.user, **_settings(self.child.spec)}
-        after = Record(
+        after = NotificationRecord(
             store=bound.store,
             namespace=topic.namespace,
             name=self.child.key.name,
@@ -174,7 +178,7 @@ class _Notification:
     def _buckets_in(self, store: str) -> Mapping[str, Bucket | None]:
         return contents.of_store(store, self.facts).buckets
 
-    def removals(self) -> Iterator[Work]:
+    def removals(self) -> Iterator[NotificationChange]:
         """Yield the changes that remove this notification from buckets that no longer need it.
 
         The labels of an ObjectBucketClaim say which notifications its bucket needs. If the claim

@@ -29,7 +29,7 @@ UNKNOWN = Reason(
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Record:
+class NotificationRecord:
     """Our record of one topic or one bucket notification, from the mons' config-key store.
 
     - `settings`: a hash of the settings, or `new` while the creation is unfinished
@@ -71,27 +71,27 @@ def are_unknown(facts: Facts) -> bool:
     return facts.cluster is not None and None in (facts.cluster.made, facts.cluster.pools)
 
 
-def named(kind: str, name: str, facts: Facts) -> Sequence[Record]:
+def named(kind: str, name: str, facts: Facts) -> Sequence[NotificationRecord]:
     """Return the records with this name, from all stores and namespaces."""
     return _by_name(kind, facts).get(name, ())
 
 
-def of_resource(key: ObjectKey, facts: Facts) -> Sequence[Record]:
+def of_resource(key: ObjectKey, facts: Facts) -> Sequence[NotificationRecord]:
     return _by_resource(key.kind, facts).get((key.namespace, key.name), ())
 
 
 @derived
-def _by_name(kind: str, facts: Facts) -> Mapping[str, Sequence[Record]]:
+def _by_name(kind: str, facts: Facts) -> Mapping[str, Sequence[NotificationRecord]]:
     return grouped(read(kind, facts), lambda record: record.name)
 
 
 @derived
-def _by_resource(kind: str, facts: Facts) -> Mapping[tuple[str, str], Sequence[Record]]:
+def _by_resource(kind: str, facts: Facts) -> Mapping[tuple[str, str], Sequence[NotificationRecord]]:
     return grouped(read(kind, facts), lambda record: (record.namespace, record.name))
 
 
-def read(kind: str, facts: Facts) -> Iterator[Record]:
+def read(kind: str, facts: Facts) -> Iterator[NotificationRecord]:
     for name, text, taken in sites.records_in_stores(kind, facts.cluster):
         settings, _, zonegroup = text.partition(":")
         parts = dict(zip(_NAME_PARTS, name.split("/"), strict=False))
-        yield Record(**parts, settings=settings, zonegroup=zonegroup, taken=taken)
+        yield NotificationRecord(**parts, settings=settings, zonegroup=zonegroup, taken=taken)

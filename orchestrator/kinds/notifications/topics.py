@@ -7,7 +7,7 @@ from urllib.parse import urlsplit
 
 from orchestrator.kinds import sites
 from orchestrator.kinds.notifications import drift, logins, records, work
-from orchestrator.kinds.notifications.records import TOPIC, Record
+from orchestrator.kinds.notifications.records import TOPIC, NotificationRecord
 from orchestrator.kinds.notifications.topic_spec import Amqp, Http, Kafka, Target, TopicSpec
 from orchestrator.kinds.object_stores import contents, found_gateways
 from orchestrator.kinds.object_stores import planning as stores
@@ -33,7 +33,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 
 def _plan_topic(
     topic: Topic, usable: Mapping[str, bool], wanted: Objects, facts: Facts
-) -> Sequence[work.Work | Reason]:
+) -> Sequence[work.NotificationChange | Reason]:
     before, after = recorded(topic, facts), wanted_record(topic, facts)
     if missing := list(_missing_secrets(topic, facts)):
         return missing
@@ -68,17 +68,17 @@ def _drift(topic: Topic, facts: Facts) -> list[str]:
     return drift.of_topic(_settings(topic, facts), logins.digests_in_ceph(topic, facts), present)
 
 
-def identity(topic: Topic) -> Record:
+def identity(topic: Topic) -> NotificationRecord:
     store = topic.spec.object_store_name
-    return Record(store=store, namespace=topic.key.namespace, name=topic.key.name)
+    return NotificationRecord(store=store, namespace=topic.key.namespace, name=topic.key.name)
 
 
-def recorded(topic: Topic, facts: Facts) -> Record | None:
+def recorded(topic: Topic, facts: Facts) -> NotificationRecord | None:
     own = records.of_resource(topic.key, facts)
     return next((one for one in own if one.store == topic.spec.object_store_name), None)
 
 
-def wanted_record(topic: Topic, facts: Facts) -> Record:
+def wanted_record(topic: Topic, facts: Facts) -> NotificationRecord:
     settings = config_hash(**_settings(topic, facts), login=logins.digests(topic, facts))
     return replace(identity(topic), settings=settings)
 

@@ -6,26 +6,30 @@ from itertools import chain
 from typing import Any
 
 from orchestrator.kinds import takeover
-from orchestrator.kinds.notifications.records import Record
+from orchestrator.kinds.notifications.records import NotificationRecord
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 
 
 @dataclass(frozen=True, slots=True)
-class Work:
+class NotificationChange:
     """A line of the plan, and its input for the module `ceph_bucket_notification`."""
 
     change: Change
     entry: Mapping[str, Any]
 
-    def because(self, action: Action, reason: str) -> "Work":
+    def because(self, action: Action, reason: str) -> "NotificationChange":
         return replace(self, change=replace(self.change, action=action, reason=reason))
 
 
 def writing(
-    child: Child[Any], before: Record | None, after: Record, entry: Mapping[str, Any], purpose: str
-) -> Work:
+    child: Child[Any],
+    before: NotificationRecord | None,
+    after: NotificationRecord,
+    entry: Mapping[str, Any],
+    purpose: str,
+) -> NotificationChange:
     known = before is not None and before.settings != takeover.NEW
     change = Change(
         action=Action.UPDATE if known else Action.CREATE,
@@ -34,26 +38,32 @@ def writing(
         if known
         else f"{purpose}; {takeover.if_exists_message(child)}",
     )
-    return Work(change, {**entry, "record": after.settings, **takeover.module_option(child)})
+    return NotificationChange(
+        change, {**entry, "record": after.settings, **takeover.module_option(child)}
+    )
 
 
-def removal(record: Record, reason: str, facts: Facts) -> Work:
+def removal(record: NotificationRecord, reason: str, facts: Facts) -> NotificationChange:
     change = Change(action=Action.REMOVE, subject=record.subject, reason=reason)
-    return Work(change, {**record.module_input(facts), "state": "absent"})
+    return NotificationChange(change, {**record.module_input(facts), "state": "absent"})
 
 
-def of(child: Child[Any], *groups: Iterable[Work | Reason]) -> Iterator[Work | Reason]:
+def of(
+    child: Child[Any], *groups: Iterable[NotificationChange | Reason]
+) -> Iterator[NotificationChange | Reason]:
     """Yield work and reasons as those of one resource."""
     for item in chain(*groups):
-        if isinstance(item, Work):
+        if isinstance(item, NotificationChange):
             yield replace(item, change=replace(item.change, object=child.key))
         else:
             yield replace(item, object=child.key)
 
 
-def to_plan(found: Iterable[Work | Reason], notices: Iterable[Reason] = ()) -> ObjectPlan:
+def to_plan(
+    found: Iterable[NotificationChange | Reason], notices: Iterable[Reason] = ()
+) -> ObjectPlan:
     every = list(found)
-    due = [one for one in every if isinstance(one, Work)]
+    due = [one for one in every if isinstance(one, NotificationChange)]
     variables = {
         "notifications_topics": [one.entry for one in due if "bucket" not in one.entry],
         "notifications_wanted": [one.entry for one in due if "bucket" in one.entry],

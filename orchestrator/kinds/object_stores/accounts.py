@@ -8,8 +8,8 @@ from typing import Any
 from orchestrator.kinds import sites, takeover, user_secrets
 from orchestrator.kinds.object_stores import contents, found_gateways, planning, secrets
 from orchestrator.kinds.object_stores.account_spec import AccountSpec
-from orchestrator.kinds.sites import Record
-from orchestrator.kinds.user_secrets import Wanted, Work
+from orchestrator.kinds.sites import SiteRecord
+from orchestrator.kinds.user_secrets import SecretChanges, Wanted
 from orchestrator.model import kube_names, losses
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Facts
@@ -36,13 +36,13 @@ def qualified_name(account: Account) -> str:
 
 
 @derived
-def records(cluster: Cluster | None) -> Mapping[str, Record]:
+def records(cluster: Cluster | None) -> Mapping[str, SiteRecord]:
     """Return what we have saved in the mons about each RGW account, by `<store>/<name>`.
 
     Each record has three parts: a hash, the account's id, and the root user's id.
     """
     return {
-        name: Record(tuple(text.split("/")), taken=taken)
+        name: SiteRecord(tuple(text.split("/")), taken=taken)
         for name, text, taken in sites.records_in_stores(KIND, cluster)
     }
 
@@ -171,7 +171,9 @@ def _secret_name(account: Account) -> str:
     return f"rook-ceph-object-root-user-{account.key.name}"
 
 
-def _plan_secret(account: Account, wanted: Objects, facts: Facts, *, renewed: bool) -> Work:
+def _plan_secret(
+    account: Account, wanted: Objects, facts: Facts, *, renewed: bool
+) -> SecretChanges:
     store = sites.find(planning.KIND, account.spec.store, wanted)
     if not facts.platform.has_secrets or store is None or account.spec.root_user.skip_create:
         return user_secrets.plan_removal(account, facts)

@@ -7,7 +7,7 @@ from orchestrator.kinds import user_secrets
 from orchestrator.kinds.object_stores import contents, options, reported
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
-from orchestrator.kinds.user_secrets import Wanted, Work
+from orchestrator.kinds.user_secrets import SecretChanges, Wanted
 from orchestrator.model import kube_names
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child
@@ -19,13 +19,13 @@ def secret_name(user: Child[ObjectStoreUserSpec]) -> str:
 
 def plan_secret(
     user: Child[ObjectStoreUserSpec], store: Child[ObjectStoreSpec], facts: Facts, *, renewed: bool
-) -> Work:
+) -> SecretChanges:
     """Plan the changes to the Secret of a CephObjectStoreUser.
 
     `renewed` is true if this run creates or changes the user.
     """
     if not facts.platform.has_secrets:
-        return Work()
+        return SecretChanges()
     name = user.key.name
     secret = Wanted(
         name=secret_name(user),

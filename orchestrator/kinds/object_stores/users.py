@@ -11,7 +11,7 @@ from orchestrator.kinds.object_stores import accounts, contents, found_gateways,
 from orchestrator.kinds.object_stores.account_spec import IAM_NAME
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
-from orchestrator.kinds.user_secrets import Work
+from orchestrator.kinds.user_secrets import SecretChanges
 from orchestrator.model import losses
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Facts
@@ -76,7 +76,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 
 def _variables(
     changed_users: list[Child[ObjectStoreUserSpec]],
-    secret_changes: list[tuple[Child[ObjectStoreUserSpec], Work]],
+    secret_changes: list[tuple[Child[ObjectStoreUserSpec], SecretChanges]],
     objects: Objects,
     facts: Facts,
 ) -> dict[str, Any]:

@@ -8,7 +8,7 @@ from orchestrator.kinds import sites, takeover, user_secrets
 from orchestrator.kinds.object_stores import zone_obstacles
 from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.sites import GROUP, REALM
-from orchestrator.kinds.user_secrets import Wanted, Work
+from orchestrator.kinds.user_secrets import SecretChanges, Wanted
 from orchestrator.kinds.zones import drift, root_pool
 from orchestrator.kinds.zones.spec import RealmSpec, ZoneGroupSpec
 from orchestrator.model.access import Access
@@ -38,7 +38,7 @@ def _plan_realm(realm: Child[RealmSpec], wanted: Objects, facts: Facts) -> Objec
     entry = {"name": realm.key.name, **values, **keys_input(realm, facts), "record": record}
     why = f"pulled from {spec.pull.endpoint}" if spec.pull.endpoint else "with keys for its zones"
     changes = tuple(changes_for(realm, record, why, drift.of_realm(realm, wanted, facts), facts))
-    secret = Work() if given else _plan_secret(realm, facts)
+    secret = SecretChanges() if given else _plan_secret(realm, facts)
     variables = {
         "zones_realms": [entry | takeover.module_option(realm)] if changes else [],
         "zones_secrets": list(secret.entries),
@@ -55,9 +55,9 @@ def keys_input(realm: Child[RealmSpec], facts: Facts) -> dict[str, str]:
     return {"keys_from": zone_obstacles.secret_name(realm.key.name)} if given else {}
 
 
-def _plan_secret(realm: Child[RealmSpec], facts: Facts) -> Work:
+def _plan_secret(realm: Child[RealmSpec], facts: Facts) -> SecretChanges:
     if not facts.platform.has_secrets:
-        return Work()
+        return SecretChanges()
     name = realm.key.name
     keys = {key: f"{name}/{key.replace('-', '_')}" for key in zone_obstacles.KEYS}
     secret = Wanted(name=zone_obstacles.secret_name(name), texts={}, keys=keys)

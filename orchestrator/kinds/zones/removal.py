@@ -104,7 +104,7 @@ def created_zones(facts: Facts) -> Iterator[Child[ZoneSpec]]:
         )
 
 
-def _created(kind: str, facts: Facts) -> Iterator[tuple[ObjectKey, sites.Record]]:
+def _created(kind: str, facts: Facts) -> Iterator[tuple[ObjectKey, sites.SiteRecord]]:
     for name, record in sites.records(kind, facts.cluster).items():
         if not record.taken:
             yield ObjectKey(kind, facts.namespace, name), record

@@ -75,7 +75,7 @@ class Mirroring:
     """Turns the mirroring of one filesystem on and off."""
 
     def __init__(
-        self, session: mirror_steps.Session, name: str, record: mirror_records.Record
+        self, session: mirror_steps.Session, name: str, record: mirror_records.MirrorRecord
     ) -> None:
         self._session, self._name, self._record = session, name, record
         self._peers = _Peers(session, name, record)

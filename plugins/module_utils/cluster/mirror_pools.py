@@ -108,7 +108,7 @@ class Mirroring:
     """Turns the mirroring of one pool or RADOS namespace on and off."""
 
     def __init__(
-        self, session: mirror_steps.Session, place: str, record: mirror_records.Record
+        self, session: mirror_steps.Session, place: str, record: mirror_records.MirrorRecord
     ) -> None:
         self._session, self._place, self._record = session, place, record
         self._peers = _Peers(session, place, record)

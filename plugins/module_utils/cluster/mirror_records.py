@@ -53,7 +53,7 @@ def is_current(name: str, record: Mapping[str, Any], known_ids: Mapping[str, int
     return parent(name) in known_ids and record.get("id") == known_ids[parent(name)]
 
 
-class Record:
+class MirrorRecord:
     """The stored mirroring settings of one pool, RADOS namespace or filesystem.
 
     They are empty if we have not set up its mirroring.

@@ -86,7 +86,7 @@ class Peers(ABC):
     - `uuid`: the peer's uuid in Ceph
     """
 
-    def __init__(self, session: Session, name: str, record: mirror_records.Record) -> None:
+    def __init__(self, session: Session, name: str, record: mirror_records.MirrorRecord) -> None:
         self.session, self.name, self.record = session, name, record
 
     @abstractmethod

@@ -22,7 +22,9 @@ def changes(monkeypatch):
         store = Mock(topic=lambda _: {"owner": owner}, arn=lambda _: "arn:aws:sns:s::hook")
         monkeypatch.setattr(module.store_events, "StoreEvents", lambda *_: store)
         ceph = Mock(command=lambda _: {"pools": [{"pool_name": "s.rgw.meta", "pool": 7}]})
-        work = module.Work(ceph, {"namespace": "rook-ceph", "secrets": {}}, check=False)
+        work = module.NotificationWriter(
+            ceph, {"namespace": "rook-ceph", "secrets": {}}, check=False
+        )
         topic = {name: option.get("default") for name, option in module._TOPIC.items()}
         topic |= {"name": "hook", "store": "s", "uri": "http://192.0.2.9"}
         topic |= {"namespace": namespace, "take_over": take_over, "state": state}
