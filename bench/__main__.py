@@ -18,6 +18,7 @@ from bench import (
     objects,
     operators,
     orchestrator,
+    pairs,
     planning,
     replacement,
     report,
@@ -44,13 +45,17 @@ def main(folder: str, ceph: str, rounds: int, keep: bool) -> None:  # noqa: FBT0
     """Measure, print a table and write .bench/latest.json. Fail if something is too slow."""
     try:
         with _lab(folder, int(ceph), keep=keep) as hosts:
-            turns = [_round(hosts, number) for number in range(1, rounds + 1)]
+            turns, in_pods = [], []
+            for number in range(1, rounds + 1):
+                turns.append(_round(hosts, number))
+                in_pods.append(nodes.measure())
             beside = replacement.measure(hosts) | objects.measure(hosts)
             hosts.wipe()
             beside |= objects.measure_users_and_exports(hosts)
-        others = {**beside, **planning.measure(), **operators.measure(), **nodes.measure()}
+        others = {**beside, **planning.measure(), **operators.measure(), **pairs.medians(in_pods)}
+        others |= orchestrator.measure_help()
         others |= fleet.measure(f"{folder}-fleet")
-        others |= upgrades.measure(f"{folder}-upgrade")
+        others |= pairs.medians([upgrades.measure(f"{folder}-upgrade") for _ in range(rounds)])
         others |= mon_failover.measure(int(ceph))
     except LabError as error:
         raise click.ClickException(str(error)) from None

@@ -1,45 +1,34 @@
-"""Measures the creation of pools, clients and object store users, compared with plain commands.
+"""Measures runs that change nothing, and runs that add pools, clients and object store users.
 
-The plain commands are the commands from Ceph's manual for one object. They run on a
-host of the same cluster. They do not compare the desired state with the current state.
+A pool is compared with the commands from Ceph's manual. All else takes Ceph less time than one
+start of Ansible, so it is compared with `ansible all -m ping`.
 """
 
+import itertools
 import tempfile
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
-from statistics import median
 from typing import Any
 
 import yaml
 
-from bench import orchestrator
+from bench import orchestrator, pairs
 from bench.floor import Hosts
 
 CLUSTER = Path(__file__).with_name("cluster.yaml")
 DEMO = Path(__file__).parents[1] / "examples" / "demo.yaml"
 MANY_USERS, USERS_IN_ONE_RUN, MANY_EXPORTS = 1000, 250, 100
-TURNS = 3
+POOL_TURNS = 3  # each plain pool adds the default number of placement groups to three OSDs
 FEW_CLIENTS, MANY_CLIENTS, MANY_POOLS = 50, 500, 50
 STORE = "bench"
 CAPS = {"mon": "profile rbd", "osd": "profile rbd pool=bench"}
 
-PLAIN = {
-    "pool": """
+PLAIN_POOL = """
 ceph osd crush rule create-replicated {name} default host
 ceph osd pool create {name} --pool_type replicated --rule {name} --size 3
 rbd pool init {name}
-""",
-    "client": """
-ceph auth get-or-create client.{name} mon 'profile rbd' osd 'profile rbd pool=bench' \
-  -o /etc/ceph/ceph.client.{name}.keyring
-""",
-    "object_user": """
-radosgw-admin user create --uid={name} --display-name={name} \
-  --rgw-realm=bench --rgw-zonegroup=bench --rgw-zone=bench
-""",
-}
-"""The commands that create one object of each kind without the orchestrator."""
+"""
 
 WAIT_FOR_REST = """
 until before=$(ceph osd stat | grep -o 'e[0-9]*$'); sleep 10
@@ -50,22 +39,28 @@ do :; done
 
 
 def measure(hosts: Hosts) -> dict[str, float]:
-    """Build a cluster with an object store. Return the seconds to create objects in it.
-
-    Plain commands and the orchestrator take turns, so that a busy machine slows both down.
-    """
+    """Build a cluster with an object store, and add objects to it."""
+    names = (f"new-{number}" for number in itertools.count())
     with tempfile.TemporaryDirectory(prefix="bench-objects-") as folder:
         site = _Site(hosts, Path(folder))
+
+        def add(make: Callable[[str], dict[str, Any]], number: int = 1) -> Callable[[], float]:
+            return lambda: site.run(*(make(next(names)) for _ in range(number)))
+
         site.run(store())
-        found = {"unchanged": site.unchanged_run()}
-        for kind, make in KINDS.items():
-            turns = [_turn(site, kind, make(f"ours-{number}"), number) for number in range(TURNS)]
-            found |= {f"plain_{kind}": median(plain for plain, _ in turns)}
-            found |= {kind: median(ours for _, ours in turns)}
-        found["few_clients"] = site.run(*map(client, _names("few", FEW_CLIENTS)))
-        site.run(*map(pool, _names("many", MANY_POOLS)), *map(client, _names("many", MANY_CLIENTS)))
-        found["unchanged_many"] = site.unchanged_run()
-    return ratios(found)
+        few = site.unchanged_run()
+        figures = pairs.figures(
+            unchanged=few,
+            client=pairs.in_turns(site.ping, add(client)),
+            object_user=pairs.in_turns(site.ping, add(object_user)),
+            clients_50=pairs.in_turns(add(client), add(client, FEW_CLIENTS)),
+            pool=pairs.in_turns(
+                lambda: hosts.plain(PLAIN_POOL.format(name=next(names))), add(pool), POOL_TURNS
+            ),
+        )
+        clients = _names("many", MANY_CLIENTS - pairs.TURNS * FEW_CLIENTS)
+        site.run(*map(pool, _names("many", MANY_POOLS)), *map(client, clients))
+        return figures | {"noop_many_ratio": site.unchanged_run().ratio / few.ratio}
 
 
 def measure_users_and_exports(hosts: Hosts) -> dict[str, float]:
@@ -77,7 +72,10 @@ def measure_users_and_exports(hosts: Hosts) -> dict[str, float]:
         for more in users_and_exports():
             site.run(*more)
         many = site.unchanged_run()
-    return {"noop_users_exports_ratio": many / few, "noop_users_exports_seconds": many}
+    return {
+        "noop_users_exports_ratio": many.ratio / few.ratio,
+        "noop_users_exports_seconds": many.ours,
+    }
 
 
 def demo() -> list[dict[str, Any]]:
@@ -95,21 +93,6 @@ def users_and_exports() -> Iterator[list[dict[str, Any]]]:
         for path in _names("/share", MANY_EXPORTS)
     ]
     yield [_child("CephNFS", "shares", {"server": {"active": 1}, "exports": exports})]
-
-
-def ratios(seconds: Mapping[str, float]) -> dict[str, float]:
-    """Compute the numbers for the report from the measured seconds."""
-    return {
-        **{f"{kind}_ratio": seconds[kind] / seconds[f"plain_{kind}"] for kind in KINDS},
-        "clients_50_ratio": seconds["few_clients"] / seconds["client"],
-        "noop_many_ratio": seconds["unchanged_many"] / seconds["unchanged"],
-        **{f"{kind}_seconds": seconds[kind] for kind in KINDS},
-    }
-
-
-def _turn(site: "_Site", kind: str, ours: dict[str, Any], number: int) -> tuple[float, float]:
-    plain = site.hosts.plain(PLAIN[kind].format(name=f"plain-{number}"))
-    return plain, site.run(ours)
 
 
 def _names(prefix: str, count: int) -> Iterator[str]:
@@ -131,10 +114,16 @@ class _Site:
         manifest.write_text(f"{CLUSTER.read_text()}---\n{yaml.safe_dump_all(self.objects)}")
         return orchestrator.seconds("run", manifest, self.hosts.lab, str(self.folder))
 
-    def unchanged_run(self) -> float:
-        """Wait until Ceph has created the pools. Return the seconds of a run without changes."""
+    def ping(self) -> float:
+        return orchestrator.ping_seconds(self.hosts.lab)
+
+    def unchanged_run(self) -> pairs.Pair:
+        """Wait until Ceph has created the pools, and compare a run without changes with the ping.
+
+        A small and a large cluster cannot take turns with each other, so each does with the ping.
+        """
         self.hosts.plain(WAIT_FOR_REST)
-        return median(self.run() for _ in range(TURNS))
+        return pairs.in_turns(self.ping, self.run)
 
 
 def pool(name: str) -> dict[str, Any]:
@@ -153,13 +142,6 @@ def object_user(name: str, of_store: str = STORE) -> dict[str, Any]:
 def store() -> dict[str, Any]:
     pools = {name: {"replicated": {"size": 3}} for name in ("metadataPool", "dataPool")}
     return _child("CephObjectStore", STORE, {**pools, "gateway": {"port": 8000, "instances": 1}})
-
-
-KINDS: Mapping[str, Callable[[str], dict[str, Any]]] = {
-    "pool": pool,
-    "client": client,
-    "object_user": object_user,
-}
 
 
 def _child(kind: str, name: str, spec: Mapping[str, Any]) -> dict[str, Any]:

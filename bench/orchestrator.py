@@ -3,11 +3,12 @@
 import sys
 from pathlib import Path
 
-from bench import commands
+from bench import commands, pairs
 from lab import keys
 from lab.settings import Lab
 
 PROGRAM = Path(sys.executable).with_name("orchestrator")
+ANSIBLE = PROGRAM.with_name("ansible")
 MOST_SECONDS = 600.0
 
 
@@ -19,3 +20,22 @@ def seconds(command: str, manifest: Path, lab: Lab, state: str) -> float:
     if command == "run":
         keys.close_connections(lab)  # the next run must not profit from open connections
     return taken
+
+
+def ping_seconds(lab: Lab) -> float:
+    """Time the least that Ansible can do on all hosts: like a run, with pipelining and a login."""
+    keys.close_connections(lab)
+    words = [str(ANSIBLE), "all", "-m", "ping", "-i", str(lab.inventory)]
+    environment = {"ANSIBLE_CONFIG": str(Path(__file__).parents[1] / "ansible.cfg")}
+    taken = commands.timed(words, environment=environment, timeout=MOST_SECONDS)
+    keys.close_connections(lab)
+    return taken
+
+
+def measure_help() -> dict[str, float]:
+    return pairs.figures(
+        help=pairs.in_turns(
+            lambda: commands.timed([str(ANSIBLE), "--version"], timeout=MOST_SECONDS),
+            lambda: commands.timed([str(PROGRAM), "--help"], timeout=MOST_SECONDS),
+        )
+    )

@@ -8,6 +8,8 @@ LIMITS = {
     "create_ratio": 2.5,
     "noop_ratio": 0.3,
     "plan_ratio": 0.3,
+    "help_ratio": 1.0,
+    "unchanged_ratio": 1.5,
     "pool_ratio": 3.0,
     "client_ratio": 3.0,
     "object_user_ratio": 3.0,

@@ -1,6 +1,7 @@
 """Test which pools, clients and users the benchmark creates, and what it compares."""
 
 from pathlib import Path
+from types import SimpleNamespace
 
 import yaml
 
@@ -9,20 +10,19 @@ from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.manifest import parse_manifest
 
 
-def test_the_ratios_are_to_plain_commands_and_to_runs_with_fewer_objects():
-    seconds = {"pool": 6.0, "client": 3.0, "object_user": 4.0}
-    plain = {"plain_pool": 3.0, "plain_client": 2.0, "plain_object_user": 1.0}
-    runs = {"few_clients": 6.0, "unchanged": 2.0, "unchanged_many": 2.2}
+def test_each_ratio_has_its_own_floor(monkeypatch):
+    monkeypatch.setattr(objects._Site, "run", lambda _site, *more: 3.0 + len(more))
+    monkeypatch.setattr(objects.orchestrator, "ping_seconds", lambda _lab: 2.0)
 
-    assert objects.ratios({**seconds, **plain, **runs}) == {
-        "pool_ratio": 2.0,
-        "client_ratio": 1.5,
-        "object_user_ratio": 4.0,
-        "clients_50_ratio": 2.0,
-        "noop_many_ratio": 1.1,
-        "pool_seconds": 6.0,
-        "client_seconds": 3.0,
-        "object_user_seconds": 4.0,
+    figures = objects.measure(SimpleNamespace(lab=None, plain=lambda _script: 8.0))
+
+    assert {name: value for name, value in figures.items() if name.endswith("ratio")} == {
+        "unchanged_ratio": 1.5,
+        "client_ratio": 2.0,
+        "object_user_ratio": 2.0,
+        "clients_50_ratio": 13.25,
+        "pool_ratio": 0.5,
+        "noop_many_ratio": 1.0,
     }
 
 
@@ -38,7 +38,10 @@ def test_the_manifest_has_the_cluster_and_every_object_so_far(tmp_path, monkeypa
     monkeypatch.setattr(objects.orchestrator, "seconds", run)
     site = objects._Site(type("Hosts", (), {"lab": None})(), tmp_path)
     site.run(objects.store())
-    assert site.run(*(make("one") for make in objects.KINDS.values())) == 1.5
+    assert (
+        site.run(*(make("one") for make in (objects.pool, objects.client, objects.object_user)))
+        == 1.5
+    )
     assert read == ["bench", "bench one one one"]
 
 

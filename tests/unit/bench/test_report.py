@@ -18,6 +18,8 @@ OTHERS = {
     "upgrade_ratio": 1.5,
     "k8s_noop_seconds": 1.2,
     "mon_failover_seconds": 40.0,
+    "help_ratio": 0.5,
+    "unchanged_ratio": 1.2,
     "pool_ratio": 1.5,
     "client_ratio": 2.5,
     "object_user_ratio": 2.0,
