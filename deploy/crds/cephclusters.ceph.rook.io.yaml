@@ -4378,6 +4378,67 @@ spec:
                   format: int64
                   nullable: true
                   description: The last `metadata.generation` that was fully applied.
+                overview:
+                  type: object
+                  properties:
+                    daemons:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          down:
+                            type: array
+                            items:
+                              type: string
+                            nullable: true
+                            description: The ids of up to 50 daemons that exist and do not serve.
+                          lastChecked:
+                            type: string
+                            nullable: true
+                            description: When the daemons were counted.
+                          running:
+                            type: integer
+                            nullable: true
+                            description: How many are in quorum, are up, or answer their clients.
+                          type:
+                            type: string
+                            nullable: true
+                            description: The type of daemon, such as `mon` or `rgw`.
+                          wanted:
+                            type: integer
+                            nullable: true
+                            description: How many the manifests ask for.
+                      nullable: true
+                      description: One count for each type of daemon. Without a quorum, the last counts
+                        stay.
+                    requests:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          goal:
+                            type: string
+                            nullable: true
+                            description: What was asked for, such as `drain`, `replace` or `maintenance`.
+                          host:
+                            type: string
+                            nullable: true
+                            description: The host, or the host of the OSD.
+                          osd:
+                            type: integer
+                            nullable: true
+                            description: The id of the OSD. A request for a whole host has none.
+                      nullable: true
+                      description: The open requests to take OSDs or hosts out of service.
+                    silentHosts:
+                      type: array
+                      items:
+                        type: string
+                      nullable: true
+                      description: The hosts that did not answer the last look.
+                  nullable: true
+                  description: Which daemons serve, which hosts do not answer, and which requests are
+                    open.
                 phase:
                   type: string
                   nullable: true

@@ -73,6 +73,7 @@ class Checklist:
         plan, rolls = result.plan, overview.serving(result.facts)
         self._count(plan)
         due = {_key(change) for change in (*plan.changes, *plan.later)}
+        queued = {name for names in _queues(plan).values() for name in names}
         held = {reason.subject for reason in plan.blocked if reason.subject}
         unfinished = {*held, *(change.subject for change in (*plan.changes, *plan.later))}
         touched = {whole for subject in unfinished for whole in subject.lineage}
@@ -81,6 +82,8 @@ class Checklist:
         for key, line in tuple(self._open.items()):
             subject, daemons = line.change.subject, _daemons(line, osds)
             if key in due or subject in held or daemons is None:
+                continue
+            if subject in queued and line.change.action in {Action.RESTART, Action.UPGRADE}:
                 continue
             # A playbook that failed may have done a part. But a line also leaves a blocked plan.
             proven = (daemons and line.change.action in _STARTS) or (

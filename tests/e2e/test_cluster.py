@@ -26,6 +26,12 @@ def test_the_first_run_ends_in_the_wanted_cluster(site: Site, built: Done) -> No
     assert "converged" in built.err
 
 
+def test_the_first_run_ticks_off_its_plan(built: Done) -> None:
+    assert "] mon.a on ceph-1: in quorum, " in built.out
+    assert len(re.findall(r"\] osd\.\d on ceph-\d \(\S+\): up, ", built.out)) == 6, built.out
+    assert "not confirmed" not in built.out
+
+
 def test_a_new_cluster_is_made_in_one_run(site: Site) -> None:
     first = (site.folder / "first-runs").read_text().split()
     made = [re.sub(r"^[^-]*-", "", name) for name in first[:2]]
@@ -109,7 +115,8 @@ def test_status_has_rooks_fields(site: Site) -> None:
     assert sum(found["ceph"]["versions"]["osd"].values()) == 6
     assert found["storage"]["osd"]["storeType"] == {"bluestore": 6}
     assert found["version"]["version"].startswith(f"{site.ceph_major}.")
-    assert "HEALTH_OK" in checked(site.orchestrator("status", "--wait", "60"))
+    table = checked(site.orchestrator("status", "--wait", "60"))
+    assert all(text in table for text in ("HEALTH_OK", "3 of 3 in quorum", "6 of 6 up")), table
 
 
 def test_daemons_stopped_by_hand_are_started_again(site: Site) -> None:

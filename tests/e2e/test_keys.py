@@ -102,7 +102,7 @@ def assert_daemons_can_log_in_again(site: Site, *daemons: str) -> None:
 
 def cut_off(site: Site, wanted: Path, user: str, task: str) -> None:
     """Kill a run with all its processes when it begins this task for the user's key."""
-    with cuts.begin(site, wanted, "--output", "plain") as process:
+    with cuts.begin(site, wanted, "--output", "plain", "--verbose") as process:
         lines = []
         for line in process.stdout:
             lines.append(line)

@@ -190,7 +190,7 @@ def test_the_advice_for_a_removed_filesystem_brings_its_files_back(served: Small
 
 
 def test_the_deletion_of_a_filesystem_names_its_exports(served: SmallCluster) -> None:
-    printed = served.orchestrator("delete", "CephFilesystem/files", "--check").text
+    printed = served.orchestrator("delete", "CephFilesystem/files", "--check", "-v").text
 
     assert "export /by-hand of shares" in " ".join(printed.split())
     assert "would change" in printed

@@ -24,17 +24,19 @@ def test_a_run_that_converges_exits_with_0_and_prints_plain_lines(two_runs, fake
 
     assert result.exit_code == 0
     lines = result.stdout.splitlines()
-    assert lines[:3] == [
-        "facts: Do it",
-        (
-            "run site: create mon.a on store-1, create mon.b on store-2, create mon.c on store-3, "
-            "set config global/auth_allow_insecure_global_id_reclaim and 11 more; "
-            "1 more run planned"
-        ),
-        "site: Do it",
-    ]
-    assert "mgr: store-3: changed (1.0 s)" in lines
+    ticks = [line for line in lines if not line.startswith("run ")]
+    total = len(ticks)
+    assert lines[0].startswith("run site: create mon.a on store-1, create mon.b on store-2, ")
+    assert ticks[0].startswith(f"[ 1/{total}] mon.a on store-1: in quorum, ")
+    assert ticks[-1].startswith(f"[{total}/{total}] ")
+    assert "] osd.2 on store-3 (/dev/" in result.stdout
     assert result.stderr == "rook-ceph/test: converged, HEALTH_OK\n"
+
+
+def test_ansibles_tasks_are_shown_on_request(two_runs):
+    lines = two_runs("run", "-f", "F", "-i", "I", "-v").stdout.splitlines()
+
+    assert {"facts: Do it", "site: Do it", "mgr: store-3: changed (1.0 s)"} <= set(lines)
 
 
 def test_a_second_run_looks_once_and_changes_nothing(built, fake):

@@ -38,7 +38,7 @@ def test_the_status_is_a_table_for_people(built):
     result = built("status", "-f", "F")
 
     assert result.exit_code == 0
-    for text in ("NAMESPACE", "PHASE", "HEALTH_OK", "Ready=True", "20.2.4"):
+    for text in ("NAMESPACE", "PHASE", "HEALTH_OK", "3 of 3 in quorum", "20.2.4"):
         assert text in result.stdout
 
 

@@ -1,0 +1,80 @@
+"""From the facts of a bad day to what `orchestrator status` prints at 80 columns."""
+
+import io
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+
+from rich.console import Console
+
+from orchestrator import status
+from orchestrator.condition_times import timestamp
+from orchestrator.console.statuses import status_table
+from orchestrator.model import overview
+from orchestrator.model.facts import DaemonType
+from orchestrator.model.plan import Plan, Reason
+from orchestrator.model.retirement import HostGoal, HostRequest, OsdGoal, with_requests
+from tests.fakes import facts, retirement
+from tests.fakes.clusters import cluster
+
+CLUSTER = cluster(mon={"count": 3}, mgr={"count": 2})
+HEALTHY = retirement.in_ceph(facts.healthy(), status={"health": {"status": "HEALTH_OK"}})
+
+
+def look(seen, before=(), *, blocked=(), hours_ago=0, gateways=0):
+    now = datetime.now(UTC) - timedelta(hours=hours_ago)
+    condition = status.end_of_pass_condition(Plan(blocked=blocked), None)
+    wanted = overview.wanted_by_cluster(CLUSTER.spec, seen, ()) | {DaemonType.RGW: gateways}
+    built = status.build_status(CLUSTER, seen, condition, dict(before), now)
+    return overview.after_look(built, seen, wanted, timestamp(now))
+
+
+def shown(stored):
+    out = io.StringIO()
+    Console(file=out, width=80).print(status_table(CLUSTER.key, stored))
+    return [" ".join(line.split()) for line in out.getvalue().splitlines()]
+
+
+def test_without_a_quorum_old_numbers_have_their_age_and_the_reason_stands_once():
+    reason = Reason(code="NoQuorum", message=" ".join(["because"] * 60))
+    lost = facts.changed(HEALTHY, facts.silent("store-b"), facts.silent("store-c"), cluster=None)
+
+    lines = shown(look(lost, look(HEALTHY, hours_ago=3), blocked=(reason,)))
+
+    assert lines[2].endswith("Progressing unknown")
+    assert "mon 3 of 3 in quorum (3h00m ago)" in lines
+    assert "no answer store-b, store-c" in lines
+    assert sum("because" in line for line in lines) == 6
+    assert not any("Ready" in line for line in lines)
+
+
+def test_a_maintenance_is_told_from_a_failure():
+    off = facts.changed(HEALTHY, facts.silent("store-c"), facts.silent("store-d"))
+
+    lines = shown(
+        look(with_requests(off, [HostRequest(host="store-c", goal=HostGoal.MAINTENANCE)]))
+    )
+
+    assert "maintenance store-c, which does not answer" in lines
+    assert "no answer store-d" in lines
+
+
+def test_a_gateway_that_runs_and_does_not_serve_does_not_count():
+    gateway = facts.daemon(DaemonType.RGW, "s3.a", running_seconds=9, not_serving="no answer")
+    seen = facts.changed(HEALTHY, facts.host("store-d", daemons=(gateway,)))
+
+    assert "rgw 0 of 2 serving; down: rgw.s3.a" in shown(look(seen, gateways=2))
+
+
+def test_a_removal_is_listed_until_it_is_done():
+    asked = retirement.asked(OsdGoal.REMOVE)
+
+    assert any(line.startswith("request remove osd.") for line in shown(look(asked)))
+    assert look(retirement.noted(asked, done=True))["overview"]["requests"] == []
+
+
+def test_the_operators_health_check_counts_again():
+    two = replace(HEALTHY.cluster, quorum_names=("a", "b"))
+
+    checked = status.after_health_check(two, look(HEALTHY, hours_ago=3), datetime.now(UTC))
+
+    assert "mon 2 of 3 in quorum; down: mon.c" in shown(checked)

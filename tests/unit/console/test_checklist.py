@@ -1,0 +1,129 @@
+"""A line of the plan is ticked off only when it is true."""
+
+from dataclasses import replace
+from types import SimpleNamespace
+
+import pytest
+
+from orchestrator.ansible.events import Fold
+from orchestrator.console.checklist import Checklist
+from orchestrator.kinds.daemon_sets import order
+from orchestrator.model.deltas import Delta
+from orchestrator.model.facts import DaemonType, Restarts
+from orchestrator.model.outcome import Outcome
+from orchestrator.model.plan import Action, Change, ObjectStep, Plan, Reason
+from orchestrator.model.subjects import Noun, Subject
+from orchestrator.reconcile import Result
+from tests.fakes import facts, retirement
+
+HEALTHY = facts.healthy()
+
+
+def change(action, noun, name, **values):
+    return Change(action=action, subject=Subject(noun, name), reason="", **values)
+
+
+MON = change(Action.CREATE, DaemonType.MON, "a", host="store-a")
+POOL, OTHER = (change(Action.CREATE, Noun.POOL, name) for name in ("images", "other"))
+
+
+def step(*changes):
+    return ObjectStep(changes=changes, roles={}, fsid=None, mons=(), admin_host="store-a")
+
+
+def run(*changes, ok=True):
+    """Return the list after a playbook of four seconds, and before the look at its result."""
+    clock, ran = SimpleNamespace(now=0), step(*changes)
+    lines = Checklist(lambda: clock.now)
+    lines.begin(Plan(steps=(ran,)), ran)
+    clock.now = 4
+    outcome = Outcome(ok=ok, run="1", playbook="")
+    assert not list(lines.after_pass(Result(plan=Plan(), step=ran, outcome=outcome)))
+    return lines
+
+
+def look(lines, seen=HEALTHY, **plan):
+    return list(lines.after_pass(Result(plan=Plan(**plan), facts=seen)))
+
+
+def test_a_mon_is_done_when_it_is_in_quorum():
+    lines = run(MON)
+
+    assert look(lines, retirement.in_ceph(HEALTHY, quorum_names=("b", "c"))) == []
+    assert look(lines, replace(HEALTHY, cluster=None)) == []
+    assert look(lines) == ["[1/1] mon.a on store-a: in quorum, 4 s"]
+    assert look(lines) == []
+
+
+def test_a_new_mon_does_not_wait_for_the_end_of_its_playbook():
+    lines = run(MON, change(Action.CREATE, DaemonType.MON, "b"))
+    mons = [{"name": "a", "in_quorum": True}, {"name": "b", "in_quorum": False}]
+    task = {"task_action": "ceph_orchestrator.ceph.ceph_ready_info", "res": {"mons": mons}}
+    progress = Fold(run="1", playbook="").feed({"event": "runner_on_ok", "event_data": task})
+
+    assert list(lines.after_quorum(progress.quorum)) == ["[1/2] mon.a on store-a: in quorum, 4 s"]
+
+
+def test_a_gateway_is_done_when_it_answers():
+    def with_gateway(why):
+        gateway = facts.daemon(DaemonType.RGW, "s3.a", running_seconds=1, not_serving=why)
+        return facts.changed(HEALTHY, facts.host("store-d", daemons=(gateway,)))
+
+    lines = run(change(Action.UPDATE, DaemonType.RGW, "s3.a", differs=(Delta("port", "81", "80"),)))
+
+    assert look(lines, with_gateway("no answer")) == []
+    assert look(lines, with_gateway("")) == [
+        "[1/1] rgw.s3.a: updated (port 81, was 80), serves, 4 s"
+    ]
+
+
+def test_an_mds_that_runs_is_not_done_while_the_mons_do_not_list_it():
+    mds = facts.daemon(DaemonType.MDS, "files-a", running_seconds=1)
+    host = facts.host("store-d", daemons=(mds,))
+    lines, seen = run(change(Action.CREATE, mds.type, mds.id)), facts.changed(HEALTHY, host)
+
+    assert look(lines, seen, blocked=(order.outage(host, mds, "not listed"),)) == []
+    assert look(lines, seen) == ["[1/1] mds.files-a: serves, 4 s"]
+
+
+def test_what_the_next_plan_still_has_is_not_done():
+    assert look(run(POOL, OTHER), steps=(step(OTHER),)) == ["[1/2] pool images: created"]
+
+
+@pytest.mark.parametrize(
+    ("code", "subject", "expected"),
+    [
+        ("StepFailed", OTHER.subject, ["[1/2] pool images: created"]),
+        ("StepFailed", OTHER.subject.part("quota"), ["[1/2] pool images: created"]),
+        ("HostUnreachable", None, []),
+    ],
+)
+def test_after_a_failure_only_what_was_compared_again_is_done(code, subject, expected):
+    reason = Reason(code=code, message="", subject=subject)
+
+    assert look(run(POOL, OTHER, ok=False), blocked=(reason,)) == expected
+
+
+def test_an_osd_that_is_up_does_not_prove_a_restart_that_failed():
+    lines = run(change(Action.RESTART, DaemonType.OSD, 0), ok=False)
+
+    assert look(lines, blocked=(Reason(code="NotOkToStop", message=""),)) == []
+
+
+def test_an_osd_that_still_awaits_its_restart_is_not_done():
+    lines = run(change(Action.RESTART, DaemonType.OSD, 0))
+
+    assert look(lines, restarts=Restarts(waiting=(0,))) == []
+    assert look(lines) == ["[1/1] osd.0: restarted, up, 4 s"]
+
+
+def test_a_rolling_restart_counts_all_osds_and_learns_its_pace():
+    clock = SimpleNamespace(now=0)
+    lines, estimates = Checklist(lambda: clock.now), []
+    for osd in (0, 1):
+        batch = step(change(Action.RESTART, DaemonType.OSD, osd))
+        lines.begin(Plan(steps=(batch,), restarts=Restarts(waiting=tuple(range(osd, 10)))), batch)
+        estimates.append((lines.total, lines.time_left))
+        clock.now += 20
+
+    assert estimates == [(10, ""), (10, "about 3 min left for the osd daemons")]
