@@ -32,6 +32,12 @@ options:
         description: Whether commands without the name of a realm mean this one.
         type: bool
         default: false
+      gateway_options:
+        description:
+          - The options that the caller sets in the mons for the gateways, each as C(SECTION/NAME).
+          - The module records them, and unsets those that only an earlier call has named.
+        type: list
+        elements: str
       zone:
         description: An existing zone that the store serves. The module then only records this.
         type: str
@@ -118,6 +124,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
     cluster,
     commands,
+    gateway_options,
+    made_objects,
     object_store_removal,
     object_stores,
     pools,
@@ -139,13 +147,16 @@ if TYPE_CHECKING:
         CephClient,
     )
 
-_STORE: dict[str, dict[str, Any]] = {
+_REMOVED: dict[str, dict[str, Any]] = {
     "name": {"type": "str", "required": True},
     "pools": {"type": "list", "elements": "str", "default": []},
-    "default": {"type": "bool", "default": False},
     **{name: {"type": "str", "default": ""} for name in ("realm", "zonegroup", "zone")},
 }
-_REMOVED = {name: option for name, option in _STORE.items() if name != "default"}
+_STORE = {
+    **_REMOVED,
+    "default": {"type": "bool", "default": False},
+    "gateway_options": {"type": "list", "elements": "str"},
+}
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
@@ -167,6 +178,9 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             for failure in _remove_store(client, store, done, check=module.check_mode)
         ]
         failures += zone_stores.keep(client, module.params, check=module.check_mode)
+        for store in module.params["stores"]:
+            if (names := store["gateway_options"]) is not None:
+                done += gateway_options.keep(client, store["name"], names, check=module.check_mode)
     return commands.result_or_fail(module, done, failures)
 
 
@@ -230,6 +244,8 @@ def _remove_store(
             if not check:
                 client.command(command.prefix, **command.arguments)
             command_log.append(command.shown)
+        if not check:
+            made_objects.delete_record(client, gateway_options.KIND, name)
     except (CephError, HostError) as error:
         yield Failure(f"object store {name}", error)
 

@@ -238,9 +238,12 @@ class _Store:
     @property
     def entry(self) -> dict[str, Any]:
         """The store as input for the Ansible module `ceph_object_store`."""
+        entry: dict[str, Any] = {"name": self.name}
+        if isinstance(self.gateways, PodGateways):
+            entry["gateway_options"] = self.gateways.own_options
         if self.site:
-            return {"name": self.name, **self.site.as_input}
-        entry = {"name": self.name, "pools": [ROOT, *pool_names(self.name)]}
+            return entry | self.site.as_input
+        entry["pools"] = [ROOT, *pool_names(self.name)]
         return {**entry, "default": True} if self.spec.default_realm else entry
 
 

@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any
 
-from orchestrator.kinds import pod_daemons
+from orchestrator.kinds import pod_daemons, takeover
 from orchestrator.kinds.daemon_sets import in_pods
 from orchestrator.kinds.daemon_sets.wanted import DaemonSet, Placed, SetPlan, Work
 from orchestrator.kinds.object_stores import options
@@ -79,9 +79,10 @@ class PodGateways:
         plan = in_pods.plan(wanted, self.facts, self._starting)
         # The role also writes the Deployment, which must not get a new image before its turn.
         held = any(daemon.held for _, daemon in self.present) or turns.is_image_ahead(self.facts)
-        if plan.work or held or not self.settings:
+        names = [*(name for _, name, _ in self.settings), *self._dropped_options()]
+        if plan.work or held or not names:
             return plan
-        reason = f"options {', '.join(name for _, name, _ in self.settings)}"
+        reason = f"options {', '.join(names)}"
         change = Change(action=Action.UPDATE, subject=Subject(RGW, self._id), reason=reason)
         place = pod_daemons.ansible_host(self.facts)
         return replace(plan, work=(Work(change=change, host=place, entry=self.entry(self._id)),))
@@ -97,6 +98,17 @@ class PodGateways:
             for name, value in options.mon_config_options(self.spec).items()
             if not option_values.are_equivalent(known.get(name, ""), value)
         )
+
+    @property
+    def own_options(self) -> list[str]:
+        """The options that the manifest puts into the mons, each as `SECTION/NAME`."""
+        section = RGW.about.entity(self._id)
+        return [f"{section}/{name}" for name in options.mon_config_options(self.spec)]
+
+    def _dropped_options(self) -> list[str]:
+        record = takeover.stored_record(f"GatewayOptions/{self.child.key.name}", self.facts.cluster)
+        dropped = sorted(set(record.split()) - set(self.own_options))
+        return [f"{option.partition('/')[2]} (unset)" for option in dropped]
 
     def entry(self, name: str) -> dict[str, Any]:
         """Describe the gateway daemon `name` in the format that the Ansible role `rgw` expects."""

@@ -8,6 +8,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    gateway_options,
     made_objects,
     object_store_removal,
     object_users,
@@ -40,8 +41,8 @@ def keep(client: CephClient, parameters: Mapping[str, Any], *, check: bool) -> I
     object stores that refer to a CephObjectZone.
     """
     for name in () if check else parameters["forgotten"]:
-        made_objects.delete_record(client, STORE, name)
-        made_objects.delete_record(client, object_users.SENT_TO_MASTER, name)
+        for kind in (STORE, object_users.SENT_TO_MASTER, gateway_options.KIND):
+            made_objects.delete_record(client, kind, name)
     wanted, removed = (
         [one for one in parameters[key] if one["zone"]] for key in ("stores", "removed")
     )

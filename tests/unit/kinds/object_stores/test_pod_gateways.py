@@ -114,6 +114,16 @@ def test_the_option_for_sync_in_the_mons_follows_the_manifest(disabled, old, new
     assert [setting["value"] for setting in plan.roles["rgw"]["rgw_settings"]] == [new]
 
 
+def test_only_an_option_that_came_from_the_manifest_leaves_with_it():
+    more = (Setting(section=USER, name=name, value="9") for name in ("rgw_ours", "debug_rgw"))
+    seen = pods(*POOLS, daemons=[served()], config=(*OPTIONS, *more))
+    made = {f"GatewayOptions/{STORE}": f"{USER}/rgw_ours {USER}/rgw_run_sync_thread"}
+    plan = planned(replace(seen, cluster=replace(seen.cluster, made=made)))
+    assert lines(plan) == ["update rgw.my.store.a: options rgw_ours (unset)"]
+    (store,) = plan.roles["object_stores"]["object_stores_wanted"]
+    assert store["gateway_options"] == [f"{USER}/{option.name}" for option in OPTIONS]
+
+
 def test_an_option_of_the_manifest_reaches_running_gateways_through_the_mons():
     spec = with_gateway(rgwConfig={"rgw_max_concurrent_requests": "9"})
     plan = planned(pods(*POOLS, daemons=[served()], config=OPTIONS), spec)
