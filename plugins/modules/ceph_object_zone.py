@@ -100,6 +100,12 @@ options:
         type: list
         elements: str
         default: []
+      try_endpoints:
+        description:
+          - Whether to fail if other zones would lose all endpoints that answer, and get none that
+            does.
+        type: bool
+        default: false
       pull:
         description: A URL of the master zone, for the case that its known endpoints do not answer.
         type: str
@@ -235,6 +241,7 @@ _OPTIONS = {
         "zonegroup": _NAME,
         "pools": _LIST,
         "endpoints": _LIST,
+        "try_endpoints": _FLAG,
         "layout": {"type": "dict", "default": {}},
     },
     "removed": {

@@ -89,6 +89,7 @@ def _module_input(
         "pools": zone_obstacles.needed_pools(zone),
         "layout": layout,
         "endpoints": endpoints,
+        "try_endpoints": bool(zone.spec.custom_endpoints),  # our own gateways start after this
         "pull": realm.spec.pull.endpoint,
         "record": f"{settings}/{site.realm}/{site.zonegroup}/{reached}",
         **realms.keys_input(realm, facts),

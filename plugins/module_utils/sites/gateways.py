@@ -11,12 +11,18 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.client i
     Client,
     S3Error,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import master_zone
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import (
+    master_zone,
+    realm_keys,
+)
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Mapping, Sequence
 
     from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.signing import Keys
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.periods import Period
+
+_TRY_SECONDS = 10.0
 
 
 def reach(zone: Mapping[str, Any], keys: Keys, seconds: float) -> Client:
@@ -33,6 +39,25 @@ def reach(zone: Mapping[str, Any], keys: Keys, seconds: float) -> Client:
             return Client(endpoint, keys)
     told = ", ".join(f"{problem} at {endpoint.url}" for endpoint, problem in problems.items())
     raise S3Error(f"zone {zone['name']} {told or 'has no endpoint'}")
+
+
+def try_endpoints(period: Period, zone: Mapping[str, Any], endpoints: Sequence[str]) -> None:
+    """Raise S3Error if the other zones reach `zone` now, and would not at these endpoints."""
+    member = next((member for member in period.zones if member["id"] == zone["id"]), None)
+    keys = realm_keys.parse(zone.get("system_key"))
+    if not (member and keys) or period.zones == [member] or {*endpoints} & {*member["endpoints"]}:
+        return
+    try:
+        working = reach(member, keys, _TRY_SECONDS).endpoint.url
+    except S3Error:
+        return  # there is nothing to lose
+    try:
+        reach({**member, "endpoints": endpoints}, keys, _TRY_SECONDS)
+    except S3Error as error:
+        raise S3Error(
+            f"it keeps the endpoint {working}, because {error}. Correct spec.customEndpoints. If "
+            "only other sites can reach the new endpoint, list the old one beside it for one run"
+        ) from None
 
 
 def _problem(gateway: Client, zone: Mapping[str, Any]) -> str:

@@ -11,6 +11,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.mana
     HostError,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import (
+    gateways,
     layouts,
     master_zone,
     periods,
@@ -47,8 +48,6 @@ def ensure_zone(admin: Admin, records: Records, entry: Raw, given: Keys | None) 
         work.begin()  # its pools are there, and a deletion finds them only with a record
     if not group:
         raise HostError(f"its zone group {admin.zonegroup} is not there")
-    if zone and zone.get("realm_id") != group["realm_id"]:
-        raise HostError(f"a zone of this name exists outside the realm {admin.realm}")
     period = Period(admin.query("period", "get"))
     _refuse_other_place(admin, period, zone, group)
     keys = given or realm_keys.parse((zone or {}).get("system_key"))
@@ -58,6 +57,8 @@ def ensure_zone(admin: Admin, records: Records, entry: Raw, given: Keys | None) 
     differences = list(_differences(entry, zone or {}, period.group(admin.zonegroup), keys))
     if zone:
         work.claim(exists=True, differences=differences)
+    if zone and entry["try_endpoints"]:
+        gateways.try_endpoints(period, zone, entry["endpoints"])
     if zone and period.is_master(admin.zone):
         realm_keys.ensure_system_user(admin, keys)  # before the zone signs with new keys
     if differences or work.unfinished:
@@ -88,7 +89,9 @@ def has_joined(admin: Admin) -> bool:
 
 
 def _refuse_other_place(admin: Admin, period: Period, zone: Raw | None, group: Raw) -> None:
-    """Raise HostError if another cluster or another zone group already uses the zone's name."""
+    """Raise HostError if another realm, cluster or zone group already uses the zone's name."""
+    if zone and zone.get("realm_id") != group["realm_id"]:
+        raise HostError(f"a zone of this name exists outside the realm {admin.realm}")
     for other in period.groups:
         known = periods.member(other, admin.zone)
         if known and other["name"] != admin.zonegroup:

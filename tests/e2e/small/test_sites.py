@@ -206,6 +206,15 @@ def test_a_wrong_port_to_pull_from_is_named(paris: Zone, berlin: Zone) -> None:
     assert "nothing to do" in checked(berlin.ask("plan"))
 
 
+def test_a_wrong_endpoint_does_not_replace_one_that_works(paris: Zone, berlin: Zone) -> None:
+    documents = copy.deepcopy(list(berlin.documents))
+    documents[2]["spec"]["customEndpoints"] = [f"http://{berlin.cluster.address}:{PORT + 1}"]
+    refused = replace(berlin, documents=documents).ask("run")
+    assert "Correct spec.customEndpoints" in " ".join(refused.text.split())
+    assert paris.endpoints()["berlin"] == [berlin.url]
+    assert "nothing to do" in checked(berlin.ask("plan"))
+
+
 def test_a_run_that_was_cut_off_before_its_commit_is_finished(paris: Zone, berlin: Zone) -> None:
     documents = copy.deepcopy(list(berlin.documents))
     documents[2]["spec"]["customEndpoints"] = wanted = [berlin.url, f"{berlin.url}/"]
