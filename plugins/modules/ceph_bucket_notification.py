@@ -373,9 +373,9 @@ class NotificationWriter:
 
     def _claim(
         self, kind: str, entry: Entry, *, exists: bool, differing: Sequence[str]
-    ) -> made_objects.Record:
+    ) -> made_objects.OwnerMark:
         name, pool = _record_name(entry), self._pool(entry)
-        record = made_objects.Record(self._ceph, kind, name, pool, check=self._check)
+        record = made_objects.OwnerMark(self._ceph, kind, name, pool, check=self._check)
         record.claim(exists=exists, differences=() if entry["take_over"] else differing)
         return record
 

@@ -161,7 +161,9 @@ def _ensure_clusters(client: CephClient, given: Mapping[str, Any], *, check: boo
         if pool and wanted["record"]:
             if not check:
                 _note_new_pool(client, wanted["name"], pool["pool_id"])
-            record = made_objects.Record(client, KIND, wanted["name"], pool["pool_id"], check=check)
+            record = made_objects.OwnerMark(
+                client, KIND, wanted["name"], pool["pool_id"], check=check
+            )
             record.write(wanted["record"])
             for server in () if check else wanted["servers"]:
                 made_objects.write_record(client, SERVER, server, wanted["name"])

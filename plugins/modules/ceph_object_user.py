@@ -281,7 +281,7 @@ def _keep_account(
     if there is None:
         yield from () if check or absent else [Failure(subject, "there is no such object store")]
         return
-    record = made_objects.Record(client, accounts.KIND, key, there, check=check)
+    record = made_objects.OwnerMark(client, accounts.KIND, key, there, check=check)
     leaving = [one["name"] for one in module.params["removed"] if check]
     try:
         due = accounts.removal(account, leaving) if absent else accounts.plan(account, record)
@@ -319,7 +319,7 @@ def _ensure_user(
             "it exists outside this account. A move into an account cannot be undone, so do it "
             "with radosgw-admin, or choose another name"
         )
-    record = made_objects.Record(client, KIND, f"{store}/{name}", there or 0, check=check)
+    record = made_objects.OwnerMark(client, KIND, f"{store}/{name}", there or 0, check=check)
     if user["record"]:
         differing = object_users.differences(user, found) if found and not user["take_over"] else []
         record.claim(exists=found is not None, differences=differing)

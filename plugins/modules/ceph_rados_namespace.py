@@ -134,7 +134,9 @@ class Namespaces:
             self._run("create", pool, name)
             return
         key, exists = f"{pool}/{name}", name in _namespace_names(pool)
-        record = made_objects.Record(self._client, KIND, key, self._pools[pool], check=self._check)
+        record = made_objects.OwnerMark(
+            self._client, KIND, key, self._pools[pool], check=self._check
+        )
         record.claim(exists=exists)
         if not exists:
             self._run("create", pool, name)

@@ -214,7 +214,7 @@ def _ensure_group(
             f"{group['filesystem']}/{group['name']}",
             filesystem_ids.get(group["filesystem"], 0),
         )
-        record = made_objects.Record(client, KIND, name, parent, check=check)
+        record = made_objects.OwnerMark(client, KIND, name, parent, check=check)
         if group["record"] and not group["ours"]:
             differing = list(subvolume_groups.differences(group, found)) if found else []
             record.claim(

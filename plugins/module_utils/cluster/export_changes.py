@@ -97,7 +97,7 @@ class Exports:
         stored = self._in_pool.get(path)
         differing = exports.differences(stored, wanted) if stored else []
         name = f"{self._cluster}{path}"
-        record = made_objects.Record(self._client, KIND, name, self._pool, check=self._check)
+        record = made_objects.OwnerMark(self._client, KIND, name, self._pool, check=self._check)
         record.claim(exists=bool(stored), differences=[] if export["take_over"] else differing)
         stays = bool(stored and path in self._in_mgr and not exports.moves(stored, wanted))
         before, root = self._recorded_root(path), self._ensure_root(export, follow=stays)

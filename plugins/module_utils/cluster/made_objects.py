@@ -44,7 +44,7 @@ class ForeignError(HostError):
     """A resource that somebody else created differs from its manifest."""
 
 
-class Record:
+class OwnerMark:
     """A config-key entry that marks one resource, such as a subvolume group, as managed by us.
 
     The entry stores `parent`, the id of the pool or filesystem that contains the resource.

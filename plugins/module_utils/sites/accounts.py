@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 KIND = "CephObjectStoreAccount"
 
 
-def plan(account: Raw, record: made_objects.Record) -> list[Words]:
+def plan(account: Raw, record: made_objects.OwnerMark) -> list[Words]:
     """List the commands that create or update the account.
 
     Raise ForeignError if the account belongs to somebody else.

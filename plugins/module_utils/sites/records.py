@@ -70,7 +70,7 @@ class SiteRecorder:
 
     def __init__(self, records: Records, kind: str, entry: Mapping[str, Any]) -> None:
         name, self._entry = entry["name"], entry
-        self._record = made_objects.Record(
+        self._record = made_objects.OwnerMark(
             records.client, kind, name, records.root, check=records.check
         )
         word = records.text(kind, name).removeprefix(made_objects.TAKEN).partition("/")[0]

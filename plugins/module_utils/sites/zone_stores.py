@@ -52,7 +52,7 @@ def keep(client: CephClient, parameters: Mapping[str, Any], *, check: bool) -> I
     records = Records(client, pools[object_store_removal.ROOT]["id"], check)
     for store in wanted:
         if records.text(ZONE, store["zone"]):
-            record = made_objects.Record(client, STORE, store["name"], records.root, check=check)
+            record = made_objects.OwnerMark(client, STORE, store["name"], records.root, check=check)
             record.write("/".join(store[part] for part in ("realm", "zonegroup", "zone")))
     leaving = {store["name"] for store in removed}
     for store in removed:
