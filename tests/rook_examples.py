@@ -1,4 +1,4 @@
-"""Rook's example clusters, with only the changes that a lab needs."""
+"""Manifests in the shapes that Rook's users have."""
 
 from pathlib import Path
 from typing import Any
@@ -6,15 +6,31 @@ from typing import Any
 import yaml
 
 from tests import guides
-from tests.contract.paths import ROOKS, rooks_files_are_here
 
+FAKES = Path(__file__).parent / "fakes"
 DISK = {"name": "/dev/disk/by-id/lab-disk-a"}
+ZONE = "topology.kubernetes.io/zone"
+USUAL = {
+    "dashboard": {"enabled": True, "ssl": True},
+    "disruptionManagement": {"managePodBudgets": True},
+    "priorityClassNames": {"all": "system-node-critical"},
+}
+STORED_CLUSTER, *STORED_CHILDREN = sorted(
+    yaml.safe_load_all((FAKES / "rook_stored.yaml").read_text()),
+    key=lambda stored: stored["kind"] != "CephCluster",
+)
 
 
-def read(name: str) -> list[dict[str, Any]]:
-    """Return the Ceph objects in one of Rook's example files. The CephCluster comes first."""
-    found = yaml.safe_load_all((ROOKS / name).read_text())
-    return [one for one in found if one and one["apiVersion"] == "ceph.rook.io/v1"]
+def clusters() -> dict[str, dict[str, Any]]:
+    """Return a CephCluster of each shape, by the shape's name."""
+    specs = yaml.safe_load((FAKES / "rook_styles.yaml").read_text())
+    return {
+        **{name: {**STORED_CLUSTER, "spec": spec} for name, spec in specs.items()},
+        "stored": STORED_CLUSTER,
+        "stretched": _stretched_cluster(),
+        "local-claims": on_claims(portable=False),
+        "portable-claims": on_claims(portable=True),
+    }
 
 
 def for_lab(cluster: dict[str, Any], own_example: Path) -> dict[str, Any]:
@@ -26,12 +42,39 @@ def for_lab(cluster: dict[str, Any], own_example: Path) -> dict[str, Any]:
     return {**cluster, "spec": {**own, **cluster["spec"]}}
 
 
-def stretched(own_example: Path) -> list[dict[str, Any]]:
-    """Return Rook's stretch cluster, and the pool `images` from the stretch guide.
+def on_claims(*, portable: bool) -> dict[str, Any]:
+    """Return the guide's cluster on claims. Portable OSDs are prepared in different zones."""
+    cluster = guides.manifests("claims.md")[0]
+    cluster["spec"] |= USUAL
+    if portable:
+        spread = {
+            "maxSkew": 1,
+            "topologyKey": ZONE,
+            "whenUnsatisfiable": "DoNotSchedule",
+            "labelSelector": {"matchLabels": {"app": "rook-ceph-osd-prepare"}},
+        }
+        (device_set,) = cluster["spec"]["storage"]["storageClassDeviceSets"]
+        device_set["portable"] = True
+        device_set["preparePlacement"] = {"topologySpreadConstraints": [spread]}
+    return cluster
 
-    If Rook's files are missing, the cluster also comes from the guide.
-    """
-    guide, images = guides.manifests("stretch.md")
-    cluster, *pools = read("cluster-stretched.yaml") if rooks_files_are_here() else [guide]
+
+def _stretched_cluster() -> dict[str, Any]:
+    """Return the guide's stretch cluster. Its tiebreaker may run on a control plane's node."""
+    cluster = guides.manifests("stretch.md")[0]
+    toleration = {"key": "node-role.kubernetes.io/control-plane", "operator": "Exists"}
+    cluster["spec"] |= {**USUAL, "placement": {"arbiter": {"tolerations": [toleration]}}}
+    return cluster
+
+
+def stretched(own_example: Path) -> list[dict[str, Any]]:
+    """Return a stretch cluster for a lab, the mgr's pool, and the pool `images`."""
+    cluster, images = _stretched_cluster(), guides.manifests("stretch.md")[1]
     cluster["spec"]["storage"]["devices"] = [DISK]  # `useAllDevices` takes no loop device
-    return [for_lab(cluster, own_example), *pools, images]
+    copies = {"size": 4, "replicasPerFailureDomain": 2, "subFailureDomain": "host"}
+    mgr_pool = {
+        **images,
+        "metadata": {**images["metadata"], "name": "builtin-mgr"},
+        "spec": {"name": ".mgr", "failureDomain": "zone", "replicated": copies},
+    }
+    return [for_lab(cluster, own_example), mgr_pool, images]

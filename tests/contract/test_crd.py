@@ -1,7 +1,7 @@
-"""The CRDs are up to date, no stricter than Rook's, and work with the oldest Kubernetes."""
+"""The CRDs are up to date, differ from Rook's only as listed, and fit the oldest Kubernetes."""
 
 import json
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from datetime import UTC, datetime
 from typing import Any
 
@@ -16,10 +16,14 @@ from orchestrator.model.crd.cluster import CEPH_CLUSTER
 from orchestrator.model.crd.status import Status
 from orchestrator.model.facts import Outage
 from orchestrator.model.manifest.kind import Kind
-from tests.contract.paths import ROOKS, ROOT, beside_rooks
+from tests import rook_fields
+from tests.contract.paths import ROOT
 
 each_kind = pytest.mark.parametrize("kind", READ, ids=lambda kind: kind.name)
 GOLDEN = sorted((ROOT / "tests" / "golden").glob("*/status.yaml"))
+OPEN = "x-kubernetes-preserve-unknown-fields"
+TYPE = ("type", "x-kubernetes-int-or-string")
+KNOWN_DIFFERENCES = yaml.safe_load(rook_fields.TABLE.with_stem("rook_differences").read_text())
 
 
 def whole(raw: Mapping[str, Any]) -> Mapping[str, Any]:
@@ -32,15 +36,7 @@ def part(raw: Mapping[str, Any], name: str) -> dict[str, Mapping[str, Any]]:
 
 @pytest.fixture
 def rooks(kind: Kind) -> Mapping[str, Any]:
-    """Return Rook's CRD for a kind. Skip the test if the file is missing.
-
-    The CRD of CephCluster is always among Rook's files, so its test is not skipped.
-    """
-    path = ROOKS / f"{kind.resource}-crd.yaml"
-    if kind is not CEPH_CLUSTER and not path.is_file():
-        pytest.skip(f"{path} is not here")
-    documents = yaml.load_all(path.read_text(), Loader=yaml.CSafeLoader)
-    return next(one for one in documents if one)
+    return rook_fields.kinds()[kind.name]
 
 
 def test_the_committed_files_are_what_the_models_say():
@@ -54,71 +50,62 @@ def test_no_definition_is_left_of_a_kind_that_is_not_read():
     }
 
 
-@beside_rooks
 @each_kind
 def test_names_columns_and_subresources_are_rooks(kind, rooks):
-    ours, theirs = crd(kind), rooks
+    ours = crd(kind)
     if kind.name in {"CephCOSIDriver", "ObjectBucketClaim"}:  # Rook gives these no columns
         ours["spec"]["versions"][0]["additionalPrinterColumns"] = []
+    if kind.name == "CephFilesystem":  # Rook prints the number of active MDS as a text
+        ours["spec"]["versions"][0]["additionalPrinterColumns"][0]["type"] = "string"
 
-    def columns(raw):
-        found = raw["spec"]["versions"][0].get("additionalPrinterColumns", ())
-        names = ("name", "type", "jsonPath", "priority")
-        return [[one.get(name, 0) for name in names] for one in found]
-
-    assert ours["metadata"]["name"] == theirs["metadata"]["name"]
-    assert ours["spec"]["names"] == theirs["spec"]["names"]
-    assert ours["spec"]["scope"] == theirs["spec"]["scope"]
-    assert columns(ours) == columns(theirs)
-    assert ours["spec"]["versions"][0]["subresources"] == {"status": {}}
+    assert rook_fields.outline(ours) == rooks["outline"]
+    assert ours["spec"]["versions"][0]["subresources"]["status"] == {}
 
 
-@beside_rooks
+def narrower(ours: Mapping[str, Any], theirs: Mapping[str, Any]) -> Iterator[str]:
+    """Name the constraints of a field that refuse or drop something that Rook takes."""
+    holds = {
+        "required": set(ours.get("required", ())) <= set(theirs.get("required", ())),
+        "enum": "enum" not in ours or set(theirs.get("enum", ())) <= set(ours["enum"]),
+        "nullable": ours.get("nullable") or not theirs.get("nullable"),
+        "pattern": "pattern" not in ours or "takes" in theirs,
+        "format": ours.get("format") in {None, theirs.get("format", "int64")},
+        "unknown fields": OPEN in ours or OPEN not in theirs,
+        **{key: ours.get(key) in {None, theirs.get(key)} for key in rook_fields.BOUNDS},
+    }
+    return (name for name, held in holds.items() if not held)
+
+
+def differences(kind: Kind, rooks: Mapping[str, Any], section: str) -> Iterator[str]:
+    ours = part(crd(kind), section)
+    free_form = tuple(
+        f"{path}." for path, field in ours.items() if OPEN in field and "properties" not in field
+    )
+    for path, theirs in structural.walk({"type": "object", **rooks[section]}):
+        name = f"{section}.{path}".rstrip(".")
+        if path not in ours:
+            if not path.startswith(free_form):
+                yield f"{name}: missing"
+        elif any(ours[path].get(key) != theirs.get(key) for key in TYPE):
+            yield f"{name}: type"
+        elif section == "spec":
+            yield from (f"{name}: {what}" for what in narrower(ours[path], theirs))
+
+
 @each_kind
-@pytest.mark.parametrize("section", ["spec", "status"])
-def test_every_field_of_rooks_crd_is_there_with_its_type(kind, rooks, section):
-    ours, theirs = part(crd(kind), section), part(rooks, section)
+def test_each_field_of_rook_is_there_with_its_type_and_no_narrower(kind, rooks):
+    listed = [*differences(kind, rooks, "spec"), *differences(kind, rooks, "status")]
 
-    assert theirs.keys() <= ours.keys()
-    for path, schema in theirs.items():
-        for key in ("type", "x-kubernetes-int-or-string"):
-            assert ours[path].get(key) == schema.get(key), (path, key)
+    assert listed == KNOWN_DIFFERENCES.get(kind.name, [])
 
 
-@beside_rooks
-@each_kind
-def test_unknown_fields_are_kept_where_rook_keeps_them(kind, rooks):
-    def opened(raw):
-        found = part(raw, "spec").items()
-        return {path for path, one in found if "x-kubernetes-preserve-unknown-fields" in one}
-
-    assert opened(crd(kind)) == opened(rooks)
-
-
-@beside_rooks
-@each_kind
-def test_nothing_is_required_or_bounded_that_rook_leaves_open(kind, rooks):
-    ours, theirs = part(crd(kind), "spec"), part(rooks, "spec")
-    for path, schema in ours.items():
-        other = theirs[path]
-        assert set(schema.get("required", ())) <= set(other.get("required", ())), path
-        assert set(other.get("enum", ())) <= set(schema.get("enum", other.get("enum", ()))), path
-        assert schema.get("nullable") or not other.get("nullable"), path
-        for key in ("minimum", "maximum", "minLength", "maxLength", "minItems", "maxItems"):
-            assert key not in schema or schema[key] == other.get(key), (path, key)
-        assert "pattern" not in schema or "pattern" in other, path
-        assert "format" not in schema or schema["format"] == other.get("format", "int64"), path
-
-
-@beside_rooks
 @pytest.mark.parametrize("kind", [CEPH_CLUSTER], ids=["CephCluster"])
 def test_cel_rules_stand_at_the_same_fields_as_rooks(kind, rooks):
-    def ruled(raw):
-        found = part(raw, "spec").items()
-        return sorted(path for path, one in found for _ in one.get("x-kubernetes-validations", ()))
+    fields = part(crd(kind), "spec").items()
+    ours = {path: len(field.get("x-kubernetes-validations", ())) for path, field in fields}
 
-    assert ruled(crd(kind)) == ruled(rooks)
-    assert len(ruled(rooks)) == 13
+    assert ours == {path: field.get("rules", 0) for path, field in structural.walk(rooks["spec"])}
+    assert sum(ours.values()) == 13
 
 
 @each_kind

@@ -1,19 +1,13 @@
-"""Tests with Rook's example manifests for kinds other than CephCluster.
-
-The tests also use objects that Rook has stored.
-"""
+"""Objects that Rook has stored, other than the CephCluster, are read without a warning."""
 
 import pytest
 import yaml
 
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model import manifest
-from tests.contract.paths import ROOKS, beside_rooks
+from tests import rook_examples
 from tests.fakes.bucket_claims import storage_class
 
-pytestmark = beside_rooks
-
-STORED = ROOKS.parent / "rook-objects"
 CLUSTER = {
     "apiVersion": "ceph.rook.io/v1",
     "kind": "CephCluster",
@@ -22,18 +16,7 @@ CLUSTER = {
 }
 
 
-def objects(path):
-    """Return the objects in a file that have a supported kind other than CephCluster."""
-    found = yaml.load_all(path.read_text(), Loader=yaml.CSafeLoader)
-    known = {kind.name for kind in CHILDREN}
-    return [one for one in found if one and one["kind"] in known]
-
-
-FOUND = [
-    pytest.param(one, id=f"{path.stem}-{one['metadata']['name']}")
-    for path in (*sorted(ROOKS.glob("*.yaml")), *sorted(STORED.glob("*.yaml")))
-    for one in objects(path)
-]
+FOUND = [pytest.param(stored, id=stored["kind"]) for stored in rook_examples.STORED_CHILDREN]
 
 
 @pytest.mark.parametrize("raw", FOUND)

@@ -1,9 +1,5 @@
-"""Manifests of Rook's users must work here without a change. Tested with Rook's examples and CRD.
+"""A CephCluster that Rook accepts must work here without a change."""
 
-Rook's files aren't part of this repository. They are read from a folder beside it.
-"""
-
-import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any, get_args, get_origin
@@ -14,15 +10,11 @@ import yaml
 from orchestrator.model import manifest
 from orchestrator.model.manifest import fields, nodes, validation
 from orchestrator.model.spec import CephClusterSpec
-from tests.contract.paths import ROOKS, ROOKS_CRD, beside_rooks
+from tests import rook_examples, rook_fields
 
 INT32 = 2**31
 
-# These sample values are tried in order until one matches a pattern in the CRD.
-SAMPLES = ("a", "1", "daily", "/var/lib/rook", "192.0.2.0/24", "", "aes")
-
-
-pytestmark = beside_rooks
+CLUSTERS = rook_examples.clusters()
 
 
 @dataclass(frozen=True)
@@ -34,16 +26,6 @@ class Leaf:
 
     def __str__(self) -> str:
         return ".".join(self.path)
-
-
-def spec_schema() -> Mapping[str, Any]:
-    if not ROOKS_CRD.is_file():
-        return {}
-    documents = yaml.load_all(ROOKS_CRD.read_text(), Loader=yaml.CSafeLoader)
-    crd = next(one for one in documents if one and one["kind"] == "CustomResourceDefinition")
-    version = crd["spec"]["versions"][0]
-    assert version["name"] == "v1"
-    return version["schema"]["openAPIV3Schema"]["properties"]["spec"]
 
 
 def children(schema: Mapping[str, Any]) -> Iterator[tuple[str, Mapping[str, Any]]]:
@@ -69,7 +51,7 @@ def schema_at(path: tuple[str, ...]) -> Mapping[str, Any]:
     return schema
 
 
-SCHEMA = spec_schema()
+SCHEMA = rook_fields.kinds()["CephCluster"]["spec"]
 LEAVES = list(leaves(SCHEMA))
 each_leaf = pytest.mark.parametrize("leaf", LEAVES, ids=str)
 
@@ -91,8 +73,7 @@ def text_sample(schema: Mapping[str, Any], name: str) -> str:
     # Rook's Go types check these fields more strictly than the CRD does.
     if name in {"interval", "timeout"}:
         return "10s"
-    pattern = re.compile(schema.get("pattern", ""))
-    return next(text for text in SAMPLES if pattern.search(text))
+    return schema.get("takes", "a")
 
 
 def around(path: tuple[str, ...], value: object) -> object:
@@ -128,20 +109,20 @@ def model_paths(annotation: object, path: tuple[str, ...] = ()) -> Iterator[tupl
         yield path
 
 
-@pytest.mark.parametrize("path", sorted(ROOKS.glob("cluster*.yaml")), ids=lambda path: path.name)
-def test_every_example_cluster_is_accepted(path):
-    read = manifest.parse_manifest(path.read_text(), source=path.name)
+@pytest.mark.parametrize("shape", CLUSTERS)
+def test_every_example_cluster_is_accepted(shape):
+    read = manifest.parse_manifest(yaml.safe_dump(CLUSTERS[shape]), source="cluster.yaml")
 
     assert read.cluster.key.name
     assert not [warning for warning in read.warnings if "is not a field" in warning.message]
 
 
-def test_the_stock_manifest_gives_one_warning_and_names_no_default():
-    path = ROOKS / "cluster.yaml"
-    (warning,) = manifest.parse_manifest(path.read_text(), source="cluster.yaml").warnings
+def test_the_warning_of_fields_without_an_effect_names_no_default():
+    text = yaml.safe_dump(CLUSTERS["defaults-written-out"])
+    (warning,) = manifest.parse_manifest(text, source="cluster.yaml").warnings
 
-    assert str(warning) == (
-        "cluster.yaml:36: this release does not act on: spec.disruptionManagement.managePodBudgets,"
+    assert str(warning).partition(" ")[2] == (
+        "this release does not act on: spec.disruptionManagement.managePodBudgets,"
         " spec.priorityClassNames, spec.security.cephx.csi.keyType"
     )
 
@@ -211,7 +192,7 @@ def test_every_enum_of_the_crd_holds(leaf):
     assert finding.message.startswith("must be one of")
 
 
-@pytest.mark.parametrize("leaf", bounded("pattern"), ids=str)
+@pytest.mark.parametrize("leaf", bounded("takes"), ids=str)
 def test_every_pattern_of_the_crd_holds(leaf):
     assert check(leaf, "!").refused
 

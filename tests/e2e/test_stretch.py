@@ -1,4 +1,4 @@
-"""Rook's example of a stretch cluster on hosts. The tests follow each other."""
+"""A stretch cluster on hosts. The tests follow each other."""
 
 from collections.abc import Iterator
 from dataclasses import replace

@@ -1,4 +1,4 @@
-"""Rook's two examples of clusters on claims. The lab's local volumes stand for their storage.
+"""Clusters on local and on portable claims. The lab's local volumes stand for their storage.
 
 They replace the example's cluster, and make it again in the end.
 """
@@ -12,19 +12,18 @@ import pytest
 from lab.kubernetes import demo
 from lab.kubernetes.cluster import Cluster
 from tests import rook_examples
-from tests.contract.paths import beside_rooks
 from tests.kubernetes.on_volumes import cluster_on_volumes, without_cluster
 from tests.kubernetes.site import Site
 from tests.waiting import eventually
 
-pytestmark = [pytest.mark.kubernetes, pytest.mark.long, beside_rooks]
+pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
 ZONE = "topology.kubernetes.io/zone"
 
 
 @pytest.fixture(scope="module")
 def nodes(site: Site) -> Iterator[Cluster]:
-    """Put each node into its own zone, because cluster-on-pvc.yaml spreads Jobs over zones."""
+    """Put each node into its own zone, because the Jobs of portable OSDs spread over zones."""
     with without_cluster(site) as made:
         for node in made.nodes:
             site.kubectl("label", "node", node, f"{ZONE}=zone-{node}", "--overwrite")
@@ -46,9 +45,9 @@ def dashboard_page(site: Site) -> str:
         return str(error)
 
 
-@pytest.mark.parametrize("name", ["cluster-on-local-pvc.yaml", "cluster-on-pvc.yaml"])
+@pytest.mark.parametrize("name", ["local-claims", "portable-claims"])
 def test_it_gets_healthy_and_serves_its_dashboard(site: Site, nodes: Cluster, name: str) -> None:
-    (example,) = rook_examples.read(name)
+    example = rook_examples.clusters()[name]
     storage_class = example["spec"]["mon"]["volumeClaimTemplate"]["spec"]["storageClassName"]
     wanted = rook_examples.for_lab(example, demo.EXAMPLE)
 

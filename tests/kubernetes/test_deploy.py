@@ -12,14 +12,14 @@ from lab.kubernetes import kubectl
 from lab.kubernetes.plane import ControlPlane
 from lab.kubernetes.where import Where
 from lab.proc import LabError
-from tests.contract.paths import ROOKS, ROOKS_CRD, ROOT
+from tests import rook_examples
+from tests.contract.paths import ROOT
 
 pytestmark = pytest.mark.kubernetes
 
 DEPLOY = ROOT / "deploy"
 OURS = DEPLOY / "crds" / "cephclusters.ceph.rook.io.yaml"
-CRDS = {"ours": OURS, "rooks": ROOKS_CRD}
-EXAMPLES = sorted((*(ROOT / "examples").glob("*.yaml"), *ROOKS.glob("*.yaml")))
+EXAMPLES = sorted((ROOT / "examples").glob("*.yaml"))
 COLUMNS = "NAME DATADIRHOSTPATH MONCOUNT AGE PHASE MESSAGE HEALTH EXTERNAL FSID"
 
 
@@ -32,24 +32,19 @@ MANIFESTS = [
     pytest.param(one, id=f"{path.parent.name}-{path.stem}")
     for path in EXAMPLES
     for one in cephclusters(path)
-]
+] + [pytest.param(cluster, id=shape) for shape, cluster in rook_examples.clusters().items()]
 
 
-@pytest.fixture(scope="module", params=CRDS)
-def server(
-    request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory
-) -> Iterator[Path]:
-    """Yield the kubeconfig of an API server with this project's or Rook's CephCluster CRD."""
-    if not CRDS[request.param].exists():
-        pytest.skip(f"{CRDS[request.param]} is not here")
+@pytest.fixture(scope="module")
+def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
+    """Yield the kubeconfig of an API server with the CephCluster CRD."""
     where = Where(folder=tmp_path_factory.mktemp("deploy"))
     plane = ControlPlane(where=where, bound=True)
     try:
         plane.up()
         kubectl.run(plane.kubeconfig, "apply", "--filename", str(DEPLOY / "namespace.yaml"))
-        kubectl.run(plane.kubeconfig, "create", "namespace", "rook-ceph-external")
-        # Rook's CRD has CEL rules, which kubectl 1.20 rejects as errors.
-        create = ("create", "--validate=false", "--filename", str(CRDS[request.param]))
+        # The CRD has CEL rules, which kubectl 1.20 rejects as errors.
+        create = ("create", "--validate=false", "--filename", str(OURS))
         kubectl.run(plane.kubeconfig, *create)
         kubectl.wait_for(plane.kubeconfig, "cephclusters", seconds=30)
         yield plane.kubeconfig
@@ -85,14 +80,9 @@ def applied(server: Path, manifest: dict[str, Any]) -> dict[str, Any]:
 
 
 @pytest.mark.parametrize("manifest", MANIFESTS)
-def test_nothing_of_a_manifest_is_refused_or_dropped(
-    server: Path, manifest: dict[str, Any], request: pytest.FixtureRequest
-):
+def test_nothing_of_a_manifest_is_refused_or_dropped(server: Path, manifest: dict[str, Any]):
     wanted = without_empty(manifest)
-    # Rook's CRD refuses null, although Rook's own examples contain null. An API server built with
-    # Go 1.19 also treats an empty string as null. This project's CRD accepts both.
-    theirs = request.node.callspec.params["server"] == "rooks"
-    kept = applied(server, wanted if theirs else manifest)
+    kept = applied(server, manifest)
     assert list(lacking(wanted["spec"], kept["spec"])) == []
 
 

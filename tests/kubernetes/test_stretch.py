@@ -1,4 +1,4 @@
-"""Rook's example of a stretch cluster, in its own Kubernetes with five nodes.
+"""A stretch cluster, in its own Kubernetes with five nodes.
 
 The tests follow each other.
 """
@@ -55,8 +55,7 @@ def zones(five: Site) -> dict[str, str]:
         five.kubectl("label", "node", node, f"{ZONE}={zone}")
 
     wanted, *pools = rook_examples.stretched(demo.EXAMPLE)
-    if "arbiter" in wanted["spec"].get("placement", {}):
-        five.kubectl("taint", "node", arbiter, CONTROL_PLANE)
+    five.kubectl("taint", "node", arbiter, CONTROL_PLANE)
     wanted["metadata"]["name"] = demo.NAMESPACE
     apply(five, wanted, *pools)
     until_ready(five, demo.NAME, *(f"cephblockpool/{one['metadata']['name']}" for one in pools))

@@ -18,7 +18,8 @@ from orchestrator.model.manifest.parsing import parse_object
 from orchestrator.model.manifest.problems import SpecError
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, Kind
-from tests.contract.paths import ROOKS, ROOT, beside_rooks
+from tests import rook_examples
+from tests.contract.paths import ROOT
 from tests.integration.apiserver.site import CRD, NAMESPACE, SPEC, Site, made
 from tests.waiting import eventually
 
@@ -178,13 +179,13 @@ def test_a_stored_cluster_that_breaks_the_rules_can_be_edited_and_deleted(site: 
     api.delete(CRD, "", name)
 
 
-@beside_rooks
+@pytest.mark.empty_strings
 def test_rooks_examples_are_accepted(site: Site, control_plane: ControlPlane):
     examples = [
-        {**one, "metadata": {"name": one["metadata"]["name"], "namespace": site.namespace}}
-        for path in ROOKS.glob("*.yaml")
-        for one in yaml.load_all(path.read_text(), Loader=yaml.CSafeLoader)
-        if one and one["apiVersion"] == CEPH_CLUSTER.api_version
+        {key: one[key] for key in ("apiVersion", "kind", "spec")}
+        | {"metadata": {"name": one["metadata"]["name"], "namespace": site.namespace}}
+        for one in (*rook_examples.clusters().values(), *rook_examples.STORED_CHILDREN)
+        if one["apiVersion"] == CEPH_CLUSTER.api_version
     ]
     create = ("create", "--dry-run=server", "--filename", "-")
 
