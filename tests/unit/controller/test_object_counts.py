@@ -1,0 +1,44 @@
+"""The lane of the resources counts their daemons for the CephCluster's status."""
+
+from datetime import UTC, datetime
+from types import SimpleNamespace
+
+from orchestrator.controller.object_passes import ObjectPasses
+from orchestrator.kinds.table import CHILDREN
+from orchestrator.model.manifest import parse_manifest
+from orchestrator.model.objects import Objects
+from tests.fakes import facts
+from tests.fakes.commands import KEY, MANIFEST
+
+RESOURCES = {
+    "CephObjectStore": "{metadataPool: &p {replicated: {size: 3}}, dataPool: *p, "
+    "gateway: {port: 80, instances: 2}}",
+    "CephRBDMirror": "{count: 3}",
+    "CephNFS": "{server: {active: 1}}",
+}
+
+
+def test_only_new_numbers_change_the_status_and_the_command_line_gets_the_plan():
+    text = MANIFEST + "".join(
+        f"---\napiVersion: ceph.rook.io/v1\nkind: {kind}\n"
+        f"metadata: {{name: mine, namespace: rook-ceph}}\nspec: {spec}\n"
+        for kind, spec in RESOURCES.items()
+    )
+    manifest = parse_manifest(text, source="test", kinds=CHILDREN)
+    wanted = Objects(cluster=manifest.cluster, children=manifest.children)
+    stored, results = [{"overview": {}}], []
+    managed = SimpleNamespace(
+        key=KEY,
+        world=SimpleNamespace(now=lambda: datetime(2030, 1, len(stored), tzinfo=UTC)),
+        statuses=SimpleNamespace(change=lambda _key, change: stored.append(change(stored[-1]))),
+    )
+    passes = ObjectPasses(objects=None, tell=None, view=SimpleNamespace(on_result=results.append))
+
+    for _ in range(2):
+        passes._show(managed, wanted, (), facts.healthy())
+
+    rows = stored[1]["overview"]["daemons"]
+    counts = {row["type"]: (row["running"], row["wanted"]) for row in rows if "wanted" in row}
+    assert counts == {"rgw": (0, 2), "rbd-mirror": (0, 3), "nfs": (0, 1)}
+    assert stored[2] == stored[1]
+    assert not results[0].plan.converged
