@@ -50,6 +50,7 @@ from orchestrator.ansible.processes import TOKEN, Processes
 from orchestrator.ansible.progress_queue import report_in_background
 from orchestrator.ansible.ssh_keys import write_key_files
 from orchestrator.ansible.variables import Variables, osd_query_variables
+from orchestrator.model import deltas
 from orchestrator.model.facts import NO_RESTARTS, Lock, Restarts
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Outcome
@@ -370,7 +371,9 @@ class Runner:
         """Write the variable files for a playbook run. Returns ansible-runner's arguments."""
         # These variables contain text from users, which Ansible must not render as templates. Only
         # role defaults may be templates.
-        overlay, extra = unsafe.mark_strings((order.overlay, order.extra))
+        described = deltas.descriptions((order.overlay, order.extra))
+        given = {**order.extra, "ceph_descriptions": described} if described else order.extra
+        overlay, extra = unsafe.mark_strings((order.overlay, given))
         overlay = write_key_files(
             folder, variable_files.add_host_defaults(self._neutral, overlay), self._keys
         )

@@ -13,6 +13,9 @@ from orchestrator.model.plan import Change, Plan, Reason, Step
 from orchestrator.model.upgrade import Upgrade
 from orchestrator.reconcile import Result
 
+# A subject and the hash of a daemon are texts with attributes.
+yaml.SafeDumper.add_multi_representer(str, lambda dumper, text: dumper.represent_str(str(text)))
+
 
 def plan_document(plan: Plan) -> dict[str, Any]:
     """Return the document `{fsid, steps: [{playbook, changes}], blocked, notices}`."""

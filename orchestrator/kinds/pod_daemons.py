@@ -17,7 +17,7 @@ from orchestrator.model.spec.base import Section
 from orchestrator.model.subjects import Subject
 from orchestrator.planning.daemons.daemon_repair import needed_repair
 from orchestrator.planning.mons import mon_members
-from orchestrator.planning.options.records import config_hash
+from orchestrator.planning.options.records import describe
 from orchestrator.planning.upgrades import turns
 from orchestrator.planning.users import caps
 
@@ -68,7 +68,7 @@ def describe_daemon(kind: DaemonType, daemon_id: str, **own: Any) -> dict[str, A
     The key `record` in the result identifies the daemon's settings, so that a later plan can detect
     changes.
     """
-    return {"id": daemon_id, "record": config_hash(type=str(kind), id=daemon_id, **own), **own}
+    return {"id": daemon_id, "record": describe(type=str(kind), id=daemon_id, **own), **own}
 
 
 @derived

@@ -10,7 +10,7 @@ from orchestrator.model.objects import Child, Children
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.model.workloads import Workload
-from orchestrator.planning.options.records import config_hash
+from orchestrator.planning.options import records
 
 _WANTED = "workloads_wanted"
 
@@ -59,7 +59,7 @@ def describe(child: Child[Any], name: str, settings: Entry, depends_on: object =
     """
     owner = pod_daemons.describe_owner(child, child.spec, 0)
     entry = {"name": name, "object": owner, "settings": dict(settings)}
-    return {**entry, "record": config_hash(**entry, cluster=depends_on)}
+    return {**entry, "record": records.describe(**entry, cluster=depends_on)}
 
 
 def existing(child: Child[Any], facts: Facts) -> dict[str, Workload]:
@@ -124,7 +124,8 @@ def _due(
 
 
 def _difference(found: Workload, entry: Entry) -> str:
-    changed = () if found.record == entry["record"] else ("its description changed",)
+    record = entry["record"]
+    changed = () if found.record == record else (records.compare(record, found.described)[0],)
     return "" if found.held else ", ".join((*changed, *found.drifted))
 
 

@@ -1,7 +1,10 @@
 """Says which values of a daemon, a pool or another subject differ from the manifest."""
 
-from collections.abc import Iterable
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from typing import Self
+
+_SHOWN = 6
 
 
 @dataclass(frozen=True, slots=True)
@@ -17,5 +20,29 @@ class Delta:
         return f"{self.name} {self.wanted or 'unset'}{before}"
 
 
-def text(deltas: Iterable[Delta]) -> str:
-    return "; ".join(map(str, deltas))
+def text(deltas: Sequence[Delta]) -> str:
+    more = f"; and {len(deltas) - _SHOWN} more" if len(deltas) > _SHOWN else ""
+    return "; ".join(map(str, deltas[:_SHOWN])) + more
+
+
+class Description(str):  # noqa: SLOT000 - it has an attribute
+    """The hash of a daemon's settings, which also knows them as texts by name.
+
+    Only the hash decides about a restart. The settings are stored beside it for the next plan.
+    """
+
+    settings: Mapping[str, str]
+
+    def __new__(cls, record: str, settings: Mapping[str, str] | None = None) -> Self:
+        description = super().__new__(cls, record)
+        description.settings = settings or {}
+        return description
+
+
+def descriptions(variables: object) -> dict[str, Mapping[str, str]]:
+    """Return the settings behind each hash in the variables of a run."""
+    if isinstance(variables, Description):
+        return {str(variables): variables.settings}
+    items = list(variables.values()) if isinstance(variables, Mapping) else variables
+    nested = map(descriptions, items) if isinstance(items, list | tuple) else ()
+    return {record: settings for found in nested for record, settings in found.items()}

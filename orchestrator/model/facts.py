@@ -151,6 +151,9 @@ class Daemon(Supervised):
 
     For all daemons:
 
+    - `described`: the settings behind `record`; empty if they were not stored
+    - `stale`: why its pod is outdated, whatever the settings behind `record` are
+    - `pod_settings`: of such a pod, what the CephCluster asks for and what it asked for before
     - `record`: a hash of the configuration that we applied last; empty if we did not set up the
       daemon
     - `drifted`: our configuration files that are missing or were changed
@@ -193,6 +196,7 @@ class Daemon(Supervised):
     active: str
     enabled: bool
     record: str = ""
+    described: Mapping[str, Any] = field(default_factory=dict, hash=False)
     drifted: tuple[str, ...] = ()
     osd_uuid: str = ""
     mon_state: str = ""
@@ -205,6 +209,8 @@ class Daemon(Supervised):
     lost_secrets: tuple[str, ...] = ()
     version: str = ""
     upgrade_to: str = ""
+    stale: str = ""
+    pod_settings: tuple[Mapping[str, Any], ...] = field(default=(), hash=False)
     held: bool = False
     made_seconds: float = -1.0
     key_digest: str = ""
@@ -319,6 +325,7 @@ class Service(Supervised):
     keyring: bool = False
     lost_secrets: tuple[str, ...] = ()
     record: str = ""
+    described: Mapping[str, Any] = field(default_factory=dict, hash=False)
     drifted: tuple[str, ...] = ()
     notes: Mapping[str, str] = field(default_factory=dict)
     stays: tuple[str, ...] = ()

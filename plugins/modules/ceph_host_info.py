@@ -242,6 +242,7 @@ host:
           active: active
           enabled: true
           record: 5f1d0c2a
+          described: {memory_limit: 2 GiB}
           drifted: []
           fsid: 0a1b2c3d-1111-4222-8333-444455556666
           osd_uuid: ""
@@ -261,6 +262,7 @@ host:
           active: active
           enabled: true
           record: 77aa01b3
+          described: {}
           version: 20.2.4
           drifted: ["/etc/systemd/system/ceph-osd@0.service.d/orchestrator.conf: missing"]
           fsid: 0a1b2c3d-1111-4222-8333-444455556666
@@ -383,6 +385,7 @@ host:
           enabled: true
           keyring: true
           record: 5f1d0c2a
+          described: {memory_limit: 2 GiB}
           drifted: []
           stays: [ceph-crash.service]
     keyrings:

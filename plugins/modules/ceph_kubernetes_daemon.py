@@ -14,6 +14,10 @@ description:
     running. If they differ from the manifest, later runs replace them, as after an edit by hand.
   - A Deployment with the label or annotation C(ceph.rook.io/do-not-reconcile) is left alone.
 options:
+  descriptions:
+    description: The settings behind each C(record). They are stored with it, for later plans.
+    type: dict
+    default: {}
   node:
     description: The node, by the label C(kubernetes.io/hostname).
     type: str
@@ -174,7 +178,7 @@ class Keeper:
 
     def __init__(self, parameters: Mapping[str, Any], *, check: bool) -> None:
         self._check, self._wait = check, float(parameters["wait"])
-        self._node = str(parameters["node"])
+        self._node, self._descriptions = str(parameters["node"]), parameters.get("descriptions", {})
         self._cluster = kubernetes_cluster.parse(parameters["cluster"])
         self._api = kubernetes_api.Api(self._cluster.namespace)
         daemons = parameters["daemons"]
@@ -329,6 +333,9 @@ class Keeper:
                 live, wanted, self._cluster, str(daemon["type"])
             )
             wanted = kubernetes_adoption.with_rooks_template(live, wanted)
+        own = self._descriptions.get(daemon.get("record"))
+        pod = kubernetes_pod.pod_settings(self._cluster, str(daemon["type"]))
+        kubernetes_cluster.describe(wanted, live, own=own, pod=pod)
         keep: tuple[str, ...] = ("selector",)
         if live and not kubernetes_renewal.needs_new_pod(live, wanted):
             wanted, keep = (
@@ -453,6 +460,7 @@ def _daemon_result(daemon: Mapping[str, Any], run: Run) -> dict[str, Any]:
 def main() -> None:
     module = AnsibleModule(
         argument_spec={
+            "descriptions": {"type": "dict", "default": {}},
             "cluster": {"type": "dict", "required": True},
             "node": {"type": "str", "required": True},
             "fsid": {"type": "str", "default": ""},

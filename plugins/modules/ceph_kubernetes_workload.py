@@ -13,6 +13,10 @@ description:
   - An object that was not made for the same resource is never changed or removed.
   - If one workload fails, the others are still written. The module then fails and names it.
 options:
+  descriptions:
+    description: The settings behind each C(record). They are stored with it, for later plans.
+    type: dict
+    default: {}
   workloads:
     description: The drivers and gateways.
     type: list
@@ -135,6 +139,8 @@ class Workloads:
                     "stays as it is. Delete it, or choose another name"
                 )
         for one, live in zip(wanted, found):
+            if one["kind"] == "Deployment":
+                kubernetes_cluster.describe(one, live, own=workload.get("described"))
             yield from self._ensure(one, live)
 
     def remove(self, workload: Mapping[str, Any]) -> Iterator[str]:
@@ -210,10 +216,11 @@ def _reconcile(parameters: dict[str, Any], *, check: bool) -> dict[str, Any]:
     workloads = Workloads(kubernetes_cluster.parse(parameters["cluster"]), check=check)
     done: list[str] = []
     failures = []
-    for one in parameters["workloads"]:
+    for given in parameters["workloads"]:
+        one = {**given, "described": parameters.get("descriptions", {}).get(given.get("record"))}
         try:
             done += workloads.write(one) if one["state"] == "present" else workloads.remove(one)
-        except KubernetesError as error:  # noqa: PERF203 - the others go on
+        except KubernetesError as error:
             failures.append(Failure(f"Deployment {one['name']}", error))
     if failures:
         raise ObjectsError(failures)
@@ -230,6 +237,7 @@ def main() -> None:
     }
     module = AnsibleModule(
         argument_spec={
+            "descriptions": {"type": "dict", "default": {}},
             "cluster": {"type": "dict", "required": True},
             "workloads": {
                 "type": "list",

@@ -23,6 +23,10 @@ description:
   - An absent daemon is stopped and disabled. Its drop-in, its settings in C(ceph.conf) and its
     record are removed. O(daemons[].data) says what happens to its data.
 options:
+  descriptions:
+    description: The settings behind each C(record). They are stored with it, for later plans.
+    type: dict
+    default: {}
   fsid:
     description:
       - The fsid of the cluster to which absent daemons must belong. If it is empty, any is
@@ -134,6 +138,7 @@ waiting:
 
 
 import time
+from dataclasses import replace
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
@@ -141,6 +146,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common impo
     daemon_types,
     managed_file,
     program,
+    records,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
     daemon_description,
@@ -221,7 +227,11 @@ def _remove_daemons(
 def _ensure_daemons(
     module: AnsibleModule, wanted_daemons: list[daemon_description.Daemon]
 ) -> dict[str, Any]:
-    known = [daemon_setup.fill_from_record(one) for one in wanted_daemons]
+    given = module.params["descriptions"]
+    known = [
+        replace(one, described=records.read(one.type, one.id).description_for(one.record, given))
+        for one in map(daemon_setup.fill_from_record, wanted_daemons)
+    ]
     waiting = daemon_setup.with_postponed_restart(known)
     daemons = [one for one in known if one not in waiting]
     program.require(sorted({one.program for one in daemons}))
@@ -263,6 +273,7 @@ def _ensure_daemons(
 def main() -> None:
     module = AnsibleModule(
         argument_spec={
+            "descriptions": {"type": "dict", "default": {}},
             "conf": {"type": "dict", "default": {}},
             "conf_defaults": {"type": "dict", "default": {}},
             "fsid": {"type": "str", "default": ""},

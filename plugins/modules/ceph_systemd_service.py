@@ -14,6 +14,10 @@ description:
     O(services[].as_found) a packaged unit stays on if it was on before.
   - Stores a record of each service in C(/var/lib/ceph-orchestrator).
 options:
+  descriptions:
+    description: The settings behind each C(record). They are stored with it, for later plans.
+    type: dict
+    default: {}
   services:
     description: The services.
     type: list
@@ -133,7 +137,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon impo
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     entries = module.params["services"]
-    services = [service_setup.parse(entry) for entry in entries]
+    services = [service_setup.parse(entry, module.params["descriptions"]) for entry in entries]
     wanted = {one["program"] for one in entries if one["state"] == "present" and one["program"]}
     program.require(sorted(wanted))
     state = service_setup.observe(services)
@@ -166,7 +170,8 @@ def main() -> None:
     }
     module = AnsibleModule(
         argument_spec={
-            "services": {"type": "list", "elements": "dict", "required": True, "options": entry}
+            "descriptions": {"type": "dict", "default": {}},
+            "services": {"type": "list", "elements": "dict", "required": True, "options": entry},
         },
         supports_check_mode=True,
     )

@@ -8,6 +8,7 @@ from orchestrator.kinds import known
 from orchestrator.kinds.daemon_sets import order, ports
 from orchestrator.kinds.daemon_sets.wanted import DaemonSet, Placed, SetPlan, Work
 from orchestrator.model import retirement, supervisor
+from orchestrator.model.deltas import Delta
 from orchestrator.model.facts import Daemon, DaemonType, Facts, HeldPort, Host
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.spec import CephClusterSpec
@@ -254,6 +255,8 @@ class HostSet:
         why = ""
         if repair and repair.restarts and repair.change.action is Action.UPDATE:
             why = self._difference(host, daemon)
+            if why and daemon.described:  # the repair knows the earlier values too
+                return replace(repair, change=replace(repair.change, action=Action.RESTART))
         elif not repair and daemon.stuck:
             why = daemon.not_serving
         change = self._change(Action.RESTART, daemon.id, host, why)
@@ -265,7 +268,7 @@ class HostSet:
             return ""
         old, new = ports.of_daemon(host, daemon.name), sorted({held.port for held in self.ports})
         if old and not set(new) <= set(old):
-            return f"port {', '.join(map(str, new))} instead of {', '.join(map(str, old))}"
+            return str(Delta("port", ", ".join(map(str, new)), ", ".join(map(str, old))))
         names = self.changed_options(host, daemon)
         return f"{', '.join(names)} changed" if names else ""
 

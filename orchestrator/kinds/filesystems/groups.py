@@ -138,10 +138,10 @@ def _change(child: Child[GroupSpec], facts: Facts) -> Change | None:
     group = in_ceph.get(name)
     if group is None and name in in_ceph:
         return losses.mark(creation)
-    if _is_edited(child, facts):
-        reason = f"its description changed; {limit}"
-    else:
-        reason = ", ".join(_differences(child.spec, group)) if group else ""
+    reason = ", ".join(_differences(child.spec, group)) if group else ""
+    if not reason and _is_edited(child, facts):
+        entry = module_input(child)
+        reason = f"{limit}, the pinning {entry['pinning']}={entry['pinned']}"
     return Change(action=Action.UPDATE, subject=subject, reason=reason) if reason else None
 
 

@@ -19,7 +19,7 @@ from orchestrator.model.resources import DaemonResources
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.daemons.daemon_repair import did_not_come_back
 from orchestrator.planning.options import option_values, resources
-from orchestrator.planning.options.records import config_hash
+from orchestrator.planning.options.records import describe
 from orchestrator.planning.placement import pods
 
 AT_WORK = frozenset({"up:active", "up:standby", "up:standby-replay"})
@@ -120,7 +120,7 @@ class Daemons:
         return resources.read(given.limits, given.requests)
 
     def _entry(self, daemon_id: str) -> dict[str, Any]:
-        record = config_hash(type="mds", id=daemon_id, **resources.config_hash_fields(self.limits))
+        record = describe(type="mds", id=daemon_id, **resources.config_hash_fields(self.limits))
         limits = {"resources": self.limits.limits} if self.limits.limits else {}
         return {"id": daemon_id, "record": record, **limits}
 

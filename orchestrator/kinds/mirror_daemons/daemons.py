@@ -21,7 +21,7 @@ from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.wording import pluralize
 from orchestrator.planning.options import resources
-from orchestrator.planning.options.records import config_hash
+from orchestrator.planning.options.records import describe
 
 
 def daemon_ids(kind: DaemonType, count: int) -> tuple[str, ...]:
@@ -67,7 +67,7 @@ def plan_hosts(
 
 def _host_entry(kind: DaemonType, spec: MirrorSpec, daemon_id: str) -> dict[str, Any]:
     amounts = resources.read(spec.resources.limits, spec.resources.requests)
-    record = config_hash(type=str(kind), id=daemon_id, **resources.config_hash_fields(amounts))
+    record = describe(type=str(kind), id=daemon_id, **resources.config_hash_fields(amounts))
     limits = {"resources": amounts.limits} if amounts.limits else {}
     return {"id": daemon_id, "record": record, **limits}
 

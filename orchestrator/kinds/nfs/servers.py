@@ -21,7 +21,7 @@ from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.subjects import Subject
 from orchestrator.planning.options import resources
-from orchestrator.planning.options.records import config_hash
+from orchestrator.planning.options.records import describe
 
 KIND = "CephNFS"
 NFS = DaemonType.NFS
@@ -111,9 +111,7 @@ def _free_ids(name: str, used: Collection[str]) -> Iterator[str]:
 def _host_entry(child: Child[NfsSpec], facts: Facts, server_id: str) -> dict[str, Any]:
     given, own = child.spec.server.resources, settings(child.key.name, child.spec, facts)
     amounts = resources.read(given.limits, given.requests)
-    record = config_hash(
-        type=str(NFS), id=server_id, **own, **resources.config_hash_fields(amounts)
-    )
+    record = describe(type=str(NFS), id=server_id, **own, **resources.config_hash_fields(amounts))
     limits = {"resources": amounts.limits} if amounts.limits else {}
     return {"id": server_id, "record": record, **own, **limits}
 

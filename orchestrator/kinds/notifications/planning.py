@@ -166,14 +166,18 @@ class _Notification:
         before = self._records.get((after.store, after.topic, after.bucket))
         entry = {**after.module_input(self.facts), **settings}
         due = work.writing(self.child, before, after, entry, f"events go to topic {topic.name}")
+        bucket = self._buckets_in(bound.store).get(bound.bucket)
+        namesakes = (
+            [one for one in bucket.notifications if one.name == after.name] if bucket else []
+        )
+        differing = drift.of_notification(self.child.spec, namesakes) if namesakes else []
         if before is None or before.settings != after.settings:
-            yield due
-        elif bucket := self._buckets_in(bound.store).get(bound.bucket):
-            namesakes = [present for present in bucket.notifications if present.name == after.name]
-            if not namesakes:
-                yield due.because(Action.CREATE, contents.GONE)
-            elif differing := drift.of_notification(self.child.spec, namesakes):
-                yield due.because(Action.UPDATE, contents.differs(differing))
+            is_edit = differing and due.change.action is Action.UPDATE
+            yield due.because(Action.UPDATE, contents.edited(differing)) if is_edit else due
+        elif bucket and not namesakes:
+            yield due.because(Action.CREATE, contents.GONE)
+        elif differing:
+            yield due.because(Action.UPDATE, contents.differs(differing))
 
     def _buckets_in(self, store: str) -> Mapping[str, Bucket | None]:
         return contents.of_store(store, self.facts).buckets

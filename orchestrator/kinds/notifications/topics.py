@@ -53,6 +53,8 @@ def _plan_topic(
             due = replace(due, change=losses.mark(due.change, "queued events are lost"))
     elif applied:
         due = due.because(Action.UPDATE, f"{contents.differs(differing)}; {purpose}")
+    elif due.change.action is Action.UPDATE:
+        due = due.because(Action.UPDATE, f"{contents.edited(differing)}; {purpose}")
     return obstacles or [due]
 
 

@@ -34,9 +34,7 @@ def writing(
     change = Change(
         action=Action.UPDATE if known else Action.CREATE,
         subject=after.subject,
-        reason=f"its description changed; {purpose}"
-        if known
-        else f"{purpose}; {takeover.if_exists_message(child)}",
+        reason=purpose if known else f"{purpose}; {takeover.if_exists_message(child)}",
     )
     return NotificationChange(
         change, {**entry, "record": after.settings, **takeover.module_option(child)}

@@ -10,7 +10,8 @@ from orchestrator.kinds.object_stores import contents, found_gateways, planning,
 from orchestrator.kinds.object_stores.account_spec import AccountSpec
 from orchestrator.kinds.sites import SiteRecord
 from orchestrator.kinds.user_secrets import SecretChanges, Wanted
-from orchestrator.model import kube_names, losses
+from orchestrator.model import deltas, kube_names, losses
+from orchestrator.model.deltas import Delta
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.names import ObjectKey
@@ -146,10 +147,25 @@ def _changes(account: Account, entry: Mapping[str, Any], facts: Facts) -> Iterat
         again = Change(action=Action.CREATE, subject=_subject(account), reason=contents.GONE)
         yield losses.mark(again, contents.NEW_KEYS)
     elif stored.text != entry["record"]:
-        reason = "its description changed"
-        yield Change(action=Action.UPDATE, subject=_subject(account), reason=reason)
+        differs = _edits(entry, facts)
+        reason = deltas.text(differs) or contents.NOT_APPLIED
+        yield Change(
+            action=Action.UPDATE, subject=_subject(account), reason=reason, differs=differs
+        )
     elif reason := "; ".join(_drift(entry, facts, taken=stored.taken)):
         yield Change(action=Action.UPDATE, subject=_subject(account), reason=reason)
+
+
+def _edits(entry: Mapping[str, Any], facts: Facts) -> tuple[Delta, ...]:
+    store = contents.of_store(entry["store"], facts)
+    account, root = store.accounts.get(entry["id"]), store.users.get(entry["root_user"])
+    both = (
+        Delta("name", entry["display_name"], account.name if account else None),
+        Delta(
+            "rootUser.displayName", entry["root_display_name"], root.display_name if root else ""
+        ),
+    )
+    return tuple(delta for delta in both if delta.wanted != delta.was)
 
 
 def _drift(entry: Mapping[str, Any], facts: Facts, *, taken: bool) -> Iterator[str]:

@@ -19,7 +19,7 @@ from orchestrator.model import adoption
 from orchestrator.model.facts import Daemon, Host
 from orchestrator.model.plan import Reason
 from orchestrator.planning.options import resources
-from orchestrator.planning.options.records import config_hash
+from orchestrator.planning.options.records import describe
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -67,7 +67,7 @@ class AdoptedGateways(Gateways):
     def record(self, name: str) -> str:
         if name not in self.ids:
             return super().record(name)
-        return config_hash(type=str(RGW), id=name, **resources.config_hash_fields(self._limits))
+        return describe(type=str(RGW), id=name, **resources.config_hash_fields(self._limits))
 
     def entry(self, name: str) -> dict[str, Any]:
         entry = super().entry(name)

@@ -5,10 +5,12 @@ import hashlib
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from orchestrator.model.deltas import Delta
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Reason
 from orchestrator.model.store_contents import Contents, User
 
+NOT_APPLIED = "the edited manifest is applied; Ceph has shown no value that differs"
 GONE = "it is gone from Ceph"
 NEW_KEYS = "its keys are new, and it has no buckets"
 _UNREAD = Contents()
@@ -35,6 +37,11 @@ def digest_of_data(encoded: str) -> str:
         return ""
 
 
+def edited(fields: list[str]) -> str:
+    """Return the reason for an edit of the manifest, whose values cannot be shown."""
+    return f"new {', '.join(fields)}" if fields else NOT_APPLIED
+
+
 def differs(fields: list[str]) -> str:
     """Return the reason for a change that puts these fields back."""
     return f"Ceph differs in {', '.join(fields)}"
@@ -45,19 +52,22 @@ def is_same_size(present: int, wanted: int) -> bool:
     return present in ({wanted, wanted + -wanted % _KIB} if wanted >= 0 else {-1})
 
 
-def user_differences(wanted: Mapping[str, Any], user: User) -> list[str]:
-    """Name the fields in which a user differs from its input for `ceph_object_user`."""
+def user_differences(wanted: Mapping[str, Any], user: User) -> tuple[Delta, ...]:
+    """Return the fields in which a user differs from its input for `ceph_object_user`."""
     caps = {name: "*" if "," in right else right for name, right in wanted["caps"].items()}
-    agrees = {
-        "displayName": user.display_name == wanted["display_name"],
-        "capabilities": user.caps == caps,
-        "opMask": user.operations == wanted["operations"],
-        "maxBuckets": max(-1, user.max_buckets) == max(-1, wanted["max_buckets"]),
-        "maxSize": is_same_size(user.max_size, wanted["max_size"]),
-        "maxObjects": user.max_objects == max(-1, wanted["max_objects"]),
-        "accountRef": user.account_id == wanted.get("account_id", user.account_id),
+    size = user.max_size if is_same_size(user.max_size, wanted["max_size"]) else wanted["max_size"]
+    pairs = {
+        "displayName": (wanted["display_name"], user.display_name),
+        "capabilities": (caps, user.caps),
+        "opMask": (wanted["operations"], user.operations),
+        "maxBuckets": (max(-1, wanted["max_buckets"]), max(-1, user.max_buckets)),
+        "maxSize": (size, user.max_size),
+        "maxObjects": (max(-1, wanted["max_objects"]), user.max_objects),
+        "accountRef": (wanted.get("account_id", user.account_id), user.account_id),
     }
-    return [name for name, same in agrees.items() if not same]
+    return tuple(
+        Delta(name, str(new), str(old)) for name, (new, old) in pairs.items() if new != old
+    )
 
 
 def suspension_notices(name: str, store: str, facts: Facts) -> Iterator[Reason]:

@@ -11,13 +11,14 @@ from orchestrator.kinds.daemon_sets.wanted import DaemonSet, SetPlan, by_resourc
 from orchestrator.kinds.object_stores import frontends, options
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.sites import Site
+from orchestrator.model.deltas import Description
 from orchestrator.model.facts import Daemon, DaemonType, Facts, HeldPort, Host
 from orchestrator.model.plan import Reason
 from orchestrator.model.resources import DaemonResources
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.wording import pluralize
 from orchestrator.planning.options import option_values, resources
-from orchestrator.planning.options.records import config_hash
+from orchestrator.planning.options.records import describe
 from orchestrator.planning.placement import host_choice
 
 RGW = DaemonType.RGW
@@ -141,10 +142,12 @@ class Gateways:
         return resources.read(given.limits, given.requests)
 
     def record(self, name: str) -> str:
-        settings = self._conf_options
-        return config_hash(
-            type=str(RGW), id=name, settings=settings, **resources.config_hash_fields(self._limits)
-        )
+        limits = resources.config_hash_fields(self._limits)
+        record = describe(type=str(RGW), id=name, settings=self._conf_options, **limits)
+        shown = {"port": str(options.http_port(self.spec)), **record.settings}
+        if not options.custom_frontends(self.spec):  # ours only repeat the port
+            shown.pop(options.FRONTENDS, None)
+        return Description(record, shown)
 
     def entry(self, name: str) -> dict[str, Any]:
         """Return one gateway as input for the Ansible role `rgw`."""

@@ -12,7 +12,7 @@ from orchestrator.kinds.object_stores.account_spec import IAM_NAME
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
 from orchestrator.kinds.user_secrets import SecretChanges
-from orchestrator.model import losses
+from orchestrator.model import deltas, losses
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.objects import Child, Objects
@@ -135,11 +135,14 @@ def _change(
     if contents.is_gone(name, present.users):
         again = change(action=Action.CREATE, reason=contents.GONE)
         return losses.mark(again, contents.NEW_KEYS)
-    if record != entry["record"]:
-        return change(action=Action.UPDATE, reason="its description changed")
     user = present.users.get(name)
-    if user and (fields := contents.user_differences(entry, user)):
-        return change(action=Action.UPDATE, reason=contents.differs(fields))
+    differs = contents.user_differences(entry, user) if user else ()
+    if record != entry["record"]:
+        reason = deltas.text(differs) or contents.NOT_APPLIED
+        return change(action=Action.UPDATE, reason=reason, differs=differs)
+    if differs:
+        reason = contents.differs([delta.name for delta in differs])
+        return change(action=Action.UPDATE, reason=reason, differs=differs)
     if user and not user.keys and not takeover.was_taken_over(record_key(child), facts.cluster):
         return change(action=Action.UPDATE, reason="it has no key left, and gets a new one")
     return None

@@ -10,6 +10,7 @@ from orchestrator.kinds import takeover
 from orchestrator.kinds.pools import crush_roots, crush_steps, owners, placement_groups, safety
 from orchestrator.kinds.pools.spec import PoolSpec
 from orchestrator.model import quantities, wording
+from orchestrator.model.deltas import Delta
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, CrushRule, Pool
 from orchestrator.model.plan import Action, Change, Reason
@@ -26,18 +27,19 @@ def pool_changes(
         return
     moves = bool(cluster and new_crush_rule_name(spec, existing, cluster))
     risks = safety.risks(spec, existing, cluster, moves=moves) if cluster else {}
-    for what, reason in (
+    for delta, reason in (
         *_size_change(spec, existing),
         *_rule_change(spec, existing, cluster),
         *_parameter_changes(spec, existing),
         *_application_change(application, existing),
         *_quota_changes(spec, existing),
     ):
-        risk = risks.get(what, "")
+        what, risk = delta.name, risks.get(delta.name, "")
         yield Change(
             action=Action.SET,
             subject=subject.part(what),
             reason=reason,
+            differs=(delta,),
             risk=risk,
             needs_consent=bool(risk) and what == safety.SIZE and spec.replicated.size == 1,
         )
@@ -77,7 +79,7 @@ def _describe_redundancy(spec: PoolSpec) -> str:
     return f"{copies}{spread}{disks}"
 
 
-def _size_change(spec: PoolSpec, existing: Pool) -> Iterator[tuple[str, str]]:
+def _size_change(spec: PoolSpec, existing: Pool) -> Iterator[tuple[Delta, str]]:
     """Yield the change of the replica count, with the amount of data that it copies or frees."""
     wanted = spec.replicated.size
     if spec.is_erasure_coded or existing.erasure_coded or wanted == existing.size:
@@ -85,15 +87,17 @@ def _size_change(spec: PoolSpec, existing: Pool) -> Iterator[tuple[str, str]]:
     data = wording.format_bytes(abs(wanted - existing.size) * existing.stored)
     effect = f"{data} are copied" if wanted > existing.size else f"{data} become free"
     copies = wording.pluralize(wanted, "copy", "copies")
-    yield safety.SIZE, f"{copies} instead of {existing.size}; about {effect}"
+    delta = Delta(safety.SIZE, str(wanted), str(existing.size))
+    yield delta, f"{copies} instead of {existing.size}; about {effect}"
 
 
 def _rule_change(
     spec: PoolSpec, existing: Pool, cluster: Cluster | None
-) -> Iterator[tuple[str, str]]:
+) -> Iterator[tuple[Delta, str]]:
     if cluster and (wanted := new_crush_rule_name(spec, existing, cluster)):
         data = wording.format_bytes(existing.size * existing.stored)
-        yield safety.RULE, f"{wanted} instead of {existing.rule}; up to {data} move"
+        delta = Delta(safety.RULE, wanted, existing.rule)
+        yield delta, f"{wanted} instead of {existing.rule}; up to {data} move"
 
 
 def new_crush_rule_name(spec: PoolSpec, existing: Pool, cluster: Cluster) -> str:
@@ -154,13 +158,14 @@ def parameters(spec: PoolSpec) -> Mapping[str, str]:
     return {**{name: value for name, value in older.items() if value}, **spec.parameters}
 
 
-def _parameter_changes(spec: PoolSpec, existing: Pool) -> Iterator[tuple[str, str]]:
+def _parameter_changes(spec: PoolSpec, existing: Pool) -> Iterator[tuple[Delta, str]]:
     present = {**existing.parameters, "crush_rule": existing.rule}
     for name, value in sorted(parameters(spec).items()):
         current = present.get(name, "unset" if value == "unset" else "0")
         if not option_values.are_equivalent(current, value):
             moved = _data_movement_text(existing, name, value)
-            yield name, f"{value} instead of {present.get(name) or 'nothing'}{moved}"
+            delta = Delta(name, value, present.get(name, ""))
+            yield delta, f"{value} instead of {delta.was or 'nothing'}{moved}"
 
 
 def _data_movement_text(existing: Pool, parameter: str, value: str) -> str:
@@ -171,26 +176,24 @@ def _data_movement_text(existing: Pool, parameter: str, value: str) -> str:
     return f"; up to {everything} move" if parameter == "crush_rule" else ""
 
 
-def _application_change(application: str, existing: Pool) -> Iterator[tuple[str, str]]:
+def _application_change(application: str, existing: Pool) -> Iterator[tuple[Delta, str]]:
     if application and application not in existing.applications:
         others = f" beside {', '.join(existing.applications)}" if existing.applications else ""
-        yield "application", f"{application}{others}"
+        yield Delta("application", application, ""), f"{application}{others}"
 
 
-def _quota_changes(spec: PoolSpec, existing: Pool) -> Iterator[tuple[str, str]]:
+def _quota_changes(spec: PoolSpec, existing: Pool) -> Iterator[tuple[Delta, str]]:
     """Yield the changes to the pool's quotas.
 
     If the spec omits a quota, that quota is not changed. The value 0 removes the quota.
     """
-    most = quota_bytes(spec)
-    if most is not None and most != existing.max_bytes:
-        yield "quota", f"{_byte_quota_text(most)} instead of {_byte_quota_text(existing.max_bytes)}"
-    objects = spec.quotas.max_objects
-    if objects is not None and objects != existing.max_objects:
-        yield (
-            "quota",
-            f"{_object_quota_text(objects)} instead of {_object_quota_text(existing.max_objects)}",
-        )
+    for wanted, present, text in (
+        (quota_bytes(spec), existing.max_bytes, _byte_quota_text),
+        (spec.quotas.max_objects, existing.max_objects, _object_quota_text),
+    ):
+        if wanted is not None and wanted != present:
+            delta = Delta("quota", text(wanted), text(present))
+            yield delta, f"{delta.wanted} instead of {delta.was}"
 
 
 def quota_bytes(spec: PoolSpec) -> int | None:

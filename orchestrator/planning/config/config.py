@@ -15,6 +15,7 @@ When an option is removed from the manifest, the first matching rule applies:
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from types import MappingProxyType
 
+from orchestrator.model.deltas import Delta
 from orchestrator.model.facts import Cluster, DaemonType, Owned
 from orchestrator.model.plan import (
     Action,
@@ -364,13 +365,15 @@ def _set(setting: ConfigSetting, current: Current, files: overruled.Lines) -> Ch
     reason = f"{display_value(setting)} instead of {was}{overruled.override_note(setting, files)}"
     if setting.name == osd_faults.OPTION and not setting.owned:
         reason += f": {osd_faults.REASON}"
-    return Change(action=Action.SET, subject=_subject(setting), reason=reason)
+    differs = (Delta(setting.name, display_value(setting), "" if before is None else was),)
+    return Change(action=Action.SET, subject=_subject(setting), reason=reason, differs=differs)
 
 
 def _restore_change(setting: ConfigSetting, current: Current) -> Change:
     was = option_values.display_value(setting.name, current[_key(setting)])
     reason = f"{display_value(setting)} again instead of {was}: the manifest no longer sets it"
-    return Change(action=Action.SET, subject=_subject(setting), reason=reason)
+    differs = (Delta(setting.name, display_value(setting), was),)
+    return Change(action=Action.SET, subject=_subject(setting), reason=reason, differs=differs)
 
 
 def _unset(option: ConfigOption, current: Current) -> Change:

@@ -4,12 +4,14 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from orchestrator.model import endpoints, supervisor
+from orchestrator.model import deltas, endpoints, supervisor
+from orchestrator.model.deltas import Delta
 from orchestrator.model.facts import Daemon, DaemonType, Host
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import Action, Change, PlacedMon
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.network import addresses
+from orchestrator.planning.options import records
 
 CONF = Subject(Noun.FILE, "/etc/ceph/ceph.conf")
 CONF_SECRET = Subject(Noun.SECRET, "rook-ceph-config")
@@ -66,10 +68,10 @@ def needed_repair(  # noqa: PLR0913 - all that a daemon is compared with
     # A daemon that is taken over only gets files, so all of them can get them in one step.
     takes_over = action is Action.UPDATE and not daemon.record
     taken = takes_over and (host.adoption.recorded or host.conf.ours == "nothing")
+    change = Change(action=action, subject=subject, host=host.name, reason=reason)
+    differs = _differences(daemon, record)[1] if action is Action.UPDATE and daemon.record else ()
     return Repair(
-        change=Change(
-            action=action, subject=subject, host=host.name, reason=reason, takes_over=takes_over
-        ),
+        change=replace(change, differs=differs, takes_over=takes_over),
         restarts=own is not None
         and not taken
         and daemon.running
@@ -140,8 +142,17 @@ def _file_fault(daemon: Daemon, record: str) -> tuple[Action, str] | None:
     if not daemon.record:
         return Action.UPDATE, NOT_SET_UP
     if daemon.record != record:
-        return Action.UPDATE, "its description changed"
+        return Action.UPDATE, _differences(daemon, record)[0]
     return None
+
+
+def _differences(daemon: Daemon, record: str) -> tuple[str, tuple[Delta, ...]]:
+    text, own = records.compare(record, daemon.described)
+    if not daemon.stale:
+        return text, own
+    of_pod = records.between(*map(records.as_texts, daemon.pod_settings or ({}, {})))
+    differs = (*(own if daemon.described else ()), *of_pod)
+    return deltas.text(differs) or daemon.stale, differs
 
 
 def _ceph_conf_fault(

@@ -26,7 +26,7 @@ from orchestrator.planning.daemons.daemon_repair import (
 )
 from orchestrator.planning.mgrs import dashboard, modules
 from orchestrator.planning.options import resources
-from orchestrator.planning.options.records import config_hash
+from orchestrator.planning.options.records import describe
 from orchestrator.planning.placement import host_choice, host_rules
 from orchestrator.planning.placement.host_rules import Rules
 from orchestrator.planning.users import caps, unfinished_creation
@@ -121,7 +121,7 @@ def _step(
 
 
 def mgr_record(name: str, limits: DaemonResources = UNLIMITED) -> str:
-    return config_hash(type="mgr", id=name, **resources.config_hash_fields(limits))
+    return describe(type="mgr", id=name, **resources.config_hash_fields(limits))
 
 
 def _target(context: Context, name: str, host: HostName) -> PlacedDaemon:

@@ -41,7 +41,7 @@ from orchestrator.planning.mons.mon_places import Mons
 from orchestrator.planning.mons.monmap_order import Remove, Transition
 from orchestrator.planning.options import full_ratios, option_values, resources
 from orchestrator.planning.options.mutes import NO_MUTES, Mutes
-from orchestrator.planning.options.records import config_hash
+from orchestrator.planning.options.records import describe
 
 __all__ = ["admin_host", "reachable_hosts"]
 
@@ -374,4 +374,4 @@ def mon_record(mon: PlacedMon, limits: DaemonResources = UNLIMITED) -> str:
     address = {} if mon.served else {"address": mon.address}
     location = {"location": mon.location} if mon.location else {}
     fields = {**address, **location, **resources.config_hash_fields(limits)}
-    return config_hash(type="mon", id=mon.name, **fields)
+    return describe(type="mon", id=mon.name, **fields)

@@ -9,12 +9,22 @@ cover the list of mons, because ceph.conf is compared separately.
 
 import hashlib
 import json
+from collections.abc import Iterator, Mapping
+
+from orchestrator.model import deltas, wording
+from orchestrator.model.deltas import Delta, Description
+from orchestrator.planning.options import option_values
 
 FORMAT = 1
 """Increase this number when the Ansible roles change how they set up a daemon.
 
 Then all daemons are set up again.
 """
+
+_WRAPPERS = frozenset({"settings", "object", "gateway", "own", "resources", "cluster"})
+"""Keys that only group settings, and add nothing to their names."""
+_IDENTITY = frozenset({"type", "id", "service", "kind", "name", "uid"})
+_BYTES = frozenset({"memory_limit", "memory_request"})
 
 
 def config_hash(**description: object) -> str:
@@ -24,3 +34,49 @@ def config_hash(**description: object) -> str:
     """
     text = json.dumps({"format": FORMAT, **description}, sort_keys=True, default=str)
     return hashlib.sha256(text.encode()).hexdigest()[:16]
+
+
+def describe(**settings: object) -> Description:
+    return Description(config_hash(**settings), as_texts(settings))
+
+
+def as_texts(settings: Mapping[str, object]) -> dict[str, str]:
+    """Flatten nested settings. Of what may be a secret, only a short hash is kept."""
+    return {
+        name: config_hash(text=text)[:6] if option_values.is_secret(name) else text
+        for name, text in _flatten("", settings)
+    }
+
+
+def _flatten(name: str, value: object) -> Iterator[tuple[str, str]]:
+    if isinstance(value, list | tuple):
+        value = dict(enumerate(value))
+    if isinstance(value, Mapping):
+        prefix = f"{name}." if name and name not in _WRAPPERS else ""
+        for key, inner in value.items():
+            yield from _flatten(f"{prefix}{key}", inner)
+    elif isinstance(value, int) and name in _BYTES:
+        yield name, wording.format_bytes(value)
+    elif name == "cpu_limit":
+        yield name, f"{value}m"
+    elif value not in (None, ""):
+        yield name, str(value).lower() if isinstance(value, bool) else str(value)
+
+
+def between(wanted: Mapping[str, str], was: Mapping[str, str]) -> tuple[Delta, ...]:
+    """Compare two results of `as_texts`. If nothing was stored, all that is wanted may be new."""
+    return tuple(
+        Delta(name, "(secret)", None)
+        if option_values.is_secret(name)
+        else Delta(name, wanted.get(name, ""), was.get(name, "") if was else None)
+        for name in {**wanted, **was}
+        if wanted.get(name) != was.get(name) and (was or name not in _IDENTITY)
+    )
+
+
+def compare(record: str, stored: Mapping[str, str]) -> tuple[str, tuple[Delta, ...]]:
+    """Say how the wanted settings differ from those that are `stored` beside another hash."""
+    differs = between(record.settings if isinstance(record, Description) else {}, stored)
+    if stored and differs:
+        return deltas.text(differs), differs
+    return f"{deltas.text(differs) or 'default settings'} (earlier settings unknown)", differs

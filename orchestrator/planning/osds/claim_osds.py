@@ -9,13 +9,15 @@ from dataclasses import dataclass
 from typing import Any
 
 from orchestrator.model import claim_templates, key_stores
+from orchestrator.model.deltas import Description
 from orchestrator.model.facts import Daemon, DaemonType, Host
 from orchestrator.model.plan import Action, Change, OsdHost, OsdStep
 from orchestrator.model.subjects import Subject
 from orchestrator.model.volume_claims import DATA, ClaimedOsd
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons.daemon_repair import needed_repair
-from orchestrator.planning.options.records import config_hash
+from orchestrator.planning.options import records
+from orchestrator.planning.options.records import config_hash, describe
 from orchestrator.planning.osds import (
     claim_groups,
     claim_settings,
@@ -46,7 +48,10 @@ class Wanted:
         keys = {"key_store": self.key_store} if self.key_store else {}
         at_start = config_hash(restart_on=self.restart_on, **keys, **self.settings)
         affinity = self.annotation(claim_templates.PRIMARY_AFFINITY)
-        return f"{config_hash(type='osd', primary_affinity=affinity)}.{at_start}"
+        record = describe(type="osd", primary_affinity=affinity)
+        # Messages never show the settings of a key store.
+        shown = {"start": self.restart_on, "secret store": str(keys or ""), **self.settings}
+        return Description(f"{record}.{at_start}", {**record.settings, **records.as_texts(shown)})
 
     def annotation(self, name: str) -> str:
         return claim_templates.annotation(self.group.wanted, name) if self.group.wanted else ""

@@ -10,6 +10,7 @@ from dataclasses import dataclass, replace
 
 from orchestrator.model import wording
 from orchestrator.model.decisions import Decision, WantedDevice
+from orchestrator.model.deltas import Description
 from orchestrator.model.facts import (
     NO_RESTARTS,
     Daemon,
@@ -30,7 +31,7 @@ from orchestrator.planning.crush.crush_names import crush_name
 from orchestrator.planning.daemons.daemon_repair import needed_repair
 from orchestrator.planning.network import network_options
 from orchestrator.planning.options import resources
-from orchestrator.planning.options.records import config_hash
+from orchestrator.planning.options.records import config_hash, describe
 from orchestrator.planning.osds import (
     claim_groups,
     claim_keys,
@@ -258,10 +259,11 @@ def osd_record(spec: CephClusterSpec, host: Host, limits: DaemonResources = UNLI
     host to a new rack anyway.
     """
     location = f"root={topology.root(spec)} host={crush_name(str(host.name))}"
-    found = config_hash(type="osd", crush_location=location, **resources.config_hash_fields(limits))
+    found = describe(type="osd", crush_location=location, **resources.config_hash_fields(limits))
     read, environment = startup_network_options(spec), resources.environment(limits)
     told = {"environment": environment} if environment else {}
-    return f"{found}.{config_hash(restart_on=read, **told)}" if read or told else found
+    record = f"{found}.{config_hash(restart_on=read, **told)}" if read or told else found
+    return Description(record, {**found.settings, **({"network": read} if read else {})})
 
 
 def startup_network_options(spec: CephClusterSpec) -> str:

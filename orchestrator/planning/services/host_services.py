@@ -26,8 +26,8 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons.daemon_repair import missing_keyring
-from orchestrator.planning.options import quantities, resources
-from orchestrator.planning.options.records import config_hash
+from orchestrator.planning.options import quantities, records, resources
+from orchestrator.planning.options.records import config_hash, describe
 from orchestrator.planning.osds import drains
 from orchestrator.planning.users import caps, csi_users
 
@@ -220,7 +220,7 @@ def service_from_spec(spec: CephClusterSpec, name: str, *, present: bool) -> Wan
         found = {"as_found": True} if name == CRASH and not present else {}
         return WantedService(name=name, present=False, settings=found)
     return WantedService(
-        name=name, present=True, record=config_hash(service=name, **settings), settings=settings
+        name=name, present=True, record=describe(service=name, **settings), settings=settings
     )
 
 
@@ -297,7 +297,10 @@ def _change(
         return None
     action, reason = found
     subject = Subject(Noun.SERVICE, service.name)
-    return Change(action=action, subject=subject, host=host.name, reason=reason)
+    differs = (
+        records.compare(desired.record, service.described)[1] if action is Action.UPDATE else ()
+    )
+    return Change(action=action, subject=subject, host=host.name, reason=reason, differs=differs)
 
 
 def _setup_action(service: Service, desired: WantedService) -> tuple[Action, str] | None:
@@ -320,7 +323,7 @@ def _difference(service: Service, desired: WantedService) -> tuple[Action, str] 
         return Action.REPAIR, "; ".join(service.drifted)
     if service.record == desired.record and not (desired.name == CSI and desired.reason):
         return None
-    return Action.UPDATE, desired.reason or "its description changed"
+    return Action.UPDATE, desired.reason or records.compare(desired.record, service.described)[0]
 
 
 def _removal_action(service: Service, *, forbidden: bool) -> tuple[Action, str] | None:

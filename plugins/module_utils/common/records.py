@@ -24,6 +24,7 @@ class SetupRecord:
     """What a host remembers about our setup of a daemon or a service.
 
     - `text`: a hash of the settings that we applied; empty if the host remembers nothing
+    - `described`: these settings, if they were stored
     - `files`: maps the path of each file that we wrote to the file's digest
     - `damage`: says why the saved data cannot be read; normally empty
     - `was_on`: whether the systemd unit was enabled or active before our setup (None: unknown)
@@ -31,8 +32,13 @@ class SetupRecord:
 
     text: str = ""
     files: dict[str, str] = field(default_factory=dict)
+    described: dict[str, str] = field(default_factory=dict)
     damage: str = ""
     was_on: bool | None = None
+
+    def description_for(self, text: str, given: dict[str, dict[str, str]]) -> dict[str, str]:
+        """Return what to store beside the hash `text`. While the hash stays, nothing changes."""
+        return self.described if text == self.text else given.get(text, {})
 
     def drifted(self) -> list[str]:
         found = [f"{path}: {state}" for path, state in _states(self.files) if state]
@@ -63,10 +69,13 @@ def _parse_record(document: Any) -> SetupRecord:  # noqa: ANN401 - JSON
     if not isinstance(document, dict) or not isinstance(document.get("files", {}), dict):
         raise ValueError("not a record")  # noqa: TRY004 - the content is damaged, like broken JSON
     files = {str(path): str(digest) for path, digest in document.get("files", {}).items()}
-    was_on = document.get("was_on")
+    was_on, described = document.get("was_on"), document.get("described")
     return SetupRecord(
         text=str(document.get("record") or ""),
         files=files,
+        described={name: str(described[name]) for name in described}
+        if isinstance(described, dict)
+        else {},
         was_on=was_on if isinstance(was_on, bool) else None,
     )
 

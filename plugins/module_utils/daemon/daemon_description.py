@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import hashlib
 import json
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import PurePosixPath
 from typing import TYPE_CHECKING, Any
 
@@ -82,6 +82,7 @@ class Daemon:
     restart: bool = True
     restart_on: str = ""
     port: int = 0  # only NFS servers tell it
+    described: Mapping[str, str] = field(default_factory=dict, hash=False)
 
     @property
     def name(self) -> str:
@@ -143,6 +144,7 @@ class Daemon:
         """Return the JSON file that records this daemon's setup for later runs."""
         content = {
             "record": self.record,
+            **({"described": self.described} if self.described else {}),
             "process": self.process,
             "restart_on": self.restart_on,
             "environment": dict(self.environment),

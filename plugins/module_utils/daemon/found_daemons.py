@@ -68,6 +68,7 @@ class Daemon:
     fsid: str = ""
     osd_uuid: str = ""
     version: str = ""
+    described: dict[str, str] = field(default_factory=dict)
 
     def result(self) -> dict[str, Any]:
         return asdict(self)
@@ -237,6 +238,7 @@ def _daemon(kind: str, daemon_id: str, states: Mapping[str, unit_states.Unit] | 
         active=unit.active or _UNKNOWN,
         enabled=unit.enabled,
         record=record.text,
+        described=record.described,
         drifted=record.drifted(),
         version=running_version.ask_daemon(kind, daemon_id) if unit.active == "active" else "",
     )

@@ -53,6 +53,7 @@ class Service:
     present: bool
     as_found: bool = False
     record: str = ""
+    described: Mapping[str, str] = field(default_factory=dict, hash=False)
     unit: str = ""
     command: tuple[str, ...] = ()
     every: int = 0
@@ -120,18 +121,22 @@ class Service:
     def record_file(self, *, was_on: bool | None = None) -> ManagedFile:
         content = {
             "record": self.record,
+            **({"described": self.described} if self.described else {}),
             "files": {file.path: file.sha256 for file in self.wanted()},
             **({} if was_on is None else {"was_on": was_on}),
         }
         return ManagedFile(self.record_path, json.dumps(content, indent=1, sort_keys=True) + "\n")
 
 
-def parse(entry: Mapping[str, Any]) -> Service:
+def parse(entry: Mapping[str, Any], descriptions: dict[str, Any] | None = None) -> Service:
     return Service(
         name=entry["name"],
         present=entry["state"] == "present",
         as_found=bool(entry.get("as_found")),
         record=entry["record"],
+        described=records.read(KIND, entry["name"]).description_for(
+            entry["record"], descriptions or {}
+        ),
         unit=entry["unit"],
         command=tuple(entry["command"]),
         every=entry["every"],

@@ -36,6 +36,7 @@ class Service:
     enabled: bool
     keyring: bool = False
     record: str = ""
+    described: dict[str, str] = field(default_factory=dict)
     drifted: list[str] = field(default_factory=list)
     stays: list[str] = field(default_factory=list)
 
@@ -76,6 +77,7 @@ def _service(name: str, unit: Mapping[str, str]) -> Service:
         enabled=unit.get("UnitFileState", "").startswith("enabled"),
         keyring=keyring,
         record=record.text,
+        described=record.described,
         drifted=record.drifted(),
         stays=[
             *([UNITS[name]] if record.was_on else []),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+import json
 import os
 import re
 from dataclasses import dataclass, field, replace
@@ -18,6 +19,7 @@ if TYPE_CHECKING:
 
 GROUP = "orchestrator.ceph.io"
 RECORD = f"{GROUP}/record"
+DESCRIBED = f"{GROUP}/described"
 APPLIED = f"{GROUP}/last-applied"
 SETTINGS = f"{GROUP}/settings"
 HOST = f"{GROUP}/host"
@@ -225,6 +227,24 @@ def pinned_node(pod: Mapping[str, Any]) -> str:
     """
     selector = pod.get("nodeSelector") or {}
     return str(selector.get(HOSTNAME) or next(iter(selector.values()), ""))
+
+
+def describe(wanted: dict[str, Any], live: Mapping[str, Any] | None, **settings: object) -> None:
+    """Note on a Deployment the settings behind its hashes. While these stay, nothing changes."""
+    notes = wanted["metadata"]["annotations"]
+    held = (live["metadata"].get("annotations") or {}) if live else {}
+    if all(held.get(name) == notes.get(name) for name in (RECORD, SETTINGS)):
+        notes.update({name: held[name] for name in held.keys() & {DESCRIBED}})
+    elif settings["own"]:
+        notes[DESCRIBED] = json.dumps(settings, sort_keys=True, default=str)
+
+
+def described(live: Mapping[str, Any], part: str) -> dict[str, Any]:
+    """Return a part of what `describe` has noted, or {}."""
+    try:
+        return dict(json.loads(live["metadata"]["annotations"][DESCRIBED])[part])
+    except (KeyError, TypeError, ValueError):
+        return {}
 
 
 def record(live: Mapping[str, Any] | None) -> str:

@@ -300,15 +300,20 @@ def _daemon_report(snapshot: Known, kind: str, deployment: Mapping[str, Any]) ->
         "made_seconds": _deployment_age(snapshot, deployment),
         **({"claim": claim_of(deployment)} if claim_of(deployment) else {}),
     }
+    if own := kubernetes_cluster.described(deployment, "own"):
+        found["described"] = own
+    if outdated:
+        found["stale"] = "its pod has other settings than the CephCluster asks for"
+        if before := kubernetes_cluster.described(deployment, "pod"):
+            found["pod_settings"] = [kubernetes_pod.pod_settings(snapshot.cluster, kind), before]
     if kind == "mon":
         return _mon_report(_mark_if_outdated(found, outdated=outdated), snapshot)
     if kind == "osd":
-        stale = (
-            outdated
-            or _is_pod_template_edited(edited)
-            or _has_conf_map_changed(snapshot, deployment)
-        )
-        return _osd_report(found, snapshot, deployment, stale=stale)
+        if _is_pod_template_edited(edited):
+            found["stale"] = "; ".join(_edit_messages(deployment, edited))
+        elif _has_conf_map_changed(snapshot, deployment):
+            found["stale"] = "its ceph.conf comes from another ConfigMap now"
+        return _osd_report(found, snapshot, deployment, stale="stale" in found)
     if kind in kubernetes_cluster.OF_OBJECTS:
         labels = deployment["spec"]["selector"]["matchLabels"]
         pods = (pod for pod in snapshot.pods if _matches(pod, labels))

@@ -329,16 +329,16 @@ def settings_hash(cluster: Cluster, kind: str, held: str = "") -> str:
     This difference alone must not restart a pod. So if the Deployment's existing hash (`held`) is
     correct by the old method, we return it unchanged.
     """
-    shape = _pod_settings(cluster, kind)
+    shape = pod_settings(cluster, kind)
     return held if held == _hash(shape) else _hash(kubernetes_quantities.normalize_resources(shape))
 
 
-def _hash(pod_settings: Object) -> str:
-    text = json.dumps(pod_settings, sort_keys=True, default=str)
+def _hash(settings: Object) -> str:
+    text = json.dumps(settings, sort_keys=True, default=str)
     return hashlib.sha256(text.encode()).hexdigest()[:16]
 
 
-def _pod_settings(cluster: Cluster, kind: str) -> Object:
+def pod_settings(cluster: Cluster, kind: str) -> Object:
     network_ = cluster.section("network")
     shared = {
         "image": [cluster.image, cluster.section("cephVersion").get("imagePullPolicy")],

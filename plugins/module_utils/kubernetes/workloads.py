@@ -59,6 +59,7 @@ def report(api: Api, deployments: Sequence[Object], pods: Sequence[Object]) -> l
             "kind": owner[0],
             "owner": owner[1],
             "record": kubernetes_cluster.record(one),
+            "described": kubernetes_cluster.described(one, "own"),
             "held": kubernetes_cluster.has_do_not_reconcile(one),
             "drifted": list(_drift(api, one)),
             "problem": _problem(one, pods),

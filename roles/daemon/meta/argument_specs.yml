@@ -5,6 +5,9 @@ argument_specs:
     description:
       - Takes descriptions of a host's daemons that don't depend on the supervisor.
     options:
+      ceph_descriptions:
+        description: The settings behind each C(record). They are stored with it, for later plans.
+        type: dict
       daemon_supervisor:
         description: The supervisor that runs the daemons.
         type: str

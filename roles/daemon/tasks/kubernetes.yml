@@ -6,6 +6,7 @@
     conf: "{{ daemon_conf }}"
     files: "{{ daemon_files + [_daemon_watcher, _daemon_encryption] }}"
     daemons: "{{ daemon_instances }}"
+    descriptions: "{{ ceph_descriptions | default(omit) }}"
     wait: "{{ daemon_start_timeout }}"
   register: daemon_kept
   delegate_to: "{{ ceph_admin_host }}"

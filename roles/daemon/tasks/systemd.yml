@@ -11,6 +11,7 @@
     conf_defaults: "{{ daemon_conf_defaults }}"
     files: "{{ daemon_files }}"
     daemons: "{{ daemon_instances }}"
+    descriptions: "{{ ceph_descriptions | default(omit) }}"
     enabled: "{{ daemon_enabled }}"
     upgraded: "{{ upgrade_daemons | default(omit) }}"
     wait: "{{ daemon_start_timeout }}"

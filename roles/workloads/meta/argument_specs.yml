@@ -6,6 +6,9 @@ argument_specs:
       - Writes or removes their Deployments, Services and ConfigMaps.
       - The variable C(daemon_cluster) has the CephCluster.
     options:
+      ceph_descriptions:
+        description: The settings behind each C(record). They are stored with it, for later plans.
+        type: dict
       ceph_admin_host:
         description: The inventory host that connects to the API server. By default it is that of the first mon.
         type: str

@@ -3,6 +3,7 @@
   ceph_orchestrator.ceph.ceph_kubernetes_workload:
     cluster: "{{ daemon_cluster }}"
     workloads: "{{ workloads_wanted }}"
+    descriptions: "{{ ceph_descriptions | default(omit) }}"
   delegate_to: "{{ ceph_admin_host | default((groups['mons'] | default([inventory_hostname]))[0]) }}"
   run_once: true
   when: workloads_wanted | length > 0

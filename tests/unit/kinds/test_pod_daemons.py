@@ -42,7 +42,7 @@ def test_an_owner_is_told_with_the_settings_of_its_pods_alone():
     [
         (None, "create mds.files-a: one is wanted"),
         ({"record": wanted()["record"]}, None),
-        ({"record": "old"}, "update mds.files-a: its description changed"),
+        ({"record": "old"}, "update mds.files-a: staying 1 (earlier settings unknown)"),
         ({"record": "old", "drifted": ("x was edited",)}, "repair mds.files-a: x was edited"),
     ],
 )

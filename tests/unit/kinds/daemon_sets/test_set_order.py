@@ -226,8 +226,8 @@ def test_the_plan_prints_each_restart_with_its_cause():
         seen = with_host(seen, f"store-{letter}", held_ports=(held,))
     plan = planned("rgw", seen, gateway={"port": 81, "instances": 2})
     assert (
-        "restart rgw.s.a store-a port 81 instead of 80 "
+        "restart rgw.s.a store-a port 81, was 80 "
         "then, each when the daemon before it serves: "
-        "restart rgw.s.b store-b port 81 instead of 80"
+        "restart rgw.s.b store-b port 81, was 80"
     ) in " ".join(plans.plan_text("demo", plan).split())
     assert documents.plan_document(plan)["later"][0]["subject"] == "rgw.s.b"

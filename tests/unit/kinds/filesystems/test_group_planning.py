@@ -54,7 +54,7 @@ def test_a_group_that_was_made_as_described_needs_nothing():
     made = {"CephFilesystemSubVolumeGroup/files/team-a": f"{record}-0"}
     assert planned(served(made=made), one) == ObjectPlan()
     (change,) = planned(served(made=made), group(pinning={"export": 1})).changes
-    assert (change.action, "its description changed" in change.reason) == ("update", True)
+    assert (change.action, "the pinning" in change.reason) == ("update", True)
 
 
 def test_a_group_is_made_again_in_a_filesystem_that_was_made_again():

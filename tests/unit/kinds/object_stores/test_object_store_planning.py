@@ -65,7 +65,10 @@ def gateway(name, spec=SMALLEST, store="objects", **values):
         cluster=cluster().spec,
         facts=Facts(hosts={}),
     )
-    return facts.daemon(DaemonType.RGW, name, **{"record": wanted.record(name), **values})
+    record = wanted.record(name)
+    return facts.daemon(
+        DaemonType.RGW, name, **{"record": record, "described": record.settings, **values}
+    )
 
 
 def planned(found, spec=SMALLEST, name="objects", others=()):
@@ -135,7 +138,7 @@ def test_running_gateways_get_new_options_one_after_the_other():
     before = {**SMALLEST, "gateway": {"port": 8080, "instances": 2}}
     old = [gateway(f"objects.{letter}", before) for letter in "ab"]
     plan = planned(room(*POOLS, a=old[:1], b=old[1:]))
-    assert lines(plan) == ["update rgw.objects.a on store-a: its description changed"]
+    assert lines(plan) == ["update rgw.objects.a on store-a: port 80, was 8080"]
 
 
 @pytest.mark.parametrize(

@@ -5,6 +5,7 @@ from dataclasses import replace
 import pytest
 
 from orchestrator.kinds.object_stores import users
+from orchestrator.kinds.object_stores.contents import NOT_APPLIED
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
 from orchestrator.model.names import ObjectKey
@@ -49,7 +50,7 @@ def test_only_a_changed_user_needs_work():
     made = {"CephObjectStoreUser/objects/alice": f"{record}-{META.id}"}
     assert planned(alice(), made=made).changes == ()
     (change,) = planned(alice(displayName="Alice"), made=made).changes
-    assert (change.action, change.reason) == ("update", "its description changed")
+    assert (change.action, change.reason) == ("update", NOT_APPLIED)
 
 
 def test_users_are_made_again_for_a_store_that_was_made_again():

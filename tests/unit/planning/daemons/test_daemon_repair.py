@@ -57,7 +57,7 @@ def test_a_mon_that_cannot_start_is_in_no_step_even_if_ceph_conf_is_outdated():
         ({"drifted": ("/x: missing", "/y: changed")}, "repair", "/x: missing; /y: changed", True),
         ({"keyring": False, "lost_secrets": ("s",)}, "repair", "Secret s: missing", False),
         ({"record": ""}, "update", "it was not set up by this manifest yet", True),
-        ({"record": "old"}, "update", "its description changed", True),
+        ({"record": "old"}, "update", "default settings (earlier settings unknown)", True),
         ({"record": "old", "active": "failed"}, "start", "ceph-mon@a is failed", False),
     ],
 )

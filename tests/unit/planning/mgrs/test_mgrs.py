@@ -177,8 +177,8 @@ def test_running_mgrs_are_restarted_one_after_the_other():
         seen = facts.with_daemon(seen, name, DaemonType.MGR, record="old")
 
     assert lines(seen) == [
-        ["update mgr.a on store-a: its description changed"],
-        ["update mgr.b on store-b: its description changed"],
+        ["update mgr.a on store-a: default settings (earlier settings unknown)"],
+        ["update mgr.b on store-b: default settings (earlier settings unknown)"],
     ]
 
 
@@ -295,7 +295,7 @@ def test_a_mgr_with_new_limits_is_set_up_again():
 
     steps = list(mgrs.steps(facts.context(facts.healthy(), resources=limits)))
 
-    assert [one.changes[0].reason for one in steps] == ["its description changed"] * 2
+    assert [str(one.changes[0].differs[-1]) for one in steps] == ["cpu_limit 500m"] * 2
     allowed = steps[0].targets[0].resources
     assert (allowed.memory_limit, allowed.cpu_limit) == (1024**3, 500)
 

@@ -76,8 +76,8 @@ def test_osds_that_may_stop_together_restart_in_one_step_across_hosts():
     assert step.need_consent
     assert step.next == Restarts(waiting=(1,), begun=(0, 1, 2), at_once=20)
     assert [f"{one.action} {one.subject}: {one.reason}" for one in step.changes] == [
-        "update osd.0: its description changed",
-        "update osd.2: its description changed",
+        "update osd.0: crush_location root=default host=store-a (earlier settings unknown)",
+        "update osd.2: crush_location root=default host=store-c (earlier settings unknown)",
     ]
 
 

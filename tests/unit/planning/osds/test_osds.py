@@ -293,7 +293,7 @@ def test_a_cpu_limit_changes_osds_without_a_restart():
     spec = limited(osd={"cpu": 2})
     (step,) = osds.plan_osds(facts.context(facts.healthy(), **spec)).steps
 
-    assert step.changes[0].reason == "its description changed"
+    assert "cpu_limit 2000m" in step.changes[0].reason
     assert [host.restarts for host in step.hosts] == [(), (), ()]
     assert step.hosts[0].classes[""].resources.cpu_limit == 2000
     assert step.hosts[0].classes[""].environment == {}

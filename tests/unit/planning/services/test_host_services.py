@@ -69,7 +69,10 @@ def test_services_in_the_right_state_need_nothing():
         ({"enabled": False}, "start crash on store-a: it is active and not enabled"),
         ({"keyring": False}, "repair crash on store-a: its keyring is missing"),
         ({"drifted": ("/x: changed",)}, "repair crash on store-a: /x: changed"),
-        ({"record": "older"}, "update crash on store-a: its description changed"),
+        (
+            {"record": "older"},
+            "update crash on store-a: default settings (earlier settings unknown)",
+        ),
         ({"installed": False}, ""),
     ],
 )
@@ -247,7 +250,10 @@ def test_users_for_csi_drivers_are_created_unless_the_manifest_skips_them():
 
     assert lines(made) == []
     assert lines(lost)[0] == "repair csi on store-a: a Secret of its users is missing"
-    assert lines(made, **skipping)[0] == "update csi on store-a: its description changed"
+    assert (
+        lines(made, **skipping)[0]
+        == "update csi on store-a: users false (earlier settings unknown)"
+    )
     assert lines(without, **skipping) == []
     assert host_services.service_from_spec(facts.spec(), "csi", present=True).settings == {
         "users": True

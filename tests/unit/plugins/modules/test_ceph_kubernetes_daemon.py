@@ -43,6 +43,20 @@ def kept(run, server):
     return call
 
 
+def test_settings_are_noted_only_with_a_new_hash_and_restart_nothing(kept, run, server):
+    given = {"cluster": RAW, "node": "node-1", "fsid": FSID, "wait": 0}
+    given["descriptions"] = {"r1": {"port": "80"}, "r2": {"port": "8080"}}
+    kept(MON)
+    assert not run(ceph_kubernetes_daemon, daemons=[MON], **given)["changed"]
+
+    (mon,) = run(ceph_kubernetes_daemon, daemons=[{**MON, "record": "r2"}], **given)["daemons"]
+
+    assert not mon["restarted"]
+    assert not kept({**MON, "record": "r2"})["changed"]
+    live = server.find("Deployment", "rook-ceph-mon-a")
+    assert kubernetes_cluster.described(live, "own") == {"port": "8080"}
+
+
 def maintain(server, name):
     """Do what `kubectl rook-ceph maintenance start` does."""
     own = server.find("Deployment", name)

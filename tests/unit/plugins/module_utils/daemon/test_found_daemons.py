@@ -95,6 +95,7 @@ def test_data_records_and_units_are_combined(host: Host) -> None:
         "active": "active",
         "enabled": True,
         "record": "",
+        "described": {},
         "drifted": [],
         "osd_uuid": "",
         "version": "",

@@ -39,6 +39,7 @@ def test_both_services_are_found(answer: list[tuple[int, str, str]], tmp_path: P
         "enabled": True,
         "keyring": True,
         "record": "r",
+        "described": {},
         "drifted": ["/nowhere: missing"],
         "stays": [],
     }

@@ -1,0 +1,68 @@
+"""A line of the plan says which settings of a daemon differ."""
+
+import json
+
+import pytest
+import yaml
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
+    daemon_description,
+    found_daemons,
+)
+
+from orchestrator.ansible import unsafe
+from orchestrator.model import deltas
+from orchestrator.model.facts import DaemonType
+from orchestrator.planning.daemons.daemon_repair import needed_repair
+from orchestrator.planning.options import records
+from tests.fakes import facts
+
+
+def reason(record, **seen):
+    daemon = facts.daemon(DaemonType.MDS, "a", record="old", **seen)
+    host = facts.healthy().hosts["store-a"]
+    return needed_repair(host, daemon, record=record, fsid=None, mons=()).change.reason
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "text"),
+    [
+        ({"port": 80}, {"port": 8080}, "port 8080, was 80"),
+        ({}, {"resources": {"memory_limit": 2**31}}, "memory_limit 2.0 GiB, was unset"),
+        ({"object": {"settings": {"labels": {"a": "b"}}}}, {}, "labels.a unset, was b"),
+        ({"rgw_ldap_secret": "old"}, {"rgw_ldap_secret": "new"}, "rgw_ldap_secret (secret)"),
+    ],
+)
+def test_each_value_is_named_with_its_earlier_one(old, new, text):
+    stored = records.describe(id="a", **old).settings
+    assert "old" not in stored.values()
+    assert reason(records.describe(id="a", **new), described=stored) == text
+
+
+def test_a_daemon_of_an_earlier_release_has_the_same_hash_and_no_earlier_values():
+    record = records.describe(id="a", port=80)
+    assert record == records.config_hash(id="a", port=80)
+    assert reason(record) == "port 80 (earlier settings unknown)"
+
+
+def test_a_pod_names_the_settings_of_the_cluster_that_differ():
+    record, both = records.describe(id="a"), ({"priority": "high"}, {"priority": "low"})
+    assert reason(record, stale="it is old", pod_settings=both) == "priority high, was low"
+    assert reason(record, stale="it is old") == "it is old"
+
+
+def test_the_settings_reach_the_host_and_come_back_without_changing_the_process(
+    tmp_path, monkeypatch
+):
+    record, on_host = records.describe(port=80), found_daemons.records
+    variables = deltas.descriptions({"hosts": {"a": {"daemons": [{"record": record}]}}})
+    given = yaml.safe_load(yaml.safe_dump(unsafe.mark_strings(variables)))
+    monkeypatch.setattr(on_host, "FOLDER", tmp_path)
+    described = on_host.read("mds", "a").description_for(record, given)
+    plain = daemon_description.Daemon("mds", "a", record, "ceph-mds", "/data")
+    text = (
+        daemon_description.Daemon(**{**vars(plain), "described": described}).record_file().content
+    )
+    on_host.path_of("mds", "a").write_text(text)
+
+    assert on_host.read("mds", "a").description_for(record, {}) == {"port": "80"}
+    assert json.loads(text)["process"] == plain.process
