@@ -2,7 +2,7 @@
 
 from orchestrator.kinds import pod_daemons
 from orchestrator.kinds.daemon_sets import order
-from orchestrator.kinds.daemon_sets.wanted import DaemonSet, SetPlan, Work
+from orchestrator.kinds.daemon_sets.wanted import DaemonChange, DaemonSet, SetPlan
 from orchestrator.model.facts import Daemon, Facts, Host
 from orchestrator.model.plan import Action, Change, Reason
 
@@ -11,7 +11,7 @@ def plan(wanted: DaemonSet, facts: Facts, starting: Reason | None = None) -> Set
     """Plan one Deployment for each id. `starting` is the kind's word for one without any pod."""
     place = pod_daemons.ansible_host(facts)
     due = {
-        entry["id"]: Work(change=change, host=place, entry=entry)
+        entry["id"]: DaemonChange(change=change, host=place, entry=entry)
         for entry in map(wanted.describe, wanted.ids)
         for change in pod_daemons.plan_change(wanted.type, entry, facts, wanted.reason)
     }
@@ -22,7 +22,7 @@ def plan(wanted: DaemonSet, facts: Facts, starting: Reason | None = None) -> Set
     ]
     reason = f"{wanted.owner} wants {wanted.count}"
     removals = [
-        Work(
+        DaemonChange(
             change=Change(action=Action.REMOVE, subject=daemon.subject, reason=reason),
             host=place,
             entry={"id": daemon.id},
@@ -35,7 +35,11 @@ def plan(wanted: DaemonSet, facts: Facts, starting: Reason | None = None) -> Set
 
 
 def _member(
-    wanted: DaemonSet, host: Host, daemon: Daemon, work: Work | None, starting: Reason | None
+    wanted: DaemonSet,
+    host: Host,
+    daemon: Daemon,
+    work: DaemonChange | None,
+    starting: Reason | None,
 ) -> order.Member:
     down = daemon.running_seconds < 0
     why = daemon.not_serving or ("no pod runs" if down else wanted.objection(daemon))

@@ -6,7 +6,7 @@ from functools import cached_property
 
 from orchestrator.kinds import known
 from orchestrator.kinds.daemon_sets import order, ports
-from orchestrator.kinds.daemon_sets.wanted import DaemonSet, Placed, SetPlan, Work
+from orchestrator.kinds.daemon_sets.wanted import DaemonChange, DaemonSet, Placed, SetPlan
 from orchestrator.model import retirement, supervisor
 from orchestrator.model.deltas import Delta
 from orchestrator.model.facts import Daemon, DaemonType, Facts, HeldPort, Host
@@ -157,7 +157,7 @@ class HostSet:
     def _kept(self) -> Sequence[Placed]:
         return [placed for placed in self.wanted.present if placed not in self._extra]
 
-    def _removals(self) -> Iterator[Work]:
+    def _removals(self) -> Iterator[DaemonChange]:
         surplus = (
             f"{self.wanted.count} wanted, {pluralize(len(self.wanted.present), 'exists', 'exist')}"
         )
@@ -165,7 +165,7 @@ class HostSet:
             if host.reachable:
                 reason = self._eviction(host, daemon) or surplus
                 change = self._change(Action.REMOVE, daemon.id, host, reason)
-                yield Work(change=change, host=host.name, entry={"id": daemon.id})
+                yield DaemonChange(change=change, host=host.name, entry={"id": daemon.id})
 
     # Where new daemons go
 
@@ -276,8 +276,8 @@ class HostSet:
         subject = Subject(self.wanted.type, daemon_id)
         return Change(action=action, subject=subject, host=host.name, reason=reason)
 
-    def _work(self, change: Change, daemon_id: str, host: Host) -> Work:
-        return Work(change=change, host=host.name, entry=self.wanted.describe(daemon_id))
+    def _work(self, change: Change, daemon_id: str, host: Host) -> DaemonChange:
+        return DaemonChange(change=change, host=host.name, entry=self.wanted.describe(daemon_id))
 
     # Ports
 

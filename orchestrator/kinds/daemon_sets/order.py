@@ -8,7 +8,7 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from orchestrator.kinds.daemon_sets.wanted import DaemonSet, SetPlan, Work
+from orchestrator.kinds.daemon_sets.wanted import DaemonChange, DaemonSet, SetPlan
 from orchestrator.model import supervisor
 from orchestrator.model.facts import Daemon, Facts, Host
 from orchestrator.model.plan import Reason
@@ -26,7 +26,7 @@ class Member:
     daemon: Daemon
     down: bool
     outage: Reason | None
-    work: Work | None = None
+    work: DaemonChange | None = None
     restarts: bool = False
 
     @property
@@ -37,8 +37,8 @@ class Member:
 def plan(
     wanted: DaemonSet,
     members: Sequence[Member],
-    creations: Sequence[Work],
-    removals: Sequence[Work],
+    creations: Sequence[DaemonChange],
+    removals: Sequence[DaemonChange],
     unseen: Sequence[str] = (),
 ) -> SetPlan:
     """Put the changes in order. `unseen` has the ids of daemons on hosts that do not answer."""

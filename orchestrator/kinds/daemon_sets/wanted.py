@@ -37,7 +37,7 @@ class DaemonSet:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Work:
+class DaemonChange:
     """A change to one daemon. Its role runs on `host`, and gets `entry`."""
 
     change: Change
@@ -63,8 +63,8 @@ class SetPlan:
     - `ports_taken`: whether a daemon cannot get the ports of the manifest
     """
 
-    work: tuple[Work, ...] = ()
-    surplus: tuple[Work, ...] = ()
+    work: tuple[DaemonChange, ...] = ()
+    surplus: tuple[DaemonChange, ...] = ()
     restarts: bool = False
     later: tuple[Change, ...] = ()
     blocked: tuple[Reason, ...] = ()
@@ -80,7 +80,7 @@ class SetPlan:
         return tuple(work.change for work in (*self.work, *self.surplus))
 
 
-def host_variables(**lists: Iterable[Work]) -> dict[HostName, dict[str, Any]]:
+def host_variables(**lists: Iterable[DaemonChange]) -> dict[HostName, dict[str, Any]]:
     """Give each host its entries. Each keyword is the name of a role's variable."""
     variables: dict[HostName, dict[str, Any]] = {}
     for name, listed in lists.items():

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
-from orchestrator.kinds.daemon_sets.wanted import SetPlan, Work, host_variables
+from orchestrator.kinds.daemon_sets.wanted import DaemonChange, SetPlan, host_variables
 from orchestrator.kinds.mirror_daemons import daemons
 from orchestrator.kinds.mirror_daemons.spec import MirrorSpec, RbdMirrorSpec
 from orchestrator.kinds.mirroring.peers import daemon_reasons
@@ -50,7 +50,7 @@ def _refusal(child: Child[MirrorSpec], first: str) -> Reason:
 def _object_plan(kind: DaemonType, own: SetPlan, wanted_ids: Sequence[str] = ()) -> ObjectPlan:
     """Turn the plan of the set into input for the role. A daemon that moves keeps its user."""
 
-    def typed(listed: Iterable[Work]) -> Iterator[Work]:
+    def typed(listed: Iterable[DaemonChange]) -> Iterator[DaemonChange]:
         return (replace(work, entry={"type": str(kind), **work.entry}) for work in listed)
 
     users = sorted(
@@ -75,7 +75,7 @@ def plan_removal(kind: DaemonType, child: Child[MirrorSpec], facts: Facts) -> Ob
     """
     reason = f"{child.key.kind} {child.key.name} is deleted; this cluster stops mirroring"
     surplus = tuple(
-        Work(
+        DaemonChange(
             change=Change(
                 action=Action.REMOVE, subject=daemon.subject, host=host.name, reason=reason
             ),

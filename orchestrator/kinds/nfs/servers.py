@@ -12,7 +12,7 @@ from typing import Any
 from orchestrator.kinds import known, pod_daemons
 from orchestrator.kinds.daemon_sets import in_pods, on_hosts
 from orchestrator.kinds.daemon_sets.on_hosts import HostSet
-from orchestrator.kinds.daemon_sets.wanted import DaemonSet, SetPlan, Work, by_resource
+from orchestrator.kinds.daemon_sets.wanted import DaemonChange, DaemonSet, SetPlan, by_resource
 from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.model import names
 from orchestrator.model.facts import Daemon, DaemonType, Facts, HeldPort, Host
@@ -72,11 +72,11 @@ def settings(name: str, spec: NfsSpec, facts: Facts) -> dict[str, Any]:
     return {"cluster": name, **own, **({"remount": remount} if remount else {})}
 
 
-def removal(server_id: str, host: Host, reason: str) -> Work:
+def removal(server_id: str, host: Host, reason: str) -> DaemonChange:
     place = None if host.pods else host.name
     subject = Subject(NFS, server_id)
     change = Change(action=Action.REMOVE, subject=subject, host=place, reason=reason)
-    return Work(change=change, host=host.name, entry={"id": server_id})
+    return DaemonChange(change=change, host=host.name, entry={"id": server_id})
 
 
 def host_set(child: Child[NfsSpec], cluster: CephClusterSpec, facts: Facts) -> HostSet:

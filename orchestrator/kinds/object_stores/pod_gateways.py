@@ -11,7 +11,7 @@ from typing import Any
 
 from orchestrator.kinds import pod_daemons, takeover
 from orchestrator.kinds.daemon_sets import in_pods
-from orchestrator.kinds.daemon_sets.wanted import DaemonSet, Placed, SetPlan, Work
+from orchestrator.kinds.daemon_sets.wanted import DaemonChange, DaemonSet, Placed, SetPlan
 from orchestrator.kinds.object_stores import options
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.sites import Site
@@ -85,7 +85,9 @@ class PodGateways:
         reason = f"options {', '.join(names)}"
         change = Change(action=Action.UPDATE, subject=Subject(RGW, self._id), reason=reason)
         place = pod_daemons.ansible_host(self.facts)
-        return replace(plan, work=(Work(change=change, host=place, entry=self.entry(self._id)),))
+        return replace(
+            plan, work=(DaemonChange(change=change, host=place, entry=self.entry(self._id)),)
+        )
 
     @cached_property
     def settings(self) -> tuple[tuple[str, str, str], ...]:
