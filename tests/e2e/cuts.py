@@ -134,7 +134,7 @@ class Cutter:
         command = [str(BIN / "orchestrator"), "status", "-f", str(wanted), "-o", "json"]
         told = call(command, env=self.site.environment())
         if told.code:  # killed before it knew anything
-            assert "nothing is known of" in told.err, told.text
+            assert "nothing is known about" in told.err, told.text
             return
         for one in json.loads(told.out)["status"]["conditions"]:
             working = one["type"] == "Progressing" and one["status"] == "True"
