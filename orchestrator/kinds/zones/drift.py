@@ -13,6 +13,8 @@ from orchestrator.model.objects import Child, Objects
 from orchestrator.model.realms import Realm
 
 GONE = "it is gone from Ceph, so its gateways would not start again"
+REALM_GONE = f"{GONE}. Restart them after the run: until then they notice no new period"
+"""A gateway watches an object of the realm, and gives up for good when that is deleted."""
 
 
 def realm_in_ceph(name: str, facts: Facts) -> Realm | None:
@@ -24,7 +26,7 @@ def of_realm(child: Child[RealmSpec], wanted: Objects, facts: Facts) -> str:
     if realm is None:
         return ""
     if not realm.exists:
-        return GONE
+        return REALM_GONE
     # If several ask to be the default, each run would take it from the other.
     rivals = (*wanted.of(sites.REALM), *wanted.of("CephObjectStore"))
     alone = [rival.key for rival in rivals if rival.spec.default_realm] == [child.key]

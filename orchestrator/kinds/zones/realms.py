@@ -99,7 +99,7 @@ def changes_for(
         reason = why_new if stored.finished else "its last change is not finished"
         yield Change(action=Action.UPDATE, subject=subject, reason=reason)
     elif drifted:
-        action = Action.CREATE if drifted == drift.GONE else Action.UPDATE
+        action = Action.CREATE if drifted in {drift.GONE, drift.REALM_GONE} else Action.UPDATE
         yield Change(action=action, subject=subject, reason=drifted)
 
 

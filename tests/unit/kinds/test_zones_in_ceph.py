@@ -90,3 +90,7 @@ def test_sync_that_the_mons_switch_off_is_switched_on_in_ceph_conf(store, expect
     off = Setting(section=f"client.rgw.{store}.a", name="rgw_run_sync_thread", value="false")
     (variables,) = planned(DOCUMENTS, seen(config=(off,))).steps[0].hosts.values()
     assert variables["rgw_daemons"][0]["settings"].get(off.name) == expected
+
+
+def test_the_plan_says_that_gateways_of_a_restored_realm_need_a_restart():
+    assert "Restart them after the run" in str(planned(DOCUMENTS, facts(Realm(exists=False))))
