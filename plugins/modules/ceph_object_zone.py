@@ -348,7 +348,7 @@ def _without_root(module: AnsibleModule) -> dict[str, Any]:
     new = [f"{one['name']}: {noun} create" for noun in nouns for one in module.params[f"{noun}s"]]
     if new and not module.check_mode:
         missing = [one["name"] for one in module.params["zones"]]
-        failure = f"the pool {object_store_removal.ROOT} is not there"
+        failure = Failure(f"pool {object_store_removal.ROOT}", "it is not there")
         return commands.result_or_fail(module, [], [failure], missing=missing)
     return commands.result(new)
 
