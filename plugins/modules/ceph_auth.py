@@ -130,6 +130,7 @@ failures:
   returned: if single objects have failed
   type: list
   elements: dict
+  sample: [{object: user client.app, code: Failed, message: bad capability}]
 fsid:
   description: The cluster's fsid. It is empty in check mode if the cluster does not exist yet.
   returned: always

@@ -90,6 +90,7 @@ failures:
   returned: if single objects have failed
   type: list
   elements: dict
+  sample: [{object: bucket claim shop/photos, code: Failed, message: AccessDenied}]
 commands:
   description: What was done. In check mode it names the claims that would be worked on.
   returned: always

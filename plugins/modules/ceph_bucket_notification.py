@@ -151,6 +151,7 @@ failures:
   returned: if single objects have failed
   type: list
   elements: dict
+  sample: [{object: topic shop/uploads, code: Failed, message: AccessDenied}]
 commands:
   description: What was done, or would be done in check mode.
   returned: always

@@ -103,6 +103,7 @@ failures:
   returned: if single objects have failed
   type: list
   elements: dict
+  sample: [{object: filesystem files, code: Failed, message: timed out}]
 commands:
   description: What was done, or would be done in check mode.
   returned: always

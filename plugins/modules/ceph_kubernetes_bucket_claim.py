@@ -78,6 +78,7 @@ failures:
   returned: if single objects have failed
   type: list
   elements: dict
+  sample: [{object: bucket claim shop/photos, code: Failed, message: Forbidden}]
 commands:
   description: What was written. In check mode it names the claims that would be worked on.
   returned: always

@@ -69,6 +69,7 @@ failures:
   returned: if single objects have failed
   type: list
   elements: dict
+  sample: [{object: Secret rook-ceph-client-app, code: Failed, message: Forbidden}]
 written:
   description: Secrets that were written.
   returned: always

@@ -73,6 +73,7 @@ failures:
   returned: if single objects have failed
   type: list
   elements: dict
+  sample: [{object: Deployment ceph-cosi-driver, code: Failed, message: Forbidden}]
 objects:
   description: What was done, or would be done in check mode.
   returned: success

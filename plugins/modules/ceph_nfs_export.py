@@ -101,6 +101,7 @@ failures:
   returned: if single objects have failed
   type: list
   elements: dict
+  sample: [{object: export /files of shares, code: Failed, message: timed out}]
 commands:
   description: What was done, or would be done in check mode.
   returned: always

@@ -106,6 +106,7 @@ failures:
   returned: if single objects have failed
   type: list
   elements: dict
+  sample: [{object: object store s3, code: NotEmpty, message: "it is not empty: buckets: [a]"}]
 commands:
   description: What was done, or would be done in check mode.
   returned: always

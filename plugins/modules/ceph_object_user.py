@@ -153,6 +153,7 @@ failures:
   returned: if single objects have failed
   type: list
   elements: dict
+  sample: [{object: user alice of object store s3, code: Failed, message: timed out}]
 commands:
   description: What was done, or would be done in check mode.
   returned: always

@@ -182,6 +182,7 @@ failures:
   returned: if single objects have failed
   type: list
   elements: dict
+  sample: [{object: zone paris, code: Failed, message: timed out}]
 commands:
   description: What was done, or would be done in check mode.
   returned: always

@@ -153,6 +153,7 @@ failures:
   returned: if single objects have failed
   type: list
   elements: dict
+  sample: [{object: pool vms, code: NotEmpty, message: "it is not empty: 1 image (disk)"}]
 commands:
   description: What was done, or would be done in check mode.
   returned: always

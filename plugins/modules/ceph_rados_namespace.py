@@ -67,6 +67,7 @@ failures:
   returned: if single objects have failed
   type: list
   elements: dict
+  sample: [{object: namespace team of pool vms, code: Failed, message: timed out}]
 commands:
   description: What was done, or would be done in check mode.
   returned: always

@@ -69,6 +69,7 @@ failures:
   returned: if an order was refused
   type: list
   elements: dict
+  sample: [{object: osd/3, code: Refused, message: osd.3 is destroyed already}]
 commands:
   description: What was done, or would be done in check mode.
   returned: always

@@ -99,6 +99,7 @@ failures:
   returned: if single objects have failed
   type: list
   elements: dict
+  sample: [{object: group csi of filesystem files, code: Failed, message: timed out}]
 commands:
   description: What was done, or would be done in check mode.
   returned: always

@@ -26,6 +26,7 @@
     - name: Note the failures, which no_log has hidden
       ansible.builtin.set_fact:
         _mirroring_failures: "{{ ansible_failed_result.failures | default([]) }}"
+      when: ansible_failed_result is defined
 
     - name: Report what is not mirrored
       ansible.builtin.fail:
