@@ -52,7 +52,7 @@ def _rbd_mirror_reports(client: Client) -> bool:
 
 
 def _connect(client: Client) -> None:
-    Data(_Shell(client), SOURCE).write_file("note", "")
+    Data(_Shell(client), SOURCE).write_file("note", "first")
     if COPY not in client.sh(f"{MIRROR} peer_list {SOURCE}"):
         token = json.loads(client.sh(f"{MIRROR} peer_bootstrap create {COPY} client.mirror copy"))
         client.sh(f"{MIRROR} peer_bootstrap import {SOURCE} {token['token']}")

@@ -119,6 +119,7 @@ def test_a_deletion_removes_only_our_daemons():
 
 def test_a_daemon_whose_user_was_removed_is_repaired():
     seen = running(a=mirror("a"))
-    cluster = replace(seen.cluster, auth=(AuthEntity(entity="client.rbd-mirror.ab", caps={}),))
+    users = (AuthEntity(entity=name, caps={}) for name in ("client.admin", "client.rbd-mirror.ab"))
+    cluster = replace(seen.cluster, auth=tuple(users))
     plan = planned(replace(seen, cluster=cluster), child(count=1))
     assert lines(plan) == ["repair rbd-mirror.a store-a"]

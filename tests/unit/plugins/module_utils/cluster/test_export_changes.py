@@ -41,7 +41,7 @@ def test_the_former_export_comes_back_with_its_id(monkeypatch):
     mgr = RefusingMgr()
     moved = WANTED | {"path": "/smb", "state": "present", "take_over": False}
 
-    failures = list(Exports(mgr, "shares", check=False).keep([moved]))
+    failures = list(map(str, Exports(mgr, "shares", check=False).keep([moved])))
 
     assert failures == ["export /files of shares: earmark has already been set by smb"]
     assert [(export["export_id"], export["path"]) for export in mgr.exports] == [(1, "/")]
