@@ -39,7 +39,6 @@ START_SECONDS = 300.0
 
 _MDS_STATES = ("up:active", "up:standby", "up:standby-replay")
 _FRONTEND_FAILED = "failed initializing frontend"
-_RECLAIM_FAILED = "Unable to do reclaim_reset"
 
 
 @dataclass(frozen=True)
@@ -112,10 +111,6 @@ def _judge_ports(process: Process, listening: Sequence[HeldPort]) -> Verdict:
             return Verdict(why, stuck=_has_given_up(process, own))
         if problem := _probe(process, endpoint):
             return Verdict(problem)
-    if process.type == "nfs" and _RECLAIM_FAILED in _journal_of_start(process):
-        # After a power cut, an MDS can refuse to hand over the server's old session. Ganesha then
-        # drops the export and never tries again.
-        return Verdict("it has dropped an export, which an MDS refused at its start", stuck=True)
     return Verdict()
 
 

@@ -38,6 +38,11 @@ After=network-online.target time-sync.target ceph-mon.target ceph-osd.target cep
 [Service]
 RuntimeDirectory=ceph-nfs-{id}
 ExecStart=/usr/bin/{program} -F -f {conf} -p /run/ceph-nfs-{id}/pid -L STDERR -N {level}
+# After a power cut, an MDS refuses the first mount while it ends the server's old session. The
+# server then drops the export. It takes this signal when its start is over, and tries again.
+ExecStartPost=-/bin/sh -c 'until [ -s /run/ceph-nfs-{id}/pid ]; do kill -0 $MAINPID || exit; \
+sleep 0.2; done; sleep 0.5; kill -HUP $MAINPID'
+RestartForceExitStatus=SIGHUP
 ExecReload=/bin/kill -HUP $MAINPID
 Restart=on-failure
 RestartSec=10

@@ -3,6 +3,7 @@
 import copy
 import re
 from collections.abc import Iterator
+from functools import partial
 from typing import Any
 
 import pytest
@@ -170,9 +171,24 @@ def test_an_export_that_failed_to_load_is_not_served(served: SmallCluster) -> No
     wait_for_greeting(served)
 
 
-def test_one_run_after_a_power_cut_serves_the_exports(served: SmallCluster) -> None:
+def test_the_exports_come_back_after_a_power_cut(served: SmallCluster) -> None:
     hosts.vanish(Lab.at(served.site.folder), served.host)
     served.site.lab("start", served.host)
+
+    wait_for_greeting(served)
+
+    assert served.orchestrator("plan", documents=[FILESYSTEM, SMALLEST]).code == 0
+
+
+def test_one_run_repairs_a_server_that_does_not_try_again(served: SmallCluster) -> None:
+    """Pods do not, nor do the units that an earlier release has written."""
+    drop_in = f"/etc/systemd/system/{UNIT.removesuffix('.service')}.service.d/earlier.conf"
+    served.ssh(f"printf '[Service]\\nExecStartPost=\\n' > {drop_in}; sync")
+    hosts.vanish(Lab.at(served.site.folder), served.host)
+    served.site.lab("start", served.host)
+    read = partial(Client(served).read, "/files/greeting")
+    eventually(read, 200, good=lambda text: "NFS4ERR_NOENT" in text, pause=2)
+    served.ssh(f"rm {drop_in}; systemctl daemon-reload")
 
     served.run([FILESYSTEM, SMALLEST])
 

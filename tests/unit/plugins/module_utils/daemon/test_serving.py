@@ -142,16 +142,3 @@ def test_the_end_of_the_former_process_is_no_failed_start():
         return {"unit": serving.systemctl.parse(f"ActiveState={next(states)}")}
 
     assert serving.systemctl.wait_running(["unit"], 60, read) == {}
-
-
-@pytest.mark.parametrize(
-    ("journal", "stuck"),
-    [
-        ("reclaim_reset :FSAL :EVENT :start_reclaim failed: (-2) No such file", False),
-        ("create_export :FSAL :CRIT :Unable to do reclaim_reset for / : Operation not", True),
-    ],
-)
-def test_an_nfs_server_that_dropped_an_export_needs_a_restart(monkeypatch, journal, stuck):
-    monkeypatch.setattr(serving.systemctl, "journal_tail", lambda *_, **__: journal)
-    own = HeldPort(2049, "", "ganesha.nfsd", "nfs.shares.a")
-    assert serving.judge(serving.Process("nfs", "shares.a", "", 900), [own]).stuck is stuck
