@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator.model.facts import Filesystem
+from orchestrator.model.facts import AuthEntity, Filesystem
 from orchestrator.model.file_facts import AccessRule, Directory, Files, NfsCluster, NfsExport, Tree
 from tests.unit.kinds.nfs.test_nfs_planning import codes, lines, nfs, planned, served, with_view
 
@@ -65,6 +65,13 @@ def test_a_nested_export_of_somebody_else_without_its_mount_point_is_named():
     facts = seen({"/docs": STORED, "/docs/sub": nested}, directories={"/docs/sub": None})
     (notice,) = planned(facts, SHARES).notices
     assert "no server could start without the directory /docs/sub" in notice.message
+
+
+@pytest.mark.parametrize(("cap", "notes"), [("allow r", 1), ("allow rw path=/", 0), ("allow *", 0)])
+def test_a_user_that_can_no_longer_write_is_named(cap, notes):
+    user = AuthEntity(entity="nfs", caps={"mds": cap, "osd": "allow rw tag cephfs data=files"})
+    notices = planned(with_view(seen(), auth=(user,)), SHARES).notices
+    assert sum("ceph auth caps nfs" in notice.message for notice in notices) == notes
 
 
 def test_a_created_directory_is_named_while_it_is_empty():
