@@ -102,6 +102,8 @@ class Checklist:
         name, words = label(change), [_participle(change.action)]
         if change.differs:
             words[0] += f" ({deltas.text(change.differs)})"
+        elif change.action is Action.REPAIR and not daemons:
+            words[0] += f" ({change.reason})"
         if daemons:
             state = _SERVES.get(DaemonType(daemons[0].noun), "serves")
             words = [] if change.action in _STARTS else words

@@ -55,6 +55,11 @@ def test_a_mon_is_done_when_it_is_in_quorum():
     assert look(lines) == []
 
 
+def test_a_repair_says_what_was_wrong():
+    lines = run(replace(POOL, action=Action.REPAIR, reason="a schedule is gone"))
+    assert look(lines) == ["[1/1] pool images: repaired (a schedule is gone)"]
+
+
 def test_a_new_mon_does_not_wait_for_the_end_of_its_playbook():
     lines = run(MON, change(Action.CREATE, DaemonType.MON, "b"))
     mons = [{"name": "a", "in_quorum": True}, {"name": "b", "in_quorum": False}]
