@@ -28,6 +28,7 @@ class DirectoryCopy:
     - `waiting`: when the oldest snapshot after that one was taken
     - `written`: when the copy last changed
     - `foreign`: a snapshot that somebody has made at the peer
+    - `is_missing`: this cluster has no such directory
     """
 
     path: str
@@ -35,6 +36,7 @@ class DirectoryCopy:
     waiting: str = ""
     written: str = ""
     foreign: str = ""
+    is_missing: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

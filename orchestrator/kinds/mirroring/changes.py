@@ -136,7 +136,7 @@ def _images_refusal(target: Target, facts: Facts) -> tuple[Reason, ...]:
         f"the {target.subject} stays as it is: "
         f"{pluralize(count, 'image is', 'images are')} mirrored, and the peer would "
         "delete its copies. Keep it on with mode: image, and run `rbd mirror image disable` for "
-        "each image first"
+        "each image first. That deletes the image's copy too"
     )
     return (Reason(code="ImagesStillMirrored", message=text),) if count else ()
 

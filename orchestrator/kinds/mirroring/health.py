@@ -15,6 +15,8 @@ _AFTER_FAILOVER = (
     "But if the peer has taken over, that would overwrite its files: take it out of "
     "mirroring.peers instead"
 )
+_RESTART = "restart cephfs-mirror here"
+"""It can go on failing on a snapshot that is gone from the peer."""
 _UNDER_WAY = frozenset({"syncing", "starting_replay", "stopping_replay"})
 
 
@@ -111,6 +113,9 @@ def _directory_verdicts(filesystem: str, path: str, state: Mirrored) -> Iterator
         yield _of_copy(path, peer, state.checked, fails=_has_failures(uuid, state))
     if not state.daemons:
         yield _Verdict(Health.STUCK, "no cephfs-mirror runs. Add or repair a CephFilesystemMirror")
+    copies = (copy for peer in state.peers.values() for copy in peer.directories)
+    if any(copy.is_missing and copy.path == path for copy in copies):
+        yield _Verdict(Health.STUCK, "there is no such directory. Create it, or correct its path")
 
 
 def _of_copy(path: str, peer: Copies, checked: str, *, fails: bool) -> _Verdict:
@@ -118,12 +123,13 @@ def _of_copy(path: str, peer: Copies, checked: str, *, fails: bool) -> _Verdict:
     if copy is None:
         return _FINE
     if copy.foreign:
-        why = f"the peer has a snapshot of its own, {copy.foreign}. Remove it there"
-        return _Verdict(Health.STUCK, f"{why}. {_AFTER_FAILOVER}")
+        why = f"the peer has a snapshot of its own, {copy.foreign}"
+        return _Verdict(Health.STUCK, f"{why}. Remove it there, and {_RESTART}. {_AFTER_FAILOVER}")
     if not copy.waiting:
         return _FINE if copy.copied else _Verdict(Health.SYNCING, "it has no snapshot yet")
     if fails:
-        return _Verdict(Health.STUCK, "a snapshot waits, and cephfs-mirror fails. See its log")
+        why = "a snapshot waits, and cephfs-mirror fails"
+        return _Verdict(Health.STUCK, f"{why}. See its log, mend the cause, and {_RESTART}")
     # A directory may have to wait for its turn, so progress in any of them counts.
     moved = max(copy.waiting, *(other.written for other in peer.directories))
     idle = datetime.fromisoformat(checked) - datetime.fromisoformat(moved)

@@ -140,11 +140,22 @@ def directories(filesystem: str, paths: Sequence[str], access: Entry) -> Entry:
         with mirror_access.own_cluster() as here, mirror_access.mounted(here, filesystem) as files:
             own = mirror_source.identity(here.get_fsid(), files.get_fscid())
             taken = {path: _snapshot_times(files, path) for path in paths}
+            missing = [path for path in paths if not taken[path] and _lacks(files, path)]
         with mirror_access.mounted(peer, access["filesystem"]) as files:
             if mirror_source.source_of(files) != own:
                 text = "the peer's filesystem was made anew, or is no longer the copy of this one"
                 raise mirror_access.PeerError(UNMARKED, text)
-            return {"directories": [_compare(files, path, taken[path]) for path in paths]}
+            copies = [_compare(files, path, taken[path]) for path in paths]
+    return {"directories": [{**copy, "is_missing": copy["path"] in missing} for copy in copies]}
+
+
+def _lacks(files: Any, path: str) -> bool:  # noqa: ANN401 - no types
+    cephfs = mirror_access.binding("cephfs")
+    try:
+        files.closedir(files.opendir(path))
+    except (cephfs.ObjectNotFound, cephfs.NotDirectory):
+        return True
+    return False
 
 
 def _compare(peer: Any, path: str, taken: Mapping[bytes, float]) -> Entry:  # noqa: ANN401 - no types

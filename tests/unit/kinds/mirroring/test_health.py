@@ -74,6 +74,7 @@ def test_a_stuck_pool_is_a_note_that_blocks_nothing(there, code):
         ({"copied": EARLY}, 2, "OK"),
         ({}, 1, "Syncing"),
         ({"waiting": LATE}, 1, "Syncing"),
+        ({"is_missing": True}, 1, "Stuck"),
         ({"waiting": LATE}, 2, "Stuck"),
         ({"waiting": EARLY, "written": LATE}, 1, "Syncing"),
         ({"waiting": EARLY, "written": EARLY}, 1, "Stuck"),
