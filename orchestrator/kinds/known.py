@@ -8,7 +8,7 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Mapping, Sequence
 
 from orchestrator.model.derived import derived
-from orchestrator.model.facts import Cluster, Filesystem, Pool
+from orchestrator.model.facts import AuthEntity, Cluster, Filesystem, Pool
 
 
 @derived
@@ -21,6 +21,11 @@ def pools(cluster: Cluster | None) -> Mapping[str, Pool]:
 def filesystems(cluster: Cluster | None) -> Mapping[str, Filesystem]:
     """Return the filesystems by name."""
     return {one.name: one for one in cluster.filesystems or ()} if cluster else {}
+
+
+@derived
+def users_by_name(cluster: Cluster | None) -> Mapping[str, AuthEntity]:
+    return {user.entity: user for user in cluster.auth} if cluster else {}
 
 
 def users(prefix: str, cluster: Cluster | None) -> Sequence[str]:
@@ -41,7 +46,7 @@ def records(kind: str, cluster: Cluster | None) -> Mapping[str, str]:
 
 @derived
 def _sorted_users(cluster: Cluster | None) -> Sequence[str]:
-    return sorted(user.entity for user in cluster.auth) if cluster else ()
+    return sorted(users_by_name(cluster))
 
 
 @derived

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from typing import Any
 
-from orchestrator.kinds import takeover
+from orchestrator.kinds import known, takeover
 from orchestrator.kinds.clients import access, keyrings, rotation, rules, secrets
 from orchestrator.kinds.clients.keyrings import Files
 from orchestrator.kinds.clients.spec import ClientSpec
@@ -52,7 +52,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         return ObjectPlan(blocked=(UNKNOWN,))
     named = _name_counts(wanted)
     refused = {client.key: _refusal_text(client, named, facts.cluster) for client in clients}
-    users = _users(facts.cluster)
+    users = known.users_by_name(facts.cluster)
     allowed = (client for client in clients if not refused[client.key])
     found = {client.key: _plan_client(client, users, facts) for client in allowed}.items()
     due = [user for _, user in found if user.changes]
@@ -76,11 +76,6 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 @derived
 def _name_counts(wanted: Objects) -> Counter[str]:
     return Counter(access.ceph_user_name(one) for one in wanted.of(access.KIND) if not one.deleting)
-
-
-@derived
-def _users(cluster: Cluster | None) -> Mapping[str, AuthEntity]:
-    return {user.entity: user for user in cluster.auth} if cluster else {}
 
 
 def is_managed(user: AuthEntity, cluster: Cluster) -> bool:

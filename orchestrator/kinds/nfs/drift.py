@@ -104,9 +104,9 @@ class InCeph:
             for path, stored in self.exports.items()
             if stored.filesystem and any(rule.access == "rw" for rule in stored.rules)
         }
-        for user in self._cluster.auth if self._cluster else ():
+        for user in filter(None, map(known.users_by_name(self._cluster).get, writable)):
             caps = (user.caps.get(service, "") for service in ("mds", "osd"))
-            if user.entity in writable and not all("rw" in cap or "*" in cap for cap in caps):
+            if not all("rw" in cap or "*" in cap for cap in caps):
                 path, filesystem = writable[user.entity]
                 text = (
                     f"export {path} of {self._name} takes no writes once its server restarts, "
