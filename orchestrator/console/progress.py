@@ -53,6 +53,7 @@ class Plain:
         self._checklist = Checklist(clock)
         self._waiting: Reason | None = None
         self._check = False
+        self._failures: set[str] = set()
 
     def _say(self, line: str, style: str = "") -> None:
         del style
@@ -60,6 +61,7 @@ class Plain:
 
     def on_step(self, plan: Plan, step: Step) -> None:
         self._waiting = None
+        self._failures.clear()
         if not self._check:
             self._checklist.begin(plan, step)
         parts = (step_line(plan, step, check=self._check), self._checklist.time_left)
@@ -79,7 +81,10 @@ class Plain:
     def on_progress(self, progress: Progress) -> None:
         run = progress.playbook.removesuffix(".yml") + (" (check)" if self._check else "")
         if progress.message:
-            self._say(f"{run}: {progress.host}: {progress.kind}: {_headline(progress)}", "red")
+            failure = f"{run}: {progress.host}: {progress.kind}: {_headline(progress)}"
+            if failure not in self._failures:  # a playbook repeats at its end what it has rescued
+                self._say(failure, "red")
+            self._failures.add(failure)
         elif self._verbose and progress.kind == "task":
             self._say(f"{run}: {progress.task}", "dim")
         elif self._verbose and progress.changed:
@@ -91,6 +96,7 @@ class Plain:
     @contextmanager
     def showing(self, *, check: bool = False) -> Iterator[None]:
         self._check, self._waiting = check, None
+        self._failures.clear()
         lines = self._checklist = Checklist(self._clock)
         yield
         if names := wording.join_limited(lines.awaited, MOST_NAMES):

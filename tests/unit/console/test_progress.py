@@ -89,6 +89,17 @@ def terminal():
     return Terminal(console=Console(file=out, force_terminal=True, width=100)), out
 
 
+def test_a_failure_is_told_once_for_each_step():
+    view, out = terminal()
+
+    for _ in range(2):
+        view.on_step(Plan(), step(1))
+        view.on_progress(event("failed", host="store-2", message="busy"))
+        view.on_progress(event("failed", host="store-2", message="busy"))
+
+    assert out.getvalue().count("store-2: failed: busy") == 2
+
+
 def test_a_terminal_shows_the_step_and_what_failed():
     view, out = terminal()
 
