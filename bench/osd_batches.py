@@ -19,7 +19,7 @@ COUNTERS = {f"num_objects_of_{number}": 123_456 for number in range(135)}
 """They make the report of a placement group 4 kB long. In an idle Ceph 20 it has 2.5 kB."""
 
 ROUNDS = 3
-STOPPABLE = "ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.stoppable"
+STOPPABLE = "ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.osds.stoppable"
 
 
 class _Recording:

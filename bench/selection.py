@@ -3,7 +3,7 @@
 import time
 from types import MappingProxyType
 
-from orchestrator.model.decisions import State
+from orchestrator.model.disks.decisions import State
 from orchestrator.model.facts import Device, Facts, Host
 from orchestrator.model.manifest import parse_object
 from orchestrator.model.names import Fsid, HostName

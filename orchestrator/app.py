@@ -14,22 +14,23 @@ from pathlib import Path
 from typing import Any
 
 from orchestrator import planning, reconcile, signals, status
-from orchestrator.ansible import variables
+from orchestrator.ansible.arguments import variables
 from orchestrator.ansible.passwords import NONE, Passwords
 from orchestrator.ansible.processes import Processes
 from orchestrator.ansible.run import Runner
 from orchestrator.console.progress import ProgressView
 from orchestrator.converge import Patience, converge
 from orchestrator.kinds import leaving
-from orchestrator.model import device_report, endpoints
-from orchestrator.model.access import Access, Credentials, Granting, check_user_exists
-from orchestrator.model.device_report import Listing
+from orchestrator.model.applications.access import Access, Credentials, Granting, check_user_exists
+from orchestrator.model.daemons.placements import HostVerdict
+from orchestrator.model.disks import device_report
+from orchestrator.model.disks.device_report import Listing
 from orchestrator.model.facts import Facts
 from orchestrator.model.manifest import Manifest
+from orchestrator.model.mons import endpoints
 from orchestrator.model.names import ClusterKey, Fsid, HostName
 from orchestrator.model.objects import Child, Children, Objects
 from orchestrator.model.outcome import Outcome
-from orchestrator.model.placements import HostVerdict
 from orchestrator.model.plan import Plan, Step
 from orchestrator.model.spec import CephCluster
 from orchestrator.report.record import RunRecord, document

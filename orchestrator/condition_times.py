@@ -16,8 +16,9 @@ from datetime import datetime
 from enum import StrEnum
 from typing import Any
 
-from orchestrator.model import losses, redundancy, replication, wording
+from orchestrator.model.applications import losses, redundancy, replication
 from orchestrator.model.facts import Cluster
+from orchestrator.model.formats import wording
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.plan import Loss
 

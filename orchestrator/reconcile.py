@@ -12,15 +12,18 @@ from datetime import datetime, timedelta
 from typing import Any, Protocol
 
 from orchestrator import planner, planning, status
-from orchestrator.ansible import facts as answers
-from orchestrator.ansible import locking, variables
-from orchestrator.ansible.facts import Member
-from orchestrator.ansible.variables import Variables
+from orchestrator.ansible import locking
+from orchestrator.ansible.arguments import variables
+from orchestrator.ansible.arguments.variables import Variables
+from orchestrator.ansible.results import facts as answers
+from orchestrator.ansible.results.facts import Member
 from orchestrator.condition_times import Condition, timestamp
 from orchestrator.kinds import replicated
-from orchestrator.model import mon_outages, overview, refusal
-from orchestrator.model.decisions import Decision
+from orchestrator.model.daemons import overview
+from orchestrator.model.disks import refusal
+from orchestrator.model.disks.decisions import Decision
 from orchestrator.model.facts import Facts, Lock, Restarts, StoredIdentity
+from orchestrator.model.mons import mon_outages
 from orchestrator.model.names import ClusterKey, Fsid, HostName
 from orchestrator.model.objects import Children, Objects
 from orchestrator.model.outcome import Outcome

@@ -12,7 +12,7 @@ from contextlib import contextmanager, nullcontext
 from dataclasses import dataclass, replace
 from functools import partial
 
-from orchestrator.ansible.variables import Variables
+from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.app import Interruption, Workstation, create_recorder
 from orchestrator.console.progress import ProgressView
 from orchestrator.controller.lease import NAME, Lease

@@ -20,17 +20,12 @@ from jmespath.exceptions import JMESPathError
 
 from orchestrator import condition_times
 from orchestrator.condition_times import LONGEST_TEXT, Cause, Condition
-from orchestrator.model import (
-    device_report,
-    full_osds,
-    key_generations,
-    losses,
-    mgr_report,
-    mon_outages,
-    overview,
-)
-from orchestrator.model.decisions import Decision, State
+from orchestrator.model.applications import losses
+from orchestrator.model.daemons import key_generations, mgr_report, overview
+from orchestrator.model.disks import device_report, full_osds
+from orchestrator.model.disks.decisions import Decision, State
 from orchestrator.model.facts import Cluster, DaemonType, Facts
+from orchestrator.model.mons import mon_outages
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.plan import (
     AbsentStep,

@@ -9,9 +9,9 @@ from collections.abc import Iterator, Mapping
 
 from orchestrator.adoption import storage
 from orchestrator.adoption.documents import Document, Fields, parse, without_empty
-from orchestrator.model import endpoints
 from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.manifest import SpecError
+from orchestrator.model.mons import endpoints
 from orchestrator.planning.adoption import as_found, file_options
 from orchestrator.planning.config import config
 from orchestrator.planning.mgrs import modules

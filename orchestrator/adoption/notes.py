@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterator, Sequence
 from orchestrator.adoption import ceph_ansible, cluster_spec
 from orchestrator.adoption.documents import Document
 from orchestrator.model.facts import Cluster, Facts
-from orchestrator.model.wording import join_limited, pluralize
+from orchestrator.model.formats.wording import join_limited, pluralize
 from orchestrator.planning.adoption import file_options
 from orchestrator.planning.crush.crush_names import DECIDING
 

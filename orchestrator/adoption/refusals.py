@@ -4,8 +4,8 @@ from collections.abc import Iterator
 
 from orchestrator import planning
 from orchestrator.adoption import cluster_spec
-from orchestrator.model import endpoints
 from orchestrator.model.facts import Cluster, DaemonType, Facts, Host
+from orchestrator.model.mons import endpoints
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Reason
 from orchestrator.planning.adoption import as_found, file_options, whole_cluster

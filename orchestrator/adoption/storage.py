@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 
 from orchestrator.adoption.documents import Fields, without_empty
-from orchestrator.model import logical_volumes
+from orchestrator.model.disks import logical_volumes
 from orchestrator.model.facts import Cluster, Facts, Host
 
 

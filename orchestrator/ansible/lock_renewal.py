@@ -4,7 +4,7 @@ import threading
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
-from orchestrator.ansible.variables import Variables
+from orchestrator.ansible.arguments.variables import Variables
 
 PARTS = 3
 """How often the cluster lock is renewed during the time for which it is valid.

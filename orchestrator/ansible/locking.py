@@ -7,7 +7,7 @@ This module does no I/O.
 
 from dataclasses import replace
 
-from orchestrator.ansible.variables import Variables
+from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import HostName
 from orchestrator.model.owner import Owner

@@ -24,32 +24,21 @@ from typing import Any
 
 import ansible_runner
 
-from orchestrator.ansible import (
-    ansible_environment,
-    artifacts,
-    content,
-    error_messages,
-    inventory,
-    launcher,
-    lock_renewal,
-    private,
-    role_defaults,
-    secret_pipe,
-    ssh_keys,
-    unsafe,
-    variable_files,
-    workers,
-)
-from orchestrator.ansible.artifacts import Artifacts
-from orchestrator.ansible.events import Fold, Progress
-from orchestrator.ansible.facts import Member, fallback_reporting_host
-from orchestrator.ansible.inventory import InventoryError
-from orchestrator.ansible.late_hosts import LateHosts
+from orchestrator.ansible import ansible_environment, content, lock_renewal, private
+from orchestrator.ansible.arguments import role_defaults, unsafe, variable_files
+from orchestrator.ansible.arguments.variables import Variables, osd_query_variables
+from orchestrator.ansible.inventories import error_messages, inventory, ssh_keys
+from orchestrator.ansible.inventories.inventory import InventoryError
+from orchestrator.ansible.inventories.ssh_keys import write_key_files
+from orchestrator.ansible.launching import launcher, workers
 from orchestrator.ansible.passwords import NONE, Passwords
 from orchestrator.ansible.processes import TOKEN, Processes
-from orchestrator.ansible.progress_queue import report_in_background
-from orchestrator.ansible.ssh_keys import write_key_files
-from orchestrator.ansible.variables import Variables, osd_query_variables
+from orchestrator.ansible.results import artifacts, secret_pipe
+from orchestrator.ansible.results.artifacts import Artifacts
+from orchestrator.ansible.results.events import Fold, Progress
+from orchestrator.ansible.results.facts import Member, fallback_reporting_host
+from orchestrator.ansible.results.late_hosts import LateHosts
+from orchestrator.ansible.results.progress_queue import report_in_background
 from orchestrator.model import deltas
 from orchestrator.model.facts import NO_RESTARTS, Lock, Restarts
 from orchestrator.model.names import HostName

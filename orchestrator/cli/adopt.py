@@ -89,7 +89,7 @@ def _gather_facts(
     Nothing is saved in the state directory.
     """
     from orchestrator import app, reconcile
-    from orchestrator.ansible import facts as answers
+    from orchestrator.ansible.results import facts as answers
     from orchestrator.ansible.run import Runner
     from orchestrator.cli import reading
 

@@ -15,7 +15,7 @@ from orchestrator.cli.sources import Sources
 from orchestrator.console import credentials as printed
 
 if TYPE_CHECKING:
-    from orchestrator.model.access import Granting
+    from orchestrator.model.applications.access import Granting
     from orchestrator.model.manifest.kind import Kind
     from orchestrator.model.objects import Child, Children
 

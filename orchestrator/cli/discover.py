@@ -5,7 +5,7 @@ import os
 import click
 
 from orchestrator.cli import ending
-from orchestrator.model import durations
+from orchestrator.model.formats import durations
 
 WHOLE = "60m"
 

@@ -10,7 +10,7 @@ from pathlib import Path
 import click
 
 from orchestrator.cli import texts
-from orchestrator.model import wording
+from orchestrator.model.formats import wording
 from orchestrator.watching.fingerprints import VARIABLES
 
 _NAMED = 3

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, NoReturn
 import click
 
 from orchestrator.cli import ending, options
-from orchestrator.model.upgrade import ORDER, PAUSE_ANNOTATION
+from orchestrator.model.daemons.upgrade import ORDER, PAUSE_ANNOTATION
 
 if TYPE_CHECKING:
     from orchestrator.model.spec import CephCluster
@@ -88,7 +88,7 @@ def resume(target: options.Target) -> None:
 
 def _store_pause(target: options.Target, *, paused: bool, before: str = "") -> CephCluster:
     from orchestrator import reconcile
-    from orchestrator.ansible.variables import Variables
+    from orchestrator.ansible.arguments.variables import Variables
     from orchestrator.cli import reading, stations
     from orchestrator.model.facts import DaemonType
 

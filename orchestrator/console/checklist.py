@@ -8,8 +8,9 @@ from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import dataclass
 
 from orchestrator.console.upgrades import duration_text
-from orchestrator.model import deltas, overview
-from orchestrator.model.daemon_types import DaemonType
+from orchestrator.model import deltas
+from orchestrator.model.daemons import overview
+from orchestrator.model.daemons.daemon_types import DaemonType
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import (
     Action,

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
-    from orchestrator.model.access import Credentials
+    from orchestrator.model.applications.access import Credentials
 
 
 def as_text(credentials: Credentials) -> str:

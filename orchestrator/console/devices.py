@@ -11,9 +11,9 @@ from rich.table import Table
 from rich.text import Text
 
 from orchestrator.console import links
-from orchestrator.model import wording
-from orchestrator.model.decisions import State
-from orchestrator.model.device_report import Listing, device_entry
+from orchestrator.model.disks.decisions import State
+from orchestrator.model.disks.device_report import Listing, device_entry
+from orchestrator.model.formats import wording
 from orchestrator.model.plan import Reason
 
 STYLES = {State.OSD: "green", State.SELECTED: "cyan", State.SKIPPED: ""}

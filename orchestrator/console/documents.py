@@ -7,10 +7,10 @@ from typing import Any
 
 import yaml
 
-from orchestrator.ansible import variables
+from orchestrator.ansible.arguments import variables
 from orchestrator.console import links
+from orchestrator.model.daemons.upgrade import Upgrade
 from orchestrator.model.plan import Change, Plan, Reason, Step
-from orchestrator.model.upgrade import Upgrade
 from orchestrator.reconcile import Result
 
 # A subject and the hash of a daemon are texts with attributes.

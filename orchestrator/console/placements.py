@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Any
 
-from orchestrator.model.placements import HostVerdict
+from orchestrator.model.daemons.placements import HostVerdict
 
 
 def placements_text(verdicts: Sequence[HostVerdict]) -> str:

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 
 from orchestrator.console import links, upgrades
 from orchestrator.console.documents import playbook
-from orchestrator.model import wording
+from orchestrator.model.formats import wording
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.plan import Action, Change, Plan, Reason
 from orchestrator.model.subjects import Noun, Subject

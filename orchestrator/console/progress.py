@@ -5,11 +5,11 @@ from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from typing import Protocol
 
-from orchestrator.ansible.events import Progress
+from orchestrator.ansible.results.events import Progress
 from orchestrator.console.checklist import Checklist, label
 from orchestrator.console.documents import event_line, playbook
 from orchestrator.console.plans import reason_text, warning_lines
-from orchestrator.model import wording
+from orchestrator.model.formats import wording
 from orchestrator.model.plan import Plan, Reason, Step
 from orchestrator.reconcile import Result
 

@@ -9,7 +9,8 @@ from rich.console import Group, RenderableType
 from rich.table import Table
 from rich.text import Text
 
-from orchestrator.model import overview, wording
+from orchestrator.model.daemons import overview
+from orchestrator.model.formats import wording
 from orchestrator.model.names import ClusterKey
 
 HEALTH_STYLES = {"HEALTH_OK": "green", "HEALTH_WARN": "yellow", "HEALTH_ERR": "red"}

@@ -8,11 +8,11 @@ from rich.live import Live
 from rich.spinner import Spinner
 from rich.text import Text
 
-from orchestrator.ansible.events import Progress
+from orchestrator.ansible.results.events import Progress
 from orchestrator.console.plans import reason_text
 from orchestrator.console.progress import MOST_NAMES, Plain
 from orchestrator.console.upgrades import duration_text
-from orchestrator.model import wording
+from orchestrator.model.formats import wording
 from orchestrator.model.plan import Reason
 
 

@@ -5,9 +5,9 @@ Each stage shows its progress, and how long it took in the previous upgrade.
 
 from collections.abc import Iterator
 
-from orchestrator.model import wording
-from orchestrator.model.daemon_types import DaemonType
-from orchestrator.model.upgrade import Duration, Part, Upgrade
+from orchestrator.model.daemons.daemon_types import DaemonType
+from orchestrator.model.daemons.upgrade import Duration, Part, Upgrade
+from orchestrator.model.formats import wording
 
 SHOWN = 8
 MINUTE, HOUR = 60, 3600

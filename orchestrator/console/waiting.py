@@ -4,8 +4,8 @@ import threading
 from collections.abc import Callable
 from contextlib import AbstractContextManager, nullcontext
 
-from orchestrator.ansible.events import Progress
-from orchestrator.model import wording
+from orchestrator.ansible.results.events import Progress
+from orchestrator.model.formats import wording
 from orchestrator.model.plan import Plan, Reason, Step
 from orchestrator.reconcile import Result
 

@@ -7,12 +7,12 @@ The key may belong to a restricted Ceph user such as client.healthchecker.
 from collections.abc import Callable
 
 from orchestrator import status
-from orchestrator.ansible import facts as answers
+from orchestrator.ansible.results import facts as answers
 from orchestrator.condition_times import Condition
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.verdict import RESYNC_SECONDS, Ending, Verdict
-from orchestrator.model import mon_objects
 from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.mons import mon_objects
 from orchestrator.model.spec import CephCluster
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes.connection import CONFIG_MAP, SECRET, Connection, Kind

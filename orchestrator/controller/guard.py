@@ -8,9 +8,9 @@ from contextlib import AbstractContextManager
 from dataclasses import dataclass, field
 from typing import Any, Protocol
 
-from orchestrator.ansible import facts as answers
-from orchestrator.ansible.facts import Member
-from orchestrator.ansible.variables import Variables
+from orchestrator.ansible.arguments.variables import Variables
+from orchestrator.ansible.results import facts as answers
+from orchestrator.ansible.results.facts import Member
 from orchestrator.controller.tokens import Rights
 from orchestrator.model.facts import NO_RESTARTS, Facts, Restarts
 from orchestrator.model.names import ClusterKey

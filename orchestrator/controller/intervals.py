@@ -8,7 +8,7 @@ This module does no I/O.
 from collections.abc import Mapping
 from dataclasses import dataclass
 
-from orchestrator.model import durations
+from orchestrator.model.formats import durations
 from orchestrator.model.spec.health import HealthCheck
 
 STATUS_VARIABLE = "ROOK_CEPH_STATUS_CHECK_INTERVAL"

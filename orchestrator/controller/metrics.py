@@ -6,8 +6,8 @@ from functools import partial
 
 from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram, generate_latest
 
+from orchestrator.model.applications.replication import Health
 from orchestrator.model.names import ClusterKey
-from orchestrator.model.replication import Health
 
 HEALTH = {"HEALTH_OK": 0, "HEALTH_WARN": 1, "HEALTH_ERR": 2}
 """Maps each health state to a number, as Ceph's own metric ceph_health_status does."""

@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 import structlog
 
 from orchestrator import planning, status
-from orchestrator.ansible import facts as answers
+from orchestrator.ansible.results import facts as answers
 from orchestrator.controller.intervals import Intervals
 from orchestrator.controller.logs import log
 from orchestrator.controller.managed_cluster import ManagedCluster

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from orchestrator import planning
-from orchestrator.ansible import variables
+from orchestrator.ansible.arguments import variables
 from orchestrator.condition_times import timestamp
 from orchestrator.console.progress import ProgressView
 from orchestrator.controller.announcements import Tell, announce
@@ -20,7 +20,9 @@ from orchestrator.controller.verdict import RESYNC_SECONDS
 from orchestrator.kinds import dependents, replicated, states, upgrading
 from orchestrator.kinds import planning as beside
 from orchestrator.kinds.states import Phase, State
-from orchestrator.model import key_generations, losses, overview
+from orchestrator.model.applications import losses
+from orchestrator.model.applications.replication import Replication
+from orchestrator.model.daemons import key_generations, overview
 from orchestrator.model.derived import grouped
 from orchestrator.model.facts import Facts
 from orchestrator.model.manifest import SpecError, parse_object
@@ -28,7 +30,6 @@ from orchestrator.model.names import Fsid, ObjectKey
 from orchestrator.model.objects import Objects
 from orchestrator.model.outcome import Failure, Outcome, causes_of
 from orchestrator.model.plan import ObjectPlan, ObjectStep, Plan
-from orchestrator.model.replication import Replication
 from orchestrator.model.spec import CephCluster
 from orchestrator.planning import stretch
 from orchestrator.planning.keys import members

@@ -15,9 +15,9 @@ from orchestrator.kinds.mirroring.target import FILESYSTEM, POOL, Target
 from orchestrator.kinds.nfs import exports
 from orchestrator.kinds.nfs.drift import InCeph
 from orchestrator.kinds.notifications import records
-from orchestrator.model import wording
+from orchestrator.model.applications.file_facts import Files
 from orchestrator.model.facts import Facts
-from orchestrator.model.file_facts import Files
+from orchestrator.model.formats import wording
 from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Reason

@@ -11,7 +11,7 @@ from orchestrator.kinds.mirroring import changes as mirroring
 from orchestrator.kinds.pools import crush_roots
 from orchestrator.kinds.pools.placement_groups import Budget
 from orchestrator.kinds.table import CHILDREN
-from orchestrator.model import losses
+from orchestrator.model.applications import losses
 from orchestrator.model.derived import grouped
 from orchestrator.model.facts import Facts
 from orchestrator.model.manifest.kind import Kind

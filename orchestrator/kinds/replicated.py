@@ -6,12 +6,12 @@ from typing import Any
 
 from orchestrator import condition_times
 from orchestrator.kinds.table import CHILDREN
-from orchestrator.model import replication
+from orchestrator.model.applications import replication
+from orchestrator.model.applications.replication import Health, Replication
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Reason
-from orchestrator.model.replication import Health, Replication
 
 FIELD = "replication"
 

@@ -12,13 +12,13 @@ from typing import Any
 
 from orchestrator import condition_times
 from orchestrator.kinds.pools import owners
-from orchestrator.model import losses, redundancy, replication
+from orchestrator.model.applications import losses, redundancy, replication
+from orchestrator.model.applications.replication import Replication
 from orchestrator.model.facts import Facts
 from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.objects import Child
 from orchestrator.model.outcome import NOT_EMPTY, Cause, Failure, causes_of
 from orchestrator.model.plan import Change, Loss, ObjectPlan, Reason
-from orchestrator.model.replication import Replication
 
 READY = "Ready"
 DEPENDENTS = "DeletionIsBlocked"

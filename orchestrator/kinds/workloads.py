@@ -4,12 +4,12 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
 from orchestrator.kinds import pod_daemons
+from orchestrator.model.applications.workloads import Workload
 from orchestrator.model.derived import derived, grouped
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Children
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 from orchestrator.model.subjects import Noun, Subject
-from orchestrator.model.workloads import Workload
 from orchestrator.planning.options import records
 
 _WANTED = "workloads_wanted"

@@ -16,21 +16,21 @@ from typing import Annotated, Any
 from pydantic import Field
 
 from orchestrator.model.adoption import HostAdoption, RunningOption
-from orchestrator.model.daemon_types import (
+from orchestrator.model.applications.file_facts import Files
+from orchestrator.model.applications.mirroring import Mirrored
+from orchestrator.model.applications.realms import Realm
+from orchestrator.model.applications.store_contents import ObjectStores
+from orchestrator.model.applications.workloads import Workload
+from orchestrator.model.daemons.daemon_types import (
     DaemonType as DaemonType,  # noqa: PLC0414 - who reads facts has it from here
 )
-from orchestrator.model.file_facts import Files
-from orchestrator.model.mirroring import Mirrored
+from orchestrator.model.daemons.packages import Packages, Policy
+from orchestrator.model.daemons.supervisor import Supervised
+from orchestrator.model.daemons.upgrade import Upgrade
+from orchestrator.model.disks.volume_claims import VolumeClaim
 from orchestrator.model.names import DaemonName, Fsid, HostName, OsdId
-from orchestrator.model.packages import Packages, Policy
 from orchestrator.model.platform import Platform
-from orchestrator.model.realms import Realm
-from orchestrator.model.store_contents import ObjectStores
 from orchestrator.model.subjects import Subject
-from orchestrator.model.supervisor import Supervised
-from orchestrator.model.upgrade import Upgrade
-from orchestrator.model.volume_claims import VolumeClaim
-from orchestrator.model.workloads import Workload
 
 NO_FSID = Fsid("")
 

@@ -1,6 +1,6 @@
 """The data types for a plan: the steps to run in order, and the reasons why other work must wait.
 
-Each step is one run of a playbook. The module `orchestrator.ansible.variables` converts the fields
+Each step is one run of a playbook. `orchestrator.ansible.arguments` converts the fields
 of a step to Ansible variables.
 """
 
@@ -10,16 +10,16 @@ from enum import StrEnum
 from itertools import chain
 from typing import Any, TypeVar
 
-from orchestrator.model import endpoints
-from orchestrator.model.decisions import Decision, WantedDevice
+from orchestrator.model.daemons.packages import Order
+from orchestrator.model.daemons.resources import UNLIMITED, DaemonResources
+from orchestrator.model.daemons.upgrade import Upgrade
 from orchestrator.model.deltas import Delta
-from orchestrator.model.endpoints import Ports
+from orchestrator.model.disks.decisions import Decision, WantedDevice
 from orchestrator.model.facts import NO_RESTARTS, DaemonType, Restarts
+from orchestrator.model.mons import endpoints
+from orchestrator.model.mons.endpoints import Ports
 from orchestrator.model.names import Fsid, HostName, ObjectKey, OsdId
-from orchestrator.model.packages import Order
-from orchestrator.model.resources import UNLIMITED, DaemonResources
 from orchestrator.model.subjects import Subject
-from orchestrator.model.upgrade import Upgrade
 
 
 class Action(StrEnum):
@@ -48,7 +48,7 @@ class Action(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Loss:
-    """Something that our record knows and Ceph has lost. See `orchestrator.model.losses`.
+    """Something that our record knows and Ceph has lost. See `applications.losses`.
 
     - `owner`: the resource that it belongs to, as `Kind.label` names it
     - `cost`: what does not come back with it

@@ -3,7 +3,7 @@
 from enum import StrEnum
 from typing import Self
 
-from orchestrator.model.daemon_types import DaemonType
+from orchestrator.model.daemons.daemon_types import DaemonType
 
 
 class Noun(StrEnum):

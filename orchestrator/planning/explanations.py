@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator, Sequence
 
-from orchestrator.model import supervisor
+from orchestrator.model.daemons import supervisor
+from orchestrator.model.daemons.placements import HostVerdict, Standing
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.names import HostName
-from orchestrator.model.placements import HostVerdict, Standing
 from orchestrator.model.plan import Action, Plan
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.disks.survey import Survey

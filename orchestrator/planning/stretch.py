@@ -9,9 +9,9 @@ users have created any pools. New pools wait until stretch mode is on.
 from collections.abc import Iterator
 from dataclasses import replace
 
-from orchestrator.model import mon_zones
 from orchestrator.model.facts import Cluster, Facts
-from orchestrator.model.mon_zones import Zones
+from orchestrator.model.mons import mon_zones
+from orchestrator.model.mons.mon_zones import Zones
 from orchestrator.model.plan import Action, Change, ObjectStep, Plan, Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.subjects import Noun, Subject

@@ -9,9 +9,9 @@ import jinja2
 
 from orchestrator import __version__
 from orchestrator.console.explanations import explanations
-from orchestrator.model import wording
+from orchestrator.model.formats import wording
+from orchestrator.model.formats.wording import format_bytes
 from orchestrator.model.plan import Reason
-from orchestrator.model.wording import format_bytes
 from orchestrator.report import sections
 from orchestrator.report.cleaning import clean
 from orchestrator.report.record import Ending, RunRecord

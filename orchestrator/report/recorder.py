@@ -9,7 +9,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from orchestrator import __version__
-from orchestrator.ansible.events import Progress
+from orchestrator.ansible.results.events import Progress
 from orchestrator.console.progress import ProgressView
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Change, Plan, Reason, Step

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from orchestrator.model import wording
+from orchestrator.model.formats import wording
 from orchestrator.model.plan import Change
 from orchestrator.report.record import PlaybookRun, RunRecord, SeenHost
 from orchestrator.report.tasks import TaskResult, TaskState

@@ -11,7 +11,7 @@ from enum import StrEnum
 from pathlib import Path
 from typing import Any
 
-from orchestrator.ansible.events import Fold
+from orchestrator.ansible.results.events import Fold
 
 
 class TaskState(StrEnum):

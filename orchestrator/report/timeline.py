@@ -8,7 +8,7 @@ are only counted. This module does no I/O.
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from orchestrator.model import wording
+from orchestrator.model.formats import wording
 from orchestrator.report.tasks import TaskResult, TaskState
 
 AXIS = 1000.0

@@ -172,6 +172,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     cluster,
     commands,
     made_objects,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import (
     object_stores,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import Failure

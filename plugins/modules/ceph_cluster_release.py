@@ -47,8 +47,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     commands,
     intents,
     locks,
-    pools,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import pools
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping

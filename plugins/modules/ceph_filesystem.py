@@ -125,11 +125,13 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
     cluster,
     commands,
+    made_objects,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.cephfs import (
     filesystem_removal,
     filesystems,
-    made_objects,
-    pools,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import pools
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import (
     Failure,
     NotEmptyError,

@@ -96,7 +96,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.fail
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     api as kubernetes_api,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import bucket_claims
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
+    bucket_claims,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

@@ -80,21 +80,21 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
     api as kubernetes_api,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    client_conf as kubernetes_client_conf,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     cluster as kubernetes_cluster,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    csi_objects as kubernetes_csi_objects,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     identity as kubernetes_identity,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    mon as kubernetes_mon,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
+    client_conf as kubernetes_client_conf,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
+    csi_objects as kubernetes_csi_objects,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.identity import Mon
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    mon as kubernetes_mon,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence

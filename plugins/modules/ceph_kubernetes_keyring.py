@@ -94,10 +94,10 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
     cluster as kubernetes_cluster,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    csi as kubernetes_csi,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     identity as kubernetes_identity,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
+    csi as kubernetes_csi,
 )
 
 _KEPT = ("mon.", "client.admin", "client.crash", "client.ceph-exporter")

@@ -155,14 +155,20 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
     cluster,
     commands,
-    filesystem_removal,
     intents,
     key_rotation,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.cephfs import (
+    filesystem_removal,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirroring import (
     mirror_filesystems,
     mirror_pools,
     mirror_records,
     mirror_steps,
     mirror_tokens,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import (
     pool_removal,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import (

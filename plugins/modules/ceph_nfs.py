@@ -84,8 +84,10 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
     cluster,
     commands,
-    export_changes,
     made_objects,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.cephfs import (
+    export_changes,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.nfs import (
     ganesha_conf,

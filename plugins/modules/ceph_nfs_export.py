@@ -119,6 +119,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
     cluster,
     commands,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.cephfs import (
     export_changes,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import Failure

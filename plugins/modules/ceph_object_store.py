@@ -125,11 +125,13 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
     cluster,
     commands,
-    gateway_options,
     made_objects,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import pools
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import (
+    gateway_options,
     object_store_removal,
     object_stores,
-    pools,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import (
     Failure,

@@ -180,9 +180,13 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     cluster,
     commands,
     made_objects,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import (
+    pool_removal,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import (
     object_stores,
     object_users,
-    pool_removal,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import (
     Failure,

@@ -208,6 +208,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
     cluster,
     commands,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import (
     object_store_removal,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import Failure

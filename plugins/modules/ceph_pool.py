@@ -173,9 +173,11 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
     cluster,
     commands,
-    crush_text,
     earlier_values,
     made_objects,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import (
+    crush_text,
     pool_emptying,
     pool_records,
     pool_removal,

@@ -88,6 +88,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     cluster,
     commands,
     made_objects,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import (
     pool_emptying,
     pool_removal,
 )

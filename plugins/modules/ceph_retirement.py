@@ -92,6 +92,8 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
     cluster,
     commands,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.osds import (
     retirement_orders,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import Failure

@@ -119,8 +119,12 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     cluster,
     commands,
     made_objects,
-    pool_removal,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.cephfs import (
     subvolume_groups,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import (
+    pool_removal,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import (
     Failure,

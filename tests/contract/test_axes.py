@@ -43,6 +43,6 @@ def test_some_rule_asks_each_question(question):
     ],
 )
 def test_one_file_knows_units_and_installed_programs(knowledge):
-    hosts_table, our_own_unit = "model/daemon_names.py", "watching/systemd.py"
+    hosts_table, our_own_unit = "model/daemons/daemon_names.py", "watching/systemd.py"
 
-    assert files_with(knowledge) - {hosts_table, our_own_unit} == {"model/supervisor.py"}
+    assert files_with(knowledge) - {hosts_table, our_own_unit} == {"model/daemons/supervisor.py"}

@@ -10,12 +10,12 @@ import yaml
 
 from handbook import objects
 from orchestrator.kinds.table import READ
-from orchestrator.model import mon_outages
 from orchestrator.model.crd import crd, structural
 from orchestrator.model.crd.cluster import CEPH_CLUSTER
 from orchestrator.model.crd.status import Status
 from orchestrator.model.facts import Outage
 from orchestrator.model.manifest.kind import Kind
+from orchestrator.model.mons import mon_outages
 from tests import rook_fields
 from tests.contract.paths import ROOT
 

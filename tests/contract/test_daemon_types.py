@@ -6,7 +6,7 @@ import pytest
 import yaml
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
 
-from orchestrator.model.daemon_types import DaemonType
+from orchestrator.model.daemons.daemon_types import DaemonType
 from tests.contract.paths import ROOT
 
 

@@ -5,7 +5,7 @@ from typing import Any
 
 import yaml
 
-from orchestrator.ansible.facts import parse_cluster, parse_host
+from orchestrator.ansible.results.facts import parse_cluster, parse_host
 from orchestrator.model.facts import DaemonType
 from orchestrator.model.names import HostName
 from tests.contract.paths import ROOT

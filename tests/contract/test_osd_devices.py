@@ -4,7 +4,7 @@ from dataclasses import MISSING, fields
 
 import yaml
 
-from orchestrator.model.decisions import Mode, WantedDevice
+from orchestrator.model.disks.decisions import Mode, WantedDevice
 from orchestrator.model.names import OsdId
 from tests.contract.paths import ROOT
 

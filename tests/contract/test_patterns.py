@@ -6,18 +6,20 @@ Python's `re` holds the interpreter's lock, so one slow match stops all threads 
 import pytest
 
 from orchestrator.adoption import ceph_ansible
-from orchestrator.ansible import packages
-from orchestrator.model.manifest import key_store_rules
+from orchestrator.ansible.arguments import packages
+from orchestrator.model.manifest.checks import key_store_rules
 from tests.contract import pattern_uses
 from tests.contract.backtracking import slow_text
 
 CONF_RECORD = "plugins/module_utils/conf/conf_record.py"
 COMPUTED = {
     "orchestrator/adoption/ceph_ansible.py": {"pattern": ceph_ansible.MEANINGS},
-    "orchestrator/ansible/packages.py": {"pattern": [row[0] for row in packages._FIELDS.values()]},
+    "orchestrator/ansible/arguments/packages.py": {
+        "pattern": [row[0] for row in packages._FIELDS.values()]
+    },
     # A tenant's pattern is only compiled. RE2 applies the device filters of users.
     "orchestrator/kinds/notifications/rules.py": {"narrow.encode()": []},
-    "orchestrator/model/manifest/key_store_rules.py": {
+    "orchestrator/model/manifest/checks/key_store_rules.py": {
         "pattern": [row[0] for row in key_store_rules._FORMS.values()]
     },
     # Each call of `matching` is a use of its own.

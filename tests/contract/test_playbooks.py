@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 import yaml
 
-from orchestrator.ansible.variables import TARGETS_OF
+from orchestrator.ansible.arguments.variables import TARGETS_OF
 from orchestrator.planning.joined_steps import ORDER
 from tests.contract.paths import ROOT
 

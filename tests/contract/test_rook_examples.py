@@ -8,7 +8,9 @@ import pytest
 import yaml
 
 from orchestrator.model import manifest
-from orchestrator.model.manifest import fields, nodes, validation
+from orchestrator.model.manifest import validation
+from orchestrator.model.manifest.mistakes import fields
+from orchestrator.model.manifest.text import nodes
 from orchestrator.model.spec import CephClusterSpec
 from tests import rook_examples, rook_fields
 

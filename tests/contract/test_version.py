@@ -4,7 +4,7 @@ import re
 import tomllib
 
 import yaml
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
     versions as kubernetes_versions,
 )
 

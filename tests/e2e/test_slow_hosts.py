@@ -10,13 +10,13 @@ import yaml
 from lab import labs, podman
 from lab.settings import Lab
 from orchestrator.ansible import run
-from orchestrator.ansible.facts import build_facts
+from orchestrator.ansible.results.facts import build_facts
 from orchestrator.model.names import HostName
 from tests.e2e.site import Site, thrown_away
 from tests.waiting import eventually
 
 if TYPE_CHECKING:
-    from orchestrator.ansible.events import Progress
+    from orchestrator.ansible.results.events import Progress
 
 pytestmark = pytest.mark.long
 

@@ -3,8 +3,8 @@
 import os
 import signal
 
-from orchestrator.ansible.events import Progress
-from orchestrator.ansible.inventory import InventoryError
+from orchestrator.ansible.inventories.inventory import InventoryError
+from orchestrator.ansible.results.events import Progress
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.outcome import Failure, Outcome
 from orchestrator.stores import files

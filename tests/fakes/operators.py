@@ -13,9 +13,9 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
-from orchestrator.ansible.facts import Member
+from orchestrator.ansible.arguments.variables import Variables
+from orchestrator.ansible.results.facts import Member
 from orchestrator.ansible.run import Callbacks
-from orchestrator.ansible.variables import Variables
 from orchestrator.model.facts import NO_RESTARTS, Restarts
 from orchestrator.model.outcome import Outcome
 from orchestrator.stores.kubernetes.clusters import OneCluster

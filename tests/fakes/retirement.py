@@ -3,9 +3,9 @@
 from dataclasses import replace
 
 from orchestrator import planning
+from orchestrator.model.disks.retirement import DESTROYED, OsdGoal
 from orchestrator.model.facts import CrushRule, Pool, RequestState
 from orchestrator.model.plan import ConfigStep
-from orchestrator.model.retirement import DESTROYED, OsdGoal
 from orchestrator.planning.retirement import osd_requests
 from tests.fakes import facts
 

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from orchestrator.model.decisions import Decision, State
+from orchestrator.model.disks.decisions import Decision, State
 from orchestrator.model.facts import Device, Host
 from orchestrator.planning.disks import selection, storage_nodes
 from orchestrator.planning.disks.selectors import Selector

@@ -13,10 +13,11 @@ import pytest
 import yaml
 
 from orchestrator import planning, status
-from orchestrator.ansible import facts as answers
-from orchestrator.ansible import inventory, variables
-from orchestrator.ansible.facts import Member
-from orchestrator.ansible.host_labels import taints
+from orchestrator.ansible.arguments import variables
+from orchestrator.ansible.inventories import inventory
+from orchestrator.ansible.inventories.host_labels import taints
+from orchestrator.ansible.results import facts as answers
+from orchestrator.ansible.results.facts import Member
 from orchestrator.console.documents import dumps
 from orchestrator.console.placements import placements_text
 from orchestrator.console.plans import plan_text

@@ -14,12 +14,14 @@ from pathlib import Path
 
 import pytest
 
-from orchestrator.ansible import artifacts, content, patches, private
-from orchestrator.ansible.events import Progress
-from orchestrator.ansible.facts import build_facts
-from orchestrator.ansible.inventory import InventoryError
+from orchestrator.ansible import content, private
+from orchestrator.ansible.arguments.variables import Variables
+from orchestrator.ansible.inventories.inventory import InventoryError
+from orchestrator.ansible.launching import patches
+from orchestrator.ansible.results import artifacts
+from orchestrator.ansible.results.events import Progress
+from orchestrator.ansible.results.facts import build_facts
 from orchestrator.ansible.run import Order, Runner
-from orchestrator.ansible.variables import Variables
 from orchestrator.model.names import HostName
 from orchestrator.report import tasks
 

@@ -7,7 +7,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from orchestrator.ansible import content, patches
+from orchestrator.ansible import content
+from orchestrator.ansible.launching import patches
 from orchestrator.ansible.run import Order, Runner
 
 pytestmark = [

@@ -6,9 +6,9 @@ from pathlib import Path
 from typing import Any
 
 from lab.kubernetes.plane import ControlPlane
+from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.ansible.kubernetes import inventory
 from orchestrator.ansible.run import Order, Runner
-from orchestrator.ansible.variables import Variables
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Outcome
 

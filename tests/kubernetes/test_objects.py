@@ -8,9 +8,6 @@ from typing import Any
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    absence as kubernetes_absence,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     api as kubernetes_api,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
@@ -23,10 +20,13 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
     desired as kubernetes_desired,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    drift as kubernetes_drift,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     identity as kubernetes_identity,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
+    absence as kubernetes_absence,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
+    drift as kubernetes_drift,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import (
     ceph_kubernetes_daemon,

@@ -22,7 +22,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.views impor
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_kubernetes_daemon
 
 from lab.kubernetes.plane import ControlPlane
-from orchestrator.ansible.facts import Member, build_facts
+from orchestrator.ansible.results.facts import Member, build_facts
 from orchestrator.model.facts import Facts, Osd
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.outcome import Outcome

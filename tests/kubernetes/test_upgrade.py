@@ -19,7 +19,7 @@ from click.testing import CliRunner
 from lab.kubernetes import demo, operator_image
 from lab.kubernetes import pods as images
 from orchestrator.cli import cli
-from orchestrator.model.upgrade import TIMES_PREFIX
+from orchestrator.model.daemons.upgrade import TIMES_PREFIX
 from tests.applications import use, witness
 from tests.kubernetes.deletion import CONFIRMED, apply, delete, gone, manifest, pods, until_gone
 from tests.kubernetes.served import (

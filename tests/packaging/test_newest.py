@@ -12,7 +12,8 @@ from typing import Any
 import pytest
 
 from lab import images, podman
-from orchestrator.ansible import content, launcher, patches
+from orchestrator.ansible import content
+from orchestrator.ansible.launching import launcher, patches
 from tests.packaging.conftest import BIN, BOOKS, call
 
 pytestmark = [pytest.mark.packaging, pytest.mark.timeout(600)]

@@ -8,7 +8,7 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from orchestrator import planning, status
-from orchestrator.ansible import facts as answers
+from orchestrator.ansible.results import facts as answers
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.plan import Plan

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import stoppable
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.osds import stoppable
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

@@ -5,7 +5,7 @@ from dataclasses import replace
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from orchestrator.model.decisions import Decision, Mode, State
+from orchestrator.model.disks.decisions import Decision, Mode, State
 from orchestrator.model.facts import Device, OsdLabel
 from orchestrator.model.names import OsdId
 from tests.fakes import facts

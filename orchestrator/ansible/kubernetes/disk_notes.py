@@ -11,9 +11,9 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from orchestrator import planning
-from orchestrator.ansible import facts as answers
 from orchestrator.ansible.kubernetes import disk_selection, jobs, nodes
 from orchestrator.ansible.kubernetes.discovery import Discovered
+from orchestrator.ansible.results import facts as answers
 from orchestrator.model.facts import DaemonType, Host
 from orchestrator.model.manifest import parse_object
 from orchestrator.model.names import HostName

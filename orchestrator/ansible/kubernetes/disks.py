@@ -11,7 +11,8 @@ from orchestrator.ansible.kubernetes.api import Api
 from orchestrator.ansible.kubernetes.discovery import Discovered
 from orchestrator.ansible.kubernetes.disk_notes import Basis, Note
 from orchestrator.ansible.kubernetes.jobs import Purpose
-from orchestrator.model import kube_names, ownership
+from orchestrator.model import ownership
+from orchestrator.model.formats import kube_names
 from orchestrator.model.names import HostName
 from orchestrator.model.operator_settings import OperatorSettings
 from orchestrator.stores import StoreError

@@ -13,8 +13,8 @@ import sys
 from collections.abc import Mapping
 from typing import Any
 
-from orchestrator.ansible.inventory import TARGETS
-from orchestrator.ansible.variables import Variables
+from orchestrator.ansible.arguments.variables import Variables
+from orchestrator.ansible.inventories.inventory import TARGETS
 from orchestrator.model.names import HostName
 
 OPERATOR = HostName("the-operator")

@@ -11,7 +11,8 @@ from orchestrator.ansible.kubernetes import disk_notes, jobs, mon_folders, repor
 from orchestrator.ansible.kubernetes.api import Api
 from orchestrator.ansible.kubernetes.disks import Disks
 from orchestrator.ansible.kubernetes.nodes import Node
-from orchestrator.model import consent, mon_objects
+from orchestrator.model import consent
+from orchestrator.model.mons import mon_objects
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Outcome
 

@@ -14,7 +14,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from orchestrator.ansible.facts import Member
+from orchestrator.ansible.results.facts import Member
 from orchestrator.model.facts import Taint
 from orchestrator.model.names import HostName
 from orchestrator.model.operator_settings import OperatorSettings

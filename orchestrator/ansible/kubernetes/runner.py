@@ -12,9 +12,8 @@ from dataclasses import asdict, replace
 from pathlib import Path
 from typing import Any
 
-from orchestrator.ansible import facts as answers
 from orchestrator.ansible import private
-from orchestrator.ansible.facts import Member
+from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.ansible.kubernetes import (
     disk_notes,
     inventory,
@@ -32,6 +31,8 @@ from orchestrator.ansible.kubernetes.mon_search import MonData, MonSearch, recor
 from orchestrator.ansible.kubernetes.reports import LOOK
 from orchestrator.ansible.kubernetes.versions import Detector
 from orchestrator.ansible.processes import Processes
+from orchestrator.ansible.results import facts as answers
+from orchestrator.ansible.results.facts import Member
 from orchestrator.ansible.run import (
     Callbacks,
     OnProgress,
@@ -40,9 +41,8 @@ from orchestrator.ansible.run import (
     fork_count,
     silent_callbacks,
 )
-from orchestrator.ansible.variables import Variables
-from orchestrator.model import mon_objects
 from orchestrator.model.facts import NO_RESTARTS, Restarts
+from orchestrator.model.mons import mon_objects
 from orchestrator.model.names import HostName
 from orchestrator.model.operator_settings import OperatorSettings
 from orchestrator.model.outcome import Failure, Outcome

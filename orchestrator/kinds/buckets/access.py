@@ -3,7 +3,7 @@
 from orchestrator.kinds.buckets import bindings, delivery
 from orchestrator.kinds.buckets.bindings import Claim
 from orchestrator.kinds.object_stores import found_gateways
-from orchestrator.model.access import Access
+from orchestrator.model.applications.access import Access
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Objects
 

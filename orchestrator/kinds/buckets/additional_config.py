@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 
 from orchestrator.kinds.buckets import lifecycle
-from orchestrator.model import quantities
+from orchestrator.model.formats import quantities
 from orchestrator.planning.options.records import config_hash
 
 OWNER = "bucketOwner"

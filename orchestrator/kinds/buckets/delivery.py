@@ -11,7 +11,7 @@ from typing import Any
 
 from orchestrator.kinds.buckets import additional_config, names
 from orchestrator.kinds.buckets.bindings import Binding, Claim, context_of
-from orchestrator.model.daemon_types import DaemonType
+from orchestrator.model.daemons.daemon_types import DaemonType
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Action, Change, Reason

@@ -11,9 +11,9 @@ from typing import Any
 from orchestrator.kinds.buckets import additional_config, bindings, names
 from orchestrator.kinds.buckets.bindings import Binding, Claim
 from orchestrator.kinds.object_stores import contents
+from orchestrator.model.applications.store_contents import Bucket, User
 from orchestrator.model.derived import derived, grouped
 from orchestrator.model.facts import Facts
-from orchestrator.model.store_contents import Bucket, User
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -7,8 +7,8 @@ from orchestrator.kinds.buckets import additional_config, names
 from orchestrator.kinds.buckets.context import BucketClass, Context
 from orchestrator.kinds.buckets.spec import ClaimSpec
 from orchestrator.model import operator_settings
-from orchestrator.model.manifest.fields import suggest_name
-from orchestrator.model.manifest.problems import Finding
+from orchestrator.model.manifest.mistakes.fields import suggest_name
+from orchestrator.model.manifest.mistakes.problems import Finding
 from orchestrator.model.objects import Child
 
 _CLASS = ("spec", "storageClassName")

@@ -4,7 +4,7 @@ import re
 from typing import Any
 
 from orchestrator.kinds.clients.spec import ClientSpec
-from orchestrator.model.access import Access
+from orchestrator.model.applications.access import Access
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 

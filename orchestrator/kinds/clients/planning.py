@@ -13,7 +13,7 @@ from orchestrator.kinds import known, takeover
 from orchestrator.kinds.clients import access, keyrings, rotation, rules, secrets
 from orchestrator.kinds.clients.keyrings import Files
 from orchestrator.kinds.clients.spec import ClientSpec
-from orchestrator.model import losses
+from orchestrator.model.applications import losses
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import AuthEntity, Cluster, Facts
 from orchestrator.model.names import HostName

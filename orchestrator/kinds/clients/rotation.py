@@ -6,7 +6,7 @@ from typing import Any
 
 from orchestrator.kinds.clients import access, keyrings
 from orchestrator.kinds.clients.spec import ClientSpec
-from orchestrator.model import key_generations
+from orchestrator.model.daemons import key_generations
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, Reason

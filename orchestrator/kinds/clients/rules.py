@@ -8,9 +8,9 @@ from collections.abc import Iterator
 from typing import Any
 
 from orchestrator.kinds.clients.spec import ClientSpec
-from orchestrator.model import kube_names
-from orchestrator.model.manifest.problems import Finding
-from orchestrator.model.manifest.rule import Rule
+from orchestrator.model.formats import kube_names
+from orchestrator.model.manifest.checks.rule import Rule
+from orchestrator.model.manifest.mistakes.problems import Finding
 from orchestrator.planning.users import caps
 
 SERVICES = ("mds", "mgr", "mon", "osd")

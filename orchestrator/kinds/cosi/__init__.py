@@ -3,9 +3,9 @@
 from orchestrator.kinds import workloads
 from orchestrator.kinds.cosi import planning
 from orchestrator.kinds.cosi.spec import CosiDriverSpec, CosiDriverStatus
-from orchestrator.model.manifest import resource_rules
+from orchestrator.model.manifest.checks import resource_rules
+from orchestrator.model.manifest.checks.rule import Rule
 from orchestrator.model.manifest.kind import AGE, PHASE, Kind
-from orchestrator.model.manifest.rule import Rule
 from orchestrator.model.manifest.support import FieldEffects
 
 _FIELDS = ("deploymentStrategy", "image", "objectProvisionerImage", "placement", "resources")

@@ -7,14 +7,15 @@ from functools import cached_property
 from orchestrator.kinds import known
 from orchestrator.kinds.daemon_sets import order, ports
 from orchestrator.kinds.daemon_sets.wanted import DaemonChange, DaemonSet, Placed, SetPlan
-from orchestrator.model import retirement, supervisor
+from orchestrator.model.daemons import supervisor
 from orchestrator.model.deltas import Delta
+from orchestrator.model.disks import retirement
 from orchestrator.model.facts import Daemon, DaemonType, Facts, HeldPort, Host
+from orchestrator.model.formats.wording import pluralize
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.kube import Placement
 from orchestrator.model.subjects import Subject
-from orchestrator.model.wording import pluralize
 from orchestrator.planning import firewall
 from orchestrator.planning.daemons.daemon_repair import Repair, needed_repair
 from orchestrator.planning.mons import mon_members

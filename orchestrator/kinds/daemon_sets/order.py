@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from orchestrator.kinds.daemon_sets.wanted import DaemonChange, DaemonSet, SetPlan
-from orchestrator.model import supervisor
+from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import Daemon, Facts, Host
 from orchestrator.model.plan import Reason
 

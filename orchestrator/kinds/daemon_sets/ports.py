@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
-from orchestrator.model import supervisor
+from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import DaemonType, Facts, HeldPort, Host
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Reason

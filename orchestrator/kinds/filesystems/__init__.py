@@ -13,7 +13,7 @@ from orchestrator.kinds.filesystems import (
 from orchestrator.kinds.filesystems.spec import FilesystemSpec
 from orchestrator.kinds.filesystems.status import FilesystemStatus
 from orchestrator.kinds.mirroring import peers, reported
-from orchestrator.model import key_generations
+from orchestrator.model.daemons import key_generations
 from orchestrator.model.manifest.kind import AGE, PHASE, Column, Kind
 
 FILESYSTEM = Kind(

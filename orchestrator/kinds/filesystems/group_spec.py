@@ -6,8 +6,8 @@ from typing import Annotated
 from pydantic import Field
 
 from orchestrator.model.crd.status import Condition
-from orchestrator.model.manifest.problems import Finding
-from orchestrator.model.manifest.rule import Rule
+from orchestrator.model.manifest.checks.rule import Rule
+from orchestrator.model.manifest.mistakes.problems import Finding
 from orchestrator.model.spec.base import Int64, Quantity, Section, matching
 
 _CLUSTER_ID = matching(

@@ -10,11 +10,12 @@ from typing import Any
 from orchestrator.kinds import known, takeover
 from orchestrator.kinds.filesystems import planning
 from orchestrator.kinds.filesystems.group_spec import GroupSpec
-from orchestrator.model import client_profiles, losses, quantities, wording
-from orchestrator.model.client_profiles import ClientProfile
+from orchestrator.model.applications import client_profiles, losses
+from orchestrator.model.applications.client_profiles import ClientProfile
+from orchestrator.model.applications.file_facts import SubvolumeGroup, Tree
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Facts
-from orchestrator.model.file_facts import SubvolumeGroup, Tree
+from orchestrator.model.formats import quantities, wording
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 from orchestrator.model.subjects import Noun, Subject

@@ -13,9 +13,9 @@ from orchestrator.kinds.daemon_sets.on_hosts import HostSet
 from orchestrator.kinds.daemon_sets.wanted import DaemonSet, SetPlan, by_resource
 from orchestrator.kinds.filesystems.spec import FilesystemSpec
 from orchestrator.model import names
+from orchestrator.model.daemons.resources import DaemonResources
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Filesystem, Host
 from orchestrator.model.plan import Reason
-from orchestrator.model.resources import DaemonResources
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.daemons.daemon_repair import did_not_come_back
 from orchestrator.planning.options import option_values, resources

@@ -10,11 +10,11 @@ from orchestrator.kinds.filesystems import snapshots
 from orchestrator.kinds.filesystems.spec import FilesystemMirroring, FilesystemSpec
 from orchestrator.kinds.mirroring import changes, health, peers, reported, tokens
 from orchestrator.kinds.mirroring.target import FILESYSTEM, Target
-from orchestrator.model.access import Access
+from orchestrator.model.applications.access import Access
+from orchestrator.model.applications.replication import Replication
 from orchestrator.model.facts import Facts, MgrModules
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
-from orchestrator.model.replication import Replication
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.mgrs import failed_modules
 from orchestrator.planning.mgrs import modules as mgr_modules

@@ -10,10 +10,10 @@ from orchestrator.kinds.filesystems import snapshots
 from orchestrator.kinds.filesystems.spec import FilesystemMirroring, FilesystemSpec, NamedPool
 from orchestrator.kinds.pools import rules as pools
 from orchestrator.kinds.pools.spec import StatusCheck
-from orchestrator.model.daemon_types import DaemonType
-from orchestrator.model.manifest import resource_rules
-from orchestrator.model.manifest.problems import Finding, Path
-from orchestrator.model.manifest.rule import Rule
+from orchestrator.model.daemons.daemon_types import DaemonType
+from orchestrator.model.manifest.checks import resource_rules
+from orchestrator.model.manifest.checks.rule import Rule
+from orchestrator.model.manifest.mistakes.problems import Finding, Path
 from orchestrator.model.spec import CephClusterSpec
 
 

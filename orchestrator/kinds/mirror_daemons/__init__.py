@@ -6,11 +6,11 @@ from functools import partial
 from orchestrator.kinds.mirror_daemons import planning
 from orchestrator.kinds.mirror_daemons.spec import MirrorSpec, MirrorStatus, RbdMirrorSpec
 from orchestrator.kinds.mirroring import peers
-from orchestrator.model import key_generations
-from orchestrator.model.daemon_types import DaemonType
-from orchestrator.model.manifest import resource_rules
+from orchestrator.model.daemons import key_generations
+from orchestrator.model.daemons.daemon_types import DaemonType
+from orchestrator.model.manifest.checks import resource_rules
+from orchestrator.model.manifest.checks.rule import Rule
 from orchestrator.model.manifest.kind import AGE, PHASE, Kind
-from orchestrator.model.manifest.rule import Rule
 from orchestrator.model.manifest.support import FieldEffects
 
 _EFFECTS = FieldEffects(

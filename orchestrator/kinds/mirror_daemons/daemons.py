@@ -16,10 +16,10 @@ from orchestrator.kinds.daemon_sets.wanted import DaemonSet, SetPlan
 from orchestrator.kinds.mirror_daemons.spec import MirrorSpec
 from orchestrator.model import names
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
+from orchestrator.model.formats.wording import pluralize
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.model.wording import pluralize
 from orchestrator.planning.options import resources
 from orchestrator.planning.options.records import describe
 

@@ -8,8 +8,8 @@ from typing import Any
 from orchestrator.kinds.mirroring import peers
 from orchestrator.kinds.mirroring.target import POOL, Target
 from orchestrator.model.facts import Facts
+from orchestrator.model.formats.wording import pluralize
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
-from orchestrator.model.wording import pluralize
 from orchestrator.planning.mgrs import failed_modules
 
 ROLE, VARIABLE = "mirroring", "mirroring_wanted"

@@ -5,10 +5,10 @@ from datetime import datetime, timedelta
 from typing import NamedTuple
 
 from orchestrator.kinds.mirroring.target import POOL, Target
+from orchestrator.model.applications.mirroring import Copies, ImageGroup, Mirrored
+from orchestrator.model.applications.replication import Health, Replication
 from orchestrator.model.facts import Facts
-from orchestrator.model.mirroring import Copies, ImageGroup, Mirrored
 from orchestrator.model.names import ObjectKey
-from orchestrator.model.replication import Health, Replication
 
 _IDLE_MINUTES = 30
 _AFTER_FAILOVER = (

@@ -6,9 +6,9 @@ user's key.
 
 from orchestrator.kinds import known
 from orchestrator.kinds.mirroring.changes import ROLE
-from orchestrator.model import key_generations
+from orchestrator.model.daemons import key_generations
+from orchestrator.model.daemons.key_generations import PEER_USER
 from orchestrator.model.facts import Facts
-from orchestrator.model.key_generations import PEER_USER
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 from orchestrator.model.subjects import Noun, Subject

@@ -4,9 +4,9 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from orchestrator.kinds.mirroring.target import POOL, Target
-from orchestrator.model import durations
+from orchestrator.model.applications.mirroring import Mirrored
 from orchestrator.model.facts import Facts
-from orchestrator.model.mirroring import Mirrored
+from orchestrator.model.formats import durations
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec.health import DaemonCheck
 

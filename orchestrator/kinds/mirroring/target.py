@@ -7,8 +7,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
+from orchestrator.model.applications.mirroring import Mirrored
 from orchestrator.model.facts import Facts
-from orchestrator.model.mirroring import Mirrored
 from orchestrator.model.subjects import Noun, Subject
 
 POOL, FILESYSTEM = "pool", "filesystem"

@@ -9,9 +9,9 @@ from typing import Any
 from orchestrator.kinds import user_secrets
 from orchestrator.kinds.mirroring.changes import ROLE
 from orchestrator.kinds.mirroring.target import POOL, Target
-from orchestrator.model.access import Access
+from orchestrator.model.applications.access import Access
+from orchestrator.model.daemons.key_generations import PEER_USER
 from orchestrator.model.facts import Facts
-from orchestrator.model.key_generations import PEER_USER
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import ObjectPlan

@@ -3,7 +3,7 @@
 from orchestrator.kinds.nfs import effects, planning, removal, rules
 from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.kinds.nfs.status import NfsStatus
-from orchestrator.model import key_generations
+from orchestrator.model.daemons import key_generations
 from orchestrator.model.manifest.kind import AGE, PHASE, Kind
 
 NFS = Kind(

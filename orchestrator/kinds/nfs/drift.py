@@ -5,9 +5,9 @@ from typing import NamedTuple
 
 from orchestrator.kinds import known
 from orchestrator.kinds.nfs.spec import Export
-from orchestrator.model import wording
+from orchestrator.model.applications.file_facts import AccessRule, Files, NfsExport, Tree
 from orchestrator.model.facts import Facts
-from orchestrator.model.file_facts import AccessRule, Files, NfsExport, Tree
+from orchestrator.model.formats import wording
 from orchestrator.model.plan import Reason
 
 _MOST_NAMES = 5

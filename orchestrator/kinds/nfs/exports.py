@@ -12,7 +12,7 @@ from orchestrator.kinds import known, takeover
 from orchestrator.kinds.nfs import shared_pool
 from orchestrator.kinds.nfs.drift import InCeph
 from orchestrator.kinds.nfs.spec import Export, NfsSpec
-from orchestrator.model import losses
+from orchestrator.model.applications import losses
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, Reason

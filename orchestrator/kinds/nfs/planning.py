@@ -16,10 +16,10 @@ from orchestrator.kinds.nfs.drift import InCeph
 from orchestrator.kinds.nfs.servers import KIND, NFS
 from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.model.facts import Facts
+from orchestrator.model.formats.wording import pluralize
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 from orchestrator.model.subjects import Noun, Subject
-from orchestrator.model.wording import pluralize
 from orchestrator.planning.mgrs import failed_modules, modules
 from orchestrator.planning.options.records import config_hash
 

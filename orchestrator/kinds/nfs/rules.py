@@ -5,10 +5,10 @@ import re
 from collections.abc import Iterator
 
 from orchestrator.kinds.nfs.spec import NfsSpec, VolumeSource
-from orchestrator.model.daemon_types import DaemonType
-from orchestrator.model.manifest import resource_rules
-from orchestrator.model.manifest.problems import Finding, Path
-from orchestrator.model.manifest.rule import Rule
+from orchestrator.model.daemons.daemon_types import DaemonType
+from orchestrator.model.manifest.checks import resource_rules
+from orchestrator.model.manifest.checks.rule import Rule
+from orchestrator.model.manifest.mistakes.problems import Finding, Path
 
 _SOURCES = ("configMap", "emptyDir", "hostPath", "persistentVolumeClaim", "projected", "secret")
 _HOST_NAME = re.compile(r"\*|(\*\.)?[A-Za-z][-A-Za-z0-9]*(\.[-A-Za-z0-9]+)*")

@@ -6,7 +6,7 @@ from urllib.parse import unquote, urlsplit
 
 from orchestrator.kinds.notifications.spec import NotificationSpec
 from orchestrator.kinds.object_stores import contents
-from orchestrator.model.store_contents import Notification
+from orchestrator.model.applications.store_contents import Notification
 
 _DEFAULT_EVENTS = ("s3:ObjectCreated:*", "s3:ObjectRemoved:*")
 _GARBLED = ("s3:ObjectLifecycle:Expiration:Abort", "s3:UnknownEvent")

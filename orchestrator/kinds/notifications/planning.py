@@ -16,11 +16,11 @@ from orchestrator.kinds.notifications.records import NOTIFICATION, TOPIC, Notifi
 from orchestrator.kinds.notifications.spec import NotificationSpec
 from orchestrator.kinds.notifications.work import NotificationChange
 from orchestrator.kinds.object_stores import contents
+from orchestrator.model.applications.store_contents import Bucket
 from orchestrator.model.derived import derived, grouped
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, ObjectPlan, Reason, about
-from orchestrator.model.store_contents import Bucket
 from orchestrator.planning.options.records import config_hash
 
 

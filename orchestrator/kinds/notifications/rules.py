@@ -11,8 +11,8 @@ from urllib.parse import SplitResult, urlsplit
 from orchestrator.kinds.notifications import logins
 from orchestrator.kinds.notifications.spec import NotificationSpec
 from orchestrator.kinds.notifications.topic_spec import TopicSpec
-from orchestrator.model.manifest.problems import Finding
-from orchestrator.model.manifest.rule import Rule
+from orchestrator.model.manifest.checks.rule import Rule
+from orchestrator.model.manifest.mistakes.problems import Finding
 
 _SCHEMES = {"amqp": ("amqp", "amqps"), "http": ("http", "https"), "kafka": ("kafka",)}
 _METADATA = re.compile(r"x-amz-[^A-Z]+")

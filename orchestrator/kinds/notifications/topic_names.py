@@ -7,9 +7,9 @@ import re
 from collections.abc import Iterator, Mapping
 
 from orchestrator.kinds.notifications.topic_spec import TopicSpec
-from orchestrator.model.manifest.problems import Finding
+from orchestrator.model.formats.option_spelling import with_underscores
+from orchestrator.model.manifest.mistakes.problems import Finding
 from orchestrator.model.objects import Child
-from orchestrator.model.option_spelling import with_underscores
 from orchestrator.model.spec import CephClusterSpec
 
 RELAXED = "rgw_relaxed_topic_names"

@@ -12,7 +12,7 @@ from orchestrator.kinds.notifications.topic_spec import Amqp, Http, Kafka, Targe
 from orchestrator.kinds.object_stores import contents, found_gateways
 from orchestrator.kinds.object_stores import planning as stores
 from orchestrator.kinds.object_stores.reported import is_external
-from orchestrator.model import losses
+from orchestrator.model.applications import losses
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, ObjectPlan, Reason

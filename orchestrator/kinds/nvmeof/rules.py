@@ -4,9 +4,9 @@ import re
 from collections.abc import Iterator
 
 from orchestrator.kinds.nvmeof.spec import NvmeofGatewaySpec
-from orchestrator.model.manifest import resource_rules
-from orchestrator.model.manifest.problems import Finding
-from orchestrator.model.manifest.rule import Rule
+from orchestrator.model.manifest.checks import resource_rules
+from orchestrator.model.manifest.checks.rule import Rule
+from orchestrator.model.manifest.mistakes.problems import Finding
 
 _NAME = re.compile(r"[\w.-]+", re.ASCII)
 _MOST = 256

@@ -10,7 +10,7 @@ from orchestrator.kinds.object_stores import (
 )
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
-from orchestrator.model.access import Access
+from orchestrator.model.applications.access import Access
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 

@@ -10,10 +10,12 @@ from orchestrator.kinds.object_stores import contents, found_gateways, planning,
 from orchestrator.kinds.object_stores.account_spec import AccountSpec
 from orchestrator.kinds.sites import SiteRecord
 from orchestrator.kinds.user_secrets import SecretChanges, Wanted
-from orchestrator.model import deltas, kube_names, losses
+from orchestrator.model import deltas
+from orchestrator.model.applications import losses
 from orchestrator.model.deltas import Delta
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.formats import kube_names
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about

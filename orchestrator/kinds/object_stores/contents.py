@@ -5,10 +5,10 @@ import hashlib
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from orchestrator.model.applications.store_contents import Contents, User
 from orchestrator.model.deltas import Delta
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Reason
-from orchestrator.model.store_contents import Contents, User
 
 NOT_APPLIED = "the edited manifest is applied; Ceph has shown no value that differs"
 GONE = "it is gone from Ceph"

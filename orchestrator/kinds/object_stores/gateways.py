@@ -11,12 +11,12 @@ from orchestrator.kinds.daemon_sets.wanted import DaemonSet, SetPlan, by_resourc
 from orchestrator.kinds.object_stores import frontends, options
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.sites import Site
+from orchestrator.model.daemons.resources import DaemonResources
 from orchestrator.model.deltas import Description
 from orchestrator.model.facts import Daemon, DaemonType, Facts, HeldPort, Host
+from orchestrator.model.formats.wording import pluralize
 from orchestrator.model.plan import Reason
-from orchestrator.model.resources import DaemonResources
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.model.wording import pluralize
 from orchestrator.planning.options import option_values, resources
 from orchestrator.planning.options.records import describe
 from orchestrator.planning.placement import host_choice

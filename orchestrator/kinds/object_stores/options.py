@@ -10,8 +10,8 @@ from collections.abc import Iterator, Mapping
 from orchestrator.kinds.object_stores import frontends
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.sites import Site
+from orchestrator.model.formats.option_spelling import with_underscores
 from orchestrator.model.names import ObjectKey
-from orchestrator.model.option_spelling import with_underscores
 
 FRONTENDS = "rgw_frontends"
 SERVING_CERTIFICATE = "service.beta.openshift.io/serving-cert-secret-name"

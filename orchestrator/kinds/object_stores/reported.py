@@ -5,7 +5,7 @@ from typing import Any
 
 from orchestrator.kinds.object_stores import options
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
-from orchestrator.model import key_generations
+from orchestrator.model.daemons import key_generations
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child
 

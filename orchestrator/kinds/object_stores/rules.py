@@ -10,10 +10,10 @@ from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.zone_pools import WithPools, pools_in_spec
 from orchestrator.kinds.pools import rules as pools
 from orchestrator.kinds.pools.spec import PoolSpec
-from orchestrator.model.daemon_types import DaemonType
-from orchestrator.model.manifest import resource_rules
-from orchestrator.model.manifest.problems import Finding, Path
-from orchestrator.model.manifest.rule import Rule
+from orchestrator.model.daemons.daemon_types import DaemonType
+from orchestrator.model.manifest.checks import resource_rules
+from orchestrator.model.manifest.checks.rule import Rule
+from orchestrator.model.manifest.mistakes.problems import Finding, Path
 from orchestrator.model.spec import CephClusterSpec
 
 _HIGHEST_PORT = 65535

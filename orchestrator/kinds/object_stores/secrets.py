@@ -8,8 +8,8 @@ from orchestrator.kinds.object_stores import contents, options, reported
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
 from orchestrator.kinds.user_secrets import SecretChanges, Wanted
-from orchestrator.model import kube_names
 from orchestrator.model.facts import Facts
+from orchestrator.model.formats import kube_names
 from orchestrator.model.objects import Child
 
 

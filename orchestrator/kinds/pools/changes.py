@@ -9,10 +9,10 @@ from itertools import count
 from orchestrator.kinds import takeover
 from orchestrator.kinds.pools import crush_roots, crush_steps, owners, placement_groups, safety
 from orchestrator.kinds.pools.spec import PoolSpec
-from orchestrator.model import quantities, wording
 from orchestrator.model.deltas import Delta
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, CrushRule, Pool
+from orchestrator.model.formats import quantities, wording
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.options import option_values

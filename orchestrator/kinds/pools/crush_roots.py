@@ -1,6 +1,6 @@
 """Chooses the CRUSH root of pools that name none, from the cluster's `storage.config.crushRoot`."""
 
-from orchestrator.model import redundancy
+from orchestrator.model.applications import redundancy
 from orchestrator.model.facts import Cluster, Pool
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan

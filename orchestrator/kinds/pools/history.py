@@ -5,7 +5,7 @@ from dataclasses import replace
 from orchestrator.kinds import takeover
 from orchestrator.kinds.pools import changes, safety
 from orchestrator.kinds.pools.spec import PoolSpec
-from orchestrator.model import losses
+from orchestrator.model.applications import losses
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Pool
 from orchestrator.model.plan import Change

@@ -8,14 +8,14 @@ from orchestrator.kinds.mirroring import changes, health, peer_key, peers, repor
 from orchestrator.kinds.mirroring.target import POOL, Target
 from orchestrator.kinds.pools.namespace_spec import NamespaceSpec
 from orchestrator.kinds.pools.spec import BlockPoolSpec, SnapshotSchedule
-from orchestrator.model import key_generations
-from orchestrator.model.access import Access
-from orchestrator.model.client_profiles import IMPLICIT
+from orchestrator.model.applications.access import Access
+from orchestrator.model.applications.client_profiles import IMPLICIT
+from orchestrator.model.applications.replication import Replication
+from orchestrator.model.daemons import key_generations
 from orchestrator.model.derived import derived, grouped
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import ObjectPlan, Reason, about
-from orchestrator.model.replication import Replication
 
 Pool = Child[BlockPoolSpec]
 Namespace = Child[NamespaceSpec]

@@ -8,10 +8,10 @@ from pydantic import Field
 from orchestrator.kinds.pools import rules
 from orchestrator.kinds.pools.spec import SnapshotSchedule
 from orchestrator.kinds.pools.status import MirroringInfo, MirroringStatus, Schedules
-from orchestrator.model.client_profiles import IMPLICIT
+from orchestrator.model.applications.client_profiles import IMPLICIT
 from orchestrator.model.crd.status import Condition
-from orchestrator.model.manifest.problems import Finding
-from orchestrator.model.manifest.rule import Rule
+from orchestrator.model.manifest.checks.rule import Rule
+from orchestrator.model.manifest.mistakes.problems import Finding
 from orchestrator.model.spec.base import Section, matching
 
 _CLUSTER_ID = matching(

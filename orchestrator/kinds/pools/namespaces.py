@@ -13,8 +13,8 @@ from orchestrator.kinds.pools import mirroring, planning
 from orchestrator.kinds.pools.namespace_spec import NamespaceSpec
 from orchestrator.kinds.pools.removal import force_obstacles, is_forced
 from orchestrator.kinds.pools.spec import BlockPoolSpec
-from orchestrator.model import client_profiles, losses
-from orchestrator.model.client_profiles import ClientProfile
+from orchestrator.model.applications import client_profiles, losses
+from orchestrator.model.applications.client_profiles import ClientProfile
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.names import ObjectKey

@@ -22,8 +22,8 @@ from orchestrator.kinds.pools import (
 )
 from orchestrator.kinds.pools.placement_groups import Budget
 from orchestrator.kinds.pools.spec import BlockPoolSpec, PoolSpec
-from orchestrator.model import quantities
 from orchestrator.model.facts import Cluster, Facts, Pool
+from orchestrator.model.formats import quantities
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Change, ObjectPlan, Reason, about

@@ -11,8 +11,8 @@ from orchestrator.kinds.mirroring import tokens
 from orchestrator.kinds.mirroring.changes import after_deletion
 from orchestrator.kinds.pools import mirroring, owners, planning
 from orchestrator.kinds.pools.spec import BlockPoolSpec
-from orchestrator.model import wording
 from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.formats import wording
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason

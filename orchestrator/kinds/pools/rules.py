@@ -15,8 +15,8 @@ from orchestrator.kinds.pools.spec import (
     SnapshotSchedule,
     StatusCheck,
 )
-from orchestrator.model.manifest.problems import Finding, Path
-from orchestrator.model.manifest.rule import Rule
+from orchestrator.model.manifest.checks.rule import Rule
+from orchestrator.model.manifest.mistakes.problems import Finding, Path
 from orchestrator.model.spec import CephClusterSpec
 
 _LEAST_DATA, _LEAST_CODING = 2, 1

@@ -5,9 +5,9 @@ from dataclasses import replace
 
 from orchestrator.kinds.pools import crush_steps
 from orchestrator.kinds.pools.spec import PoolSpec
-from orchestrator.model import redundancy
+from orchestrator.model.applications import redundancy
+from orchestrator.model.applications.redundancy import LEVELS, OSD, Redundancy
 from orchestrator.model.facts import Cluster, CrushRule, Pool
-from orchestrator.model.redundancy import LEVELS, OSD, Redundancy
 from orchestrator.planning.options import option_values
 
 SIZE, RULE = "size", "CRUSH rule"

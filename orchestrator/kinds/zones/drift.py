@@ -8,9 +8,9 @@ from typing import Any
 
 from orchestrator.kinds import sites
 from orchestrator.kinds.zones.spec import RealmSpec, ZoneGroupSpec
+from orchestrator.model.applications.realms import Realm
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.realms import Realm
 
 GONE = "it is gone from Ceph, so its gateways would not start again"
 REALM_GONE = f"{GONE}. Restart them after the run: until then they notice no new period"

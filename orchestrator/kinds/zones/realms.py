@@ -11,7 +11,7 @@ from orchestrator.kinds.sites import GROUP, REALM
 from orchestrator.kinds.user_secrets import SecretChanges, Wanted
 from orchestrator.kinds.zones import drift, root_pool
 from orchestrator.kinds.zones.spec import RealmSpec, ZoneGroupSpec
-from orchestrator.model.access import Access
+from orchestrator.model.applications.access import Access
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan

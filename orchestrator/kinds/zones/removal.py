@@ -13,11 +13,11 @@ from orchestrator.kinds.pools import owners, removal
 from orchestrator.kinds.sites import GROUP, REALM, ZONE
 from orchestrator.kinds.zones.realms import ROLE
 from orchestrator.kinds.zones.spec import RealmSpec, ZoneGroupSpec, ZoneSpec
+from orchestrator.model.applications.realms import Realm
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan
-from orchestrator.model.realms import Realm
 from orchestrator.model.subjects import Subject
 
 LOSE_BUCKETS = "ceph-orchestrator/lose-buckets"

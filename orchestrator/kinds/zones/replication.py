@@ -7,10 +7,10 @@ from functools import partial
 from orchestrator.kinds import sites
 from orchestrator.kinds.zones import drift
 from orchestrator.kinds.zones.spec import ZoneSpec
+from orchestrator.model.applications.realms import Source, Sync
+from orchestrator.model.applications.replication import Health, Replication
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child
-from orchestrator.model.realms import Source, Sync
-from orchestrator.model.replication import Health, Replication
 
 POLL_SECONDS = 60.0
 _STUCK_MINUTES = 15

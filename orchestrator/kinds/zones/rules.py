@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from orchestrator.kinds.object_stores import rules as stores
 from orchestrator.kinds.object_stores import shared_pools, zone_pools
 from orchestrator.kinds.zones.spec import RealmSpec, ZoneGroupSpec, ZoneSpec
-from orchestrator.model.manifest.problems import Finding
-from orchestrator.model.manifest.rule import Rule
+from orchestrator.model.manifest.checks.rule import Rule
+from orchestrator.model.manifest.mistakes.problems import Finding
 
 _URL = re.compile(r"https?://(?:[\w.-]+|\[[\da-fA-F:.]+\])(?::(\d{1,5}))?/?", re.ASCII)
 _HIGHEST_PORT = 65535

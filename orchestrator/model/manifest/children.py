@@ -10,21 +10,14 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from orchestrator.model import names
-from orchestrator.model.manifest import (
-    frame,
-    limits,
-    metadata,
-    nodes,
-    rule,
-    support,
-    texts,
-    validation,
-)
+from orchestrator.model.manifest import frame, metadata, support, validation
+from orchestrator.model.manifest.checks import limits, rule
 from orchestrator.model.manifest.documents import Document
 from orchestrator.model.manifest.kind import Kind
-from orchestrator.model.manifest.place import Place
-from orchestrator.model.manifest.problems import Finding, Problem
+from orchestrator.model.manifest.mistakes.place import Place
+from orchestrator.model.manifest.mistakes.problems import Finding, Problem
 from orchestrator.model.manifest.surroundings import Raw, Surroundings, text_at
+from orchestrator.model.manifest.text import nodes, texts
 from orchestrator.model.objects import Child, Children
 from orchestrator.model.platform import Platform
 from orchestrator.model.spec import CephCluster

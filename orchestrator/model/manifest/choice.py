@@ -2,9 +2,9 @@
 
 from collections.abc import Container, Sequence
 
-from orchestrator.model.manifest import missing
 from orchestrator.model.manifest.documents import EXPECTED, Document
-from orchestrator.model.manifest.problems import Problem, SpecError
+from orchestrator.model.manifest.mistakes import missing
+from orchestrator.model.manifest.mistakes.problems import Problem, SpecError
 
 
 def apply_overrides(

@@ -4,9 +4,10 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
 from orchestrator.model import names
-from orchestrator.model.manifest import metadata, nodes, traces, tree
-from orchestrator.model.manifest.place import Place, for_yaml_document
-from orchestrator.model.manifest.problems import ABSENT, Finding, Path, Problem
+from orchestrator.model.manifest import metadata
+from orchestrator.model.manifest.mistakes.place import Place, for_yaml_document
+from orchestrator.model.manifest.mistakes.problems import ABSENT, Finding, Path, Problem
+from orchestrator.model.manifest.text import nodes, traces, tree
 from orchestrator.model.spec import API_VERSION, KIND
 
 EXPECTED = f"apiVersion: {API_VERSION} and kind: {KIND}"

@@ -5,8 +5,9 @@ from dataclasses import replace
 
 from pydantic import BaseModel
 
-from orchestrator.model.manifest import fields, metadata, misplaced, validation
-from orchestrator.model.manifest.problems import ABSENT, Finding
+from orchestrator.model.manifest import metadata, validation
+from orchestrator.model.manifest.mistakes import fields, misplaced
+from orchestrator.model.manifest.mistakes.problems import ABSENT, Finding
 
 _TOP = ("apiVersion", "kind", "metadata", "spec", "status")
 

@@ -4,16 +4,16 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from orchestrator.model.access import Granting
-from orchestrator.model.client_profiles import ClientProfile
+from orchestrator.model.applications.access import Granting
+from orchestrator.model.applications.client_profiles import ClientProfile
+from orchestrator.model.applications.replication import Replication
 from orchestrator.model.facts import Facts
-from orchestrator.model.manifest.problems import Finding
-from orchestrator.model.manifest.rule import Rule
+from orchestrator.model.manifest.checks.rule import Rule
+from orchestrator.model.manifest.mistakes.problems import Finding
 from orchestrator.model.manifest.support import FieldEffects
 from orchestrator.model.manifest.surroundings import Raw, Surroundings
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import ObjectPlan
-from orchestrator.model.replication import Replication
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.base import Section
 

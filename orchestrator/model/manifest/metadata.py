@@ -5,8 +5,9 @@ from typing import Annotated
 
 from pydantic import ConfigDict, Field
 
-from orchestrator.model import adoption, consent, upgrade
-from orchestrator.model.manifest.problems import ABSENT, Finding
+from orchestrator.model import adoption, consent
+from orchestrator.model.daemons import upgrade
+from orchestrator.model.manifest.mistakes.problems import ABSENT, Finding
 from orchestrator.model.spec.base import Int64, Section, StringMap
 
 # A manifest without a namespace gets this namespace, as with kubectl.

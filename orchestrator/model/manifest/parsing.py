@@ -11,24 +11,24 @@ from orchestrator.model.manifest import (
     children,
     choice,
     documents,
-    effects,
     frame,
-    limits,
     metadata,
-    misplaced,
-    nodes,
-    override,
-    rule,
-    rules,
     support,
-    texts,
-    unread,
     validation,
 )
+from orchestrator.model.manifest.checks import limits, override, rule, rules
 from orchestrator.model.manifest.kind import Kind
-from orchestrator.model.manifest.place import Place
-from orchestrator.model.manifest.problems import Finding, Path, Problem, SpecError, sort_by_position
+from orchestrator.model.manifest.mistakes import effects, misplaced, unread
+from orchestrator.model.manifest.mistakes.place import Place
+from orchestrator.model.manifest.mistakes.problems import (
+    Finding,
+    Path,
+    Problem,
+    SpecError,
+    sort_by_position,
+)
 from orchestrator.model.manifest.surroundings import Surroundings
+from orchestrator.model.manifest.text import nodes, texts
 from orchestrator.model.objects import Children
 from orchestrator.model.operator_settings import OperatorSettings
 from orchestrator.model.platform import Platform

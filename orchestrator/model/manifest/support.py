@@ -8,8 +8,8 @@ import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 
-from orchestrator.model.daemon_types import DaemonType
-from orchestrator.model.manifest.problems import Path, path_text
+from orchestrator.model.daemons.daemon_types import DaemonType
+from orchestrator.model.manifest.mistakes.problems import Path, path_text
 from orchestrator.model.platform import Platform
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.base import Section

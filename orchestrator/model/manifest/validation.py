@@ -13,8 +13,8 @@ from typing import Any, Generic, TypeVar, get_origin
 from pydantic import BaseModel, ValidationError, create_model
 from pydantic_core import ErrorDetails
 
-from orchestrator.model.manifest import misplaced, wording
-from orchestrator.model.manifest.problems import Finding, Path
+from orchestrator.model.manifest.mistakes import misplaced, wording
+from orchestrator.model.manifest.mistakes.problems import Finding, Path
 from orchestrator.model.spec import KIND
 
 Model = TypeVar("Model", bound=BaseModel)

@@ -25,7 +25,7 @@ from pydantic.alias_generators import to_camel
 from pydantic.json_schema import JsonSchemaValue
 from pydantic_core import CoreSchema, PydanticCustomError, core_schema
 
-from orchestrator.model import durations
+from orchestrator.model.formats import durations
 from orchestrator.model.spec import patterns
 
 _QUANTITY = re.compile(

@@ -9,7 +9,7 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from orchestrator.model import mclock
+from orchestrator.model.disks import mclock
 from orchestrator.model.facts import Daemon, Facts, Host
 from orchestrator.planning.options import option_values
 

@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 
 from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.plan import Reason
-from orchestrator.model.wording import join_limited
 
 SHOWN = 8
 

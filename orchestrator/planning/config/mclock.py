@@ -6,7 +6,7 @@ mons' config database. Without skipping, every run would set these limits, only 
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from orchestrator.model import mclock
+from orchestrator.model.disks import mclock
 from orchestrator.model.facts import Cluster
 from orchestrator.model.plan import ConfigSetting, Reason
 from orchestrator.planning.upgrades.releases import parse_version

@@ -12,9 +12,9 @@ from dataclasses import dataclass
 
 from orchestrator.model.adoption import RunningOption
 from orchestrator.model.facts import Daemon, Host
+from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.plan import Action, AdoptedHost, AdoptionStep, Change, ConfigSetting, Reason
 from orchestrator.model.subjects import Noun, Subject
-from orchestrator.model.wording import join_limited
 from orchestrator.planning.adoption import as_found, file_options
 from orchestrator.planning.context import Context
 from orchestrator.planning.options import option_values

@@ -13,8 +13,8 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from functools import cached_property
 
-from orchestrator.model import endpoints
 from orchestrator.model.facts import DaemonType, Facts, Host, LvmOsd, OsdLabel, Setting
+from orchestrator.model.mons import endpoints
 from orchestrator.model.names import HostName, OsdId
 
 LOCATION, UPDATE = "crush_location", "osd_crush_update_on_start"

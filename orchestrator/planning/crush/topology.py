@@ -8,8 +8,9 @@ would also move its data. So the plan only shows the command for the move, and a
 
 from collections.abc import Collection, Iterator, Mapping
 
-from orchestrator.model import mon_zones, wording
 from orchestrator.model.facts import Facts, Host
+from orchestrator.model.formats import wording
+from orchestrator.model.mons import mon_zones
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec

@@ -4,9 +4,11 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from orchestrator.model import deltas, endpoints, supervisor
+from orchestrator.model import deltas
+from orchestrator.model.daemons import supervisor
 from orchestrator.model.deltas import Delta
 from orchestrator.model.facts import Daemon, DaemonType, Host
+from orchestrator.model.mons import endpoints
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import Action, Change, PlacedMon
 from orchestrator.model.subjects import Noun, Subject

@@ -11,8 +11,9 @@ parts. Other clusters are not touched.
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from orchestrator.model import volume_claims, wording
+from orchestrator.model.disks import volume_claims
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
+from orchestrator.model.formats import wording
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import (
     AbsentStep,

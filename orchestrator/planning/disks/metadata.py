@@ -11,7 +11,7 @@ The same rules apply to a WAL device.
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from orchestrator.model.decisions import Decision, State
+from orchestrator.model.disks.decisions import Decision, State
 from orchestrator.model.facts import Device as Disk
 from orchestrator.model.facts import LvmOsd
 from orchestrator.model.names import Fsid

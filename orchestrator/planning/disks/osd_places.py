@@ -11,7 +11,7 @@ both devices.
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
-from orchestrator.model import supervisor
+from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import Daemon, DaemonType, Device, Facts, Host
 from orchestrator.model.names import Fsid, HostName, OsdId
 from orchestrator.model.plan import Reason

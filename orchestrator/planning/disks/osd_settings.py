@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from itertools import chain
 
-from orchestrator.model.decisions import Mode, WantedDevice
+from orchestrator.model.disks.decisions import Mode, WantedDevice
 from orchestrator.model.facts import Device as Disk
 from orchestrator.model.spec import sizes
 

@@ -7,10 +7,10 @@ gets the old id.
 from collections.abc import Sequence
 from dataclasses import replace
 
-from orchestrator.model import logical_volumes
-from orchestrator.model.decisions import Decision, State
+from orchestrator.model.disks import logical_volumes
+from orchestrator.model.disks.decisions import Decision, State
+from orchestrator.model.disks.retirement import DESTROYED, OsdGoal, OsdRequest
 from orchestrator.model.facts import Cluster, Device, Host
-from orchestrator.model.retirement import DESTROYED, OsdGoal, OsdRequest
 from orchestrator.planning.disks.refusals import Tree
 from orchestrator.planning.disks.selection import mark_skipped
 from orchestrator.planning.disks.selectors import device_names

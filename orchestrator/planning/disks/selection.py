@@ -7,7 +7,7 @@ host: two paths to one disk, metadata devices, and the limit for a host.
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 
-from orchestrator.model.decisions import Decision, State
+from orchestrator.model.disks.decisions import Decision, State
 from orchestrator.model.facts import Device as Disk
 from orchestrator.model.facts import Host
 from orchestrator.model.names import Fsid

@@ -7,7 +7,7 @@ person can say which host should have the disk.
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from orchestrator.model.decisions import Decision, State
+from orchestrator.model.disks.decisions import Decision, State
 from orchestrator.model.facts import Device as Disk
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import HostName

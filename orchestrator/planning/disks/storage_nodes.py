@@ -10,8 +10,8 @@ disk of these hosts is used, because a guess could pick the wrong host's disks.
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
-from orchestrator.model import endpoints
 from orchestrator.model.facts import Host
+from orchestrator.model.mons import endpoints
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec, Node

@@ -5,10 +5,11 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cached_property
 
-from orchestrator.model import inventory_groups, retirement, volume_claims
-from orchestrator.model.decisions import Decision
+from orchestrator.model.daemons import inventory_groups
+from orchestrator.model.daemons.inventory_groups import GROUPS
+from orchestrator.model.disks import retirement, volume_claims
+from orchestrator.model.disks.decisions import Decision
 from orchestrator.model.facts import DaemonType, Facts, Host
-from orchestrator.model.inventory_groups import GROUPS
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.crush import topology

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Iterator, Sequence
 
-from orchestrator.model.decisions import Decision, State
+from orchestrator.model.disks.decisions import Decision, State
 from orchestrator.model.facts import Host
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import patterns

@@ -7,7 +7,7 @@ OSD. A device with other data is never used, even if the manifest asks for it.
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, replace
 
-from orchestrator.model.decisions import Decision, State
+from orchestrator.model.disks.decisions import Decision, State
 from orchestrator.model.facts import Device as Disk
 from orchestrator.model.facts import OsdLabel
 from orchestrator.model.names import Fsid, OsdId

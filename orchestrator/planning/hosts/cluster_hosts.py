@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from types import MappingProxyType
 
-from orchestrator.model import inventory_groups, supervisor
+from orchestrator.model.daemons import inventory_groups, supervisor
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.names import Fsid, HostName, is_localhost
 from orchestrator.model.plan import Reason

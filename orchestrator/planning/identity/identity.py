@@ -10,13 +10,13 @@ be reachable.
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from orchestrator.model import mon_objects
 from orchestrator.model.consent import DESPITE
+from orchestrator.model.daemons.inventory_groups import GROUPS
 from orchestrator.model.facts import DaemonType, Facts, Host
-from orchestrator.model.inventory_groups import GROUPS
+from orchestrator.model.formats.wording import pluralize
+from orchestrator.model.mons import mon_objects
 from orchestrator.model.names import Fsid
 from orchestrator.model.plan import Reason
-from orchestrator.model.wording import pluralize
 from orchestrator.planning.identity import other_clusters
 
 

@@ -12,7 +12,8 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from itertools import groupby
 
-from orchestrator.model import key_generations, retirement
+from orchestrator.model.daemons import key_generations
+from orchestrator.model.disks import retirement
 from orchestrator.model.facts import Cluster, DaemonType
 from orchestrator.model.plan import Action, Change, KeyStep, Plan, Reason
 from orchestrator.model.subjects import Noun, Subject

@@ -3,8 +3,11 @@
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from orchestrator.model import retirement, supervisor
+from orchestrator.model.daemons import supervisor
+from orchestrator.model.daemons.resources import UNLIMITED, DaemonResources
+from orchestrator.model.disks import retirement
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host, Mgr
+from orchestrator.model.formats.wording import pluralize
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import (
     Action,
@@ -14,9 +17,7 @@ from orchestrator.model.plan import (
     PlacedDaemon,
     Reason,
 )
-from orchestrator.model.resources import UNLIMITED, DaemonResources
 from orchestrator.model.subjects import Subject
-from orchestrator.model.wording import pluralize
 from orchestrator.planning import firewall
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons.daemon_repair import (

@@ -6,11 +6,11 @@ That needs their quorum: mons with empty stores could elect each other, and begi
 
 from collections.abc import Iterator
 
-from orchestrator.model import claim_templates
+from orchestrator.model.disks import claim_templates
+from orchestrator.model.disks.volume_claims import VolumeClaim
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.plan import ClaimStep, Reason
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.model.volume_claims import VolumeClaim
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import claim_orders, deleted_claims
 

@@ -3,8 +3,8 @@
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
-from orchestrator.model import durations
 from orchestrator.model.facts import DaemonType, Facts, Host
+from orchestrator.model.formats import durations
 from orchestrator.model.plan import PlacedMon
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.mons import mon_members

@@ -4,9 +4,11 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 
-from orchestrator.model import claim_templates, endpoints, mon_zones, supervisor
-from orchestrator.model.endpoints import MSGR1_PORT, MSGR2_PORT, Ports
+from orchestrator.model.daemons import supervisor
+from orchestrator.model.disks import claim_templates
 from orchestrator.model.facts import DaemonType, Facts, Host
+from orchestrator.model.mons import endpoints, mon_zones
+from orchestrator.model.mons.endpoints import MSGR1_PORT, MSGR2_PORT, Ports
 from orchestrator.model.plan import PlacedMon, Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.mons import mon_spreading

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
-from orchestrator.model import retirement
+from orchestrator.model.disks import retirement
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Reason
 

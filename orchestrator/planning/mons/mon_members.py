@@ -3,8 +3,8 @@
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
-from orchestrator.model import endpoints
 from orchestrator.model.facts import Daemon, DaemonType, Facts
+from orchestrator.model.mons import endpoints
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import PlacedMon
 from orchestrator.planning.daemons import deleted_claims

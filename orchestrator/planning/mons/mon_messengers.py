@@ -8,8 +8,8 @@ all mons use them.
 from collections.abc import Sequence
 from dataclasses import replace
 
-from orchestrator.model import endpoints
 from orchestrator.model.facts import Facts
+from orchestrator.model.mons import endpoints
 from orchestrator.model.plan import Action, Change, PlacedMon
 from orchestrator.planning.daemons.daemon_repair import CONF
 

@@ -7,12 +7,12 @@ not answer. The placement rules choose the hosts for new mons.
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from orchestrator.model.endpoints import MSGR1_PORT, MSGR2_PORT, Ports
+from orchestrator.model.daemons.resources import UNLIMITED, DaemonResources
 from orchestrator.model.facts import DaemonType, Facts, Host
+from orchestrator.model.formats.wording import pluralize
+from orchestrator.model.mons.endpoints import MSGR1_PORT, MSGR2_PORT, Ports
 from orchestrator.model.plan import PlacedMon, Reason
-from orchestrator.model.resources import UNLIMITED, DaemonResources
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.model.wording import pluralize
 from orchestrator.planning.identity.identity import Fresh, Known
 from orchestrator.planning.mons import (
     mon_claims,

@@ -4,9 +4,9 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from orchestrator.model import mon_zones
 from orchestrator.model.facts import Facts, Host
-from orchestrator.model.mon_zones import Zones
+from orchestrator.model.mons import mon_zones
+from orchestrator.model.mons.mon_zones import Zones
 from orchestrator.model.plan import PlacedMon, Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.crush.crush_names import crush_name

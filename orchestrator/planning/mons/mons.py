@@ -8,8 +8,9 @@ running mons are restarted one at a time. So a majority is always left.
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from orchestrator.model.endpoints import BOTH
+from orchestrator.model.daemons.resources import UNLIMITED, DaemonResources
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
+from orchestrator.model.mons.endpoints import BOTH
 from orchestrator.model.names import Fsid
 from orchestrator.model.plan import (
     AbsentStep,
@@ -21,7 +22,6 @@ from orchestrator.model.plan import (
     PlacedMon,
     Reason,
 )
-from orchestrator.model.resources import UNLIMITED, DaemonResources
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.daemons.admin_hosts import admin_host, reachable_hosts
 from orchestrator.planning.daemons.daemon_repair import (

@@ -9,7 +9,7 @@ import re
 from collections.abc import Iterator, Mapping
 
 from orchestrator.model.facts import DaemonType, Facts, Host
-from orchestrator.model.option_spelling import with_underscores
+from orchestrator.model.formats.option_spelling import with_underscores
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.network import addresses, network_options

@@ -7,7 +7,7 @@ As in Rook, the ratios are stored in the OSD map, with commands such as
 from collections.abc import Iterator, Mapping
 from itertools import pairwise
 
-from orchestrator.model import full_osds
+from orchestrator.model.disks import full_osds
 from orchestrator.model.facts import Cluster
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.spec import CephClusterSpec

@@ -7,7 +7,7 @@ Ceph's default.
 
 from collections.abc import Collection, Iterator, Mapping
 
-from orchestrator.model import durations
+from orchestrator.model.formats import durations
 from orchestrator.model.plan import Service
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.options import option_values

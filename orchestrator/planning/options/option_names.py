@@ -1,6 +1,6 @@
 """Normalizes the sections and names of options as Ceph does, so that they can be compared."""
 
-from orchestrator.model.option_spelling import with_underscores
+from orchestrator.model.formats.option_spelling import with_underscores
 
 
 def option_key(section: str, name: str) -> tuple[str, str]:

@@ -11,8 +11,9 @@ import hashlib
 import json
 from collections.abc import Iterator, Mapping
 
-from orchestrator.model import deltas, wording
+from orchestrator.model import deltas
 from orchestrator.model.deltas import Delta, Description
+from orchestrator.model.formats import wording
 from orchestrator.planning.options import option_values
 
 FORMAT = 1

@@ -11,10 +11,10 @@ get no memory target.
 from collections.abc import Iterator, Mapping
 from dataclasses import asdict
 
-from orchestrator.model import daemon_types
+from orchestrator.model.daemons import daemon_types
+from orchestrator.model.daemons.resources import UNLIMITED, DaemonResources
 from orchestrator.model.facts import DaemonType
 from orchestrator.model.plan import Reason
-from orchestrator.model.resources import UNLIMITED, DaemonResources
 from orchestrator.model.spec import CephClusterSpec, Node
 from orchestrator.model.spec.kube import Resources
 from orchestrator.planning.options import quantities

@@ -7,10 +7,10 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from orchestrator.model.mon_zones import TOPOLOGY_LABELS
+from orchestrator.model.disks.volume_claims import DATA, ClaimedOsd, ClaimJob, JobState, VolumeClaim
+from orchestrator.model.mons.mon_zones import TOPOLOGY_LABELS
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.spec.storage import StorageClassDeviceSet
-from orchestrator.model.volume_claims import DATA, ClaimedOsd, ClaimJob, JobState, VolumeClaim
 from orchestrator.planning.context import Context
 from orchestrator.planning.crush import topology
 from orchestrator.planning.crush.crush_names import crush_name

@@ -3,11 +3,11 @@
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from orchestrator.model import key_stores
+from orchestrator.model.disks import key_stores
+from orchestrator.model.disks.volume_claims import DATA, ClaimedOsd
 from orchestrator.model.facts import DaemonType
 from orchestrator.model.plan import Action, Change, ClaimStep, Reason
 from orchestrator.model.subjects import Subject
-from orchestrator.model.volume_claims import DATA, ClaimedOsd
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import claim_orders
 from orchestrator.planning.options.records import config_hash

@@ -8,12 +8,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from orchestrator.model import claim_templates, key_stores
 from orchestrator.model.deltas import Description
+from orchestrator.model.disks import claim_templates, key_stores
+from orchestrator.model.disks.volume_claims import DATA, ClaimedOsd
 from orchestrator.model.facts import Daemon, DaemonType, Host
 from orchestrator.model.plan import Action, Change, OsdHost, OsdStep
 from orchestrator.model.subjects import Subject
-from orchestrator.model.volume_claims import DATA, ClaimedOsd
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons.daemon_repair import needed_repair
 from orchestrator.planning.options import records

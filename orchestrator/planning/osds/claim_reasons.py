@@ -6,10 +6,11 @@ manifest that we do not correct.
 
 from collections.abc import Iterator, Sequence
 
-from orchestrator.model import claim_templates, wording
+from orchestrator.model.disks import claim_templates
+from orchestrator.model.disks.volume_claims import DATA, ClaimedOsd, ClaimJob, JobState
 from orchestrator.model.facts import DaemonType
+from orchestrator.model.formats import wording
 from orchestrator.model.plan import Reason
-from orchestrator.model.volume_claims import DATA, ClaimedOsd, ClaimJob, JobState
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import claim_orders
 from orchestrator.planning.osds import claim_groups, claim_steps

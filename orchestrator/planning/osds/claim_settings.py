@@ -3,11 +3,11 @@
 from collections.abc import Mapping
 from typing import Any
 
-from orchestrator.model import claim_templates, key_stores
+from orchestrator.model.disks import claim_templates, key_stores
+from orchestrator.model.disks.volume_claims import ClaimedOsd
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.kube import Resources
 from orchestrator.model.spec.storage import StorageClassDeviceSet
-from orchestrator.model.volume_claims import ClaimedOsd
 from orchestrator.planning.placement import device_sets
 
 SLOW = {"osd-recovery-sleep": 0.1, "osd-snap-trim-sleep": 2, "osd-delete-sleep": 2}

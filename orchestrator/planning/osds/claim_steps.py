@@ -8,13 +8,14 @@ from collections.abc import Iterator, Sequence
 from dataclasses import asdict
 from typing import Any
 
-from orchestrator.model import claim_templates, key_stores, wording
+from orchestrator.model.disks import claim_templates, key_stores
+from orchestrator.model.disks.volume_claims import DATA, ClaimJob, JobState, Rotation, VolumeClaim
 from orchestrator.model.facts import DaemonType
+from orchestrator.model.formats import wording
 from orchestrator.model.plan import Action, Change, ClaimStep
 from orchestrator.model.spec.kube import VolumeClaimTemplate
 from orchestrator.model.spec.storage import StorageClassDeviceSet
 from orchestrator.model.subjects import Noun, Subject
-from orchestrator.model.volume_claims import DATA, ClaimJob, JobState, Rotation, VolumeClaim
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import claim_orders
 from orchestrator.planning.daemons.claim_orders import ClaimChanges

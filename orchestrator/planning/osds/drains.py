@@ -13,8 +13,8 @@ In a stretch cluster, the failure domain is the one inside a site, never the sit
 from collections.abc import Iterator, Mapping
 from dataclasses import asdict, dataclass
 
-from orchestrator.model import durations
 from orchestrator.model.facts import Cluster, DaemonType, Osd
+from orchestrator.model.formats import durations
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.context import Context
 from orchestrator.planning.crush import topology

@@ -5,8 +5,8 @@ key such as `osd-ssd`. Ceph knows the class of an existing OSD. The class of a n
 the manifest or from its device.
 """
 
+from orchestrator.model.daemons.resources import UNLIMITED, DaemonResources
 from orchestrator.model.facts import Host
-from orchestrator.model.resources import UNLIMITED, DaemonResources
 from orchestrator.planning.context import Context
 from orchestrator.planning.options import resources
 

@@ -7,7 +7,7 @@ when it starts. If the OSD is up, this restart must pass `ceph osd ok-to-stop`.
 
 from collections.abc import Mapping
 
-from orchestrator.model import key_generations
+from orchestrator.model.daemons import key_generations
 from orchestrator.model.facts import Daemon, DaemonType, Host
 from orchestrator.model.names import OsdId
 from orchestrator.model.plan import Action, Change

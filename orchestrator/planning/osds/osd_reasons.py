@@ -2,7 +2,8 @@
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
-from orchestrator.model import retirement, supervisor
+from orchestrator.model.daemons import supervisor
+from orchestrator.model.disks import retirement
 from orchestrator.model.facts import DaemonType, Device, Host, Osd
 from orchestrator.model.names import OsdId
 from orchestrator.model.plan import Reason

@@ -10,10 +10,10 @@ The manifest turns this on with `removeOSDsIfOutAndSafeToRemove`. The rules are 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 
+from orchestrator.model.disks.retirement import OsdGoal
 from orchestrator.model.facts import Daemon, DaemonType, Host, Osd
 from orchestrator.model.names import OsdId
 from orchestrator.model.plan import AbsentStep, Action, Change, Reason, RemovedDaemon
-from orchestrator.model.retirement import OsdGoal
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import daemon_removal
 

@@ -11,11 +11,11 @@ started with, and Ceph reports which OSDs are up.
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 
-from orchestrator.model import supervisor
+from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import Daemon, DaemonType, Host
+from orchestrator.model.formats.wording import pluralize
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import Reason
-from orchestrator.model.wording import pluralize
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons.daemon_repair import did_not_come_back
 from orchestrator.planning.upgrades import parts

@@ -8,9 +8,9 @@ removed from the manifest.
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from orchestrator.model import wording
-from orchestrator.model.decisions import Decision, WantedDevice
+from orchestrator.model.daemons.resources import UNLIMITED, DaemonResources
 from orchestrator.model.deltas import Description
+from orchestrator.model.disks.decisions import Decision, WantedDevice
 from orchestrator.model.facts import (
     NO_RESTARTS,
     Daemon,
@@ -20,9 +20,9 @@ from orchestrator.model.facts import (
     OsdLabel,
     Restarts,
 )
+from orchestrator.model.formats import wording
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import Action, Change, ClaimStep, OsdClass, OsdHost, OsdStep, Reason
-from orchestrator.model.resources import UNLIMITED, DaemonResources
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.context import Context

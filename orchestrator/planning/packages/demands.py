@@ -3,11 +3,12 @@
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
-from orchestrator.model import retirement, supervisor
+from orchestrator.model.daemons import supervisor
+from orchestrator.model.daemons.packages import Policy
+from orchestrator.model.daemons.upgrade import ORDER, Upgrade
+from orchestrator.model.disks import retirement
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.objects import Objects
-from orchestrator.model.packages import Policy
-from orchestrator.model.upgrade import ORDER, Upgrade
 from orchestrator.planning.packages import needs
 from orchestrator.planning.upgrades import host_target, releases
 from orchestrator.planning.upgrades.host_target import Tag, matching, versions

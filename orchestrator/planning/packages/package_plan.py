@@ -3,11 +3,11 @@
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from orchestrator.model import supervisor
+from orchestrator.model.daemons import supervisor
+from orchestrator.model.daemons.packages import Offers, Order
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Objects
-from orchestrator.model.packages import Offers, Order
 from orchestrator.model.plan import Action, Change, PackageStep, Plan, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.hosts import cluster_hosts

@@ -14,8 +14,8 @@ The remaining hosts are ranked by these rules, in order:
 from collections.abc import Callable, Collection, Sequence
 
 from orchestrator.model import names
+from orchestrator.model.daemons.inventory_groups import GROUPS
 from orchestrator.model.facts import DaemonType, Facts, Host
-from orchestrator.model.inventory_groups import GROUPS
 from orchestrator.planning.placement.host_rules import Rules
 
 LONGEST_ID = 2

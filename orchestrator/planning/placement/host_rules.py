@@ -15,9 +15,11 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 
-from orchestrator.model import inventory_groups, mon_zones, retirement
+from orchestrator.model.daemons import inventory_groups
+from orchestrator.model.daemons.inventory_groups import GROUPS
+from orchestrator.model.disks import retirement
 from orchestrator.model.facts import DaemonType, Facts, Host
-from orchestrator.model.inventory_groups import GROUPS
+from orchestrator.model.mons import mon_zones
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.kube import Placement

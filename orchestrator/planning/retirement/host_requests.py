@@ -3,10 +3,12 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
-from orchestrator.model import endpoints, retirement, wording
+from orchestrator.model.disks import retirement
+from orchestrator.model.disks.retirement import HostGoal, HostRequest, OsdGoal, Source
 from orchestrator.model.facts import Cluster, DaemonType, Facts, Host, Osd
+from orchestrator.model.formats import wording
+from orchestrator.model.mons import endpoints
 from orchestrator.model.names import HostName
-from orchestrator.model.retirement import HostGoal, HostRequest, OsdGoal, Source
 from orchestrator.planning.crush.crush_names import Buckets
 from orchestrator.planning.retirement import osd_requests, retiring_osd
 from orchestrator.planning.retirement.proposal import (

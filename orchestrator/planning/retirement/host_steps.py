@@ -7,7 +7,9 @@ The placement rules move the host's mons, mgrs and gateways to other hosts.
 from collections.abc import Iterator
 from dataclasses import replace
 
-from orchestrator.model import retirement, supervisor
+from orchestrator.model.daemons import supervisor
+from orchestrator.model.disks import retirement
+from orchestrator.model.disks.retirement import HostGoal, HostRequest
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host, RequestState
 from orchestrator.model.plan import (
     AbsentStep,
@@ -20,7 +22,6 @@ from orchestrator.model.plan import (
     RemovedDaemon,
     Step,
 )
-from orchestrator.model.retirement import HostGoal, HostRequest
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.disks import retired_disks
 from orchestrator.planning.retirement import work

@@ -3,9 +3,10 @@
 from dataclasses import replace
 from types import MappingProxyType
 
-from orchestrator.model import inventory_groups, retirement
+from orchestrator.model.daemons import inventory_groups
+from orchestrator.model.disks import retirement
+from orchestrator.model.disks.retirement import HostGoal, OsdGoal
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
-from orchestrator.model.retirement import HostGoal, OsdGoal
 from orchestrator.planning.retirement import host_steps, retiring_osd
 
 

@@ -7,11 +7,11 @@ its Node was deleted and the manifest sets `removeOSDsIfOutAndSafeToRemove`.
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from orchestrator.model import retirement
+from orchestrator.model.disks import retirement
+from orchestrator.model.disks.retirement import OsdGoal, OsdRequest, Source
 from orchestrator.model.facts import Cluster, Daemon, Facts, Osd
 from orchestrator.model.names import OsdId
 from orchestrator.model.plan import Action, Reason
-from orchestrator.model.retirement import OsdGoal, OsdRequest, Source
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.crush.crush_names import Buckets

@@ -3,8 +3,8 @@
 from collections.abc import Mapping
 from typing import Any
 
-from orchestrator.model import wording
 from orchestrator.model.facts import Cluster
+from orchestrator.model.formats import wording
 from orchestrator.planning.osds import stop_consent
 
 UNAVAILABLE = ("down", "incomplete", "peered", "stale", "unfound")

@@ -6,11 +6,11 @@ request has a target (an OSD or a host) and a `goal`, such as drain or remove.
 
 from dataclasses import dataclass
 
-from orchestrator.model import retirement
-from orchestrator.model.decisions import Decision
+from orchestrator.model.disks import retirement
+from orchestrator.model.disks.decisions import Decision
+from orchestrator.model.disks.retirement import HostGoal, OsdGoal, Request
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.plan import Action, Plan, RetirementStep
-from orchestrator.model.retirement import HostGoal, OsdGoal, Request
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.retirement import osd_steps, retiring_osd, work
 from orchestrator.planning.retirement.retiring_osd import RetiringOsd

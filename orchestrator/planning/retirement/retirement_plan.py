@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from itertools import takewhile
 
-from orchestrator.model import retirement
+from orchestrator.model.disks import retirement
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.plan import MonStep, Plan, Reason
 from orchestrator.model.spec import CephClusterSpec

@@ -9,8 +9,8 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 
-from orchestrator.model import wording
 from orchestrator.model.facts import Cluster, Osd, OsdUsage, Pool
+from orchestrator.model.formats import wording
 from orchestrator.model.names import OsdId
 from orchestrator.planning.retirement import rule_shares
 from orchestrator.planning.retirement.rule_shares import ROUNDING, Leaf, Share, Take

@@ -8,9 +8,9 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 
-from orchestrator.model import logical_volumes, retirement
+from orchestrator.model.disks import logical_volumes, retirement
+from orchestrator.model.disks.retirement import OsdGoal, OsdRequest
 from orchestrator.model.facts import Device, Facts, Host
-from orchestrator.model.retirement import OsdGoal, OsdRequest
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.disks import metadata, retired_disks
 from orchestrator.planning.disks.osd_settings import OsdSettings

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from orchestrator.model import retirement
+from orchestrator.model.disks import retirement
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Action, Change, Plan, RetirementStep
 from orchestrator.model.subjects import Subject

@@ -12,8 +12,8 @@ example manifest.
 import re
 from collections.abc import Iterable
 
+from orchestrator.model.daemons.packages import Policy
 from orchestrator.model.facts import Facts, Host
-from orchestrator.model.packages import Policy
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.upgrades import known_versions, releases
 from orchestrator.planning.upgrades.releases import Version

@@ -7,8 +7,9 @@ only if the manifest asks for it.
 
 from collections.abc import Iterator
 
-from orchestrator.model import key_generations, wording
+from orchestrator.model.daemons import key_generations
 from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.formats import wording
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.upgrades import health_checks, known_versions, releases

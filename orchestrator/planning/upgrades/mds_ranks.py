@@ -8,10 +8,10 @@ Fewer ranks put more load on an MDS that may be in trouble, so the user must acc
 from collections.abc import Iterator
 from dataclasses import dataclass
 
+from orchestrator.model.daemons.upgrade import Obstacle, Part
 from orchestrator.model.facts import Cluster, DaemonType
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.model.upgrade import Obstacle, Part
 from orchestrator.planning.upgrades import health_checks, known_versions, releases
 
 

@@ -7,10 +7,10 @@ neither set nor remove it.
 
 from collections.abc import Collection, Iterator
 
+from orchestrator.model.daemons.upgrade import Obstacle
 from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.model.upgrade import Obstacle
 from orchestrator.planning.options import option_values
 from orchestrator.planning.upgrades import releases
 from orchestrator.planning.upgrades.known_versions import STRICT_SIGNATURES

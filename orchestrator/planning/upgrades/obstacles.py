@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator, Mapping
 
-from orchestrator.model import wording
+from orchestrator.model.daemons.upgrade import ORDER, PAUSE_ANNOTATION, PAUSE_INTENT, Obstacle, Part
 from orchestrator.model.facts import Cluster, DaemonType
+from orchestrator.model.formats import wording
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.model.upgrade import ORDER, PAUSE_ANNOTATION, PAUSE_INTENT, Obstacle, Part
 from orchestrator.planning.upgrades import health_checks, mds_ranks
 
 

@@ -6,8 +6,8 @@ The progress is not stored. It is computed from the versions that the daemons an
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 
+from orchestrator.model.daemons.upgrade import TIMES_PREFIX, Duration, Part
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host, Osd
-from orchestrator.model.upgrade import TIMES_PREFIX, Duration, Part
 from orchestrator.planning.upgrades import releases
 from orchestrator.planning.upgrades.releases import Version
 

@@ -9,9 +9,9 @@ from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import replace
 from types import MappingProxyType
 
+from orchestrator.model.daemons.upgrade import ORDER, Part, Upgrade
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.model.upgrade import ORDER, Part, Upgrade
 from orchestrator.planning.upgrades import multisite, obstacles, parts, releases, target
 from orchestrator.planning.upgrades.releases import Version
 

@@ -3,11 +3,11 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
-from orchestrator.model import wording
+from orchestrator.model.daemons.upgrade import Upgrade
 from orchestrator.model.facts import Facts
+from orchestrator.model.formats import wording
 from orchestrator.model.plan import Plan, Reason
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.model.upgrade import Upgrade
 from orchestrator.planning.upgrades import (
     insecure_keys,
     multisite,

@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator
 
+from orchestrator.model.daemons.upgrade import Upgrade
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.model.upgrade import Upgrade
 from orchestrator.planning.upgrades import host_target, known_versions, releases
 from orchestrator.planning.upgrades.releases import Version, format_release, format_version
 

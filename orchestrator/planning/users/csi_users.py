@@ -10,11 +10,11 @@ Mounted volumes keep using the old user.
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from orchestrator.model import key_generations
+from orchestrator.model.daemons import key_generations
 from orchestrator.model.facts import AuthEntity, Cluster, Facts, Host
+from orchestrator.model.formats.wording import pluralize
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.model.wording import pluralize
 from orchestrator.planning.upgrades import known_versions, releases
 
 NAME = "csi"

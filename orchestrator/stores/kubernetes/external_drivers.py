@@ -9,8 +9,8 @@ creates these two objects.
 from collections.abc import Iterator
 from typing import Any
 
-from orchestrator.model import endpoints
 from orchestrator.model.facts import Cluster
+from orchestrator.model.mons import endpoints
 from orchestrator.model.operator_settings import HOSTNAME
 from orchestrator.model.spec import CephCluster, CephClusterSpec
 from orchestrator.planning.crush import topology

@@ -15,8 +15,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from orchestrator.model import mon_objects
 from orchestrator.model.facts import StoredIdentity
+from orchestrator.model.mons import mon_objects
 from orchestrator.model.names import ClusterKey, Fsid
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes import clusters

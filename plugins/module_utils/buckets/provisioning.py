@@ -10,7 +10,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.buckets import policies
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import (
     object_stores,
     object_users,
 )

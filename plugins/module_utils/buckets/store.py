@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephError,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import (
     object_stores,
     object_users,
 )

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import stoppable
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.osds import stoppable
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
 
 if TYPE_CHECKING:

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import restart_checks
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.osds import (
     pg_copies,
-    restart_checks,
     stoppable,
 )
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import uuid
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import (
     object_stores,
     object_users,
 )

@@ -17,9 +17,9 @@ from typing import TYPE_CHECKING, Any
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import ceph_client, owned
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
     made_objects,
-    object_users,
     turns,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import object_users
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import bucket_files
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import topics, zone_reader
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
-    made_objects,
-    object_users,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import made_objects
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import (
     pool_removal,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import object_users
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import (
     NotEmptyError,
 )

@@ -5,7 +5,9 @@ from __future__ import annotations
 from concurrent.futures import ThreadPoolExecutor
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import pool_removal
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import (
+    pool_removal,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import (
     NotEmptyError,
 )

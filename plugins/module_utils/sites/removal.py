@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
-    object_store_removal,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import (
     pool_removal,
     pools,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import (
+    object_store_removal,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import (
     NotEmptyError,

@@ -25,22 +25,30 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import
     owned,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
-    file_view,
-    filesystems,
-    grown_osds,
     intents,
     locks,
     made_objects,
+    turns,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.cephfs import (
+    file_view,
+    filesystems,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirroring import (
     mirror_view,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.osds import (
+    grown_osds,
     osd_usage,
-    pools,
-    rados_namespaces,
     retirement_checks,
     spare_osds,
     stoppable,
-    turns,
-    zone_peers,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import (
+    pools,
+    rados_namespaces,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import zone_peers
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import own_mon
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import store_view
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import realm_view

@@ -20,24 +20,11 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common impo
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     api as kubernetes_api,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import bucket_claims
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     budgets as kubernetes_budgets,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    claim_report as kubernetes_claim_report,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    client_conf as kubernetes_client_conf,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     cluster as kubernetes_cluster,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    csi as kubernetes_csi,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    csi_objects as kubernetes_csi_objects,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     daemons as kubernetes_daemons,
@@ -46,31 +33,46 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
     identity as kubernetes_identity,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    mon as kubernetes_mon,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     monitors as kubernetes_monitors,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    pod as kubernetes_pod,
+    workloads as kubernetes_workloads,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    pruner as kubernetes_pruner,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
+    bucket_claims,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    services as kubernetes_services,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
+    client_conf as kubernetes_client_conf,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
+    csi as kubernetes_csi,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
+    csi_objects as kubernetes_csi_objects,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
     slices as kubernetes_slices,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
     user_secrets as kubernetes_user_secrets,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    volume_claims as kubernetes_volume_claims,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    mon as kubernetes_mon,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    workloads as kubernetes_workloads,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    pod as kubernetes_pod,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    pruner as kubernetes_pruner,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    services as kubernetes_services,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
+    claim_report as kubernetes_claim_report,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
+    volume_claims as kubernetes_volume_claims,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import monmap
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.views import cluster_view

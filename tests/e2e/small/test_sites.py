@@ -13,7 +13,7 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import zone_peers
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import zone_peers
 from botocore.exceptions import ClientError
 
 from lab import hosts

@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from orchestrator.model import endpoints
+from orchestrator.model.mons import endpoints
 from orchestrator.planning.users import caps
 from tests.fakes.machines.hosts import Machine, Unit
 from tests.fakes.mon_store import Store

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from orchestrator.ansible.variables import Variables
+from orchestrator.ansible.arguments.variables import Variables
 from tests.fakes.machines.ceph import Ceph
 from tests.fakes.machines.hosts import Disk, Machine
 

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
 from typing import Any
 
-from orchestrator.ansible.variables import Variables
+from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.model.names import HostName
 from tests.fakes.machines import daemons
 from tests.fakes.machines.ceph import Ceph

@@ -3,8 +3,8 @@
 from dataclasses import dataclass, field
 from typing import Any
 
-from orchestrator.ansible.facts import Member
-from orchestrator.ansible.variables import Variables, osd_query_variables
+from orchestrator.ansible.arguments.variables import Variables, osd_query_variables
+from orchestrator.ansible.results.facts import Member
 from orchestrator.model.facts import NO_RESTARTS, Lock, Restarts
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Failure, Outcome

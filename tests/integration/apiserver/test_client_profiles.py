@@ -16,13 +16,13 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     cluster as kubernetes_cluster,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
     csi_objects as kubernetes_csi_objects,
 )
 
 from lab.kubernetes.plane import ControlPlane
-from orchestrator.model import client_profiles as ids
-from orchestrator.model.client_profiles import ClientProfile
+from orchestrator.model.applications import client_profiles as ids
+from orchestrator.model.applications.client_profiles import ClientProfile
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes.client_profiles import (
     CEPH_CONNECTION,

@@ -14,8 +14,8 @@ from lab.kubernetes.plane import ControlPlane
 from lab.proc import LabError
 from orchestrator.model.crd import crd, structural
 from orchestrator.model.crd.cluster import CEPH_CLUSTER as DEFINED
+from orchestrator.model.manifest.mistakes.problems import SpecError
 from orchestrator.model.manifest.parsing import parse_object
-from orchestrator.model.manifest.problems import SpecError
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, Kind
 from tests import rook_examples

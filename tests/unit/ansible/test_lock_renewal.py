@@ -5,7 +5,7 @@ import threading
 import pytest
 
 from orchestrator.ansible import lock_renewal
-from orchestrator.ansible.variables import Variables
+from orchestrator.ansible.arguments.variables import Variables
 
 
 def step(hosts, seconds):

@@ -1,7 +1,7 @@
 """Test where the lock for a step is stored, and when it is taken and released."""
 
 from orchestrator.ansible import locking
-from orchestrator.ansible.variables import Variables
+from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.model.facts import Lock
 from orchestrator.model.owner import Owner
 from tests.fakes import facts

@@ -6,8 +6,8 @@ import threading
 import pytest
 
 from orchestrator.ansible import run
-from orchestrator.ansible.inventory import InventoryError
-from orchestrator.ansible.variables import Variables
+from orchestrator.ansible.arguments.variables import Variables
+from orchestrator.ansible.inventories.inventory import InventoryError
 from orchestrator.model.facts import Lock, Restarts
 from orchestrator.model.outcome import Outcome
 

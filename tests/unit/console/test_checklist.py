@@ -5,7 +5,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from orchestrator.ansible.events import Fold
+from orchestrator.ansible.results.events import Fold
 from orchestrator.console.checklist import Checklist
 from orchestrator.kinds.daemon_sets import order
 from orchestrator.model.deltas import Delta

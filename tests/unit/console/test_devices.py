@@ -5,7 +5,7 @@ import io
 from rich.console import Console
 
 from orchestrator.console.devices import devices_document, devices_table
-from orchestrator.model.device_report import Listing
+from orchestrator.model.disks.device_report import Listing
 from orchestrator.model.plan import Reason
 from tests.fakes import facts
 from tests.fakes.selecting import ALL, decisions

@@ -4,7 +4,7 @@ import json
 
 import yaml
 
-from orchestrator.ansible.events import Progress
+from orchestrator.ansible.results.events import Progress
 from orchestrator.console import documents
 from orchestrator.model.outcome import Failure, Outcome
 from orchestrator.model.plan import Action, Change, ConfigSetting, ConfigStep, Plan, Reason

@@ -6,7 +6,7 @@ import json
 import pytest
 from rich.console import Console
 
-from orchestrator.ansible.events import Progress
+from orchestrator.ansible.results.events import Progress
 from orchestrator.console import progress
 from orchestrator.console.terminal import Terminal
 from orchestrator.model.plan import Action, Change, OsdStep, Plan

@@ -1,6 +1,6 @@
 """If collecting facts takes long, the output names the slow hosts."""
 
-from orchestrator.ansible.events import Progress
+from orchestrator.ansible.results.events import Progress
 from orchestrator.console.waiting import PATIENCE_SECONDS, Waiting
 
 

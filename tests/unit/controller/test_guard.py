@@ -4,7 +4,7 @@ from dataclasses import dataclass, field
 
 import pytest
 
-from orchestrator.ansible.variables import Variables
+from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.controller.guard import Guarded, UntilCanceled
 from orchestrator.controller.tokens import CanceledError, Rights
 from orchestrator.model.names import ClusterKey

@@ -12,10 +12,10 @@ from orchestrator.controller.object_changes import News
 from orchestrator.controller.queue import NUDGE_SECONDS
 from orchestrator.kinds.buckets import CLAIM
 from orchestrator.kinds.table import CHILDREN
+from orchestrator.model.daemons.upgrade import Upgrade
 from orchestrator.model.facts import DaemonType
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.plan import Plan
-from orchestrator.model.upgrade import Upgrade
 from orchestrator.reconcile import Result
 
 KEY = ClusterKey("ns", "c1")

@@ -6,9 +6,9 @@ from orchestrator.kinds import dependents
 from orchestrator.kinds.filesystems.group_spec import GroupSpec
 from orchestrator.kinds.pools.spec import BlockPoolSpec
 from orchestrator.kinds.table import CHILDREN
+from orchestrator.model.applications.file_facts import NfsExport
+from orchestrator.model.applications.mirroring import Mirrored
 from orchestrator.model.facts import AuthEntity
-from orchestrator.model.file_facts import NfsExport
-from orchestrator.model.mirroring import Mirrored
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
 from tests.unit.kinds.nfs.test_nfs_drift import STORED, seen

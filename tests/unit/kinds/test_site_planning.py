@@ -8,7 +8,7 @@ from orchestrator.kinds import leaving, planning, sites, zones
 from orchestrator.kinds.object_stores import OBJECT_STORE
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.facts import AuthEntity, Pool, Setting
-from orchestrator.model.manifest import rule
+from orchestrator.model.manifest.checks import rule
 from orchestrator.model.names import HostName, ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Plan

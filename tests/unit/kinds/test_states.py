@@ -7,7 +7,7 @@ from orchestrator.kinds import planning, states
 from orchestrator.kinds.pools import BLOCK_POOL
 from orchestrator.kinds.pools.spec import BlockPoolSpec
 from orchestrator.kinds.states import Phase, State
-from orchestrator.model.client_profiles import ClientProfile
+from orchestrator.model.applications.client_profiles import ClientProfile
 from orchestrator.model.facts import Pool
 from orchestrator.model.names import HostName, ObjectKey
 from orchestrator.model.objects import Child, Objects

@@ -8,9 +8,9 @@ import yaml
 
 from orchestrator.kinds import planning, workloads
 from orchestrator.kinds.table import CHILDREN
+from orchestrator.model.applications.workloads import Workload
 from orchestrator.model.facts import Pool
 from orchestrator.model.objects import Objects
-from orchestrator.model.workloads import Workload
 from tests import guides
 from tests.fakes import facts, manifests
 

@@ -7,8 +7,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites impor
 from pydantic import TypeAdapter
 
 from orchestrator.kinds import dependents, zones
+from orchestrator.model.applications.realms import Realm, Source, Zone
 from orchestrator.model.facts import Setting
-from orchestrator.model.realms import Realm, Source, Zone
 from tests.applications import sites as guide
 from tests.unit.kinds.test_site_planning import (
     ZONE_POOLS,

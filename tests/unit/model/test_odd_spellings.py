@@ -1,7 +1,7 @@
 from decimal import Decimal
 
-from orchestrator.model import quantities
-from orchestrator.model.manifest import config_rules
+from orchestrator.model.formats import quantities
+from orchestrator.model.manifest.checks import config_rules
 from tests.fakes.clusters import cluster
 
 

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from orchestrator import planning
-from orchestrator.ansible import host_variables
+from orchestrator.ansible.arguments import host_variables
 from tests.fakes import facts
 
 ALL = ("3300/tcp", "6789/tcp", "6800-7568/tcp")

@@ -3,8 +3,8 @@
 from dataclasses import replace
 
 from orchestrator import planning
-from orchestrator.model import daemon_types
-from orchestrator.model.daemon_types import DaemonType
+from orchestrator.model.daemons import daemon_types
+from orchestrator.model.daemons.daemon_types import DaemonType
 from orchestrator.planning import takeover
 from tests.fakes import facts
 

@@ -2,7 +2,7 @@
 
 from datetime import UTC, datetime
 
-from orchestrator.ansible.events import Progress
+from orchestrator.ansible.results.events import Progress
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import MgrStep, Plan
 from orchestrator.reconcile import Result

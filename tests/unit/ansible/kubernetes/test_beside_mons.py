@@ -9,8 +9,8 @@ from types import SimpleNamespace
 
 import pytest
 
+from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.ansible.kubernetes import runner
-from orchestrator.ansible.variables import Variables
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Outcome
 from tests.fakes.runners import cluster_runner

@@ -6,8 +6,8 @@ from types import SimpleNamespace
 
 import pytest
 
+from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.ansible.kubernetes import disks, reports
-from orchestrator.ansible.variables import Variables
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Failure
 from tests.fakes.runners import cluster_runner

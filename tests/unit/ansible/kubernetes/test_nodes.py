@@ -1,7 +1,7 @@
 """Test how nodes become hosts, and the Jobs that give access to their disks."""
 
+from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.ansible.kubernetes import inventory, jobs, nodes, versions
-from orchestrator.ansible.variables import Variables
 from orchestrator.model.facts import Taint
 from orchestrator.model.names import HostName
 from orchestrator.model.operator_settings import OperatorSettings

@@ -4,9 +4,9 @@ from types import SimpleNamespace
 
 import pytest
 
+from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.ansible.kubernetes import ClusterRunner, inventory
 from orchestrator.ansible.kubernetes.versions import Image
-from orchestrator.ansible.variables import Variables
 from tests.fakes.runners import cluster_runner
 
 CLUSTER = {

@@ -5,7 +5,8 @@ import json
 import pytest
 
 from orchestrator.kinds import filesystems
-from orchestrator.model.manifest import children, rule
+from orchestrator.model.manifest import children
+from orchestrator.model.manifest.checks import rule
 from tests.fakes.clusters import cluster
 from tests.unit.kinds.filesystems.test_filesystem_planning import SPEC
 

@@ -7,7 +7,7 @@ import pytest
 
 from orchestrator.kinds.filesystems import SUB_VOLUME_GROUP, groups
 from orchestrator.kinds.filesystems.group_spec import GroupSpec
-from orchestrator.model.file_facts import Files, SubvolumeGroup, Tree
+from orchestrator.model.applications.file_facts import Files, SubvolumeGroup, Tree
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import ObjectPlan

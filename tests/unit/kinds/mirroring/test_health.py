@@ -7,7 +7,7 @@ import pytest
 from orchestrator.kinds import planning
 from orchestrator.kinds.mirroring import health
 from orchestrator.kinds.pools import mirroring
-from orchestrator.model.mirroring import Copies, DirectoryCopy, ImageGroup, Mirrored
+from orchestrator.model.applications.mirroring import Copies, DirectoryCopy, ImageGroup, Mirrored
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Plan
 from tests.unit.kinds.mirroring.test_pool_mirroring import FINE, ON, known, objects, pool

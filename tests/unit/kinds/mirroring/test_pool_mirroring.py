@@ -12,8 +12,8 @@ from orchestrator.kinds.mirroring import peers
 from orchestrator.kinds.pools import mirroring, namespaces, planning, removal
 from orchestrator.kinds.pools.namespace_spec import NamespaceSpec
 from orchestrator.kinds.pools.spec import BlockPoolSpec
+from orchestrator.model.applications.mirroring import Mirrored
 from orchestrator.model.facts import AuthEntity, Pool, UserSecret
-from orchestrator.model.mirroring import Mirrored
 from orchestrator.model.names import HostName, ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Plan

@@ -4,8 +4,15 @@ from dataclasses import replace
 
 import pytest
 
+from orchestrator.model.applications.file_facts import (
+    AccessRule,
+    Directory,
+    Files,
+    NfsCluster,
+    NfsExport,
+    Tree,
+)
 from orchestrator.model.facts import AuthEntity, Filesystem
-from orchestrator.model.file_facts import AccessRule, Directory, Files, NfsCluster, NfsExport, Tree
 from tests.unit.kinds.nfs.test_nfs_planning import codes, lines, nfs, planned, served, with_view
 
 DOCS = {"pseudoPath": "/docs", "filesystemName": "files", "path": "/docs"}

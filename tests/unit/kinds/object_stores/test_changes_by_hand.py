@@ -8,9 +8,9 @@ import pytest
 from orchestrator.kinds.buckets import additional_config
 from orchestrator.kinds.buckets import planning as claims
 from orchestrator.kinds.object_stores import contents, planning, secrets, users
+from orchestrator.model.applications.store_contents import Bucket, Contents, ObjectStores, User
 from orchestrator.model.facts import UserSecret
 from orchestrator.model.objects import Objects
-from orchestrator.model.store_contents import Bucket, Contents, ObjectStores, User
 from tests.fakes.bucket_claims import HOST, UID, USER, bound_by_rook
 from tests.fakes.clusters import cluster
 from tests.unit.kinds.buckets import test_claim_planning as in_pods

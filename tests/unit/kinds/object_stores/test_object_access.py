@@ -8,7 +8,7 @@ import pytest
 
 from orchestrator.console import credentials
 from orchestrator.kinds.object_stores import access, users
-from orchestrator.model.access import Credentials
+from orchestrator.model.applications.access import Credentials
 from orchestrator.model.objects import Objects
 from tests.fakes.clusters import cluster
 from tests.unit.kinds.object_stores.test_object_store_planning import (

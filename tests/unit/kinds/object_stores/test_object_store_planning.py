@@ -8,7 +8,7 @@ from orchestrator.kinds.object_stores import planning
 from orchestrator.kinds.object_stores.gateways import Gateways
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model.facts import AuthEntity, DaemonType, Facts, Osd, Pool
-from orchestrator.model.manifest import texts
+from orchestrator.model.manifest.text import texts
 from orchestrator.model.names import ObjectKey, OsdId
 from orchestrator.model.objects import Child, Objects
 from tests.fakes import facts

@@ -7,7 +7,7 @@ import pytest
 from orchestrator.kinds import planning
 from orchestrator.kinds.clients.spec import ClientSpec
 from orchestrator.kinds.pools.namespace_spec import NamespaceSpec
-from orchestrator.model import losses
+from orchestrator.model.applications import losses
 from orchestrator.model.facts import AuthEntity, Owned
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child

@@ -7,7 +7,7 @@ import pytest
 
 from orchestrator.kinds import planning, states
 from orchestrator.kinds.table import CHILDREN
-from orchestrator.model import redundancy
+from orchestrator.model.applications import redundancy
 from orchestrator.model.facts import CrushRule, Filesystem, Setting
 from orchestrator.model.manifest import SpecError
 from tests.fakes.pools import IMAGES, OWNERS, RULE, described, stored

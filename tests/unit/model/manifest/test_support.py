@@ -1,7 +1,8 @@
 import pytest
 
-from orchestrator.model.manifest import fields, support
-from orchestrator.model.manifest.problems import path_text
+from orchestrator.model.manifest import support
+from orchestrator.model.manifest.mistakes import fields
+from orchestrator.model.manifest.mistakes.problems import path_text
 from orchestrator.model.platform import Platform
 from orchestrator.model.spec import CephClusterSpec
 

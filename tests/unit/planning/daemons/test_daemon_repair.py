@@ -5,8 +5,8 @@ from dataclasses import replace
 import pytest
 
 from orchestrator import planning
-from orchestrator.model.endpoints import Ports
 from orchestrator.model.facts import Conf, DaemonType, Facts, Store
+from orchestrator.model.mons.endpoints import Ports
 from orchestrator.model.plan import Action, Change
 from orchestrator.planning.daemons.daemon_repair import (
     merge_ceph_conf_changes,

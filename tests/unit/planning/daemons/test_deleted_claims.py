@@ -5,8 +5,8 @@ from dataclasses import replace
 import pytest
 
 from orchestrator import planning
+from orchestrator.model.disks.volume_claims import VolumeClaim
 from orchestrator.model.facts import DaemonType, Osd
-from orchestrator.model.volume_claims import VolumeClaim
 from orchestrator.planning.keys import members
 from tests.fakes import facts
 from tests.unit.planning.osds.test_claim_steps import (

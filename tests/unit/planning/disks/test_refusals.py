@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator.model import device_report
+from orchestrator.model.disks import device_report
 from orchestrator.model.facts import LvmOsd, OsdLabel
 from tests.fakes import facts
 from tests.fakes.facts import GIB, disk, osd_disk

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator.model.decisions import Mode, WantedDevice
+from orchestrator.model.disks.decisions import Mode, WantedDevice
 from tests.fakes import facts
 from tests.fakes.facts import GIB, disk, osd_disk
 from tests.fakes.selecting import ALL, codes, decisions, selected, verdict

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator.model import key_generations
+from orchestrator.model.daemons import key_generations
 from orchestrator.model.facts import AuthEntity, DaemonType
 from orchestrator.model.plan import Plan
 from orchestrator.planning import skipped_steps

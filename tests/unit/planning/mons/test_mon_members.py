@@ -2,8 +2,8 @@
 
 from dataclasses import replace
 
-from orchestrator.model.endpoints import Ports
 from orchestrator.model.facts import DaemonType, MonmapEntry, MonMember
+from orchestrator.model.mons.endpoints import Ports
 from orchestrator.planning.mons import mon_members
 from tests.fakes import facts
 

@@ -4,7 +4,7 @@ from dataclasses import replace
 from datetime import UTC, datetime
 
 from orchestrator import planning
-from orchestrator.ansible.variables import _common_variables
+from orchestrator.ansible.arguments.variables import _common_variables
 from orchestrator.model.facts import DaemonType, MonmapEntry, Outage
 from orchestrator.model.plan import AbsentStep, MonStep, Remains
 from tests.fakes import facts

@@ -9,7 +9,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon impo
     found_daemons,
 )
 
-from orchestrator.ansible import unsafe
+from orchestrator.ansible.arguments import unsafe
 from orchestrator.model import deltas
 from orchestrator.model.facts import DaemonType
 from orchestrator.planning.daemons.daemon_repair import needed_repair

@@ -2,8 +2,8 @@
 
 import pytest
 
+from orchestrator.model.daemons.resources import UNLIMITED, DaemonResources
 from orchestrator.model.facts import DaemonType
-from orchestrator.model.resources import UNLIMITED, DaemonResources
 from orchestrator.model.spec import Node
 from orchestrator.planning.options import resources
 from tests.fakes import facts

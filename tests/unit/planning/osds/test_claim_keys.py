@@ -2,8 +2,8 @@
 
 from dataclasses import replace
 
+from orchestrator.model.disks.volume_claims import Rotation
 from orchestrator.model.facts import DaemonType
-from orchestrator.model.volume_claims import Rotation
 from orchestrator.planning.deletion import claims
 from orchestrator.planning.osds import osds
 from tests.fakes import facts

@@ -8,10 +8,10 @@ from dataclasses import replace
 import pytest
 
 from orchestrator import planning
+from orchestrator.model.disks.retirement import OsdGoal
+from orchestrator.model.disks.volume_claims import ClaimedOsd, ClaimJob, JobState, VolumeClaim
 from orchestrator.model.facts import DaemonType, Osd, StopAnswer
 from orchestrator.model.plan import ClaimStep
-from orchestrator.model.retirement import OsdGoal
-from orchestrator.model.volume_claims import ClaimedOsd, ClaimJob, JobState, VolumeClaim
 from orchestrator.planning.osds import osds
 from orchestrator.planning.retirement import osd_requests
 from orchestrator.planning.retirement.proposal import RefusedError

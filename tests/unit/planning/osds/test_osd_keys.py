@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from orchestrator import planning
-from orchestrator.ansible import host_variables
+from orchestrator.ansible.arguments import host_variables
 from orchestrator.model.facts import AuthEntity, DaemonType, StopAnswer
 from orchestrator.model.names import HostName, OsdId
 from tests.fakes import facts

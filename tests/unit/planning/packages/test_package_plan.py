@@ -6,10 +6,10 @@ from typing import Any
 import pytest
 
 from orchestrator import planning
+from orchestrator.model.daemons.packages import Offers, Packages, Policy
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.packages import Offers, Packages, Policy
 from orchestrator.model.plan import Action, CreationStep, PackageStep, Plan
 from orchestrator.planning.packages import package_plan
 from orchestrator.planning.upgrades import host_target, turns

@@ -2,8 +2,8 @@
 
 from dataclasses import replace
 
+from orchestrator.model.disks.retirement import DESTROYED
 from orchestrator.model.facts import DaemonType, Taint
-from orchestrator.model.retirement import DESTROYED
 from tests.fakes import facts
 from tests.fakes.retirement import (
     changes,

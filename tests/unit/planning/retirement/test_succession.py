@@ -6,8 +6,8 @@ import pytest
 
 from orchestrator import planning
 from orchestrator.adoption import storage
+from orchestrator.model.disks.retirement import OsdGoal
 from orchestrator.model.facts import LvmOsd, OsdLabel
-from orchestrator.model.retirement import OsdGoal
 from orchestrator.planning.disks import retired_disks
 from orchestrator.planning.retirement import host_requests, osd_requests, succession
 from orchestrator.planning.retirement.proposal import RefusedError

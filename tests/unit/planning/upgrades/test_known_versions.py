@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from orchestrator import planning
-from orchestrator.model.packages import Policy
+from orchestrator.model.daemons.packages import Policy
 from orchestrator.planning.upgrades import known_versions, turns
 from tests.fakes import facts
 

@@ -3,7 +3,9 @@
 from dataclasses import replace
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import filesystems
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.cephfs import (
+    filesystems,
+)
 
 from orchestrator.kinds.filesystems import planning
 from orchestrator.model.objects import Objects

@@ -9,12 +9,13 @@ from dataclasses import replace
 import pytest
 
 from orchestrator import planning
-from orchestrator.ansible import locking, variables
+from orchestrator.ansible import locking
+from orchestrator.ansible.arguments import variables
 from orchestrator.console import documents, plans
+from orchestrator.model.daemons.upgrade import PAUSE_ANNOTATION, PAUSE_INTENT
 from orchestrator.model.facts import DaemonType, StopAnswer
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.plan import Action
-from orchestrator.model.upgrade import PAUSE_ANNOTATION, PAUSE_INTENT
 from orchestrator.planning.upgrades import target, turns, upgrade_reasons
 from tests.fakes import facts
 from tests.unit.kinds.filesystems import test_filesystem_planning as filesystems

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from orchestrator import planning
-from orchestrator.model.packages import Policy
+from orchestrator.model.daemons.packages import Policy
 from orchestrator.planning.upgrades import turns, upgrade_refusals
 from tests.fakes import facts
 

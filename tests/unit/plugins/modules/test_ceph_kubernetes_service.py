@@ -10,7 +10,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     cluster as kubernetes_cluster,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
     csi_objects as kubernetes_csi_objects,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.views import kubernetes_view

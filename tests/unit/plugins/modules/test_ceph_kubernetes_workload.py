@@ -7,9 +7,9 @@ from types import SimpleNamespace
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     api,
-    drift,
     workloads,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import drift
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import (
     ceph_kubernetes_workload as module,
 )

@@ -9,8 +9,8 @@ import json
 import socket
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
-    intents,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import intents
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirroring import (
     mirror_tokens,
     mirror_view,
 )

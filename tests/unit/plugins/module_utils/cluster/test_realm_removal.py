@@ -1,4 +1,6 @@
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import object_stores
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import (
+    object_stores,
+)
 
 
 def test_a_realm_is_removed_with_the_word_that_ceph_16_knows(monkeypatch):

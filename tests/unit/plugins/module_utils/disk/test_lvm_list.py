@@ -7,7 +7,7 @@ import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import lsblk, lvm_list
 
-from orchestrator.model import logical_volumes
+from orchestrator.model.disks import logical_volumes
 
 OURS = "0a1b2c3d-1111-4222-8333-444455556666"
 OTHER = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"

@@ -6,7 +6,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     cluster as kubernetes_cluster,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
     drift as kubernetes_drift,
 )
 

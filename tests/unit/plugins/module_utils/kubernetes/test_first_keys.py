@@ -2,7 +2,7 @@
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import cephx_keys, keyring
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import versions
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import versions
 
 
 @pytest.mark.parametrize(

@@ -10,13 +10,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    adoption as kubernetes_adoption,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     cluster as kubernetes_cluster,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    csi as kubernetes_csi,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     desired as kubernetes_desired,
@@ -24,23 +18,29 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     identity as kubernetes_identity,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    mgr as kubernetes_mgr,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
+    csi as kubernetes_csi,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    mon as kubernetes_mon,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    rgw as kubernetes_rgw,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    services as kubernetes_services,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
     slices as kubernetes_slices,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    mgr as kubernetes_mgr,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    mon as kubernetes_mon,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    rgw as kubernetes_rgw,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    services as kubernetes_services,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
     versions as kubernetes_versions,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
+    adoption as kubernetes_adoption,
 )
 
 from orchestrator.ansible.kubernetes import jobs

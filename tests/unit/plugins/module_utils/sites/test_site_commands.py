@@ -5,7 +5,7 @@ from urllib.error import HTTPError
 from urllib.request import ProxyHandler, build_opener
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import object_users
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import object_users
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import (
     pulling,

@@ -1,0 +1,1 @@
+"""Turns a step of the plan into the variables of its roles."""

@@ -1,0 +1,207 @@
+"""Builds the Ansible host variables for one step of the plan.
+
+This module does no I/O.
+"""
+
+from collections.abc import Sequence
+from dataclasses import asdict
+from typing import Any, assert_never
+
+from orchestrator.ansible.arguments import adoption, packages
+from orchestrator.model.disks.decisions import Mode, WantedDevice
+from orchestrator.model.facts import DaemonType, Facts
+from orchestrator.model.names import HostName
+from orchestrator.model.plan import (
+    AbsentStep,
+    AdoptionStep,
+    CleanHost,
+    CleanupStep,
+    ConfigStep,
+    HostStep,
+    MgrStep,
+    MonStep,
+    ObjectStep,
+    OsdHost,
+    OsdStep,
+    PackageStep,
+    PlacedDaemon,
+    PlainStep,
+    Remains,
+    RemovedDaemon,
+)
+
+REMOVING = frozenset({DaemonType.MON, DaemonType.MGR, DaemonType.OSD})
+"""The daemon types that are removed by their own Ansible role.
+
+All other types are removed by the general role `daemon`.
+"""
+
+
+def variables_by_host(step: PlainStep, facts: Facts) -> dict[HostName, dict[str, Any]]:  # noqa: PLR0911 - one for each kind of step
+    match step:
+        case PackageStep():
+            return {host: packages.installation(order) for host, order in step.hosts.items()}
+        case MonStep():
+            return _group_by_host("mon_daemons", _mons(step))
+        case AdoptionStep():
+            return adoption.host_variables(step)
+        case MgrStep():
+            return _mgrs(step)
+        case OsdStep():
+            return {host.host: _osds(host) for host in step.hosts}
+        case ConfigStep() | HostStep():
+            return {}
+        case ObjectStep():
+            return {host: dict(given) for host, given in step.hosts.items()}
+        case AbsentStep():
+            return _removal_variables(step, facts)
+        case CleanupStep():
+            return {host.host: _cleanup_variables(host) for host in step.hosts}
+        case _:
+            assert_never(step)
+
+
+def _mons(step: MonStep) -> list[tuple[HostName, dict[str, Any]]]:
+    mons = {mon.name: mon for mon in step.mons}
+    return [
+        (
+            target.host,
+            {
+                "id": target.id,
+                "address": mons[target.id].address,
+                "addrs": mons[target.id].addrs,
+                **_location_argument(mons[target.id].location),
+                **_daemon(target),
+            },
+        )
+        for target in step.targets
+    ]
+
+
+def _location_argument(location: str) -> dict[str, Any]:
+    """Return the environment that passes a CRUSH location to a mon, or {} if there is none.
+
+    A mon needs its location to join a stretch cluster. Ceph has no config option for the
+    location, so it is passed as an argument in CEPH_ARGS.
+    """
+    return {"environment": {"CEPH_ARGS": f"--set-crush-location={location}"}} if location else {}
+
+
+def _mgrs(step: MgrStep) -> dict[HostName, dict[str, Any]]:
+    found = _group_by_host(
+        "mgr_daemons", [(target.host, _daemon(target)) for target in step.targets]
+    )
+    for target in step.targets:
+        if target.closed_ports:
+            found[target.host].setdefault("mgr_ports", []).extend(target.closed_ports)
+    return found
+
+
+def _osds(host: OsdHost) -> dict[str, Any]:
+    return {
+        "osd_devices": [_device(device) for device in host.devices],
+        "osd_crush_location": host.crush_location,
+        **({"osd_first_place": host.first_place} if host.first_place else {}),
+        "osd_record": host.record,
+        **({"osd_claimed": list(host.claimed)} if host.claimed else {}),
+        **({"osd_ignored_uuids": list(host.ignored)} if host.ignored else {}),
+        **({"osd_restarts": list(host.restarts)} if host.restarts else {}),
+        **({"osd_restart_on": host.restart_on} if host.restart_on else {}),
+        **({"osd_rekeyed": _rekeyed_osds(host)} if host.rekeyed else {}),
+        **({"osd_renewed": list(host.renewed)} if host.renewed else {}),
+        **(_device_class_variables(host) if host.classes else {}),
+    }
+
+
+def _rekeyed_osds(host: OsdHost) -> list[dict[str, Any]]:
+    return [{"id": osd, "restart": in_vain} for osd, in_vain in host.rekeyed.items()]
+
+
+def _cleanup_variables(host: CleanHost) -> dict[str, Any]:
+    return {
+        "cleanup_services": list(host.services),
+        "cleanup_daemons": [{"type": str(kind), "id": name} for kind, name in host.daemons],
+        "cleanup_devices": list(host.devices),
+        "cleanup_osds": list(host.osds),
+    }
+
+
+def _removal_variables(step: AbsentStep, facts: Facts) -> dict[HostName, dict[str, Any]]:
+    found: dict[HostName, dict[str, Any]] = {}
+    for one in step.daemons:
+        name, entry = _removal_entry(one)
+        found.setdefault(one.host, {}).setdefault(name, []).append(entry)
+    for host, own in found.items():
+        if _must_remove_keys(host, step.daemons, facts):
+            own["mon_keys_removed"] = True
+    return found
+
+
+def _removal_entry(daemon: RemovedDaemon) -> tuple[str, dict[str, str]]:
+    """Describe one daemon's removal for Ansible.
+
+    Returns the name of a list variable, such as `mon_removed`, and the item to add to that list.
+    """
+    entry = {"id": daemon.id, "data": str(daemon.data)}
+    if daemon.type in REMOVING:
+        return f"{daemon.type}_removed", entry
+    known = {
+        "type": str(daemon.type),
+        "data_dir": daemon.type.about.folder(daemon.id),
+        "state": "absent",
+    }
+    return "daemon_removed", {**entry, **known}
+
+
+def _must_remove_keys(name: HostName, removed: Sequence[RemovedDaemon], facts: Facts) -> bool:
+    """Return whether the Ceph keys must be removed from a host.
+
+    This is the case if all mons of the host are removed together with their data.
+    """
+    gone = {
+        one.id
+        for one in removed
+        if one.host == name and one.type is DaemonType.MON and one.data is not Remains.KEEP
+    }
+    host = facts.hosts.get(name)
+    held = {mon.id for mon in host.daemons_of(DaemonType.MON)} if host else set()
+    return bool(gone) and held <= gone
+
+
+def _daemon(target: PlacedDaemon) -> dict[str, Any]:
+    limits = target.resources.limits
+    own = {"id": target.id, "record": target.record}
+    return {**own, "resources": limits} if limits else own
+
+
+def _device_class_variables(host: OsdHost) -> dict[str, Any]:
+    return {
+        "osd_resources": {
+            name: {
+                "record": one.record,
+                "resources": one.resources.limits,
+                "environment": dict(one.environment),
+            }
+            for name, one in host.classes.items()
+        },
+        "osd_known_classes": {str(osd): name for osd, name in host.device_classes.items()},
+    }
+
+
+def _device(device: WantedDevice) -> dict[str, Any]:
+    """Return a device's settings, ready for YAML. Settings with default values are left out."""
+    plain = asdict(WantedDevice(path=""))
+    values = {name: value for name, value in asdict(device).items() if value != plain[name]}
+    values |= {"osd_ids": list(device.osd_ids)} if device.osd_ids else {}
+    return {
+        name: str(value) if isinstance(value, Mode) else value for name, value in values.items()
+    }
+
+
+def _group_by_host(
+    name: str, entries: Sequence[tuple[HostName, dict[str, Any]]]
+) -> dict[HostName, dict[str, Any]]:
+    found: dict[HostName, dict[str, Any]] = {}
+    for host, entry in entries:
+        found.setdefault(host, {name: []})[name].append(entry)
+    return found

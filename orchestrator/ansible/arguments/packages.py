@@ -1,0 +1,79 @@
+"""Validates the inventory's package settings, and builds role variables.
+
+This module does no I/O.
+"""
+
+import re
+from collections.abc import Mapping
+from typing import Any
+
+from orchestrator.model.daemons.packages import Order, Policy
+
+REPOSITORY = "ceph_package_repository"
+_FIELDS = {
+    "url": (r"upstream|(https?://[^\s/]+|file://)(/\S*)?|/\S*", "upstream, a URL or a full path"),
+    "key": (r"(https://|file:///|/)\S+", "an https URL or a full path on the host"),
+    "suite": (r"\S+", "one word, such as bookworm"),
+    "component": (r"\S+", "one word, such as main"),
+}
+
+
+class VariableError(Exception):
+    """An inventory variable is invalid. The message names the variable, its value and the fix."""
+
+
+def policy(variables: Mapping[str, Any]) -> Policy:
+    """Return the value of a host's inventory variable `ceph_packages`.
+
+    Raises VariableError if that variable or `ceph_package_repository` is invalid.
+    """
+    _check_repository(variables.get(REPOSITORY))
+    if "ceph_packages" not in variables:
+        return Policy.UNSET
+    value = variables["ceph_packages"]
+    if value not in (Policy.MANAGED, Policy.UNMANAGED):
+        raise VariableError(f"ceph_packages: {value!r}; remedy: write managed or unmanaged")
+    return Policy(value)
+
+
+def _check_repository(given: object) -> None:
+    if not given:
+        return
+    values = given if isinstance(given, Mapping) else {"url": given}
+    for name, value in {"url": "", **values}.items():
+        if re.search(r"://[^/]*@", str(value)):
+            raise VariableError(
+                f"{REPOSITORY}.{name}: a password in a URL would reach the logs; remedy: "
+                "configure this repository on the hosts, or use apt's auth.conf"
+            )
+        if remedy := _remedy(name, value):
+            raise VariableError(f"{REPOSITORY}.{name}: {value!r}; remedy: {remedy}")
+
+
+def _remedy(name: str, value: object) -> str:
+    """Return advice on how to fix a field of `ceph_package_repository`, or "" if it is valid.
+
+    Jinja templates are accepted here. Their rendered values are checked later, on the host.
+    """
+    if name == "trusted":
+        return "" if isinstance(value, bool) else "write true or false"
+    if name not in _FIELDS:
+        return f"remove it; the fields are {', '.join(_FIELDS)} and trusted"
+    pattern, form = _FIELDS[name]
+    good = isinstance(value, str) and ("{{" in value or re.fullmatch(pattern, value))
+    return "" if good else f"write {form}"
+
+
+def installation(order: Order) -> dict[str, Any]:
+    return {
+        "packages_names": list(order.names),
+        "packages_version": order.version,
+        "packages_release": order.release,
+        **({"packages_others": list(order.others)} if order.others else {}),
+    }
+
+
+def query(order: Order) -> dict[str, Any]:
+    others = {"others": list(order.others)} if order.others else {}
+    asked = {"names": list(order.names), "release": order.release, "resolve": order.tag}
+    return {"facts_package_query": {**asked, **others}}

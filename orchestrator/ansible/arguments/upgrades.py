@@ -1,0 +1,75 @@
+"""Builds the Ansible variables for a step that upgrades daemons.
+
+This module does no I/O.
+"""
+
+from typing import Any
+
+from orchestrator.model.daemons.upgrade import ORDER, TIMES_PREFIX
+from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
+from orchestrator.model.plan import Action, MonStep, OsdStep, Step
+
+
+def variables(step: Step, facts: Facts) -> dict[str, Any]:
+    """Return the Ansible variables for a step that upgrades daemons, or {} for other steps.
+
+    The variables list the daemons to upgrade. One variable holds the name of a key in the mon
+    store. The playbook saves the duration of the upgrade there.
+    """
+    upgraded = (one for one in step.changes if one.action is Action.UPGRADE)
+    changes = [one for one in upgraded if one.subject.noun in ORDER]
+    if not changes:
+        return {}
+    version = facts.hosts[changes[0].host or step.admin_host].ceph_version
+    name = f"{TIMES_PREFIX}{version}/{changes[0].subject.noun}"
+    intents = (facts.cluster.intents if facts.cluster else None) or {}
+    return {
+        "upgrade_daemons": [str(one.subject) for one in changes],
+        "upgrade_version": version,
+        "upgrade_times_name": name,
+        "upgrade_times": dict(intents.get(name, {})),
+        **(_restart_variables(step, facts) if step.only_restarts else {}),
+    }
+
+
+def _restart_variables(step: Step, facts: Facts) -> dict[str, Any]:
+    """Return the variables that only `upgrade.yml` needs."""
+    by_host: dict[str, list[str]] = {}
+    for change in step.changes:
+        by_host.setdefault(str(change.host), []).append(str(change.subject))
+    asking = step.hosts if isinstance(step, OsdStep) and step.need_consent else ()
+    return {
+        "upgrade_daemons_by_host": by_host,
+        "upgrade_consent_osds": [osd for host in asking for osd in host.restarts],
+        **({} if isinstance(step, OsdStep) else _variables_for_next_part(step, facts)),
+    }
+
+
+def _variables_for_next_part(step: Step, facts: Facts) -> dict[str, Any]:
+    """Return extra variables for the step that upgrades the last outdated mon or mgr.
+
+    For earlier steps, the result is empty. The variables list two groups of daemons:
+
+    - The outdated OSDs. The playbook asks Ceph which of them may stop, so that the OSD upgrade can
+      start without gathering facts again.
+    - The mgrs that will restart by themselves after the last mon is upgraded. A mgr does this if
+      its host has a new major release of Ceph.
+    """
+    kind = DaemonType.MON if isinstance(step, MonStep) else DaemonType.MGR
+    version = facts.hosts[step.changes[0].host or step.admin_host].ceph_version
+    if len(_outdated(kind, version, facts)) > 1:
+        return {}
+    mgrs = _outdated(DaemonType.MGR, version, facts) if kind is DaemonType.MON else ()
+    osds = _outdated(DaemonType.OSD, version, facts)
+    return {
+        "facts_restarting_osds": sorted(int(osd.id) for _, osd in osds),
+        "upgrade_respawning_mgrs": [
+            {"name": mgr.name, "host": str(host.name)}
+            for host, mgr in mgrs
+            if host.reachable and host.ceph_version.split(".")[0] != mgr.version.split(".")[0]
+        ],
+    }
+
+
+def _outdated(kind: DaemonType, version: str, facts: Facts) -> list[tuple[Host, Daemon]]:
+    return [(host, one) for host, one in facts.daemons(kind) if one.version not in {"", version}]

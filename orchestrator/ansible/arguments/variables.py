@@ -1,0 +1,299 @@
+"""Turns a step of the plan into a playbook, its hosts and its variables.
+
+The argument_specs of the roles must name every variable used here. A test in
+tests/contract checks that.
+
+This module does no I/O.
+"""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import asdict, dataclass
+from typing import Any, assert_never
+
+from orchestrator.ansible.arguments import adoption, host_variables, packages, settings, upgrades
+from orchestrator.model.applications import losses
+from orchestrator.model.daemons.packages import Order
+from orchestrator.model.facts import DaemonType, Facts, Restarts
+from orchestrator.model.mons import endpoints
+from orchestrator.model.names import Fsid, HostName
+from orchestrator.model.plan import (
+    AbsentStep,
+    Action,
+    AdoptionStep,
+    ClaimStep,
+    CleanupStep,
+    ConfigStep,
+    CreationStep,
+    HostStep,
+    KeyStep,
+    MgrStep,
+    MonStep,
+    ObjectStep,
+    OsdStep,
+    PackageStep,
+    PlacedMon,
+    PlainStep,
+    RetirementStep,
+    Step,
+    WantedService,
+    WipeStep,
+)
+
+TARGETS_OF: Mapping[type[Step], str] = {
+    MonStep: "mon_targets",
+    MgrStep: "mgr_targets",
+    OsdStep: "osd_targets",
+}
+"""Maps each type of step to the variable of `site.yml` that lists the step's hosts."""
+
+
+LEADER = "leader"
+"""The `mon_state` of the quorum leader."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Variables:
+    """What Ansible needs to run one step of the plan.
+
+    - `playbook`: the file name of the playbook
+    - `targets`: the hosts that the step works on
+    - `hosts`: all hosts of the playbook run, each with its host variables
+    - `extra`: Ansible's extra variables
+    """
+
+    playbook: str
+    targets: tuple[HostName, ...]
+    hosts: Mapping[HostName, Mapping[str, Any]]
+    extra: Mapping[str, Any]
+
+
+def for_step(step: Step, facts: Facts, fsid: Fsid) -> Variables:
+    """Return the playbook, the hosts and the variables that are needed to run a step.
+
+    CephX keys are not included, because they are generated and stored on the hosts.
+    """
+    if isinstance(step, CreationStep):
+        return _creation_variables(step, facts, fsid)
+    targets = _targets(step)
+    served = _services_by_host(step)
+    speaker = _ceph_reporting_host(step, facts)
+    reported = (*targets, *served, *(speaker or _mon_hosts(step, facts)))
+    own = _merge_host_variables(
+        _merge_host_variables(host_variables.variables_by_host(step, facts), served), speaker
+    )
+    return Variables(
+        playbook=playbook(step),
+        targets=targets,
+        hosts={name: own.get(name, {}) for name in dict.fromkeys(reported)},
+        extra={
+            **_common_variables(step, fsid),
+            **_step_variables(step),
+            **upgrades.variables(step, facts),
+            **({"service_hosts": [str(name) for name in served]} if served else {}),
+        },
+    )
+
+
+def for_package_queries(orders: Mapping[HostName, Order]) -> Variables:
+    """Return the Ansible variables to gather facts and query package repositories."""
+    hosts = {name: packages.query(order) for name, order in orders.items()}
+    return Variables(playbook="facts.yml", targets=tuple(hosts), hosts=hosts, extra={})
+
+
+def _creation_variables(step: CreationStep, facts: Facts, fsid: Fsid) -> Variables:
+    """Merge the variables of the mon, mgr and OSD parts of a CreationStep.
+
+    This is safe, because no two parts use the same variable.
+    """
+    found = [(part, for_step(part, facts, fsid)) for part in step.parts]
+    targets = {name: list[str]() for name in TARGETS_OF.values()}
+    hosts: dict[HostName, dict[str, Any]] = {}
+    extra: dict[str, Any] = {}
+    for part, one in found:
+        targets[TARGETS_OF[type(part)]] = [str(name) for name in one.targets]
+        hosts = _merge_host_variables(hosts, one.hosts)
+        extra |= one.extra
+    return Variables(
+        playbook=playbook(step),
+        targets=tuple(dict.fromkeys(name for _, one in found for name in one.targets)),
+        hosts=hosts,
+        extra={**extra, **targets},
+    )
+
+
+def _services_by_host(step: PlainStep) -> dict[HostName, dict[str, Any]]:
+    """Return the hosts whose services must be changed, with the variables for these services."""
+    return {one.host: _service_variables(one.services) for one in step.services}
+
+
+def _service_variables(services: Sequence[WantedService]) -> dict[str, Any]:
+    own: dict[str, Any] = {"host_services": [one.name for one in services]}
+    for one in services:
+        own[f"{one.name}_state"] = "present" if one.present else "absent"
+        given = {**({"record": one.record} if one.present else {}), **one.settings}
+        own |= {f"{one.name}_{key}": value for key, value in given.items()}
+    return own
+
+
+def _merge_host_variables(
+    base: Mapping[HostName, Mapping[str, Any]], overrides: Mapping[HostName, Mapping[str, Any]]
+) -> dict[HostName, dict[str, Any]]:
+    names = dict.fromkeys((*base, *overrides))
+    return {name: {**base.get(name, {}), **overrides.get(name, {})} for name in names}
+
+
+PLAYBOOKS: Mapping[type[Step], str] = {
+    AdoptionStep: "adoption.yml",
+    PackageStep: "packages.yml",
+    MonStep: "mon.yml",
+    ConfigStep: "config.yml",
+    MgrStep: "mgr.yml",
+    KeyStep: "keys.yml",
+    OsdStep: "osd.yml",
+    CreationStep: "site.yml",
+    AbsentStep: "absent.yml",
+    RetirementStep: "retirement.yml",
+    WipeStep: "wipe.yml",
+    HostStep: "hosts.yml",
+    CleanupStep: "cleanup.yml",
+    ObjectStep: "objects.yml",
+    ClaimStep: "objects.yml",
+}
+
+
+def playbook(step: Step) -> str:
+    """Return the file name of the playbook for a step."""
+    return "upgrade.yml" if step.only_restarts else PLAYBOOKS[type(step)]
+
+
+def _targets(step: PlainStep) -> tuple[HostName, ...]:
+    match step:
+        case OsdStep() | CleanupStep():
+            return tuple(host.host for host in step.hosts)
+        case AdoptionStep():
+            return tuple(host.host for host in step.hosts) or (step.admin_host,)
+        case MonStep() | MgrStep():
+            targets = tuple(dict.fromkeys(target.host for target in step.targets))
+            return targets or (step.admin_host,)
+        case ConfigStep() | HostStep():
+            return (step.admin_host,)
+        case ObjectStep() | PackageStep():
+            return tuple(step.hosts) or (step.admin_host,)
+        case AbsentStep():
+            hosts = tuple(dict.fromkeys(daemon.host for daemon in step.daemons))
+            return hosts or (step.admin_host,)
+        case _:
+            assert_never(step)
+
+
+def _ceph_reporting_host(step: PlainStep, facts: Facts) -> dict[HostName, dict[str, Any]]:
+    """Choose a single host to report Ceph's state after a step, if one host is enough.
+
+    One host is enough when the mons stay unchanged: after an ObjectStep, or after a step that only
+    restarts OSDs. We choose the host of the leader mon, and return
+    `{host: {"facts_speaks": True}}`.
+
+    Return {} for other steps, in Kubernetes, or if the leader's host is unreachable.
+    """
+    if not (isinstance(step, ObjectStep) or (isinstance(step, OsdStep) and step.only_restarts)):
+        return {}
+    leading = (host for host, mon in facts.daemons(DaemonType.MON) if mon.mon_state == LEADER)
+    return {one.name: {"facts_speaks": True} for one in leading if one.reachable and not one.pods}
+
+
+def _mon_hosts(step: PlainStep, facts: Facts) -> tuple[HostName, ...]:
+    """Return the reachable hosts that have a mon or will get one in this step.
+
+    We gather facts from all of them, because any mon may be the leader. Only the leader's host
+    reports Ceph's state.
+    """
+    placed = {mon.host for mon in step.mons if mon.host}
+    holders = {host.name for host, _ in facts.daemons(DaemonType.MON)}
+    return tuple(
+        name for name, host in facts.hosts.items() if host.reachable and name in placed | holders
+    )
+
+
+def _common_variables(step: PlainStep, fsid: Fsid) -> dict[str, Any]:
+    return {
+        "ceph_targets": "ceph_targets",
+        "ceph_fsid": str(fsid),
+        "ceph_mons": [_mon(mon) for mon in step.mons],
+        "ceph_admin_host": str(step.admin_host),
+    }
+
+
+def _mon(mon: PlacedMon) -> dict[str, str]:
+    host = str(mon.host or "")
+    heard = {"heard": endpoints.address_vector(mon.address, mon.heard)} if mon.heard else {}
+    return {"name": mon.name, "host": host, "address": mon.address, "addrs": mon.addrs, **heard}
+
+
+def _step_variables(step: PlainStep) -> dict[str, Any]:  # noqa: PLR0911 - one for each kind of step
+    match step:
+        case MonStep():
+            return {
+                "mon_new_cluster": step.new_cluster,
+                **settings.new_cluster_variables(step),
+                **({"mon_readdressed": list(step.readdressed)} if step.readdressed else {}),
+                **({"mon_restarts": list(step.restarts)} if step.restarts else {}),
+            }
+        case AdoptionStep():
+            return adoption.step_variables(step)
+        case ConfigStep():
+            return settings.config_variables(step)
+        case MgrStep():
+            return settings.mgr_variables(step)
+        case OsdStep():
+            return {
+                # Without a device to prepare, only that look finds an unfinished preparation.
+                "osd_look_first": any(change.action is Action.REPAIR for change in step.changes),
+                **_restart_consent_variables(step),
+                **osd_query_variables(step.next),
+            }
+        case HostStep() | PackageStep():
+            return {}
+        case AbsentStep():
+            return {"mon_unmapped": list(step.unmapped), "mgr_removed_users": list(step.users)}
+        case CleanupStep():
+            return _cleanup_variables(step)
+        case ObjectStep():
+            return {"object_roles": list(step.roles), **_role_variables(step), **_losses(step)}
+        case _:
+            assert_never(step)
+
+
+def _losses(step: ObjectStep) -> dict[str, Any]:
+    records = losses.records(step.changes)
+    return {"objects_lost": {"records": records, "days": losses.DAYS}} if records else {}
+
+
+def _role_variables(step: ObjectStep) -> dict[str, Any]:
+    return {name: value for given in step.roles.values() for name, value in given.items()}
+
+
+def _restart_consent_variables(step: OsdStep) -> dict[str, Any]:
+    restarts = any(host.restarts for host in step.hosts)
+    return {"osd_restarts_need_consent": step.need_consent} if restarts else {}
+
+
+def osd_query_variables(restarts: Restarts) -> dict[str, Any]:
+    """Return the variables that enable extra OSD queries in the role `facts`.
+
+    For example, if OSDs need a restart, the role asks Ceph which of them may stop now.
+    """
+    sizes = {"facts_grown_osds": True} if restarts.sizes else {}
+    if not restarts.waiting:
+        return sizes
+    return {
+        **sizes,
+        "facts_restarting_osds": list(restarts.waiting),
+        "facts_restarting_at_once": restarts.at_once,
+    }
+
+
+def _cleanup_variables(step: CleanupStep) -> dict[str, Any]:
+    found: dict[str, Any] = {"cleanup_data": step.destroy is not None}
+    if step.destroy:
+        found |= {f"cleanup_{name}": value for name, value in asdict(step.destroy).items()}
+    return found

@@ -1,0 +1,118 @@
+"""Turns Ansible's errors about an inventory into one helpful message.
+
+Ansible tries several plugins on a file and prints an error for each one that fails. Only
+the error of the plugin that fits the file is useful.
+
+This module does no I/O.
+"""
+
+import re
+from collections.abc import Callable, Iterator
+
+from orchestrator.model.manifest.text import traces
+
+_FAILED = re.compile(r"Completely failed to parse inventory source (?P<path>.+)")
+_REASON = re.compile(
+    r"\[WARNING\]:\s+(?:\* )?Failed to parse (?:inventory|\S+) with '?(?P<plugin>\w+)'? plugin: "
+    r"(?P<reason>.+)"
+)
+_ORIGIN = re.compile(r"^Origin: (?P<path>[^<>\n]+):(?P<line>\d+):\d+$", re.MULTILINE)
+_SKIPPED = re.compile(r"Skipping\s+unexpected\s+key\s+\((.{1,255}?)\)\s+in\s+group\s+\(([^()]+)\)")
+_MARK = re.compile(r"^(?:\[ERROR\]: |ERROR! )")
+_VAULT = re.compile(r"\bvault\b", re.IGNORECASE)
+_YAML = (".yml", ".yaml", ".json")
+_NO_PLUGIN = "no root 'plugin' key"
+_REMEDY = (
+    "give its password with --ask-vault-pass, or name a file with it: --vault-password-file or "
+    "ANSIBLE_VAULT_PASSWORD_FILE"
+)
+_REMEDIES = {
+    "Missing sudo password": "give it with --ask-become-pass, or name a file with it: "
+    "--become-password-file",
+    "no vault secrets found": _REMEDY,
+}
+"""Maps a phrase in an Ansible error message to the advice that we add to that message."""
+
+_KEPT_LINES = 3
+
+
+Lines = Callable[[str], list[str]]
+
+
+def with_remedy(text: str) -> str:
+    """Return the message of a failed task, with advice on how to fix it if we have any."""
+    found = next((remedy for words, remedy in _REMEDIES.items() if words in text), "")
+    return f"{text.rstrip('.')}; remedy: {found}" if found else text
+
+
+def inventory_error_message(stderr: str, lines_of: Lines = lambda _: []) -> str:
+    """Turn the stderr of a failed `ansible-inventory` into an error message for the user.
+
+    The callback `lines_of` returns the lines of a file.
+    """
+    if failed := _FAILED.search(stderr):
+        return _parse_failure_message(failed["path"].strip(), stderr, lines_of)
+    lines = [line.strip() for line in stderr.splitlines() if line.strip()]
+    marked = next((index for index, line in enumerate(lines) if _MARK.match(line)), None)
+    kept = lines[marked:] if marked is not None else lines
+    text = _MARK.sub("", " ".join(kept[-_KEPT_LINES:]))
+    if not text:
+        return "ansible-inventory failed without a message"
+    remedy = f"; remedy: {_REMEDY}" if _VAULT.search(text) else ""
+    if not remedy and text.startswith("YAML parsing failed"):  # Ansible does not name the file
+        remedy = "; remedy: correct the file in group_vars or host_vars; yamllint finds it"
+    return f"the inventory cannot be read: {text.rstrip('.')}{remedy}"
+
+
+def skipped_keys_message(stderr: str) -> str:
+    """Return a message about keys that Ansible skipped in a YAML inventory, or "".
+
+    For example, Ansible skips all hosts below a misspelled `hosts`. Without this message, the plan
+    would act as if the user had removed these hosts.
+    """
+    found = [f"{key} in group {group}" for key, group in _SKIPPED.findall(stderr)]
+    if not found:
+        return ""
+    return (
+        f"the inventory has keys that Ansible skips: {', '.join(found)}; "
+        "remedy: a group has only vars, children and hosts: correct or remove the others"
+    )
+
+
+def _parse_failure_message(path: str, stderr: str, lines_of: Lines) -> str:
+    reason = _relevant_plugin_error(path, stderr)
+    if not reason:
+        return f"{path}: holds no inventory; remedy: write one, or give another path with -i"
+    if path.lower().endswith(_YAML) and not path.endswith(_YAML):
+        cause = "Ansible reads a file as YAML only if its ending is in lower case"
+        return f"{path}: {cause}; remedy: let its name end in .{path.rpartition('.')[2].lower()}"
+    if not path.endswith(_YAML) and "".join(lines_of(path)[:1]).startswith("\N{BYTE ORDER MARK}"):
+        return f"{path}:1: begins with a byte order mark; remedy: save it as UTF-8 without BOM"
+    lines = (one["line"] for one in _ORIGIN.finditer(stderr) if one["path"] == path)
+    line = next(lines, "")
+    if line and (trace := traces.find_syntax_error_cause(lines_of(path), int(line))):
+        number, message, remedy = trace
+        return f"{path}:{number}: {message}; remedy: {remedy}"
+    place = f"{path}:{line}" if line else path
+    text = reason.removeprefix("Failed to parse inventory: ").rstrip(".")
+    return f"{place}: is no inventory: {text}; remedy: correct it, or leave it out"
+
+
+def _relevant_plugin_error(path: str, stderr: str) -> str:
+    """Return the one useful error from Ansible's stderr about an inventory file.
+
+    Ansible tries several inventory plugins, and each prints its own error. If the file has a
+    `plugin` key, use the error of that plugin. Otherwise use the error of the YAML plugin or the
+    INI plugin, depending on the file extension.
+    """
+    reasons = dict(_plugin_errors(stderr))
+    named = reasons.pop("auto", "")
+    if named and _NO_PLUGIN not in named:
+        return named
+    likely = reasons.get("yaml" if path.endswith(_YAML) else "ini", "")
+    return likely or next(iter(reasons.values()), "")
+
+
+def _plugin_errors(stderr: str) -> Iterator[tuple[str, str]]:
+    for one in _REASON.finditer(stderr):
+        yield one["plugin"], one["reason"].strip()

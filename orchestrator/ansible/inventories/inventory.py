@@ -1,0 +1,187 @@
+"""Parses the user's inventory, and builds an extra inventory for each step of the plan.
+
+This module does no I/O.
+"""
+
+import contextlib
+import ipaddress
+import re
+from collections.abc import Callable, Iterable, Mapping
+from typing import Any, TypeVar
+
+from orchestrator.ansible.arguments import packages
+from orchestrator.ansible.arguments.variables import Variables
+from orchestrator.ansible.inventories.host_labels import LabelError, labels, taints
+from orchestrator.ansible.results.facts import Member
+from orchestrator.model.daemons.inventory_groups import GROUPS
+from orchestrator.model.names import HostName
+
+T = TypeVar("T")
+
+TARGETS = "ceph_targets"
+"""The name of the inventory group that has a step's target hosts.
+
+Playbooks get this name in a variable.
+"""
+
+
+_ADDRESSES = ("monitor_address", "ansible_host", "ansible_ssh_host")
+"""The inventory variables that may hold a host's address.
+
+`monitor_address` comes from ceph-ansible, and its value may be 0.0.0.0.
+"""
+_VARIABLE = re.compile(r"\s*\{\{\s*([A-Za-z_]\w*)\s*\}\}\s*")
+_DEEPEST = 5
+
+NO_HOST = (
+    "all.hosts: none: the inventory names no host; remedy: write the hosts of the cluster into it, "
+    "as inventory/example.yml does, or name another one with -i"
+)
+
+
+class InventoryError(Exception):
+    """The inventory cannot be used. The message says why and what to do."""
+
+
+def parse_hosts(listing: Mapping[str, Any]) -> tuple[Member, ...]:
+    """Read the hosts from the JSON of `ansible-inventory --list`.
+
+    The hosts are returned in natural order (`ceph-2` before `ceph-10`). They have only the
+    values that the planner needs, so passwords are left out. Raises InventoryError.
+    """
+    variables: Mapping[str, Mapping[str, Any]] = listing.get("_meta", {}).get("hostvars", {})
+    groups = _groups(listing)
+    names = {name for hosts in groups.values() for name in hosts} | set(variables)
+    if not names:
+        raise InventoryError(NO_HOST)
+    _reject_unprintable_names(names)
+    _reject_case_duplicates(names)
+    return tuple(
+        Member(
+            name=HostName(name),
+            groups=_groups_of(name, groups, variables.get(name, {})),
+            address=_address(name, variables.get(name, {})),
+            allow_loop_devices=_is_true(variables.get(name, {}).get("ceph_allow_loop_devices")),
+            firewall_managed=variables.get(name, {}).get("ceph_firewall") == "managed",
+            package_policy=_read_checked(name, variables, packages.policy),
+            labels=_read_checked(name, variables, labels),
+            taints=_read_checked(name, variables, taints),
+        )
+        for name in sorted(names, key=_natural_sort_key)
+    )
+
+
+def _read_checked(
+    name: str, variables: Mapping[str, Mapping[str, Any]], read: Callable[[Mapping[str, Any]], T]
+) -> T:
+    try:
+        return read(variables.get(name, {}))
+    except (LabelError, packages.VariableError) as error:
+        raise InventoryError(f"{name}: {error}") from error
+
+
+def _groups(listing: Mapping[str, Any]) -> dict[str, frozenset[str]]:
+    names = [name for name in listing if name not in {"_meta", "all"}]
+    return {
+        name: frozenset(_hosts(listing, name, set())) for name in names if name != "ungrouped"
+    } | {"ungrouped": frozenset(listing.get("ungrouped", {}).get("hosts", ()))}
+
+
+def _groups_of(
+    name: str, groups: Mapping[str, frozenset[str]], variables: Mapping[str, Any]
+) -> tuple[str, ...]:
+    """Return the inventory groups of a host.
+
+    ceph-ansible lets users rename its groups, for example with `mon_group_name: monitors`. We
+    then return this group twice: as "monitors", and as "monitors (ceph-ansible's mon_group_name)".
+    """
+    own = sorted(group for group, hosts in groups.items() if name in hosts)
+    renamed = {f"{kind}_group_name": usual for kind, usual in GROUPS.items()}
+    given = {variable: str(variables.get(variable, usual)) for variable, usual in renamed.items()}
+    return (
+        *own,
+        *(
+            f"{group} (ceph-ansible's {variable})"
+            for variable, group in given.items()
+            if group in own and group != renamed[variable]
+        ),
+    )
+
+
+def _hosts(listing: Mapping[str, Any], group: str, seen: set[str]) -> set[str]:
+    if group in seen:
+        return set()
+    seen.add(group)
+    entry = listing.get(group, {})
+    found = set(entry.get("hosts", ()))
+    for child in entry.get("children", ()):
+        found |= _hosts(listing, child, seen)
+    return found
+
+
+def _reject_unprintable_names(names: Iterable[str]) -> None:
+    """Raise InventoryError if a host's name has characters that can't be printed.
+
+    This happens if the inventory is a binary file and Ansible reads its bytes as host names.
+    """
+    for name in sorted(names):
+        if not name.isprintable():
+            raise InventoryError(
+                f"the inventory names a host {name!a}, which is no text; "
+                "give a file of plain text in UTF-8 with -i"
+            )
+
+
+def _reject_case_duplicates(names: Iterable[str]) -> None:
+    seen: dict[str, str] = {}
+    for name in sorted(names):
+        twin = seen.setdefault(name.lower(), name)
+        if twin != name:
+            raise InventoryError(
+                f"the inventory names both {twin} and {name}, which differ only in case; "
+                "host names have no case, so keep one of them"
+            )
+
+
+def _address(name: str, variables: Mapping[str, Any]) -> str:
+    """Return the IP address that the inventory gives for a host, or "" if it gives none."""
+    for text in (
+        *(_resolve_template(variables.get(key, ""), variables) for key in _ADDRESSES),
+        name,
+    ):
+        with contextlib.suppress(ValueError):
+            if not (found := ipaddress.ip_address(text)).is_unspecified:
+                return str(found)
+    return ""
+
+
+def _resolve_template(value: object, variables: Mapping[str, Any]) -> str:
+    """Resolve a simple template such as `{{ my_ip }}`. Other values are only converted to text.
+
+    `ansible-inventory` doesn't replace such templates.
+    """
+    for _ in range(_DEEPEST):
+        found = _VARIABLE.fullmatch(str(value))
+        if found is None:
+            break
+        value = variables.get(found[1], "")
+    return str(value)
+
+
+def _is_true(value: object) -> bool:
+    return str(value).lower() in {"true", "yes", "on", "1"}
+
+
+def _natural_sort_key(name: str) -> list[tuple[int, str]]:
+    return [(int(part), "") if part.isdigit() else (-1, part) for part in re.split(r"(\d+)", name)]
+
+
+def step_inventory(variables: Variables) -> dict[str, Any]:
+    """Build the extra Ansible inventory for one step of the plan.
+
+    Ansible reads it in addition to the user's inventory. It defines the variables of each host,
+    and a group with the step's target hosts.
+    """
+    hosts = {str(name): dict(values) for name, values in variables.hosts.items()}
+    targets: dict[str, dict[str, Any]] = {str(name): {} for name in variables.targets}
+    return {"all": {"hosts": hosts, "children": {TARGETS: {"hosts": targets}}}}

@@ -1,0 +1,1 @@
+"""Starts Ansible's programs so that they need less processor time."""

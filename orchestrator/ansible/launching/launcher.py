@@ -1,0 +1,160 @@
+"""Starts an Ansible program, such as ansible-playbook, and reduces its CPU use.
+
+Usage: `launcher.py CACHE SOURCES PROGRAM ...`
+
+Before Ansible sends a module to a host, it packs the module with all its imports. This takes
+up to a second for each module, in every run. The launcher therefore saves the packed modules
+in the folder CACHE. The cache is valid until Ansible or a file in the folder SOURCES changes.
+It contains only code, because Ansible adds the arguments of a task later.
+
+This file runs as a script. From the orchestrator package, it imports only `patches`,
+`task_queue` and their dependencies.
+"""
+
+import gc
+import hashlib
+import json
+import os
+import runpy
+import shutil
+import sys
+import tempfile
+from collections.abc import Callable
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+ALLOCATIONS_BETWEEN_COLLECTIONS = 100_000
+"""The number of allocations after which Python's garbage collector runs.
+
+With Python's default of 700, a short run spends much of its time on garbage collection.
+"""
+
+_OUR_MODULES = ("ansible_collections.ceph_orchestrator.", "ansible.modules.")
+_NO_MODULES = (".lock", "-part")
+
+
+def fingerprint(files: list[Path]) -> str:
+    """Return a hash that changes when one of `files` is edited or replaced."""
+    states = ((str(path), path.stat()) for path in sorted(files))
+    marks = [(name, state.st_size, state.st_ctime_ns) for name, state in states]
+    return hashlib.sha256(repr(marks).encode()).hexdigest()[:16]
+
+
+def restore_modules(cache_dir: Path, ansible_dir: Path) -> None:
+    """Link the packed modules from our cache into the directory where Ansible reads them."""
+    if _is_private(cache_dir.parent):  # Ansible runs the content of these files
+        ansible_dir.mkdir(exist_ok=True)
+        for path in _modules(cache_dir):
+            (ansible_dir / path.name).symlink_to(path)
+
+
+def save_modules(ansible_dir: Path, cache_dir: Path) -> None:
+    """Copy newly packed modules into our cache. Delete the caches of older source code."""
+    new = [path for path in _modules(ansible_dir) if not path.is_symlink()]
+    if not new or not _create_cache(cache_dir):
+        return
+    for outdated in set(cache_dir.parent.iterdir()) - {cache_dir}:
+        shutil.rmtree(outdated, ignore_errors=True)
+    for path in new:
+        _save(cache_dir / path.name, path.read_bytes())
+
+
+def _create_cache(cache_dir: Path) -> bool:
+    """Create the cache's folder. Return False if other users could write to it."""
+    cache_dir.parent.mkdir(mode=0o700, exist_ok=True)
+    if not _is_private(cache_dir.parent):
+        return False
+    cache_dir.mkdir(mode=0o700, exist_ok=True)
+    return True
+
+
+def _save(path: Path, content: bytes) -> None:
+    """Write a file atomically, so that even a power cut cannot leave it half written."""
+    with tempfile.NamedTemporaryFile(dir=path.parent) as copy, suppress(FileExistsError):
+        copy.write(content)
+        copy.flush()
+        os.fsync(copy.fileno())
+        os.link(copy.name, path)
+
+
+def remembering(parse: Callable[[bytes, Any], Any], cache_dir: Path) -> Callable[[bytes, Any], Any]:
+    """Wrap Ansible's parser for `meta/runtime.yml`, so that its results are cached as JSON.
+
+    This saves time, because every Ansible program parses such a file with 10,000 lines at startup.
+    """
+
+    def remembered(text: bytes, name: Any) -> Any:  # noqa: ANN401
+        path = cache_dir / f"routing-{hashlib.sha256(repr(text).encode()).hexdigest()[:16]}.json"
+        with suppress(OSError, ValueError):
+            if _is_private(cache_dir.parent):
+                return json.loads(path.read_bytes())
+        found = parse(text, name)
+        with suppress(OSError, TypeError):
+            if _create_cache(cache_dir):
+                _save(path, json.dumps(found).encode())
+        return found
+
+    return remembered
+
+
+def remember_routing(cache_dir: Path) -> None:
+    from ansible.utils.collection_loader import _collection_finder as finder  # noqa: PLC0415
+
+    if parse := getattr(finder, "_meta_yml_to_dict", None):  # Ansible lets tools replace it
+        finder._meta_yml_to_dict = remembering(parse, cache_dir)  # noqa: SLF001
+
+
+def _modules(folder: Path) -> list[Path]:
+    found = (path for path in folder.glob("*") if path.name.startswith(_OUR_MODULES))
+    return [path for path in found if not path.name.endswith(_NO_MODULES)]
+
+
+def _is_private(folder: Path) -> bool:
+    state = folder.lstat()
+    return state.st_uid == os.geteuid() and not state.st_mode & 0o077
+
+
+def patch_ansible(program: str) -> bool:
+    """Apply the patches that were tested with this Ansible. Return whether there are any."""
+    from ansible import release  # noqa: PLC0415
+
+    sys.path.append(str(Path(__file__).parents[3]))  # the orchestrator may run from a clone
+    from orchestrator.ansible.launching import patches  # noqa: PLC0415
+
+    sys.path.pop()
+    allowed = patches.for_release(release.__version__, os.environ)
+    if allowed and program.endswith("ansible-playbook"):
+        from orchestrator.ansible.launching import task_queue  # noqa: PLC0415
+
+        task_queue.install(allowed)
+    return bool(allowed)
+
+
+def main() -> None:
+    gc.set_threshold(ALLOCATIONS_BETWEEN_COLLECTIONS)
+    kept, sources, *sys.argv = sys.argv[1:]
+    # `cli` must be imported first: it prepares the locale and reports mistakes in ansible.cfg.
+    from ansible import cli, constants  # noqa: PLC0415
+
+    if not patch_ansible(sys.argv[0]):
+        runpy.run_path(sys.argv[0], run_name="__main__")
+        return
+    gc.freeze()  # so that the forked workers share these objects and do not copy them
+    packed = Path(constants.DEFAULT_LOCAL_TMP) / "ansiballz_cache"
+    saved = None
+    with suppress(OSError):  # without the cache, the run is only slower
+        saved = Path(kept) / fingerprint([Path(cli.__file__), *Path(sources).rglob("*.py")])
+        remember_routing(saved)
+        restore_modules(saved, packed)
+    try:
+        runpy.run_path(sys.argv[0], run_name="__main__")
+    finally:
+        if saved:
+            with suppress(OSError):
+                save_modules(packed, saved)
+        gc.freeze()  # Python would examine all objects once more before it exits
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,1 @@
+"""Turns what a playbook reports into facts, progress and files."""

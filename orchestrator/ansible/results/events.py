@@ -1,0 +1,238 @@
+"""Turns the events of ansible-runner into progress lines and one Outcome.
+
+Only the failures and one report for each host stay in memory. If a task result is too
+large, ansible-runner drops its content. Such a result counts as "no answer", never as
+an empty answer.
+
+This module does no I/O.
+"""
+
+from collections import Counter
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Any
+
+from orchestrator.ansible.inventories import error_messages
+from orchestrator.ansible.results.differences import secret_changes_summary, task_differences
+from orchestrator.model.facts import Lock
+from orchestrator.model.names import HostName
+from orchestrator.model.outcome import Cause, Difference, Failure, Outcome
+
+FACTS_MODULE = "ceph_host_info"
+READY_MODULE = "ceph_ready_info"
+LOCK_MODULE = "ceph_lock"
+LONGEST_MESSAGE = 2000
+NO_RESULT = "Ansible has ended without a result from this host, so its state is not known"
+ARGUMENT_CHECK = "Validating arguments against arg spec"
+"""The task that Ansible runs at the start of each role to check the role's arguments.
+
+We show this task only when it fails.
+"""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Progress:
+    """One line of progress. For example, a task has begun, or a host has finished a task."""
+
+    run: str
+    playbook: str
+    kind: str
+    task: str = ""
+    host: str = ""
+    changed: bool = False
+    message: str = ""
+    seconds: float = 0.0
+    quorum: tuple[str, ...] = ()
+    """The mons that the task has seen in quorum."""
+
+
+KINDS = {
+    "playbook_on_task_start": "task",
+    "runner_on_start": "start",
+    "runner_on_ok": "ok",
+    "runner_on_failed": "failed",
+    "runner_on_unreachable": "unreachable",
+}
+
+
+@dataclass(slots=True, kw_only=True)
+class Fold:
+    """Collects the events of one run. Pass every event to `feed`, then call `outcome`."""
+
+    run: str
+    playbook: str
+    check: bool = False
+    reports: dict[HostName, Mapping[str, Any]] = field(default_factory=dict)
+    failures: dict[HostName, Failure] = field(default_factory=dict)
+    causes: dict[HostName, list[Cause]] = field(default_factory=dict)
+    changed: int = 0
+    lost: frozenset[str] = frozenset()
+    holder: Lock | None = None
+    differences: list[Difference] = field(default_factory=list)
+    told: Counter[str] = field(default_factory=Counter)
+    awaited: dict[HostName, str] = field(default_factory=dict)
+    """The hosts that owe a result, each with the task that it has begun."""
+
+    def feed(self, event: Mapping[str, Any]) -> Progress | None:
+        """Add one event of the run. Returns the progress to show, or None if there is none."""
+        data = event.get("event_data") or {}
+        kind = KINDS.get(str(event.get("event")))
+        if kind == "start":
+            self.awaited[HostName(str(data.get("host")))] = str(data.get("task", ""))
+        elif kind or event.get("event") == "runner_on_skipped":
+            self.awaited.pop(HostName(str(data.get("host"))), None)
+        if event.get("event") == "playbook_on_stats":
+            self._read_totals(data)
+        if kind and (causes := _causes(data.get("res") or {})):
+            self.causes.setdefault(HostName(str(data.get("host"))), []).extend(causes)
+        if kind is None or data.get("ignore_errors"):
+            return None
+        if kind != "failed" and str(data.get("task", "")).startswith(ARGUMENT_CHECK):
+            return None
+        self._record_task_result(kind, data)
+        met = kind == "failed" and self.holder is not None
+        return None if met else self._progress(kind, data)
+
+    def _read_totals(self, data: Mapping[str, Any]) -> None:
+        """Read the totals that Ansible reports at the end of a run.
+
+        The totals show which hosts failed and how many changes each host had. This number includes
+        the tasks that hide their output because they handle secrets.
+        """
+        self.lost = frozenset({*data.get("failures", {}), *data.get("dark", {})})
+        self.changed = max(self.changed, sum(data.get("changed", {}).values()))
+        for host, changes in data.get("changed", {}).items() if self.check else ():
+            if changes > self.told[host]:
+                self.differences.append(
+                    secret_changes_summary(HostName(host), changes - self.told[host])
+                )
+
+    def _record_task_result(self, kind: str, data: Mapping[str, Any]) -> None:
+        result = data.get("res") or {}
+        host = HostName(str(data.get("host", "")))
+        module = str(data.get("task_action", "")).rpartition(".")[2]
+        if module == LOCK_MODULE and result.get("holder"):
+            self.holder = _parse_lock(result["holder"])
+        if kind == "ok":
+            self.changed += bool(result.get("changed"))
+            if self.check and result.get("changed"):
+                self.told[host] += 1
+                self.differences.extend(task_differences(data))
+            if module == FACTS_MODULE:
+                self._record_facts(host, data, result)
+        elif kind in {"failed", "unreachable"}:
+            self._record_failure(host, kind, data, result)
+
+    def _record_facts(
+        self, host: HostName, data: Mapping[str, Any], result: Mapping[str, Any]
+    ) -> None:
+        if isinstance(result.get("host"), Mapping):
+            self.reports[host] = {"host": result["host"], "cluster": result.get("cluster")}
+        else:
+            self.reports.pop(host, None)
+            text = f"no answer from {host}: the result of its facts was lost on the way"
+            self.failures[host] = Failure(host=host, task=str(data.get("task", "")), message=text)
+
+    def _record_failure(
+        self, host: HostName, kind: str, data: Mapping[str, Any], result: Mapping[str, Any]
+    ) -> None:
+        if "censored" in result and host in self.failures:
+            return
+        self.failures[host] = Failure(
+            host=host,
+            task=str(data.get("task", "")),
+            message=failure_message(result),
+            unreachable=kind == "unreachable",
+            causes=tuple(dict.fromkeys(self.causes.get(host, ()))),
+        )
+
+    def _progress(self, kind: str, data: Mapping[str, Any]) -> Progress:
+        result = data.get("res") or {}
+        has_waited = str(data.get("task_action", "")).rpartition(".")[2] == READY_MODULE
+        mons = result.get("mons", ()) if has_waited else ()
+        return Progress(
+            run=self.run,
+            playbook=self.playbook,
+            kind=kind,
+            task=str(data.get("task", "")),
+            host=str(data.get("host", "")),
+            changed=bool(result.get("changed")),
+            message=failure_message(result) if kind in {"failed", "unreachable"} else "",
+            seconds=float(data.get("duration") or 0.0),
+            quorum=tuple(mon["name"] for mon in mons if mon.get("in_quorum")),
+        )
+
+    def outcome(self, *, rc: int, canceled: bool, seconds: float, output: str) -> Outcome:
+        """Return the result of the run.
+
+        If the run failed before its first task, the last lines of `output` become the message.
+        """
+        failures = [
+            failure
+            for host, failure in self.failures.items()
+            if host in self.lost or host not in self.reports
+        ]
+        if rc == 0 and not canceled:  # Ansible's exit code only says that no result was a failure
+            failures += [
+                Failure(host=host, task=task, message=NO_RESULT)
+                for host, task in self.awaited.items()
+            ]
+        if rc != 0 and not canceled and not failures:
+            failures.append(Failure(host=HostName("localhost"), task="", message=_tail(output)))
+        return Outcome(
+            ok=rc == 0 and not canceled and not failures,
+            run=self.run,
+            playbook=self.playbook,
+            failures=tuple(failures),
+            canceled=canceled,
+            changed=self.changed,
+            seconds=seconds,
+            reports=dict(self.reports),
+            holder=self.holder,
+            differences=tuple(self.differences),
+        )
+
+
+def _causes(result: Mapping[str, Any]) -> list[Cause]:
+    """Read the `failures` of a module. If `no_log` hides them, its role sets `ROLE_failures`."""
+    noted = (result.get("ansible_facts") or {}).items()
+    lists = (
+        result.get("failures"),
+        *(value for name, value in noted if name.endswith("_failures")),
+    )
+    return [
+        Cause(entry["object"], entry["code"], entry["message"][:LONGEST_MESSAGE])
+        for entries in lists
+        if isinstance(entries, list)
+        for entry in entries
+        if isinstance(entry, Mapping)  # the module dnf has a list of texts with this name
+    ]
+
+
+def _parse_lock(raw: Mapping[str, Any]) -> Lock:
+    return Lock(owner=str(raw["owner"]), id=str(raw["id"]), seconds_left=float(raw["seconds_left"]))
+
+
+def failure_message(result: Mapping[str, Any]) -> str:
+    """Return the reason why a task failed: its message, or else the output of its command.
+
+    For a loop, this joins the messages of the failed items, because the loop's own message says
+    only that some items failed.
+    """
+    items = [item for item in result.get("results") or () if _is_failed_item(item)]
+    if items:
+        return "; ".join(dict.fromkeys(failure_message(item) for item in items))[:LONGEST_MESSAGE]
+    for name in ("msg", "stderr", "module_stderr", "stdout", "censored"):
+        text = str(result.get(name) or "").strip()
+        if text:
+            return error_messages.with_remedy(text[:LONGEST_MESSAGE])
+    return "failed without a message"
+
+
+def _is_failed_item(item: object) -> bool:
+    return isinstance(item, Mapping) and bool(item.get("failed") or item.get("unreachable"))
+
+
+def _tail(output: str) -> str:
+    lines = [line for line in output.splitlines() if line.strip()]
+    return "\n".join(lines[-12:])[-LONGEST_MESSAGE:] or "ansible-playbook ended without a message"

@@ -1,0 +1,230 @@
+"""Parses the results of the Ansible module `ceph_host_info` into objects such as Host.
+
+If the result of a host can't be parsed, the host counts as unreachable, not as empty.
+If one section of the Ceph cluster's state can't be parsed, only that section is left
+out. The field `errors` then names the section.
+"""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field, fields, replace
+from types import MappingProxyType
+from typing import Any
+
+from pydantic import TypeAdapter, ValidationError
+
+from orchestrator.model.daemons.packages import Offers, Policy
+from orchestrator.model.facts import Cluster, Facts, Host, Taint
+from orchestrator.model.mons import endpoints
+from orchestrator.model.names import HostName, is_localhost
+from orchestrator.model.outcome import Outcome
+
+PLANNED_FROM = ("osds", "mgr", "mgr_modules", "config", "mutes", "status", "failure_domains")
+"""The sections of Ceph's state that the planner needs.
+
+If a section is missing, some steps cannot be planned.
+"""
+
+SAID = (
+    "groups",
+    "address",
+    "allow_loop_devices",
+    "firewall_managed",
+    "package_policy",
+    "labels",
+    "taints",
+    "pods",
+)
+"""These fields of a host come from the inventory. The host itself doesn't report them."""
+
+ESSENTIAL = frozenset({"fsid", "quorum_names", "mons"})
+
+_HOST = TypeAdapter(Host)
+_CLUSTER = TypeAdapter(Cluster)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Member:
+    """A host as the Ansible inventory describes it."""
+
+    name: HostName
+    groups: tuple[str, ...] = ()
+    address: str = ""
+    allow_loop_devices: bool = False
+    firewall_managed: bool = False
+    package_policy: Policy = Policy.UNSET
+    pods: bool = False
+    labels: Mapping[str, str] = field(default_factory=dict)
+    taints: tuple[Taint, ...] = ()
+
+
+def build_facts(members: Iterable[Member], outcome: Outcome) -> Facts:
+    """Build the Facts for all inventory hosts from the outcome of the facts playbook.
+
+    A host that didn't answer is marked as unreachable.
+    """
+    hosts = {member.name: _host_from_outcome(member, outcome) for member in members}
+    return Facts(hosts=MappingProxyType(hosts), cluster=reported_cluster_state(outcome))
+
+
+def update_facts(facts: Facts, outcome: Outcome) -> Facts:
+    """Return `facts`, updated with what the hosts reported at the end of a run."""
+    seen = {
+        name: _updated_host(facts.hosts[name], outcome, facts.hosts[name].packages.offers)
+        for name in (*outcome.reports, *(failure.host for failure in outcome.unreachable))
+        if name in facts.hosts
+    }
+    return facts.merged(seen, reported_cluster_state(outcome)) if seen else facts
+
+
+def with_offers(facts: Facts, asked: Iterable[HostName], outcome: Outcome) -> Facts:
+    """Return a copy of `facts` that includes the packages available in the hosts' repositories.
+
+    Only the hosts in `asked` are updated. A host that sent no result gets the error "no answer".
+    """
+    silence = Offers(error="no answer")
+    return facts.merged(
+        {name: _updated_host(facts.hosts[name], outcome, silence) for name in asked}, facts.cluster
+    )
+
+
+def _updated_host(old: Host, outcome: Outcome, offers: Offers | None) -> Host:
+    """Return the host's new facts from the outcome of a playbook run.
+
+    The facts include the packages that are available in the host's repositories. If the outcome
+    lacks this information, the argument `offers` is used instead.
+    """
+    host = _host_from_outcome(_member(old), outcome)
+    return replace(host, packages=replace(host.packages, offers=host.packages.offers or offers))
+
+
+def _member(host: Host) -> Member:
+    return Member(name=host.name, **_inventory_fields(host))
+
+
+def _host_from_outcome(member: Member, outcome: Outcome) -> Host:
+    report = outcome.reports.get(member.name)
+    host = (
+        _parse_and_verify_host(member.name, report["host"])
+        if report
+        else _unreachable_host(member, outcome)
+    )
+    return replace(host, **_inventory_fields(member))
+
+
+def _inventory_fields(source: Member | Host) -> dict[str, Any]:
+    """Return the fields of a host that come from the inventory.
+
+    The host itself doesn't report these fields, so they are added to each of its answers.
+    """
+    return {name: getattr(source, name) for name in SAID}
+
+
+def _unreachable_host(member: Member, outcome: Outcome) -> Host:
+    failures = [failure for failure in outcome.failures if failure.host == member.name]
+    error = failures[-1].message if failures else "no answer"
+    return Host(name=member.name, reachable=False, error=error)
+
+
+def _parse_and_verify_host(name: HostName, raw: Mapping[str, Any]) -> Host:
+    """Parse the answer of a host, and check that the machine has the expected name.
+
+    If the name differs, it may be the wrong machine. The host then counts as unreachable, so that
+    nothing is changed there.
+    """
+    host = parse_host(name, raw)
+    names = [one for one in (host.hostname, host.fqdn) if one]
+    if not host.reachable or not names or any(names_match(name, one) for one in names):
+        return host
+    text = (
+        f"the machine calls itself {host.hostname} and the inventory calls it {name}; "
+        "if they are the same, give it one name in both places"
+    )
+    return Host(name=name, reachable=False, error=text, refusal="HostnameMismatch")
+
+
+def names_match(inventory_name: HostName, hostname: str) -> bool:
+    """Return whether an inventory name and a machine's hostname may mean the same host.
+
+    Upper and lower case don't matter, and a short name matches its full name. An IP address
+    or localhost in the inventory matches any name.
+    """
+    ours, theirs = inventory_name.lower(), hostname.lower()
+    if not theirs or endpoints.is_address(ours) or is_localhost(ours):
+        return True
+    return ours == theirs or ours.split(".")[0] == theirs.split(".")[0]
+
+
+def parse_host(name: HostName, raw: Mapping[str, Any]) -> Host:
+    """Make a Host from the `host` result of the module `ceph_host_info`.
+
+    If the result can't be parsed, the host is marked as unreachable.
+    """
+    known = {one.name for one in fields(Host)}
+    values = {key: value for key, value in raw.items() if key in known}
+    try:
+        return _HOST.validate_python({**values, "name": name})
+    except ValidationError as error:
+        first = error.errors()[0]
+        where = ".".join(str(part) for part in first["loc"])
+        text = f"its facts are not understood: {where}: {first['msg']}"
+        return Host(name=name, reachable=False, error=text)
+
+
+def fallback_reporting_host(outcome: Outcome) -> HostName | None:
+    """Choose another host to report Ceph's state, if no host has reported it yet.
+
+    Usually the host of the leader mon reports the state. But that host may be unreachable, may
+    fail to gather facts, or may be missing from the inventory. In that case, choose the host of
+    another mon in the quorum.
+
+    Return None if the state is already known, or if no host is suitable.
+    """
+    if not outcome.ok and not outcome.unreachable and outcome.playbook != "facts.yml":
+        return None  # the facts after a failed step are not used
+    if any(report.get("cluster") for report in outcome.reports.values()):
+        return None
+    found = (name for name, report in outcome.reports.items() if _has_peon_mon(report.get("host")))
+    return next(found, None)
+
+
+def _has_peon_mon(host: object) -> bool:
+    daemons = host.get("daemons") if isinstance(host, Mapping) else ()
+    listed = daemons if isinstance(daemons, list | tuple) else ()
+    return any(isinstance(one, Mapping) and one.get("mon_state") == "peon" for one in listed)
+
+
+def reported_cluster_state(outcome: Outcome) -> Cluster | None:
+    """Return the state of the Ceph cluster from the host that reported it, or None."""
+    for report in outcome.reports.values():
+        if report.get("cluster"):
+            return parse_cluster(report["cluster"])
+    return None
+
+
+def parse_cluster(raw: Mapping[str, Any]) -> Cluster | None:
+    """Parse the `cluster` result of `ceph_host_info`. Invalid sections are left out.
+
+    Returns None if the list of mons is unreadable or incomplete. It is incomplete if a member of
+    the quorum is missing from it. A wrong list would make the plan create or remove mons by
+    mistake.
+    """
+    known = {one.name for one in fields(Cluster)}
+    values = {key: value for key, value in raw.items() if key in known and value is not None}
+    told = values.pop("errors", None)
+    errors = tuple(map(str, told)) if isinstance(told, list | tuple) else ()
+    broken = _invalid_sections(values)
+    if not all(values.get(name) for name in ESSENTIAL) or broken & ESSENTIAL:
+        return None
+    kept = {key: value for key, value in values.items() if key not in broken}
+    noted = (*errors, *(f"{name}: not understood" for name in sorted(broken)))
+    unanswered = tuple(name for name in PLANNED_FROM if name not in kept)
+    found = _CLUSTER.validate_python({**kept, "errors": noted, "unanswered": unanswered})
+    return found if {mon.name for mon in found.mons} >= set(found.quorum_names) else None
+
+
+def _invalid_sections(values: Mapping[str, Any]) -> set[str]:
+    try:
+        _CLUSTER.validate_python(values)
+    except ValidationError as error:
+        return {str(entry["loc"][0]) for entry in error.errors()}
+    return set()

@@ -1,0 +1,54 @@
+"""Reports progress from a separate thread, so that a slow reader never delays the run."""
+
+import queue
+import threading
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
+
+from orchestrator.ansible.results.events import Progress
+
+MOST_WAITING = 10_000
+LAST_WORDS_SECONDS = 10.0
+
+Tell = Callable[[Progress], None]
+
+
+@contextmanager
+def report_in_background(on_progress: Tell) -> Iterator[Tell]:
+    """Yield a function that queues progress events. A thread passes them to `on_progress`.
+
+    If the queue is full, new events are dropped, to limit memory use. At the end of the `with`
+    statement, the thread gets up to 10 s to deliver the remaining events.
+    """
+    waiting: queue.Queue[Progress | None] = queue.Queue(MOST_WAITING)
+    teller = threading.Thread(target=_forward_progress, args=(waiting, on_progress), daemon=True)
+    teller.start()
+
+    def put(progress: Progress) -> None:
+        try:
+            waiting.put_nowait(progress)
+        except queue.Full:
+            return
+
+    try:
+        yield put
+    finally:
+        _put_end_mark(waiting)
+        teller.join(LAST_WORDS_SECONDS)
+
+
+def _put_end_mark(waiting: "queue.Queue[Progress | None]") -> None:
+    """Put None into the queue to mark its end. If the queue is full, drop old entries first."""
+    while True:
+        try:
+            waiting.put_nowait(None)
+        except queue.Full:
+            waiting.get_nowait()
+        else:
+            return
+
+
+def _forward_progress(waiting: "queue.Queue[Progress | None]", on_progress: Tell) -> None:
+    while (progress := waiting.get()) is not None:
+        with suppress(OSError):  # a full disk or a closed pipe; the next write may work
+            on_progress(progress)

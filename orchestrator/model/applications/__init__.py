@@ -1,0 +1,1 @@
+"""Storage for applications: pools, filesystems, object stores and their copies."""

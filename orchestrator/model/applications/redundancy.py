@@ -1,0 +1,142 @@
+"""Works out which failures can lose the data of a pool, from its size and its CRUSH rule."""
+
+from collections import Counter
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from math import ceil
+
+from orchestrator.model.facts import Cluster, CrushRule, Pool
+from orchestrator.model.formats import wording
+
+CONDITION = "Redundant"
+OSD, HOST = "osd", "host"
+LEVELS = (OSD, HOST, "chassis", "rack", "row", "pdu", "pod", "room", "datacenter", "zone", "region")
+"""Ceph's types of failure domains, the smallest first."""
+_MOST_NAMES = 10
+
+
+@dataclass(frozen=True, slots=True)
+class Spread:
+    """How a rule spreads copies: up to `each` in one `domain`, and no two in one `leaf`."""
+
+    domain: str
+    each: int = 1
+    leaf: str = OSD
+
+
+def spread_of(rule: CrushRule | None) -> Spread | None:
+    """Return None for a rule that we cannot judge, such as one with a user's own bucket types."""
+    if rule is None or rule.failure_domain not in LEVELS:
+        return None
+    steps = [step.split() for step in rule.steps]
+    roots = Counter(words[1] for words in steps if words[0] == "take")
+    choices = [(int(words[2]), words[-1]) for words in steps if words[0].startswith("choose")]
+    match list(roots.values()), choices:
+        case _, []:
+            return Spread(rule.failure_domain)
+        case [1], [_, (each, leaf)] if each > 0 and leaf in LEVELS:
+            return Spread(rule.failure_domain, each, leaf)
+        case [takes], _ if [level for _, level in choices] == [rule.failure_domain] * takes:
+            return Spread(rule.failure_domain, takes)  # each `take` may choose the same domain
+        case _:
+            return None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Redundancy:
+    """A pool has `size` copies or chunks of each object, and can read it from `needed` of them."""
+
+    size: int
+    needed: int
+    min_size: int
+    spread: Spread | None
+
+    def fatal_failures(self, level: str) -> int:
+        """Return the fewest failed domains of this type that can lose data."""
+        spread, rank = self.spread or Spread(OSD), LEVELS.index(level)
+        if rank > LEVELS.index(spread.domain):
+            return 1
+        together = spread.each if rank > LEVELS.index(spread.leaf) else 1
+        return ceil((self.size - self.needed + 1) / together)
+
+    @property
+    def fatal_for_new_writes(self) -> int:
+        """The fewest failed disks that lose what was written while the pool was degraded."""
+        return self.min_size - self.needed + 1
+
+    @property
+    def survives_one_failure(self) -> bool:
+        level = HOST if self.spread else OSD
+        return self.fatal_failures(level) > 1 and self.fatal_for_new_writes > 1
+
+    def loss_text(self, level: str) -> str:
+        if self.size == self.needed:
+            return "any failed disk loses data for good"
+        return f"{failed(self.fatal_failures(level), level)} can lose data"
+
+    def new_writes_text(self) -> str:
+        nouns = ("copy", "copies") if self.needed == 1 else ("chunk", "chunks")
+        return (
+            f"it takes writes with only {wording.pluralize(self.min_size, *nouns)}, "
+            f"which {failed(self.fatal_for_new_writes, OSD)} can lose"
+        )
+
+
+def failed(number: int, level: str) -> str:
+    noun = f"failed {'disk' if level == OSD else level}"
+    return wording.pluralize(number, noun, noun if noun.endswith("s") else "")
+
+
+def find_rule(name: str, cluster: Cluster) -> CrushRule | None:
+    return next((rule for rule in cluster.crush_rules if rule.name == name), None)
+
+
+def of_pool(pool: Pool, cluster: Cluster) -> Redundancy:
+    return Redundancy(
+        size=pool.size,
+        needed=pool.data_chunks or 1,
+        min_size=pool.min_size,
+        spread=spread_of(find_rule(pool.rule, cluster)),
+    )
+
+
+def has_data(pool: Pool, cluster: Cluster) -> bool:
+    """Objects count too: the index of a bucket may be reported with no bytes."""
+    return pool.stored > 0 or pool.name in (cluster.df.get("pools") or ())
+
+
+UNCHECKED = {
+    "noscrub": ("1", "missing copies go unnoticed without scrubs"),
+    "nodeep-scrub": ("1", "damaged copies go unnoticed without deep scrubs"),
+    "csum_type": ("none", "damaged data can reach clients without checksums"),
+}
+"""The parameters that turn off a check of the data: each with that value, and what follows."""
+
+
+def condition(pools: Iterable[Pool], cluster: Cluster) -> tuple[str, bool, str, str] | None:
+    """Return type, status, reason and message of the condition that says what can be lost.
+
+    Pools with the same risks are named together, and the weak ones first. None if no pool has data.
+    """
+    groups: dict[tuple[bool, str], list[str]] = {}
+    for pool in pools:
+        if has_data(pool, cluster):
+            present = of_pool(pool, cluster)
+            risks = ", and ".join(_risks(pool, present))
+            groups.setdefault((present.survives_one_failure, risks), []).append(pool.name)
+    if not groups:
+        return None
+    safe = all(survives for survives, _ in groups)
+    text = "; ".join(
+        f"{wording.join_limited(names, _MOST_NAMES)}: {risks}"
+        for (_, risks), names in sorted(groups.items())
+    )
+    return CONDITION, safe, "SurvivesOneFailure" if safe else "OneFailureCanLoseData", text
+
+
+def _risks(pool: Pool, present: Redundancy) -> Iterator[str]:
+    spread = present.spread
+    yield present.loss_text(max(spread.domain, HOST, key=LEVELS.index) if spread else OSD)
+    if present.size > present.min_size == present.needed:
+        yield present.new_writes_text()
+    yield from (text for name, (off, text) in UNCHECKED.items() if pool.parameters.get(name) == off)

@@ -1,0 +1,69 @@
+"""Says how well a pool, a directory or a zone is copied between sites.
+
+A kind judges its objects in `Kind.replicated`. The status, the condition Replicating, the metrics
+and the notes of the plan are all made from that one value.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from enum import StrEnum
+
+from orchestrator.model.formats import wording
+from orchestrator.model.names import ObjectKey
+
+CONDITION = "Replicating"
+_MOST_NAMES = 10
+
+
+class Health(StrEnum):
+    """From the best to the worst. `SYNCING` ends by itself, and `STUCK` needs somebody's help."""
+
+    OK = "OK"
+    SYNCING = "Syncing"
+    UNKNOWN = "Unknown"
+    STUCK = "Stuck"
+
+    @property
+    def rank(self) -> int:
+        return list(Health).index(self)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Replication:
+    """The state of one thing that is copied to or from another site.
+
+    - `subject`: the thing in Ceph, such as `pool vms`; unique within its object
+    - `last_copy`: the copy has all that was written before this time, such as
+      `2026-01-31T12:00:00Z`; empty if that is unknown
+    - `why`: the cause and the remedy. It has no ages, because each new text is a new Event.
+    - `code`: the reason code of the note, if it is stuck and there is a more exact one
+    """
+
+    object: ObjectKey
+    subject: str
+    health: Health
+    last_copy: str = ""
+    why: str = ""
+    code: str = ""
+
+    @property
+    def problem(self) -> str:
+        """A sentence for the user. It is empty while the data is copied."""
+        return {
+            Health.STUCK: f"the replication of {self.subject} is stuck: {self.why}",
+            Health.UNKNOWN: f"it is unknown whether {self.subject} is replicated: {self.why}",
+        }.get(self.health, "")
+
+
+def condition(replications: Sequence[Replication]) -> tuple[str, str, str, str] | None:
+    """Return type, status, reason and message of the condition. None if nothing is replicated."""
+    if not replications:
+        return None
+    worst_first = sorted(replications, key=lambda entry: -entry.health.rank)
+    problems = "; ".join(entry.problem for entry in worst_first if entry.problem)
+    if worst_first[0].health is Health.STUCK:
+        return CONDITION, "False", "ReplicationStuck", problems
+    if problems:
+        return CONDITION, "Unknown", "ReplicationUnknown", problems
+    subjects = [entry.subject for entry in replications]
+    return CONDITION, "True", "ReplicationWorks", wording.join_limited(subjects, _MOST_NAMES)

@@ -1,0 +1,1 @@
+"""What all daemons have: a type, a place, a version, a key and a supervisor."""

@@ -1,0 +1,1 @@
+../../../plugins/module_utils/common/daemon_types.py

@@ -1,0 +1,139 @@
+"""Builds `status.overview`: which daemons serve, which hosts are silent, which requests are open.
+
+What Ceph does not tell now keeps its last value. Each count has the time at which it was made.
+"""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from typing import Any
+
+from orchestrator.model.disks import retirement
+from orchestrator.model.disks.decisions import Decision, State
+from orchestrator.model.facts import Cluster, DaemonType, Facts
+from orchestrator.model.objects import Objects
+from orchestrator.model.spec import CephClusterSpec
+
+FIELD = "overview"
+MOST_NAMES = 50
+
+Status = Mapping[str, Any]
+Roll = dict[str, bool]
+"""The ids of the daemons of one type, and whether each serves."""
+
+_SETS: Mapping[DaemonType, tuple[str, Callable[[Any], int]]] = {
+    DaemonType.MDS: ("CephFilesystem", lambda spec: spec.metadata_server.daemons),
+    DaemonType.RGW: (
+        "CephObjectStore",
+        lambda spec: 0 if spec.gateway.external_rgw_endpoints else max(1, spec.gateway.instances),
+    ),
+    DaemonType.RBD_MIRROR: ("CephRBDMirror", lambda spec: spec.daemons),
+    DaemonType.FS_MIRROR: ("CephFilesystemMirror", lambda spec: spec.daemons),
+    DaemonType.NFS: ("CephNFS", lambda spec: spec.server.active),
+}
+
+
+def in_maps(cluster: Cluster) -> dict[DaemonType, Roll]:
+    """Return the mons, mgrs and OSDs as the mons see them. A map that was not read is left out."""
+    rolls = {DaemonType.MON: {mon.name: mon.name in cluster.quorum_names for mon in cluster.mons}}
+    if "mgr" not in cluster.unanswered:
+        active = {cluster.mgr.active: cluster.mgr.available} if cluster.mgr.active else {}
+        rolls[DaemonType.MGR] = active | dict.fromkeys(cluster.mgr.standbys, True)
+    if "osds" not in cluster.unanswered:
+        rolls[DaemonType.OSD] = {
+            str(osd.id): osd.up for osd in cluster.osds if osd.uuid != retirement.DESTROYED
+        }
+    return rolls
+
+
+def serving(facts: Facts) -> dict[DaemonType, Roll]:
+    """Return the daemons of each type. Without a quorum, nothing is known of any."""
+    if facts.cluster is None:
+        return {}
+    return in_maps(facts.cluster) | {
+        kind: {daemon.id: host.reachable and daemon.serves for host, daemon in facts.daemons(kind)}
+        for kind in _SETS
+    }
+
+
+def wanted_by_cluster(
+    spec: CephClusterSpec, facts: Facts, devices: Sequence[Decision]
+) -> dict[DaemonType, int]:
+    wanted = {DaemonType.MON: spec.mon.count, DaemonType.MGR: spec.mgr.count}
+    if facts.cluster and (osds := in_maps(facts.cluster).get(DaemonType.OSD)) is not None:
+        blank = (device.wanted for device in devices if device.state is State.SELECTED)
+        on_claims = sum(group.count for group in spec.storage.storage_class_device_sets)
+        new = sum(device.osds_per_device for device in blank if device)
+        wanted[DaemonType.OSD] = max(len(osds), on_claims if facts.claims else 0) + new
+    return wanted
+
+
+def wanted_by_resources(objects: Objects) -> dict[DaemonType, int]:
+    return {
+        kind: sum(count(child.spec) for child in objects.of(name))
+        for kind, (name, count) in _SETS.items()
+    }
+
+
+def after_look(
+    status: Status, facts: Facts, wanted: Mapping[DaemonType, int], stamp: str
+) -> dict[str, Any]:
+    """Return the status with a new overview."""
+    silent = [host for host in facts.hosts.values() if not (host.reachable or host.failed_in_run)]
+    overview = {**status.get(FIELD, {}), "silentHosts": [host.name for host in silent]}
+    if facts.cluster and facts.cluster.intents is not None:
+        overview["requests"] = list(_open_requests(facts))
+    return with_counts({**status, FIELD: overview}, facts, wanted, stamp)
+
+
+def with_counts(
+    status: Status, facts: Facts, wanted: Mapping[DaemonType, int], stamp: str
+) -> dict[str, Any]:
+    """Count the daemons again. A type that `wanted` lacks keeps its wanted number."""
+    counts = {kind: _count(roll, stamp) for kind, roll in serving(facts).items()}
+    if facts.cluster and any(host.pods for host in facts.hosts.values()):
+        # The facts have one Deployment for all replicas. Only Ceph counts each of them.
+        versions = status.get("ceph", {}).get("versions", {})
+        for kind in (DaemonType.RGW, DaemonType.RBD_MIRROR):
+            if counts[kind]["running"] and (seen := versions.get(kind)):
+                counts[kind]["running"] = sum(seen.values())
+    for kind, number in wanted.items():
+        counts.setdefault(kind, {})["wanted"] = number
+    return _merged(status, counts)
+
+
+def after_health_check(status: Status, cluster: Cluster, stamp: str) -> dict[str, Any]:
+    return _merged(status, {kind: _count(roll, stamp) for kind, roll in in_maps(cluster).items()})
+
+
+def numbers(status: Status) -> list[Status]:
+    """Return the counts without their times."""
+    return [{**row, "lastChecked": ""} for row in status.get(FIELD, {}).get("daemons", ())]
+
+
+def _count(roll: Roll, stamp: str) -> dict[str, Any]:
+    down = [name for name, serves in roll.items() if not serves]
+    return {"running": len(roll) - len(down), "down": down[:MOST_NAMES], "lastChecked": stamp}
+
+
+def _merged(status: Status, counts: Mapping[DaemonType, Status]) -> dict[str, Any]:
+    if FIELD not in status:  # nobody has looked yet, or the cluster is external
+        return dict(status)
+    before = {row["type"]: row for row in status[FIELD].get("daemons", ())}
+    rows = ({"type": str(k), **before.get(k, {}), **counts.get(k, {})} for k in DaemonType)
+    daemons = [row for row in rows if row.get("wanted") or row.get("running")]
+    return {**status, FIELD: {**status[FIELD], "daemons": daemons}}
+
+
+def _open_requests(facts: Facts) -> Iterator[dict[str, Any]]:
+    """A drain or a maintenance lasts until somebody ends it. A removal is over when it is done."""
+    for request in retirement.host_requests(facts):
+        if not request.done or request.host in facts.hosts:
+            yield {"goal": str(request.goal), "host": request.host}
+    for osd in retirement.osd_requests(facts):
+        if not (osd.done and osd.goal is retirement.OsdGoal.REMOVE) and not _has_heir(osd, facts):
+            yield {"goal": str(osd.goal), "host": osd.host, "osd": osd.id}
+
+
+def _has_heir(request: retirement.OsdRequest, facts: Facts) -> bool:
+    old = {request.uuid, retirement.DESTROYED}
+    osds = facts.cluster.osds if facts.cluster else ()
+    return any(osd.id == request.id and osd.uuid not in old for osd in osds)

@@ -1,0 +1,71 @@
+"""All that the plan knows about who keeps a daemon alive, and where Ceph's programs are.
+
+Only this file has the states of systemd, the names of units, and the commands for their logs.
+The facts report a Deployment in the states of a unit, and an image's programs like a host's.
+"""
+
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from orchestrator.model.daemons.daemon_types import DaemonType
+
+if TYPE_CHECKING:
+    from orchestrator.model.facts import Host
+
+STOP_PACKAGED_NFS = (
+    "If nobody uses nfs-ganesha.service: systemctl disable --now nfs-ganesha.service"
+)
+
+
+class Supervised:
+    """A daemon or a service. `active` is the ActiveState of its unit, or empty without a unit."""
+
+    __slots__ = ()
+    active: str
+
+    @property
+    def running(self) -> bool:
+        return self.active == "active"
+
+    @property
+    def failed(self) -> bool:
+        """Whether it has ended with an error, and its supervisor does not start it again."""
+        return self.active == "failed"
+
+    @property
+    def stopped(self) -> bool:
+        """Whether it was stopped on purpose, or never started."""
+        return self.active in {"", "inactive"}
+
+    def state_text(self, without_unit: str = "not loaded") -> str:
+        return self.active or without_unit
+
+
+def unit_name(kind: DaemonType, daemon_id: str) -> str:
+    return kind.about.names.unit(daemon_id).removesuffix(".service")
+
+
+def log_command(host: "Host", kind: DaemonType, daemon_id: str) -> str:
+    if host.pods:
+        return f"kubectl logs deployment/{kind.about.names.deployment(daemon_id)}"
+    return f"journalctl -u {unit_name(kind, daemon_id)}"
+
+
+def can_run(host: "Host", *programs: str) -> bool:
+    return all(program in host.binaries for program in programs)
+
+
+def has_no_programs(host: "Host") -> bool:
+    return not host.binaries
+
+
+def with_programs(host: "Host", *programs: str) -> "Host":
+    return replace(host, binaries=(*host.binaries, *programs))
+
+
+def without_program(host: "Host", program: str) -> "Host":
+    return replace(host, binaries=tuple(name for name in host.binaries if name != program))
+
+
+def without_any_program(host: "Host") -> "Host":
+    return replace(host, binaries=())

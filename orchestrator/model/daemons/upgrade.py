@@ -1,0 +1,99 @@
+"""The state of an upgrade of Ceph, and the two ways to pause it."""
+
+from dataclasses import dataclass
+
+from orchestrator.model.daemons.daemon_types import DaemonType
+
+ORDER = tuple(DaemonType)
+"""The order in which the types of Ceph daemons must be upgraded."""
+
+PAUSE_INTENT = "upgrade/pause"
+"""The key under which `orchestrator upgrade pause` stores its request in the mons.
+
+For example, if the request's field `before` is `osd`, the upgrade pauses before the OSDs.
+"""
+
+PAUSE_ANNOTATION = "ceph-orchestrator/pause-upgrade"
+PAUSE_VALUES = ("true", "false", *map(str, ORDER))
+"""The valid values of the annotation `pause-upgrade`.
+
+If the value is a daemon type, the upgrade pauses before the daemons of that type.
+"""
+
+TIMES_PREFIX = "upgrade/times/"
+"""The prefix of the keys under which the mons store the durations of upgrades.
+
+`upgrade/times/VERSION/TYPE` says how long the upgrade of one daemon type took.
+"""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Duration:
+    """How long an earlier upgrade took for the daemons of one type.
+
+    `seconds` is the total time of the Ansible runs that restarted the daemons. `elapsed` also
+    includes the time between these runs.
+    """
+
+    version: str
+    daemons: int
+    seconds: float
+    elapsed: float
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Part:
+    """The progress of the upgrade for all daemons of one type.
+
+    - `waiting`: the names of the daemons that still have an old version
+    - `unseen`: the number of old-version daemons that Ceph reports but that are missing from
+      `waiting`, for example because their hosts are unreachable
+    - `absent`: the number of daemons that were upgraded, but have not yet rejoined the cluster
+      with the new version
+    """
+
+    type: DaemonType
+    upgraded: int = 0
+    waiting: tuple[str, ...] = ()
+    unseen: int = 0
+    absent: int = 0
+    last_time: Duration | None = None
+
+    @property
+    def left(self) -> int:
+        return len(self.waiting) + self.unseen
+
+    @property
+    def total(self) -> int:
+        return self.upgraded + self.absent + self.left
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Obstacle:
+    """The reason why the next daemon cannot be upgraded now.
+
+    A transient obstacle may go away without any action by the user.
+    """
+
+    code: str
+    message: str
+    transient: bool = True
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Upgrade:
+    """An unfinished upgrade of Ceph.
+
+    - `sources`, `target`: the old versions and the new version
+    - `parts`: the progress for each daemon type
+    - `current`: the daemon type to upgrade now
+    - `osd_release`: the value to set for `require-osd-release` at the end; empty if no change
+      is needed
+    """
+
+    sources: tuple[str, ...]
+    target: str
+    parts: tuple[Part, ...]
+    current: DaemonType
+    obstacles: tuple[Obstacle, ...] = ()
+    osd_release: str = ""

@@ -1,0 +1,1 @@
+"""Devices, volume claims and the OSDs on them."""

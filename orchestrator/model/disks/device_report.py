@@ -1,0 +1,113 @@
+"""Formats the decisions about devices for `orchestrator devices` and for the status.
+
+The status must stay small: Kubernetes stores at most 1.5 MB for an object, and a large cluster has
+tens of thousands of devices. So the most important devices are listed, and the others are only
+counted.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from orchestrator.model.disks.decisions import Decision, State
+from orchestrator.model.plan import Reason
+
+MOST = 500
+MOST_OF_A_HOST = 32
+VOLUMES = frozenset({"lvm", "crypt"})
+DATABASES = frozenset({"OsdDatabase", "MetadataDevice"})
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Listing:
+    """Everything that `orchestrator devices` shows.
+
+    - `aside`: a message for each host whose facts are missing
+    - `unmatched`: a message for each name in the manifest that matches no host or device
+    """
+
+    devices: tuple[Decision, ...]
+    aside: tuple[Reason, ...] = ()
+    unmatched: tuple[Reason, ...] = ()
+
+
+def drop_redundant_volumes(decisions: Sequence[Decision]) -> tuple[Decision, ...]:
+    """Return the device list without the LVM and dm-crypt volumes that only repeat an OSD.
+
+    For example, the entry for /dev/sdb already shows osd.3. Then the list leaves out the
+    LVM volume of osd.3 on that disk.
+    """
+    known = {(one.host, one.disk.name): one for one in decisions}
+    return tuple(
+        one
+        for one in decisions
+        if not _is_shown_by_parent(one, known.get((one.host, one.disk.parent)))
+    )
+
+
+def _is_shown_by_parent(volume: Decision, parent: Decision | None) -> bool:
+    if (
+        parent is None
+        or volume.disk.type not in VOLUMES
+        or (volume.asked_by and not parent.asked_by)
+    ):
+        return False
+    if volume.osds:
+        return set(volume.osds) <= set(parent.osds)
+    return volume.code == "OsdDatabase" and parent.code in DATABASES
+
+
+def device_entry(decision: Decision) -> dict[str, Any]:
+    """Convert the decision about a device to a dict. The key `device` has the persistent path."""
+    return {
+        "host": str(decision.host),
+        "device": decision.disk.stable_path,
+        "path": decision.disk.path,
+        "size": decision.disk.size,
+        "model": decision.disk.model,
+        "state": decision.standing,
+        "code": decision.code,
+        "reason": decision.reason,
+    }
+
+
+def status_fields(decisions: Sequence[Decision]) -> dict[str, Any]:
+    """Return the status fields about devices: a count per state, and a list of limited length."""
+    decisions = drop_redundant_volumes(decisions)
+    shown = _devices_to_list(decisions)
+    omitted = len(decisions) - len(shown)
+    return {
+        "deviceCounts": {
+            str(state): sum(one.state is state for one in decisions) for state in State
+        },
+        "devices": [device_entry(one) for one in shown],
+        **({"devicesOmitted": omitted} if omitted else {}),
+    }
+
+
+def _devices_to_list(decisions: Sequence[Decision]) -> list[Decision]:
+    """Select the most important devices for the status. They keep their original order."""
+    ranked = sorted(range(len(decisions)), key=lambda index: (_rank(decisions[index]), index))
+    taken: dict[str, int] = {}
+    kept = []
+    for index in ranked:
+        host = decisions[index].host
+        taken[host] = taken.get(host, 0) + 1
+        if taken[host] <= MOST_OF_A_HOST:
+            kept.append(index)
+    return [decisions[index] for index in sorted(kept[:MOST])]
+
+
+def _rank(decision: Decision) -> int:
+    """Return a device's priority for the list in the status. Lower numbers come first.
+
+    - 0: the device is selected for new OSDs
+    - 1: the device was skipped unexpectedly
+    - 2: the device already has OSDs
+    - 3: any other device
+    """
+    if decision.state is State.SELECTED:
+        return 0
+    if decision.missed or decision.mistaken:
+        return 1
+    return 2 if decision.state is State.OSD else 3

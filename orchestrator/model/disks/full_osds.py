@@ -1,0 +1,17 @@
+"""Names the full OSDs of a cluster and the ways out, for the plan and for the status."""
+
+from orchestrator.model.facts import Cluster
+from orchestrator.model.formats import wording
+
+NAMED = 6
+WAYS_OUT = "Add disks, delete data, or raise spec.storage.fullRatio a little to gain time"
+
+
+def describe(cluster: Cluster | None) -> str:
+    """Return "" if no OSD is full. As in Ceph, only OSDs that are up and in count."""
+    full = [osd for osd in cluster.osds if osd.full and osd.up and osd.in_] if cluster else []
+    if not (cluster and full):
+        return ""
+    names = wording.join_limited([f"osd.{osd.id} on {osd.host}" for osd in full], NAMED)
+    ratio = f" (it is {cluster.full_ratios['full']:g} in Ceph)" if cluster.full_ratios else ""
+    return f"no room is left in {names}, so the pools there take no writes. {WAYS_OUT}{ratio}"

@@ -1,0 +1,1 @@
+"""How durations, quantities, names and lists are written."""

@@ -1,0 +1,1 @@
+"""The rules of a CephCluster that a schema cannot express."""

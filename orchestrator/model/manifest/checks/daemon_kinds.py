@@ -1,0 +1,73 @@
+"""Finds misspelt daemon types in the keys of `spec.placement`, `spec.resources` and similar maps.
+
+Rook silently ignores unknown keys there. We warn, because the entry has no effect.
+"""
+
+from collections.abc import Collection, Iterator, Mapping
+
+from orchestrator.model.manifest.mistakes import fields
+from orchestrator.model.manifest.mistakes.problems import Finding
+from orchestrator.model.spec import CephClusterSpec
+
+# The keys that Rook defines in pkg/apis/ceph.rook.io/v1/keys.go and resources.go.
+_KINDS = (
+    "all",
+    "arbiter",
+    "cleanup",
+    "clusterMetadata",
+    "cmdreporter",
+    "crashcollector",
+    "dashboard",
+    "exporter",
+    "keyrotation",
+    "mds",
+    "mgr",
+    "mon",
+    "monitoring",
+    "osd",
+    "prepareosd",
+    "rgw",
+)
+_RESOURCES = (
+    "cleanup",
+    "cmd-reporter",
+    "crashcollector",
+    "exporter",
+    "fsmirror",
+    "logcollector",
+    "mds",
+    "mgr",
+    "mgr-sidecar",
+    "mon",
+    "osd",
+    "prepareosd",
+    "rbdmirror",
+)
+_OF_A_CLASS = "osd-"
+
+
+def warn_unknown_types(spec: CephClusterSpec) -> Iterator[Finding]:
+    """Find keys that are not a known daemon type, in `spec.placement` and similar maps.
+
+    In `resources`, a key may also be `osd-` with the name of a device class.
+    """
+    named: tuple[tuple[str, Mapping[str, object]], ...] = (
+        ("annotations", spec.annotations),
+        ("labels", spec.labels),
+        ("placement", spec.placement),
+        ("priorityClassNames", spec.priority_class_names),
+    )
+    for field, values in named:
+        yield from _unknown_key_warnings(field, values, _KINDS)
+    others = [key for key in spec.resources if not key.startswith(_OF_A_CLASS)]
+    yield from _unknown_key_warnings("resources", others, _RESOURCES)
+
+
+def _unknown_key_warnings(
+    field: str, keys: Collection[str], valid_keys: Collection[str]
+) -> Iterator[Finding]:
+    for key in keys:
+        if key not in valid_keys:
+            near = fields.suggest_name(key, valid_keys, keys)
+            remedy = near or f"use one of {', '.join(valid_keys)}"
+            yield Finding((field, key), "is no kind of daemon: ignored", remedy, ignored=True)

@@ -1,0 +1,99 @@
+"""Refuses device sets and volume claim templates that cannot be used to create an OSD or a mon."""
+
+import re
+from collections.abc import Iterator
+
+from orchestrator.model.disks import claim_templates
+from orchestrator.model.disks.volume_claims import DATA, METADATA, WAL
+from orchestrator.model.facts import DaemonType
+from orchestrator.model.formats import kube_names
+from orchestrator.model.manifest.checks import osd_config, placement_rules, resource_rules
+from orchestrator.model.manifest.mistakes.problems import ABSENT, Finding, Path
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.spec.kube import VolumeClaimTemplate
+from orchestrator.model.spec.storage import StorageClassDeviceSet
+
+LONGEST_NAMES = 46
+"""The maximum length of a device set's name and a claim template's name together.
+
+Both become part of the name of a pod's volume, and Kubernetes limits the length of that name.
+"""
+
+_SETTINGS = {
+    claim_templates.DEVICE_CLASS: "deviceClass",
+    claim_templates.INITIAL_WEIGHT: "initialWeight",
+    claim_templates.PRIMARY_AFFINITY: "primaryAffinity",
+}
+
+
+def check_device_sets(spec: CephClusterSpec) -> Iterator[Finding]:
+    names: set[str] = set()
+    for index, one in enumerate(spec.storage.storage_class_device_sets):
+        path: Path = ("storage", "storageClassDeviceSets", index)
+        if (name := one.name.replace(".", "-")) in names:
+            yield Finding((*path, "name"), "is the name of another set", "rename it", one.name)
+        names.add(name)
+        yield from _check_names(path, one)
+        yield from _check_roles((*path, "volumeClaimTemplates"), one)
+        yield from _check_pods(path, one)
+        for place, template in enumerate(one.volume_claim_templates):
+            yield from _check_template((*path, "volumeClaimTemplates", place), template)
+
+
+def _check_names(path: Path, device_set: StorageClassDeviceSet) -> Iterator[Finding]:
+    templates = (one.metadata.name or DATA for one in device_set.volume_claim_templates)
+    names = [f"{device_set.name.replace('.', '-')}-{one.replace(' ', '-')}" for one in templates]
+    valid = all(re.fullmatch(kube_names.PART, one) and len(one) <= LONGEST_NAMES for one in names)
+    if not valid or not kube_names.VALID.fullmatch(device_set.name):
+        remedy = (
+            f"use a-z, 0-9 and -; with a template's name it may have {LONGEST_NAMES} characters"
+        )
+        yield Finding((*path, "name"), "gives no valid name for a claim", remedy, device_set.name)
+
+
+def _check_roles(path: Path, device_set: StorageClassDeviceSet) -> Iterator[Finding]:
+    names = [one.metadata.name or DATA for one in device_set.volume_claim_templates]
+    alone = len(names) == 1 and names[0] not in {METADATA, WAL}
+    known = DATA in names and len(names) == len({DATA, METADATA, WAL}.intersection(names))
+    if not alone and not known:
+        message = "must have one template named data, and may have one each named metadata and wal"
+        yield Finding(path, message, "set metadata.name of each template", ", ".join(names))
+
+
+def _check_pods(path: Path, device_set: StorageClassDeviceSet) -> Iterator[Finding]:
+    yield from resource_rules.check_daemon_resources(
+        (*path, "resources"), DaemonType.OSD, device_set.resources
+    )
+    yield from placement_rules.check_placement((*path, "placement"), device_set.placement)
+    if own := device_set.prepare_placement:
+        yield from placement_rules.check_placement((*path, "preparePlacement"), own)
+
+
+def _check_template(path: Path, template: VolumeClaimTemplate) -> Iterator[Finding]:
+    if (mode := template.spec.volume_mode) != "Block":
+        place = (*path, "spec", "volumeMode")
+        yield Finding(place, "must be Block for an OSD", "write volumeMode: Block", mode or ABSENT)
+    if claim_templates.size(template) <= 0:
+        place = (*path, "spec", "resources", "requests", "storage")
+        yield Finding(place, "is required", "add the size, such as 100Gi")
+    for name, key in _SETTINGS.items():
+        value = template.metadata.annotations.get(name, "")
+        if message := osd_config.problem(key, value):
+            place = (*path, "metadata", "annotations", name)
+            yield Finding(place, message, "correct it, or remove it", value)
+
+
+def check_mon_templates(spec: CephClusterSpec) -> Iterator[Finding]:
+    mon = spec.mon
+    stretched = mon.stretch_cluster.zones if mon.stretch_cluster else ()
+    found: list[tuple[Path, VolumeClaimTemplate | None]] = [((), mon.volume_claim_template)]
+    for path, zones in ((("zones",), mon.zones), (("stretchCluster", "zones"), stretched)):
+        found += [((*path, at), one.volume_claim_template) for at, one in enumerate(zones)]
+    for place, template in found:
+        if template and template.spec.volume_mode not in {None, "Filesystem"}:
+            yield Finding(
+                ("mon", *place, "volumeClaimTemplate", "spec", "volumeMode"),
+                "must be Filesystem for a mon",
+                "remove it",
+                template.spec.volume_mode,
+            )

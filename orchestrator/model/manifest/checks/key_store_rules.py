@@ -1,0 +1,141 @@
+"""Refuses settings in `spec.security` that would leave an encrypted OSD without its key."""
+
+import re
+from collections.abc import Iterator, Mapping
+
+from orchestrator.model.disks import key_stores
+from orchestrator.model.manifest.mistakes import fields
+from orchestrator.model.manifest.mistakes.problems import Finding, Path
+from orchestrator.model.spec import CephClusterSpec
+
+_KMS: Path = ("security", "kms")
+_DETAILS: Path = (*_KMS, "connectionDetails")
+_HOST = r"(\[[0-9a-fA-F:.]+\]|[A-Za-z0-9_-]{1,63}(\.[A-Za-z0-9_-]{1,63})*\.?)"
+_PORT = r":([1-9]\d{0,3}|[1-5]\d{4}|6[0-4]\d{3}|65[0-4]\d\d|655[0-2]\d|6553[0-5])"
+_HTTPS = rf"https://{_HOST}({_PORT})?"
+_ID = (r"[\w.-]+", "the id that the provider shows, such as 3f2b8c1e-5a47-4d09-9e6b-7c1d2a4f8b30")
+_FORMS = {
+    "VAULT_ADDR": (rf"https?://{_HOST}({_PORT})?(/[\w./-]*)?", "https://vault.example.com:8200"),
+    "VAULT_AUTH_METHOD": ("token|kubernetes", "token or kubernetes"),
+    "VAULT_BACKEND": ("v1|v2|kv|kv-v2", "v1 or v2, or leave it out"),
+    "VAULT_SECRET_ENGINE": ("kv", "kv"),
+    "VAULT_SKIP_VERIFY": ("(?i)true|false|0|1", '"true" or "false"'),
+    "KMIP_ENDPOINT": (_HOST + _PORT, "kmip.example.com:5696"),
+    "AZURE_VAULT_URL": (f"{_HTTPS}/?", "https://example.vault.azure.net"),
+    "AZURE_TENANT_ID": _ID,
+    "AZURE_CLIENT_ID": _ID,
+    "AZURE_CERT_SECRET_NAME": ("[a-z0-9.-]+", "the name of a Secret with the key CLIENT_CERT"),
+    "AZURE_ENVIRONMENT": (
+        "(?i)AzurePublicCloud|AzureUSGovernment|AzureChinaCloud",
+        "AzurePublicCloud, AzureUSGovernment or AzureChinaCloud",
+    ),
+    "IBM_KP_SERVICE_INSTANCE_ID": _ID,
+    "IBM_KP_BASE_URL": (f"{_HTTPS}/?", "https://eu-de.kms.cloud.ibm.com"),
+    "IBM_KP_TOKEN_URL": (rf"{_HTTPS}(/[\w.-]+)+", "https://iam.cloud.ibm.com/oidc/token"),
+}
+"""Maps each KMS option with a fixed format to a regular expression and an example value."""
+
+_REQUIRED = {
+    key_stores.VAULT: ("VAULT_ADDR",),
+    key_stores.KMIP: ("KMIP_ENDPOINT",),
+    key_stores.AZURE: (
+        *("AZURE_VAULT_URL", "AZURE_TENANT_ID"),
+        *("AZURE_CLIENT_ID", "AZURE_CERT_SECRET_NAME"),
+    ),
+    key_stores.IBM: ("IBM_KP_SERVICE_INSTANCE_ID",),
+}
+_IN_TOKEN_SECRET = {
+    key_stores.VAULT: "token",
+    key_stores.KMIP: "CA_CERT, CLIENT_CERT and CLIENT_KEY",
+    key_stores.IBM: "IBM_KP_SERVICE_API_KEY",
+}
+_TO_TOKEN_SECRET = "put it into a Secret, and name that in tokenSecretName"  # noqa: S105 - a remedy
+_CREDENTIALS = {
+    "VAULT_TOKEN": _TO_TOKEN_SECRET,
+    "IBM_KP_SERVICE_API_KEY": _TO_TOKEN_SECRET,
+    "AZURE_CLIENT_SECRET": "use a certificate, and name its Secret in AZURE_CERT_SECRET_NAME",
+}
+_HARMLESS = (key_stores.PROVIDER, "VAULT_BACKEND", "VAULT_SECRET_ENGINE")
+_MACROS = "@(yearly|annually|monthly|weekly|daily|midnight|hourly|every +[0-9hms.]+)"
+_SCHEDULE = re.compile(rf"{_MACROS}|[\w*?/,-]+(\s+[\w*?/,-]+){{4}}")
+
+
+def check_key_store(spec: CephClusterSpec) -> Iterator[Finding]:
+    if not key_stores.is_needed(spec):
+        return
+    name, details = key_stores.provider(spec), key_stores.details(spec)
+    if name not in key_stores.OPTIONS or (details and name == key_stores.SECRETS):
+        remedy = f"write one of {', '.join(_REQUIRED)}"
+        yield Finding((*_DETAILS, key_stores.PROVIDER), "names no key store", remedy)
+    elif details:
+        yield from _check_details(name, details)
+        by_account = name == key_stores.VAULT and details.get("VAULT_AUTH_METHOD") == "kubernetes"
+        held = _IN_TOKEN_SECRET.get(name)
+        if held and not by_account and not spec.security.kms.token_secret_name:
+            yield Finding((*_KMS, "tokenSecretName"), "is required", f"name a Secret with {held}")
+
+
+def _check_details(provider: str, details: Mapping[str, str]) -> Iterator[Finding]:
+    for name, remedy in _required(provider, details):
+        if name not in details:
+            yield Finding((*_DETAILS, name), "is required", remedy)
+    for name, (pattern, example) in _FORMS.items():
+        if name in details and not re.fullmatch(pattern, details[name], re.ASCII):
+            yield Finding((*_DETAILS, name), "is not valid", f"write {example}")
+    for name, remedy in _CREDENTIALS.items():
+        if name in details:
+            yield Finding((*_DETAILS, name), "must not be in the manifest", remedy)
+
+
+def _required(provider: str, details: Mapping[str, str]) -> Iterator[tuple[str, str]]:
+    yield from ((name, f"write {_FORMS[name][1]}") for name in _REQUIRED[provider])
+    if details.get("VAULT_AUTH_METHOD") == "kubernetes":
+        yield "VAULT_AUTH_KUBERNETES_ROLE", "name Vault's role for the account rook-ceph-osd"
+    pair = ("VAULT_CLIENT_CERT", "VAULT_CLIENT_KEY")
+    if any(one in details for one in pair):
+        yield from ((one, "name the Secrets of both the certificate and its key") for one in pair)
+
+
+def check_schedule(spec: CephClusterSpec) -> Iterator[Finding]:
+    rotation = spec.security.key_rotation
+    matters = key_stores.is_needed(spec) and rotation.enabled and rotation.schedule
+    if matters and not _SCHEDULE.fullmatch(rotation.schedule.strip()):
+        path, remedy = ("security", "keyRotation", "schedule"), 'write "0 3 * * 0" or "@weekly"'
+        yield Finding(path, "is no schedule in cron's format", remedy, rotation.schedule)
+
+
+def warn_unused_settings(spec: CephClusterSpec) -> Iterator[Finding]:
+    """Warn about settings in `spec.security` that have no effect.
+
+    - With encrypted device sets: warn about unknown options in `connectionDetails`.
+    - Without them: warn if `kms` or `keyRotation` is set. Users may expect these two settings
+      to work for `encryptedDevice`, but they work only for device sets.
+    """
+    if key_stores.is_needed(spec):
+        yield from _unknown_options(spec)
+        return
+    used = {"kms": key_stores.details(spec), "keyRotation": spec.security.key_rotation.enabled}
+    for name in (name for name, value in used.items() if value):
+        yield Finding(
+            ("security", name),
+            "is only for device sets with encrypted: true, and the manifest has none",
+            "remove it; the keys of encryptedDevice are always in the mons' store",
+        )
+
+
+def warn_untested_store(spec: CephClusterSpec) -> Iterator[Finding]:
+    if key_stores.is_needed(spec) and key_stores.provider(spec) in key_stores.IN_CLOUDS:
+        store = key_stores.describe(key_stores.from_spec(spec))
+        yield Finding(
+            (*_DETAILS, key_stores.PROVIDER),
+            f"selects {store}, which has not been tested with the real service",
+            "try it on a cluster without data first",
+        )
+
+
+def _unknown_options(spec: CephClusterSpec) -> Iterator[Finding]:
+    known = (*_HARMLESS, *key_stores.OPTIONS.get(key_stores.provider(spec), ()))
+    for name in (name for name in key_stores.details(spec) if name not in known):
+        near = fields.suggest_name(name, known, key_stores.details(spec))
+        remedy = near or "remove it"
+        yield Finding((*_DETAILS, name), "has no effect", remedy)

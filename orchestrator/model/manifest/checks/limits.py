@@ -1,0 +1,61 @@
+"""Refuses fields that are far larger than in any real manifest, before other checks read them.
+
+The CRDs do not have these limits. Rook's CRDs may be installed, and an API server would refuse to
+remove the finalizer of a stored object that is beyond a new limit.
+"""
+
+from collections.abc import Mapping
+
+from orchestrator.model.manifest.mistakes.problems import Finding, Path
+
+LONGEST_TEXT = 16_384
+LONGEST_DOCUMENT = 262_144
+"""The limit for the texts of `_DOCUMENTS`. Kubernetes has the same one for annotations."""
+DEEPEST = 32
+VALUES_OF_TENANT, VALUES_OF_CHILD, VALUES_OF_CLUSTER = 1_000, 50_000, 500_000
+"""How many values one field of `spec` or `metadata` may have, on all its levels together."""
+
+_DOCUMENTS = frozenset({"annotations", "bucketLifecycle", "bucketPolicy"})
+
+
+def cut(raw: Mapping[str, object], most_values: int) -> tuple[Mapping[str, object], list[Finding]]:
+    """Return the object without its oversized fields, and an error for each of them.
+
+    The other fields stay, because they say what the deletion of the object removes.
+    """
+    kept, errors = dict(raw), []
+    for section in ("metadata", "spec"):
+        if not isinstance(fields := raw.get(section), Mapping):
+            continue
+        excesses = {
+            name: excess
+            for name, value in fields.items()
+            if name != "managedFields" and (excess := _excess(value, (section, name), most_values))
+        }
+        kept[section] = {name: value for name, value in fields.items() if name not in excesses}
+        errors += list(excesses.values())
+    return kept, errors
+
+
+def _excess(field: object, root: Path, most_values: int) -> Finding | None:
+    waiting, count = [(root, field)], 0
+    while waiting:
+        path, value = waiting.pop()
+        if len(path) > DEEPEST:
+            return Finding(root, f"has more than {DEEPEST} levels", "remove the nested values")
+        if len(str(path[-1])) > LONGEST_TEXT:
+            return _too_long(path[:-1], "a key of ", len(str(path[-1])), LONGEST_TEXT)
+        if isinstance(value, str):
+            limit = LONGEST_TEXT if _DOCUMENTS.isdisjoint(path) else LONGEST_DOCUMENT
+            if len(value) > limit:
+                return _too_long(path, "", len(value), limit)
+        elif isinstance(value, Mapping | tuple | list):
+            if (count := count + len(value)) > most_values:
+                return Finding(root, f"has more than {most_values:,} values", "write fewer")
+            entries = value.items() if isinstance(value, Mapping) else enumerate(value)
+            waiting += [((*path, key), inner) for key, inner in entries]
+    return None
+
+
+def _too_long(path: Path, what: str, length: int, limit: int) -> Finding:
+    return Finding(path, f"has {what}{length:,} characters", f"write at most {limit:,}")

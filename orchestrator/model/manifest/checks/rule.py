@@ -1,0 +1,55 @@
+"""Defines `Rule`, a check that compares several fields of a spec.
+
+Rules are needed because a schema checks each field alone. Every kind of manifest has its own
+rules.
+"""
+
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
+from typing import Generic, TypeVar
+
+from orchestrator.model.manifest.mistakes.problems import Finding, Path
+
+Spec = TypeVar("Spec")
+
+
+@dataclass(frozen=True, slots=True)
+class Rule(Generic[Spec]):
+    """A validation function (`check`), and the spec fields that the function reads (`reads`).
+
+    The function is skipped if one of these fields is invalid. In `reads`, `*` stands for any key
+    or index. `**` at the end of a path stands for all nested fields.
+    """
+
+    check: Callable[[Spec], Iterator[Finding]]
+    reads: tuple[str, ...] = ()
+
+    def readable(self, invalid_paths: tuple[Path, ...]) -> bool:
+        return not any(
+            _affects_field(pattern, path) for pattern in self.reads for path in invalid_paths
+        )
+
+
+def apply(
+    rules: tuple[Rule[Spec], ...], spec: Spec, invalid_paths: tuple[Path, ...]
+) -> tuple[Finding, ...]:
+    """Run the validation rules on a spec, and return their findings.
+
+    A rule is skipped if it reads an invalid field. The argument `invalid_paths` lists those fields.
+    """
+    return tuple(
+        found for rule in rules if rule.readable(invalid_paths) for found in rule.check(spec)
+    )
+
+
+def _affects_field(pattern: str, path: Path) -> bool:
+    """Return whether an invalid value at `path` makes the field `pattern` unusable.
+
+    For example, the pattern `mon.count` is affected by the paths `mon.count` and `mon`. The
+    pattern `mon.**` is affected by `mon` and by every path inside `mon`.
+    """
+    parts = pattern.split(".")
+    below = parts[-1] == "**"
+    parts = parts[:-1] if below else parts
+    met = all(part in {"*", str(at)} for part, at in zip(parts, path, strict=False))
+    return met and (below or len(path) <= len(parts))

@@ -1,0 +1,50 @@
+"""Rules that compare fields of `spec.storage`."""
+
+from collections.abc import Iterator
+from itertools import combinations
+
+from orchestrator.model.manifest.checks.selections import selections
+from orchestrator.model.manifest.mistakes.problems import Finding
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.spec.storage import FULL_RATIOS, Storage
+
+_CHOICES = ("devices", "device_filter", "device_path_filter")
+"""The fields that select disks, highest priority first.
+
+As in Rook, if several of them are set, only the first has an effect. A node inherits each
+field that it omits from the cluster-wide settings.
+"""
+
+
+def check_full_ratio_order(spec: CephClusterSpec) -> Iterator[Finding]:
+    """Check that `nearFullRatio` <= `backfillFullRatio` <= `fullRatio`.
+
+    With any other order, Ceph reports an error and does not use the ratios as written.
+    """
+    named = {name: getattr(spec.storage, name) for name in FULL_RATIOS.values()}
+    given = [(name, value) for name, value in named.items() if value is not None]
+    for (lower, value), (higher, limit) in combinations(given, 2):
+        if value > limit:
+            name, other = (str(Storage.model_fields[one].alias) for one in (lower, higher))
+            yield Finding(
+                ("storage", name),
+                f"must not be above {other}, which is {limit:g}",
+                "raise nearFullRatio, backfillFullRatio, fullRatio in this order: 0.85, 0.9, 0.95",
+                value,
+            )
+            return
+
+
+def warn_overridden_selectors(spec: CephClusterSpec) -> Iterator[Finding]:
+    """Warn about a field that selects disks but is overridden by another field.
+
+    For example, `deviceFilter` is ignored if `devices` is also set.
+    """
+    for path, own in selections(spec):
+        given = [one for one in _CHOICES if getattr(own, one) or getattr(spec.storage, one)]
+        for name in given[1:]:
+            if value := getattr(own, name):
+                winner, field = (str(Storage.model_fields[one].alias) for one in (given[0], name))
+                place = "" if getattr(own, given[0]) else "spec.storage."
+                message = f"is ignored: {place}{winner} wins"
+                yield Finding((*path, field), message, "keep one of them", value)

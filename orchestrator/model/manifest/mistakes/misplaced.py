@@ -1,0 +1,138 @@
+"""Suggests corrections for unknown fields, and decides which unknown fields are dangerous.
+
+Most unknown fields cause only a warning, because a default applies. A field is dangerous if it
+was probably meant to limit the disks or hosts, like a misspelt `deviceFilter`. Ignoring it would
+give Ceph more disks than the user intended, so it causes an error.
+"""
+
+from collections.abc import Container, Iterator, Mapping
+from dataclasses import replace
+
+from pydantic import BaseModel
+
+from orchestrator.model.manifest.mistakes import fields, wording
+from orchestrator.model.manifest.mistakes.problems import Finding, Path, path_text, value_text
+from orchestrator.model.spec import CephClusterSpec
+
+_STORAGE = "storage"
+_CHOOSING = (
+    "config",
+    "deviceFilter",
+    "devicePathFilter",
+    "devices",
+    "nodes",
+    "useAllDevices",
+    "useAllNodes",
+)
+"""The fields of `spec.storage` that select nodes and disks."""
+_PLACED = ("all", "osd", "prepareosd")
+"""The keys of `spec.placement` that decide which hosts get OSDs."""
+_HOSTS = "nodeAffinity"
+_PLACEMENT = "placement"
+_DROPPED = "remove it: Rook has dropped this field"
+_KNOWN_MISTAKES: Mapping[Path, str] = {
+    ("gateway", "allNodes"): _DROPPED,
+    ("gateway", "type"): _DROPPED,
+    ("healthCheck", "bucket"): _DROPPED,
+    ("mon", "preferredCount"): _DROPPED,
+    ("monitoring", "rulesNamespace"): _DROPPED,
+    ("rbdMirroring",): "write a CephRBDMirror in its place",
+}
+"""Fields of old releases of Rook, by the end of their path."""
+_POOL_PARAMETERS = {"minsize": "min_size", "pgnum": "pg_num", "pgnummin": "pg_num_min"}
+"""Settings of a pool that people expect to be fields, in lower case and without underscores."""
+
+
+def suggest_fix(model: type[BaseModel], loc: Path, value: object, beside: Container[str]) -> str:
+    """Suggest a fix for an unknown field. `beside` are the other fields of its mapping."""
+    name, above = str(loc[-1]), loc[:-1]
+    return (
+        _KNOWN_MISTAKES.get(loc[-2:])
+        or _suggest_pool_parameter(model, loc, value)
+        or _suggest_outer_section(model, loc, value)
+        or _suggest_inner_section(model, above, name, value)
+        or fields.suggest_name(name, fields.names_at(model, above), beside)
+        or "remove it, or correct its name"
+    )
+
+
+def _suggest_pool_parameter(model: type[BaseModel], loc: Path, value: object) -> str:
+    parameter = _POOL_PARAMETERS.get(str(loc[-1]).lower().replace("_", ""))
+    for pool in (loc[:-1], loc[:-2]) if parameter else ():
+        if "parameters" in fields.names_at(model, pool):
+            setting = f"parameters: {{{parameter}: {value_text(str(value))}}}"
+            return f"write {setting} under {path_text(('spec', *pool))}"
+    return ""
+
+
+def _suggest_outer_section(model: type[BaseModel], loc: Path, value: object) -> str:
+    """Return the advice to indent an unknown field less, or "".
+
+    The advice is given if the field is valid in an outer section. For example,
+    `spec.mon.dataDirHostPath` belongs directly in `spec`.
+    """
+    for depth in range(len(loc) - 2, -1, -1):
+        if fields.accepts(model, loc[:depth], str(loc[-1]), value):
+            return wording.indentation_advice(str(loc[-1]), loc[:depth])
+    return ""
+
+
+def _suggest_inner_section(
+    model: type[BaseModel], parent_path: Path, name: str, value: object
+) -> str:
+    """Return the advice to indent an unknown field further, or "".
+
+    The advice is given if the field is valid inside a section next to it. For example,
+    `spec.useAllNodes` belongs in `spec.storage`.
+    """
+    found = tuple(_sections_with_field(model, parent_path, name, value))
+    return wording.indentation_advice(name, *found) if 0 < len(found) <= len(_PLACED) else ""
+
+
+def _sections_with_field(
+    model: type[BaseModel], parent_path: Path, name: str, value: object
+) -> Iterator[Path]:
+    for section in fields.names_at(model, parent_path):
+        inside = fields.names_at(model, (*parent_path, section))
+        keyed = fields.names_at(model, (*parent_path, section, name)) if not inside else ()
+        fits = fields.accepts(model, (*parent_path, section), name, value)
+        if fits or (isinstance(value, Mapping) and set(value) & set(keyed)):
+            yield (*parent_path, section)
+
+
+def unknown_top_level_field(key: str, value: object, kind: str, spec: type[BaseModel]) -> Finding:
+    """Report an unknown top-level field of a resource, and suggest a fix."""
+    found = Finding((key,), f"is not a field of {kind}", "", value)
+    if key in fields.names_at(spec, ()):
+        return replace(found, remedy=wording.indentation_advice(key, ()))
+    return replace(found, remedy=_suggest_inner_section(spec, (), key, value) or "remove it")
+
+
+def seems_to_limit_osds(finding: Finding) -> bool:
+    """Return whether an unknown field was probably meant to limit the disks or hosts for OSDs."""
+    path = finding.path[1:] if finding.path[0] == "spec" else finding.path
+    if path[0] == _STORAGE:
+        return True
+    if path[0] == _PLACEMENT and len(path) > 1:
+        return path[1] in _PLACED and _is_node_affinity_path(path[2:])
+    if len(path) > 1:
+        return False
+    name = str(path[0])
+    known = (*fields.names_at(CephClusterSpec, ()), *_CHOOSING)
+    return fields.closest_match(name, known) in _CHOOSING or _sets_osd_node_affinity(
+        name, finding.value
+    )
+
+
+def _is_node_affinity_path(path: Path) -> bool:
+    """Return whether an element of `path` is `nodeAffinity` or a misspelling of it."""
+    return any(fields.closest_match(str(part), (_HOSTS, "podAffinity")) == _HOSTS for part in path)
+
+
+def _sets_osd_node_affinity(name: str, value: object) -> bool:
+    """Return whether a field sets a `nodeAffinity` for OSDs, directly or inside `placement`."""
+    if not isinstance(value, Mapping):
+        return False
+    if fields.closest_match(name, (_PLACEMENT,)):
+        return any(_sets_osd_node_affinity(str(key), inner) for key, inner in value.items())
+    return name in _PLACED and _HOSTS in value

@@ -1,0 +1,108 @@
+"""Judges the documents of a manifest that are of no kind that we read.
+
+Most only get a warning, because Rook's files hold Services, roles and much else. A document is
+refused if it was meant for Ceph, and the cluster would be a different one without it.
+"""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator, Sequence
+
+from orchestrator.model.manifest.documents import GROUP, Document
+from orchestrator.model.manifest.kind import Kind
+from orchestrator.model.manifest.mistakes import fields, other_tools
+from orchestrator.model.manifest.mistakes.problems import Problem
+from orchestrator.model.spec import KIND
+
+_MOST_NAMED = 20
+_EDITS = (
+    "components",
+    "namePrefix",
+    "nameSuffix",
+    "patches",
+    "patchesJson6902",
+    "patchesStrategicMerge",
+    "replacements",
+    "transformers",
+)
+"""The fields with which a kustomization changes objects. A patch may be what limits the disks."""
+
+
+def errors(documents: Sequence[Document], kinds: Collection[Kind]) -> Iterator[Problem]:
+    """Yield an error for each document that must not be ignored beside a CephCluster."""
+    namespaces = {document.key.namespace for document in documents if document.is_cluster}
+    known = {one.name: one for kind in kinds for one in (kind, *kind.companions)}
+    for document in documents if namespaces else ():
+        if other_tools.cephadm_service(document) == "osd":
+            yield from filter(None, [other_tools.cephadm_spec(document)])
+        elif other_tools.is_kustomization(document):
+            yield from _lost_edits(document, namespaces)
+        elif document.kind in known:
+            yield from _misspelt_group(document, known[document.kind])
+        elif known and not document.is_cluster:
+            yield from _unknown_kind(document, known.values())
+
+
+def _lost_edits(kustomization: Document, namespaces: Collection[str]) -> Iterator[Problem]:
+    edits = [name for name in _EDITS if kustomization.raw.get(name)]
+    if str(kustomization.raw.get("namespace", "")) not in {"", *namespaces}:
+        edits.append("namespace")
+    if edits:
+        message = f"this kustomization changes objects ({', '.join(edits)}), and is not applied"
+        yield kustomization.problem(message, other_tools.KUSTOMIZE, (edits[0],))
+
+
+def _misspelt_group(document: Document, kind: Kind) -> Iterator[Problem]:
+    """Refuse `v1` or `rook.io/v1` for one of our kinds. Other projects may use the same name."""
+    group = document.group
+    if group not in {"", kind.group} and (
+        group == kind.version or fields.closest_match(group, (kind.group,))
+    ):
+        right = kind.api_version
+        yield document.field_problem("apiVersion", f"must be {right}", f"write apiVersion: {right}")
+
+
+def _unknown_kind(document: Document, kinds: Iterable[Kind]) -> Iterator[Problem]:
+    """Refuse a kind that its group does not have, as an API server does."""
+    names = [kind.name for kind in kinds if kind.group == document.group]
+    if names and not document.kind:
+        yield document.field_problem("kind", "is required", f"add it, such as kind: {names[0]}")
+    elif names:
+        near = fields.closest_match(
+            document.kind, [*names, KIND] if document.group == GROUP else names
+        )
+        remedy = f"did you mean {near}?" if near else "correct it, or remove the object"
+        yield document.field_problem("kind", f"is not a kind of {document.group}", remedy)
+
+
+def warnings(documents: Iterable[Document]) -> Iterator[Problem]:
+    """Yield a warning for each document of another tool, and one for all the rest."""
+    ignored = []
+    for document in documents:
+        if problem := _of_other_tool(document):
+            yield problem
+        elif not document.is_cluster:
+            ignored.append(document)
+    if ignored:
+        yield ignored[0].problem(f"objects of other kinds are ignored: {_listed(ignored)}")
+
+
+def _of_other_tool(document: Document) -> Problem | None:
+    return (
+        other_tools.cephadm_spec(document)
+        or other_tools.kustomization(document)
+        or (None if document.kind else other_tools.chart_values(document))
+    )
+
+
+def _listed(documents: Sequence[Document]) -> str:
+    """Name each document with its place. Of many, name only the first of each kind."""
+    groups: dict[str | int, list[Document]] = defaultdict(list)
+    for number, document in enumerate(documents):
+        groups[document.kind if len(documents) > _MOST_NAMED else number].append(document)
+    named = [
+        f"{first.kind or 'an object without kind'} ({first.place.seen_from(documents[0].source)}"
+        + (f", and {len(others)} more)" if others else ")")
+        for first, *others in groups.values()
+    ]
+    unnamed = len(named[_MOST_NAMED:])
+    return ", ".join(named[:_MOST_NAMED]) + (f", and {unnamed} more kinds" if unnamed else "")

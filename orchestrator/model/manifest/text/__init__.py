@@ -1,0 +1,1 @@
+"""Reads YAML as people save it, and keeps the line of each value."""

@@ -1,0 +1,1 @@
+"""The addresses, zones and outages of mons."""

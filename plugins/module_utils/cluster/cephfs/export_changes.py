@@ -1,0 +1,264 @@
+"""Changes the exports of one NFS cluster through the mgr, so that a failure takes none away."""
+
+from __future__ import annotations
+
+import errno
+import json
+import time
+import uuid
+from functools import partial
+from operator import methodcaller
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import made_objects
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.cephfs import (
+    file_trees,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import Failure
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.nfs import (
+    exports,
+    ganesha_conf,
+    rados_objects,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterator, Mapping, Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+    Export = Mapping[str, Any]
+
+KIND, ROOT, REMOUNT = "NfsExport", "NfsRoot", "NfsRemount"
+_LOAD_SECONDS = 30.0
+_PAUSE_SECONDS = 1.0
+_MGR_READS = 8192
+"""`ceph nfs export rm` reads this many bytes of the list of exports, and writes back no more."""
+
+
+class Root(NamedTuple):
+    """Our record of the directory that servers have opened for an export.
+
+    They keep it open, also after another directory or filesystem has got its name.
+    """
+
+    filesystem_id: int
+    inode: int
+    export_id: int
+    is_made_here: int
+
+
+class Exports:
+    """The exports of one NFS cluster. `done` lists what was changed."""
+
+    def __init__(self, client: CephClient, cluster: str, *, check: bool) -> None:
+        self._client, self._cluster, self._check = client, cluster, check
+        pools = {pool["poolname"]: pool["poolnum"] for pool in client.command("osd lspools")}
+        self._pool = int(pools.get(ganesha_conf.POOL, 0))
+        maps = client.command("fs dump")["filesystems"]
+        self._filesystems = {each["mdsmap"]["fs_name"]: int(each["id"]) for each in maps}
+        self._records = made_objects.parse_records(made_objects.dump_records(client))
+        self._in_pool, self._in_mgr = self._read_pool(), self._ask_mgr()
+        self._last_id = max(self._ids(), default=0)
+        self._has_replaced = self._awaits_restart = False
+        self.done: list[str] = []
+
+    def keep(self, given: Sequence[Export]) -> Iterator[Failure]:
+        """Make the changes, and yield a failure for each export that fails."""
+        wanted = [export for export in given if export["state"] == "present"]
+        wanted.sort(key=lambda export: export["pseudo_path"])  # an export before those below it
+        leaving = [export for export in given if export["state"] == "absent"]
+        failures = dict(self._each(self._ensure, wanted))
+        if lacking := [path for path in failures if path not in self._in_mgr]:
+            why = f"it stays until {lacking[0]} is exported, which may be its successor"
+            failures.update((export["pseudo_path"], why) for export in leaving)
+        else:
+            failures.update(self._each(self._remove, leaving))
+        if not self._check and not self._awaits_restart:
+            written = [export for export in wanted if export["pseudo_path"] not in failures]
+            failures.update(self._wait_for_servers(written))
+        return (Failure(f"export {path} of {self._cluster}", why) for path, why in failures.items())
+
+    def _each(
+        self, change: Callable[[Export], None], given: Sequence[Export]
+    ) -> Iterator[tuple[str, str]]:
+        for export in given:
+            try:
+                change(export)
+            except (CephError, made_objects.ForeignError) as error:  # noqa: PERF203 - the others go on
+                yield export["pseudo_path"], str(error)
+
+    def _ensure(self, export: Export) -> None:
+        path, wanted = export["pseudo_path"], exports.document(export)
+        stored = self._in_pool.get(path)
+        differing = exports.differences(stored, wanted) if stored else []
+        name = f"{self._cluster}{path}"
+        record = made_objects.OwnerMark(self._client, KIND, name, self._pool, check=self._check)
+        record.claim(exists=bool(stored), differences=[] if export["take_over"] else differing)
+        stays = bool(stored and path in self._in_mgr and not exports.moves(stored, wanted))
+        before, root = self._recorded_root(path), self._ensure_root(export, follow=stays)
+        self._ensure_mount_points(path, {**self._in_mgr, path: wanted})
+        is_same_root = before is None or self._check or before[:2] == root[:2]
+        if before and is_same_root:
+            root = before
+        is_remade = before is not None and before.filesystem_id != root.filesystem_id
+        if stays and (is_remade or export["new_filesystem"]):
+            self._ask_for_restart()  # nothing else ends the servers' mount of the former filesystem
+            is_same_root = True
+        if not (stays and is_same_root and self._in_pool[path]["has_key"]):
+            self._create({**wanted, "export_id": self._free_id(root.export_id)})
+        elif differing:
+            self._apply({**self._in_mgr[path], "sectype": None, **wanted})
+        root = root._replace(export_id=int(self._in_mgr[path]["export_id"]))
+        self._write(ROOT, name, "-".join(map(str, root)))
+        record.write(export["record"])
+
+    def _create(self, document: Export) -> None:
+        """Create an export. One with the same pseudo path goes, and comes back after a refusal."""
+        former = self._in_mgr.get(document["pseudo"])
+        if any(path.startswith(f"{document['pseudo']}/") for path in self._in_pool):
+            self._ask_for_restart()  # in a running server, a new export hides those below it
+        if former:
+            self._delete(document["pseudo"])
+            self._has_replaced = True
+        try:
+            self._apply(document)
+        except CephError as error:
+            if former and error.refused:
+                fsal = {name: value for name, value in former["fsal"].items() if name != "user_id"}
+                self._apply({**former, "fsal": fsal})
+            raise
+
+    def _free_id(self, former: int) -> int:
+        """Return the id for a new export. A running server keeps the directory of an id.
+
+        With its former id, an export that was removed by hand works again for mounted clients.
+        """
+        if former and former not in self._ids():
+            self._last_id = max(self._last_id, former)
+            return former
+        self._last_id += 1
+        return self._last_id
+
+    def _ids(self) -> set[int]:
+        return {int(export["export_id"]) for export in self._in_mgr.values()}
+
+    def _remove(self, export: Export) -> None:
+        path = export["pseudo_path"]
+        record = self._records.get(f"{KIND}/{self._cluster}{path}", "")
+        is_ours = record.rpartition("-")[2] == str(self._pool)
+        if is_ours and not record.startswith(made_objects.TAKEN) and path in self._in_mgr:
+            self._delete(path)
+        for kind in () if self._check else (ROOT, KIND):
+            made_objects.delete_record(self._client, kind, f"{self._cluster}{path}")
+
+    # Directories
+
+    def _recorded_root(self, path: str) -> Root | None:
+        text = self._records.get(f"{ROOT}/{self._cluster}{path}")
+        return Root(*map(int, text.split("-"))) if text else None
+
+    def _ensure_root(self, export: Export, *, follow: bool) -> Root:
+        inode, is_new = self._ensure_directory(export["filesystem"], export["path"], follow=follow)
+        return Root(self._filesystems.get(export["filesystem"], 0), inode, 0, int(is_new))
+
+    def _ensure_mount_points(self, changed: str, listed: Mapping[str, Export]) -> None:
+        """Create the directories that nested exports need once `listed` are all exports."""
+        for path in (path for path in listed if f"{path}/".startswith(f"{changed}/")):
+            parent, directory = exports.mount_point(path, listed)
+            if parent and listed[parent]["fsal"].get("fs_name") in self._filesystems:
+                self._ensure_directory(listed[parent]["fsal"]["fs_name"], directory)
+
+    def _ensure_directory(
+        self, filesystem: str, path: str, *, follow: bool = False
+    ) -> tuple[int, bool]:
+        if self._check:
+            return 0, False  # the filesystem may not exist yet
+        if filesystem not in self._filesystems:
+            raise CephError(errno.ENOENT, f"there is no filesystem {filesystem}")
+        inode, is_new = self._client.call(
+            partial(file_trees.ensure_directory, filesystem=filesystem, path=path, follow=follow)
+        )
+        if is_new:
+            self.done.append(f"create directory {path} of filesystem {filesystem}")
+        return inode, is_new
+
+    # Servers
+
+    def _ask_for_restart(self) -> None:
+        self._write(REMOUNT, self._cluster, uuid.uuid4().hex)
+        self._awaits_restart = True
+
+    def _wait_for_servers(self, written: Sequence[Export]) -> Iterator[tuple[str, str]]:
+        waiting = [export for export in written if export["servers"]]
+        if self._has_replaced:
+            # A server that reads a removal and a creation together refuses the new export.
+            time.sleep(_PAUSE_SECONDS)
+        if waiting or self._has_replaced:
+            self._with_objects(methodcaller("reload"))
+        until = time.monotonic() + _LOAD_SECONDS
+        while (waiting := self._unloaded(waiting)) and time.monotonic() < until:
+            time.sleep(_PAUSE_SECONDS)
+        why = (
+            "a running server has not mounted its filesystem. The server's log says why. If an MDS "
+            "has evicted the server, restart the server"
+        )
+        return ((export["pseudo_path"], why) for export in waiting)
+
+    def _unloaded(self, waiting: Sequence[Export]) -> list[Export]:
+        stored = self._read_pool() if waiting else {}
+        unloaded: list[Export] = []
+        for name in sorted({export["filesystem"] for export in waiting}):
+            mounts = self._client.call(partial(file_trees.describe, filesystem=name))["mounts"]
+            for export in (export for export in waiting if export["filesystem"] == name):
+                user = stored.get(export["pseudo_path"], {}).get("user")
+                if mounts is not None and mounts.get(user, 0) < export["servers"]:
+                    unloaded.append(export)
+        return unloaded
+
+    # Ceph
+
+    def _read_pool(self) -> dict[str, Export]:
+        blocks = self._with_objects(methodcaller("export_blocks"))[0] if self._pool else []
+        return exports.parse(blocks, exports.keys_by_user(self._client.command("auth ls")))
+
+    def _ask_mgr(self) -> dict[str, Export]:
+        try:
+            listed = self._client.command(
+                "nfs export ls", target="mgr", cluster_id=self._cluster, detailed=True
+            )
+        except CephError as error:
+            if error.errno != errno.ENOENT or (self._pool and not self._check):
+                raise
+            return {}  # the NFS cluster is not prepared yet, or its pool is gone
+        return {export["pseudo"]: export for export in listed or ()}
+
+    def _apply(self, document: Export) -> None:
+        self._send("nfs export apply", document["pseudo"], inbuf=json.dumps(document).encode())
+        self._in_mgr[document["pseudo"]] = document
+
+    def _delete(self, path: str) -> None:
+        rest = {other: export for other, export in self._in_mgr.items() if other != path}
+        self._ensure_mount_points(path, rest)
+        index = self._with_objects(methodcaller("prepare_removal", self._in_mgr[path]["export_id"]))
+        self._send("nfs export rm", path, pseudo_path=path)
+        self._in_mgr = rest
+        if len(index) > _MGR_READS:
+            self._with_objects(methodcaller("mend_index", index))
+
+    def _send(self, prefix: str, path: str, **more: Any) -> None:  # noqa: ANN401 - each command has its own
+        if not self._check:
+            self._client.command(prefix, target="mgr", cluster_id=self._cluster, **more)
+        self.done.append(f"{prefix} {self._cluster} {path}")
+
+    def _write(self, kind: str, name: str, text: str) -> None:
+        if not self._check and self._records.get(f"{kind}/{name}") != text:
+            made_objects.write_record(self._client, kind, name, text)
+
+    def _with_objects(self, work: Callable[[rados_objects.Namespace], Any]) -> Any:  # noqa: ANN401 - what `work` returns
+        opened = partial(rados_objects.Namespace, cluster=self._cluster, check=self._check)
+        return self._client.call(lambda connection: work(opened(connection)))

@@ -1,0 +1,120 @@
+"""Gathers facts about our NFS exports and subvolume groups. Without any, Ceph is not asked.
+
+One connection reads all exports, and one mount all directories of a filesystem. No mgr is asked:
+it lists exports from its memory, even after their pool was deleted.
+"""
+
+from __future__ import annotations
+
+import time
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import made_objects
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.cephfs import (
+    file_trees,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.nfs import (
+    exports,
+    ganesha_conf,
+    rados_objects,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterator, Mapping, Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+_SECONDS_IN_OUTAGE = 3.0
+"""A read from an inactive placement group never ends, and must not delay the cluster's repair."""
+
+
+def query(client: CephClient, answers: Mapping[str, Any], seconds: float) -> dict[str, Any]:
+    """Return the section `files`. `answers` has the results of earlier queries."""
+    try:
+        return _Look(client, answers, seconds).section()
+    except (KeyError, TypeError, AttributeError):
+        return {}  # the sections of these answers report the problem
+
+
+class _Look:
+    def __init__(self, client: CephClient, answers: Mapping[str, Any], seconds: float) -> None:
+        self._client, self._answers = client, answers
+        self._records = made_objects.parse_records(answers["made objects"])
+        is_outage = "PG_AVAILABILITY" in answers["status"]["health"]["checks"]
+        self._until = time.monotonic() + (_SECONDS_IN_OUTAGE if is_outage else seconds)
+
+    def section(self) -> dict[str, Any]:
+        section: dict[str, Any] = {"nfs": {}, "trees": {}, "tree_errors": {}}
+        try:
+            section["nfs"] = self._nfs_clusters()
+        except CephError as error:
+            section["nfs_error"] = error.message
+        needed = set(_needed_directories(section["nfs"]))
+        for filesystem in self._answers["fs dump"]["filesystems"]:
+            name = filesystem["mdsmap"]["fs_name"]
+            paths = sorted(path for owner, path in needed if owner == name)
+            groups = self._recorded(f"CephFilesystemSubVolumeGroup/{name}/")
+            if not (paths or groups or "mirror_info" in filesystem):
+                continue
+            if not _is_active(filesystem["mdsmap"]):
+                section["tree_errors"][name] = "it lacks an active MDS"
+                continue
+            try:
+                read = partial(file_trees.describe, filesystem=name, paths=paths, groups=groups)
+                section["trees"][name] = self._call(read)
+            except CephError as error:
+                section["tree_errors"][name] = error.message
+        return {name: part for name, part in section.items() if part}
+
+    def _nfs_clusters(self) -> dict[str, Any]:
+        names = self._recorded("CephNFS/")
+        pools = (pool["pool_name"] for pool in self._answers["osd dump"]["pools"])
+        if not names or ganesha_conf.POOL not in pools:
+            return {}
+        keys = exports.keys_by_user(self._answers["auth ls"])
+        return dict(self._call(partial(_read_nfs_clusters, names=names, keys=keys)))
+
+    def _recorded(self, prefix: str) -> list[str]:
+        return [key.removeprefix(prefix) for key in self._records if key.startswith(prefix)]
+
+    def _call(self, read: Callable[[Any], Any]) -> Any:  # noqa: ANN401 - what `read` returns
+        return self._client.call(read, seconds=max(1, round(self._until - time.monotonic())))
+
+
+def _is_active(mdsmap: Mapping[str, Any]) -> bool:
+    serving = sum(
+        mds["state"] in ("up:active", "up:stopping") and "laggy_since" not in mds
+        for mds in mdsmap["info"].values()
+    )
+    return serving >= max(1, len(mdsmap["in"]))
+
+
+def _read_nfs_clusters(
+    connection: Any,  # noqa: ANN401 - rados.Rados
+    names: Sequence[str],
+    keys: Mapping[str, str],
+) -> dict[str, Any]:
+    clusters = {}
+    for name in names:
+        objects = rados_objects.Namespace(connection, name, check=True)
+        blocks, is_whole = objects.export_blocks()
+        clusters[name] = {
+            "exports": exports.describe(exports.parse(blocks, keys)),
+            "servers": sorted(objects.servers()),
+            "is_whole": is_whole,
+        }
+    return clusters
+
+
+def _needed_directories(clusters: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+    for listed in (cluster["exports"] for cluster in clusters.values()):
+        for export in listed.values():
+            yield export["filesystem"], export["path"]
+            if export["parent"]:
+                yield listed[export["parent"]]["filesystem"], export["mount_point"]

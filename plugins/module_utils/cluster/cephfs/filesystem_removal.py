@@ -1,0 +1,58 @@
+"""Removes a filesystem with its pools. A filesystem that still has subvolumes is not removed."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.commands import Command
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import (
+    pool_removal,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.wording import pluralize
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterator, Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+_OWN_GROUPS = ("_nogroup", "_index", "_legacy", "_deleting")
+"""Internal folders of the mgr module `volumes`. They are not subvolume groups."""
+_NAMED = 5
+_SURE = {"yes_i_really_mean_it": True}
+
+
+def describe_contents(client: CephClient, name: str) -> str:
+    """List the subvolumes of a filesystem with their groups. Return "" if there are none."""
+    volume: dict[str, Any] = {"target": "mgr", "vol_name": name}
+    listed = (str(one["name"]) for one in client.command("fs subvolumegroup ls", **volume))
+    groups = [one for one in listed if one not in _OWN_GROUPS]
+    found = {"": client.command("fs subvolume ls", **volume)}
+    for group in groups:
+        found[group] = client.command("fs subvolume ls", **volume, group_name=group)
+    return ", ".join(_describe_subvolumes(group, held) for group, held in found.items() if held)
+
+
+def _describe_subvolumes(group: str, subvolumes: Collection[Mapping[str, Any]]) -> str:
+    names = [str(one["name"]) for one in subvolumes]
+    more = ["…"] if len(names) > _NAMED else []
+    place = f"in group {group}" if group else "outside of groups"
+    return f"{pluralize(len(names), 'subvolume')} {place} ({' '.join([*names[:_NAMED], *more])})"
+
+
+def commands(
+    name: str,
+    existing_filesystems: Collection[str],
+    pools_to_remove: Collection[str],
+    existing_pools: Mapping[str, Mapping[str, Any]],
+) -> Iterator[Command]:
+    """List the commands that remove a filesystem and then its pools."""
+    if name in existing_filesystems:
+        yield Command("fs fail", {"fs_name": name, **_SURE})
+        yield Command("fs rm", {"fs_name": name, **_SURE})
+    used = {
+        str(pool["rule"]) for other, pool in existing_pools.items() if other not in pools_to_remove
+    }
+    for pool in pools_to_remove:
+        yield from pool_removal.commands(pool, existing_pools.get(pool), used)

@@ -1,0 +1,127 @@
+"""Opens this cluster and its mirror peers with Ceph's Python bindings.
+
+The bindings may hang, so all of this is for child processes. An `access` has the keys `user`, `key`
+and `mon_host`, and `fsid` if that is known.
+"""
+
+from __future__ import annotations
+
+import importlib
+import json
+import os
+from contextlib import contextmanager
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirroring import (
+    mirror_tokens,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child, redact
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterator, Mapping
+
+UNREACHABLE, REFUSED, MISSING = "unreachable", "refused", "missing"
+_AS_ROOT = {"client_mount_uid": "0", "client_mount_gid": "0", "client_check_pool_perm": "false"}
+
+
+class PeerError(HostError):
+    """The peer cannot be used. `code` is UNREACHABLE, REFUSED or MISSING."""
+
+    def __init__(self, code: str, message: str) -> None:
+        super().__init__(redact.redact(message))
+        self.code = code
+
+    def __reduce__(self) -> tuple[type[PeerError], tuple[str, str]]:
+        return PeerError, (self.code, str(self))
+
+
+def binding(name: str) -> Any:  # noqa: ANN401 - the bindings have no types
+    try:
+        return importlib.import_module(name)
+    except ImportError:
+        raise HostError(
+            f"Python's binding of lib{name} is missing: install the package python3-{name}"
+        ) from None
+
+
+@contextmanager
+def own_cluster() -> Iterator[Any]:
+    rados, conf = binding("rados"), os.environ.get("CEPH_CONF") or cluster.CONF
+    try:
+        with rados.Rados(name="client.admin", conffile=conf) as connection:
+            yield connection
+    except rados.Error as error:
+        raise HostError(f"this cluster does not answer ({error})") from None
+
+
+@contextmanager
+def peer_cluster(access: Mapping[str, str], knock_seconds: float = 3.0) -> Iterator[Any]:
+    mons = access["mon_host"]
+    if not mirror_tokens.is_reachable(mons, knock_seconds):
+        text = f"no mon of the peer answers at {mons}. Check the peer, the network and the token"
+        raise PeerError(UNREACHABLE, text)
+    rados, remedy = binding("rados"), "Copy the token again from the peer"
+    settings = {"mon_host": mons, "key": access["key"]}
+    try:
+        with rados.Rados(name=access["user"], conf=settings) as connection:
+            if access.get("fsid") not in (None, connection.get_fsid()):
+                raise PeerError(REFUSED, f"another cluster answers at {mons}. {remedy}")
+            yield connection
+    except rados.Error as error:
+        raise PeerError(REFUSED, f"the peer refuses the token ({error}). {remedy}") from None
+
+
+@contextmanager
+def mounted(connection: Any, filesystem: str) -> Iterator[Any]:  # noqa: ANN401 - no types
+    cephfs = binding("cephfs")
+    files = cephfs.LibCephFS(rados_inst=connection)
+    try:
+        for option, value in _AS_ROOT.items():
+            files.conf_set(option, value)
+        files.init()
+        files.mount(filesystem_name=filesystem.encode())
+        yield files
+    except cephfs.Error as error:
+        raise HostError(f"the filesystem {filesystem} cannot be used ({error})") from None
+    finally:
+        files.shutdown()
+
+
+def peer_filesystem(connection: Any, name: str) -> dict[str, Any]:  # noqa: ANN401 - no types
+    """Return the entry in the peer's `fs dump`. Raise PeerError unless it can be mounted."""
+    command = json.dumps({"prefix": "fs dump", "format": "json"})
+    failed, output, _why = connection.mon_command(command, b"")
+    for filesystem in () if failed else json.loads(output)["filesystems"]:
+        if filesystem["mdsmap"]["fs_name"] == name:
+            if not filesystem["mdsmap"]["up"]:
+                raise PeerError(UNREACHABLE, f"the peer's filesystem {name} has no MDS. Start one")
+            return dict(filesystem)
+    text = f"the token opens no filesystem {name} at the peer. Create it there, with mirroring"
+    raise PeerError(MISSING, text)
+
+
+@contextmanager
+def peer_pool(connection: Any, name: str) -> Iterator[Any]:  # noqa: ANN401 - no types
+    """Open the peer's pool. Raise PeerError unless it is mirrored."""
+    rbd = binding("rbd")
+    if not connection.pool_exists(name):
+        raise PeerError(MISSING, f"the peer has no pool {name}. It needs one with the same name")
+    with connection.open_ioctx(name) as pool:
+        try:
+            if rbd.RBD().mirror_mode_get(pool) == rbd.RBD_MIRROR_MODE_DISABLED:
+                raise PeerError(MISSING, f"the peer's pool {name} is not mirrored. Turn that on")
+            yield pool
+        except rbd.Error as error:
+            raise PeerError(REFUSED, f"the token does not open the peer's pool ({error})") from None
+
+
+def call(work: Callable[[], None], seconds: float = 60.0) -> None:
+    """Do work with a peer in a child process."""
+    try:
+        child.call(work, seconds)
+    except (TimeoutError, child.ChildGoneError):
+        raise HostError(f"the peer, or this cluster, did not answer in {seconds:g} s") from None

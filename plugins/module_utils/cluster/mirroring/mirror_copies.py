@@ -1,0 +1,197 @@
+"""Finds out which copies of images and directories have arrived, and whether peers accept us.
+
+The daemons do not tell that. They keep working with a revoked key until they restart, and wait
+silently for a peer that is off. So the peer is asked, with the key that the daemons would use.
+"""
+
+from __future__ import annotations
+
+import json
+import signal
+import time
+from contextlib import suppress
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirroring import (
+    mirror_access,
+    mirror_source,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child, redact
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping, Sequence
+
+    Entry = Mapping[str, Any]
+    Probe = Callable[[], Entry]
+
+SILENT, UNMARKED = "silent", "unmarked"
+_SECONDS, _KNOCK_SECONDS, _LIFE_SECONDS = 5.0, 1.5, 60
+_STATES = (
+    "unknown",
+    "error",
+    "syncing",
+    "starting_replay",
+    "replaying",
+    "stopping_replay",
+    "stopped",
+)
+"""In the order of librbd's numbers."""
+
+
+def run_together(probes: Mapping[Any, Probe]) -> dict[Any, Entry]:
+    """Return the answer of each probe within five seconds, or else `problem` and `message`.
+
+    A late probe is left to end by itself: a killed CephFS client blocks writers for a minute.
+    """
+    children = {key: child.Child(partial(_answer, probe)) for key, probe in probes.items()}
+    until, answers = time.monotonic() + _SECONDS, {}
+    for key, process in children.items():
+        try:
+            answers[key] = process.channel.receive(max(0.1, until - time.monotonic()))
+            process.stop()
+        except (TimeoutError, child.ChildGoneError):  # noqa: PERF203 - each has its own answer
+            text = f"the peer, or this cluster, did not answer in {_SECONDS:g} s"
+            answers[key] = {"problem": SILENT, "message": text}
+            process.channel.close()
+    return answers
+
+
+def _answer(probe: Probe, channel: child.Channel) -> None:
+    signal.signal(signal.SIGALRM, signal.SIG_DFL)
+    signal.alarm(_LIFE_SECONDS)
+    channel.send(_or_problem(probe))
+
+
+def _or_problem(probe: Probe) -> Entry:
+    try:
+        return probe()
+    except mirror_access.PeerError as error:
+        return {"problem": error.code, "message": str(error)}
+    except Exception as error:  # noqa: BLE001 - each binding has errors of its own
+        return {"problem": SILENT, "message": redact.redact(str(error))}
+
+
+def pools_at_peer(access: Entry, pools: Sequence[str]) -> Entry:
+    """Return `each`, which maps a pool to its problem at the peer, or to {}."""
+    with mirror_access.peer_cluster(access, _KNOCK_SECONDS) as peer:
+
+        def try_pool(name: str) -> Entry:
+            with mirror_access.peer_pool(peer, name):
+                return {}
+
+        return {"each": {name: _or_problem(partial(try_pool, name)) for name in pools}}
+
+
+def images(places: Sequence[str]) -> Entry:
+    """Return `each`, which maps a pool or namespace to its `groups` of images.
+
+    This reads one list for each place. `rbd mirror pool status --verbose` opens every image.
+    """
+    with mirror_access.own_cluster() as connection:
+
+        def read(place: str) -> Entry:
+            name, _, namespace = place.partition("/")
+            with connection.open_ioctx(name) as pool:
+                pool.set_namespace(namespace)
+                listed = mirror_access.binding("rbd").RBD().mirror_image_status_list(pool)
+                return {"groups": group_images(list(listed))}
+
+        return {"each": {place: _or_problem(partial(read, place)) for place in places}}
+
+
+def group_images(statuses: Sequence[Entry]) -> list[Entry]:
+    """Return one image for each pair of states, here and at a peer: that with the oldest copy."""
+    rows = [
+        {
+            "name": image["name"],
+            "here": _state(image),
+            "there": _state(remote),
+            "copied": _copied(image) or _copied(remote),
+            "error": next((s["description"] for s in (image, remote) if _state(s) == "error"), ""),
+        }
+        for image in statuses
+        for remote in image["remote_statuses"] or [{}]
+    ]
+    rows.sort(key=lambda row: (row["copied"], row["name"]), reverse=True)
+    return list({(row["here"], row["there"]): row for row in rows}.values())
+
+
+def _state(site: Entry) -> str:
+    return _STATES[site["state"]] if site.get("up") else "down"
+
+
+def _copied(site: Entry) -> str:
+    """Ceph has the progress only as JSON behind the state: `replaying, {...}`."""
+    with suppress(ValueError, KeyError, TypeError):
+        progress = json.loads(site["description"].partition(", ")[2])
+        if "local_snapshot_timestamp" in progress:
+            return stamp(progress["local_snapshot_timestamp"])
+        if progress["entries_behind_primary"] == 0:
+            return f"{site['last_update']:%Y-%m-%dT%H:%M:%SZ}"
+    return ""
+
+
+def directories(filesystem: str, paths: Sequence[str], access: Entry) -> Entry:
+    """Compare the snapshots of each directory with those at the peer."""
+    with mirror_access.peer_cluster(access, _KNOCK_SECONDS) as peer:
+        mirror_access.peer_filesystem(peer, access["filesystem"])
+        # One mount after the other: a peer that hangs must not keep ours open.
+        with mirror_access.own_cluster() as here, mirror_access.mounted(here, filesystem) as files:
+            own = mirror_source.identity(here.get_fsid(), files.get_fscid())
+            taken = {path: _snapshot_times(files, path) for path in paths}
+            missing = [path for path in paths if not taken[path] and _lacks(files, path)]
+        with mirror_access.mounted(peer, access["filesystem"]) as files:
+            if mirror_source.source_of(files) != own:
+                text = "the peer's filesystem was made anew, or is no longer the copy of this one"
+                raise mirror_access.PeerError(UNMARKED, text)
+            copies = [_compare(files, path, taken[path]) for path in paths]
+    return {"directories": [{**copy, "is_missing": copy["path"] in missing} for copy in copies]}
+
+
+def _lacks(files: Any, path: str) -> bool:  # noqa: ANN401 - no types
+    cephfs = mirror_access.binding("cephfs")
+    try:
+        files.closedir(files.opendir(path))
+    except (cephfs.ObjectNotFound, cephfs.NotDirectory):
+        return True
+    return False
+
+
+def _compare(peer: Any, path: str, taken: Mapping[bytes, float]) -> Entry:  # noqa: ANN401 - no types
+    arrived = _snapshots(peer, path)
+    foreign = [name for name in arrived if not peer.snap_info(name)["metadata"]]
+    copied = max((taken[name] for name in taken.keys() & arrived if name not in foreign), default=0)
+    written = 0.0
+    with suppress(mirror_access.binding("cephfs").ObjectNotFound):
+        written = float(peer.getxattr(path, "ceph.dir.rctime"))
+    return {
+        "path": path,
+        "copied": stamp(copied),
+        "waiting": stamp(min((when for when in taken.values() if when > copied), default=0)),
+        "written": stamp(min(written, time.time())),
+        "foreign": child.decode_output(min(foreign, default=b"")),
+    }
+
+
+def _snapshot_times(files: Any, path: str) -> dict[bytes, float]:  # noqa: ANN401 - no types
+    return {
+        name: float(files.getxattr(name, "ceph.snap.btime")) for name in _snapshots(files, path)
+    }
+
+
+def _snapshots(files: Any, path: str) -> list[bytes]:  # noqa: ANN401 - no types
+    """Return the paths of a directory's own snapshots. Those of its parents begin with `_`."""
+    folder = f"{path.rstrip('/')}/{files.conf_get('client_snapdir')}/".encode()
+    cephfs = mirror_access.binding("cephfs")
+    try:
+        handle = files.opendir(folder)
+    except (cephfs.ObjectNotFound, cephfs.NotDirectory):
+        return []
+    names = [entry.d_name for entry in iter(partial(files.readdir, handle), None)]
+    files.closedir(handle)
+    return [folder + name for name in names if name not in (b".", b"..") and name[:1] != b"_"]
+
+
+def stamp(seconds: float) -> str:
+    return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(seconds)) if seconds else ""

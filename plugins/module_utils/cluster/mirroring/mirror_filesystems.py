@@ -1,0 +1,211 @@
+"""Turns the mirroring of a filesystem on and off, with its peers, directories and schedules."""
+
+from __future__ import annotations
+
+import errno
+from contextlib import suppress
+from functools import partial
+from pathlib import PurePosixPath
+from typing import TYPE_CHECKING, Any
+from uuid import NAMESPACE_URL, uuid5
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_keys
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirroring import (
+    mirror_access,
+    mirror_source,
+    mirror_steps,
+    mirror_tokens,
+    snapshot_schedules,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping, Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirroring import (
+        mirror_records,
+    )
+
+    Entry = Mapping[str, Any]
+
+_UNMARK_SECONDS = 20.0
+MIRROR = "fs snapshot mirror"
+PEER_KEYS = "cephfs/mirror/peer"
+"""The config-key prefix under which Ceph stores each peer's cephx key and mon addresses."""
+
+
+def peers_in(fs_dump: Entry, name: str) -> dict[str, Entry] | None:
+    """Map the uuid of each peer to its description. Return None if mirroring is off."""
+    own = next(one for one in fs_dump["filesystems"] if one["mdsmap"]["fs_name"] == name)
+    if "mirror_info" not in own:
+        return None
+    return {uuid: one["remote"] for uuid, one in own["mirror_info"].get("peers", {}).items()}
+
+
+def accesses(client: CephClient, name: str, peers: Mapping[str, Entry]) -> dict[str, Entry]:
+    """Map the uuid of each peer whose key Ceph has stored to its `access`. That is a secret."""
+    stored = {uuid: config_keys.get(client, f"{PEER_KEYS}/{name}/{uuid}") or {} for uuid in peers}
+    return {
+        uuid: {**stored[uuid], "user": peer["client_name"], "filesystem": peer["fs_name"]}
+        for uuid, peer in peers.items()
+        if stored[uuid].get("key") and stored[uuid].get("mon_host")
+    }
+
+
+def is_directory_mirrored(ask_mgr: Callable[..., Any], name: str, path: str) -> bool:
+    try:
+        ask_mgr(f"{MIRROR} dirmap", fs_name=name, path=path)
+    except CephError as error:
+        if error.errno == errno.ENOENT:
+            return False
+        raise
+    return True
+
+
+class Mirroring:
+    """Turns the mirroring of one filesystem on and off."""
+
+    def __init__(
+        self, session: mirror_steps.Session, name: str, record: mirror_records.MirrorRecord
+    ) -> None:
+        self._session, self._name, self._record = session, name, record
+        self._peers = _Peers(session, name, record)
+        self._schedules = snapshot_schedules.Schedules(session, name)
+
+    def turn_on(self, wanted: Entry, filesystem_id: int) -> None:
+        session, record = self._session, self._record
+        enabled = self._is_enabled()
+        lacks_caps = mirror_tokens.lacks_filesystem_caps(session.client, self._name)
+        if not wanted["take_over"] and not session.check:
+            self._schedules.refuse_other_retention(wanted["retention"], record.listed("retention"))
+        record.begin(wanted, filesystem_id, enabled=enabled)
+        if lacks_caps:
+            session.do(
+                f"fs authorize {self._name} {mirror_tokens.FILESYSTEM_USER}", self._authorize
+            )
+        if not enabled:
+            session.tell_mgr(f"{MIRROR} enable", fs_name=self._name)
+            if session.check:
+                return
+        self._keep_directories(wanted["directories"])
+        self._schedules.keep(wanted, record.values)
+        record.finish(wanted)
+        self._peers.keep(wanted["peers"])
+
+    def turn_off(self) -> None:
+        """Turn off the mirroring of this filesystem.
+
+        No files or snapshots are deleted, in this cluster or in the peer clusters.
+        """
+        if self._is_enabled():
+            self._peers.remove_all()  # or else they accept no other source
+            self._keep_directories(())
+            self._session.tell_mgr(f"{MIRROR} disable", fs_name=self._name)
+        self._schedules.keep({"schedules": (), "retention": ()}, self._record.values)
+        self._record.delete()
+
+    def _is_enabled(self) -> bool:
+        return peers_in(self._session.client.command("fs dump"), self._name) is not None
+
+    def _authorize(self) -> None:
+        user = mirror_tokens.FILESYSTEM_USER
+        client = self._session.client
+        client.command("fs authorize", filesystem=self._name, entity=user, caps=["/", "rwps"])
+
+    def _keep_directories(self, wanted: Sequence[str]) -> None:
+        """Add directories before others go. But Ceph refuses one that overlaps a mirrored one."""
+        leaving = [path for path in self._record.listed("directories") if path not in wanted]
+        late = [path for path in wanted if any(_are_nested(path, old) for old in leaving)]
+        for path in (*(path for path in wanted if path not in late), *leaving, *late):
+            if is_directory_mirrored(self._session.ask_mgr, self._name, path) != (path in wanted):
+                verb = "add" if path in wanted else "remove"
+                self._session.tell_mgr(f"{MIRROR} {verb}", fs_name=self._name, path=path)
+
+
+def _are_nested(first: str, second: str) -> bool:
+    outer, inner = sorted((first, second), key=len)
+    return PurePosixPath(outer) in PurePosixPath(inner).parents
+
+
+class _Peers(mirror_steps.Peers):
+    def parse(self, wanted: Entry) -> dict[str, str]:
+        token = mirror_tokens.parse(
+            wanted["secret"], wanted["token"], mirror_tokens.FILESYSTEM_FIELDS
+        )
+        return {**token, "site": f"{token['user']}@{token['site_name']}/{token['filesystem']}"}
+
+    def uuids(self) -> list[str]:
+        return list(self._by_site().values())
+
+    def usable_uuids(self) -> list[str]:
+        return list(self._accesses())
+
+    def _listed(self) -> dict[str, Entry]:
+        return peers_in(self.session.client.command("fs dump"), self.name) or {}
+
+    def _accesses(self) -> dict[str, Entry]:
+        return accesses(self.session.client, self.name, self._listed())
+
+    def _by_site(self) -> dict[str, str]:
+        return {
+            f"{one['client_name']}@{one['cluster_name']}/{one['fs_name']}": uuid
+            for uuid, one in self._listed().items()
+        }
+
+    def try_token(self, token: Mapping[str, str]) -> None:
+        mirror_access.call(partial(mirror_source.mark, self.name, token))
+
+    def remove(self, uuid: str) -> None:
+        if access := self._accesses().get(uuid):
+            text = f"fs mirror peer_remove {self.name} {uuid}"
+            self.session.do(text, partial(self._stop_sending, uuid, access))
+            return
+        try:  # the mgr may have the peer's key in a file
+            self.session.tell_mgr(f"{MIRROR} peer_remove", fs_name=self.name, peer_uuid=uuid)
+        except CephError as error:
+            raise HostError(
+                f"{error}. To remove it without asking it, run "
+                f"`ceph fs mirror peer_remove {self.name} {uuid}`"
+            ) from error
+
+    def _stop_sending(self, uuid: str, access: Entry) -> None:
+        """Unlike the mgr's command, this works if the peer is off, new, or has locked us out."""
+        client = self.session.client
+        client.command("fs mirror peer_remove", fs_name=self.name, uuid=uuid)
+        client.command("config-key rm", key=f"{PEER_KEYS}/{self.name}/{uuid}")
+        own = mirror_source.identity(cluster.fsid_of(client), self.record.values["id"])
+        with suppress(HostError):  # the peer's next source is told about a mark that stays
+            mirror_access.call(partial(mirror_source.unmark, own, access), _UNMARK_SECONDS)
+
+    def add(self, wanted: Entry, token: Mapping[str, str]) -> str:
+        """Add the peer that the token describes, and return the peer's uuid.
+
+        If Ceph already has this peer, only update its cephx key and its mon addresses.
+        """
+        known = self._by_site().get(token["site"])
+        uuid = known or str(uuid5(NAMESPACE_URL, f"{self.name} {token['site']}"))
+        text = f"import the token of the Secret {wanted['secret']} into {self.name}"
+        self.session.do(text, lambda: self._store(uuid, token, is_new=not known))
+        return uuid
+
+    def _store(self, uuid: str, token: Mapping[str, str], *, is_new: bool) -> None:
+        client = self.session.client
+        access = {name: token[name] for name in ("fsid", "key", "mon_host")}
+        config_keys.put(client, f"{PEER_KEYS}/{self.name}/{uuid}", access)
+        if is_new:
+            client.command(
+                "fs mirror peer_add",
+                fs_name=self.name,
+                uuid=uuid,
+                remote_cluster_spec=f"{token['user']}@{token['site_name']}",
+                remote_fs_name=token["filesystem"],
+            )

@@ -1,0 +1,321 @@
+"""Turns the mirroring of a pool or RADOS namespace on and off, with its schedules and peers.
+
+A "place" is `images` for a pool, or `images/team` for one of its namespaces.
+"""
+
+from __future__ import annotations
+
+import errno
+import json
+import subprocess
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_keys
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirroring import (
+    mirror_access,
+    mirror_steps,
+    mirror_tokens,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import (
+    pool_removal,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.wording import pluralize
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping, Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirroring import (
+        mirror_records,
+    )
+
+    Entry = Mapping[str, Any]
+
+DISABLED, INIT_ONLY = "disabled", "init-only"
+SCHEDULE = "rbd mirror snapshot schedule"
+_SECONDS = 60.0
+_MINUTES = {"d": 24 * 60, "h": 60, "m": 1}
+
+
+def query(place: str, what: str, seconds: float = _SECONDS) -> dict[str, Any]:
+    """Run `rbd mirror pool info` or `rbd mirror pool status`, and return the parsed output.
+
+    `place` is a pool or a RADOS namespace. The output contains no cephx keys.
+    """
+    words = ["rbd", "mirror", "pool", what, "--format", "json", "--", place]
+    return dict(json.loads(program.run(words, seconds)))
+
+
+def accesses(client: CephClient, pool_id: int, peers: Sequence[Entry]) -> dict[str, Entry]:
+    """Map the uuid of each peer that we can fetch from to its `access`. That is a secret."""
+    stored = (
+        (peer, config_keys.get(client, f"rbd/mirror/peer/{pool_id}/{peer['uuid']}") or {})
+        for peer in peers
+        if peer.get("direction") != "tx-only"
+    )
+    return {
+        peer["uuid"]: {**access, "user": peer["client_name"]}
+        for peer, access in stored
+        if access.get("key") and access.get("mon_host")
+    }
+
+
+def differences(place: str, wanted: Entry, info: Entry) -> Iterator[str]:
+    if info["mode"] != wanted["mode"]:
+        yield f"its mode is {info['mode']}"
+    elif _has_other_remote(place, wanted, info):
+        yield f"its remote namespace is '{info['remote_namespace']}'"
+
+
+def _has_other_remote(place: str, wanted: Entry, info: Entry) -> bool:
+    found = info.get("remote_namespace", place.partition("/")[2])
+    return info["mode"] not in (DISABLED, INIT_ONLY) and found != wanted["remote_namespace"]
+
+
+def own_schedules(place: str, listing: Entry) -> list[Entry]:
+    """Return the snapshot schedules that are set directly on a pool or RADOS namespace.
+
+    `listing` comes from the mgr. It also contains the schedules of single images.
+    """
+    own = (one for one in listing.values() if one["name"] == f"{place}/")
+    return [item for one in own for item in one["schedule"]]
+
+
+def missing_schedules(wanted: Sequence[Entry], listed: Sequence[Entry]) -> list[Entry]:
+    """Return the schedules in `wanted` that Ceph does not have yet.
+
+    Schedules are compared by their interval, and by whether they have a start time. The value
+    of the start time is ignored, because its format differs between Ceph releases.
+    """
+    there = {(_minutes(one["interval"]), bool(one.get("start_time"))) for one in listed}
+    return [one for one in wanted if (_minutes(one["interval"]), bool(one["start"])) not in there]
+
+
+def _minutes(interval: str) -> int:
+    return int(interval.rstrip("dhm")) * _MINUTES.get(interval[-1], 1)
+
+
+class Mirroring:
+    """Turns the mirroring of one pool or RADOS namespace on and off."""
+
+    def __init__(
+        self, session: mirror_steps.Session, place: str, record: mirror_records.MirrorRecord
+    ) -> None:
+        self._session, self._place, self._record = session, place, record
+        self._peers = _Peers(session, place, record)
+        self._is_pool = "/" not in place
+
+    def turn_on(self, wanted: Entry, pool_id: int) -> None:
+        info = query(self._place, "info")
+        enabled, differing = info["mode"] != DISABLED, list(differences(self._place, wanted, info))
+        if enabled and differing and not (self._record.values or wanted["take_over"]):
+            raise HostError(
+                f"somebody else has set it up, and {differing[0]}. Make the manifest agree, or "
+                "add the annotation `ceph-orchestrator/take-over: yes-change-its-settings`"
+            )
+        interrupts = _has_other_remote(self._place, wanted, info) or (
+            enabled and bool(differing) and wanted["mode"] == INIT_ONLY
+        )
+        if interrupts:
+            self._refuse_if_images_are_mirrored()
+        before = self._record.listed("schedules")
+        sure = [] if self._record.values.get("unfinished") else before
+        self._record.begin(wanted, pool_id, enabled=enabled)
+        if differing:
+            self._set_mode(wanted, stop_first=interrupts)
+        self._add_schedules(wanted["schedules"], sure)
+        if leaving := [one for one in before if one not in wanted["schedules"]]:
+            self._remove_schedules(leaving)
+            self._add_schedules(wanted["schedules"], ())  # removing 24h has also removed 1d
+        self._record.finish(wanted)
+        self._peers.keep(wanted["peers"])
+
+    def turn_off(self) -> None:
+        if query(self._place, "info")["mode"] != DISABLED:
+            self._refuse_if_images_are_mirrored()
+            self._refuse_if_namespaces_are_mirrored()
+            self._remove_schedules(self._record.listed("schedules"))
+            if self._is_pool:
+                self._peers.remove_all()  # Ceph demands it
+            _run(self._session, "disable", self._place)
+        self._record.delete()
+
+    def _set_mode(self, wanted: Entry, *, stop_first: bool) -> None:
+        place, mode, remote = self._place, wanted["mode"], wanted["remote_namespace"]
+        if stop_first and mode != INIT_ONLY:  # a remote namespace cannot change while it is used
+            words = ("enable", place, INIT_ONLY) if self._is_pool else ("disable", place)
+            _run(self._session, *words)
+        other = ("--remote-namespace", remote) if remote != place.partition("/")[2] else ()
+        _run(self._session, "enable", place, mode, *other)
+
+    def _refuse_if_images_are_mirrored(self) -> None:
+        if count := sum(query(self._place, "status")["summary"].get("states", {}).values()):
+            raise HostError(
+                f"{pluralize(count, 'image is', 'images are')} still mirrored, "
+                "and the peer would delete its copies. Set "
+                "mode: image, and run `rbd mirror image disable` for each image"
+            )
+
+    def _refuse_if_namespaces_are_mirrored(self) -> None:
+        names = pool_removal.namespaces(self._place) if self._is_pool else ()
+        mirrored = [
+            one for one in names if query(f"{self._place}/{one}", "info")["mode"] != DISABLED
+        ]
+        if mirrored and not self._session.check:
+            raise HostError(
+                f"its namespaces {', '.join(mirrored)} are still mirrored. End that first"
+            )
+
+    def _remove_schedules(self, schedules: Sequence[Entry]) -> None:
+        for one in schedules:
+            try:
+                self._tell("remove", one)
+            except CephError as error:  # noqa: PERF203 - each has its own answer
+                if error.errno != errno.EINVAL:  # what Ceph cannot read, it has never added
+                    raise
+
+    def _add_schedules(self, wanted: Sequence[Entry], added_before: Sequence[Entry]) -> None:
+        listing = self._session.ask_mgr(f"{SCHEDULE} list", level_spec="") if wanted else {}
+        missing = missing_schedules(wanted, own_schedules(self._place, listing))
+        for one in wanted:
+            if one in missing or one not in added_before:
+                self._tell("add", one)
+
+    def _tell(self, verb: str, schedule: Entry) -> None:
+        self._session.tell_mgr(
+            f"{SCHEDULE} {verb}",
+            level_spec=f"{self._place}/",
+            interval=schedule["interval"],
+            start_time=schedule["start"],
+        )
+
+
+def _run(session: mirror_steps.Session, *words: str) -> None:
+    argv = ["rbd", "mirror", "pool", *words]
+    session.do(" ".join(argv), lambda: program.run(argv, _SECONDS))
+
+
+class _Peers(mirror_steps.Peers):
+    def parse(self, wanted: Entry) -> dict[str, str]:
+        secret = wanted["secret"]
+        token = mirror_tokens.parse(secret, wanted["token"], mirror_tokens.POOL_FIELDS)
+        if token["fsid"] == cluster.fsid_of(self.session.client):
+            raise HostError(f"the Secret {secret} has this cluster's own token. Use the peer's")
+        if wanted["direction"] not in ("", "rx-only", "rx-tx"):
+            raise HostError(f"the direction in the Secret {secret} must be rx-only or rx-tx")
+        return {**token, "site": token["fsid"], "direction": wanted["direction"] or "rx-tx"}
+
+    def check_sites(self, sites: set[str]) -> None:
+        """Raise HostError if adding a new mirror peer could delete images in this pool.
+
+        The risk comes from non-primary images, which are copies from a peer. rbd-mirror deletes
+        a local copy if the new peer lacks the original image.
+
+        The check is skipped if somebody else has already added a peer that sends images here.
+        """
+        ours = self.record.listed("peers")
+        known = {self.record.values.get("last_site"), *(one["site"] for one in ours)}
+        # A peer's daemon lists itself as tx-only. We receive nothing from such a peer yet.
+        sending = {one["uuid"] for one in self._listed() if one.get("direction") != "tx-only"}
+        if sites <= known or sending - {one["uuid"] for one in ours}:
+            return  # beside a peer of somebody else, Ceph imports only that peer's token
+        if copy := next(_copies(self.name), None):
+            raise HostError(
+                f"the token is from a new peer, and Ceph would delete copies such as {copy} that "
+                "this peer lacks. Run `rbd mirror image promote --force` for each copy first"
+            )
+
+    def uuids(self) -> list[str]:
+        return [str(one["uuid"]) for one in self._listed()]
+
+    def usable_uuids(self) -> list[str]:
+        return list(accesses(self.session.client, self.record.values["id"], self._listed()))
+
+    def try_token(self, token: Mapping[str, str]) -> None:
+        own = {cluster.fsid_of(self.session.client), query(self.name, "info").get("site_name", "")}
+        mirror_access.call(partial(_try_token, self.name, token, own))
+
+    def _listed(self) -> list[Entry]:
+        return list(query(self.name, "info").get("peers") or ())
+
+    def remove(self, uuid: str) -> None:
+        _run(self.session, "peer", "remove", self.name, uuid)
+
+    def add(self, wanted: Entry, token: Mapping[str, str]) -> str:
+        direction = token["direction"]
+        argv = ["rbd", "mirror", "pool", "peer", "bootstrap", "import", self.name, "-"]
+        argv += ["--direction", direction]
+        self.session.do(" ".join(argv), lambda: _import(argv, wanted))
+        if self.session.check:
+            return ""
+        peer = self._listed()[0]  # an import works only with the first peer
+        # The peer's daemon may have registered itself before. The import keeps that entry.
+        if peer["client_name"] != f"client.{token['client_id']}":
+            _run(
+                self.session,
+                "peer",
+                "set",
+                self.name,
+                peer["uuid"],
+                "client",
+                f"client.{token['client_id']}",
+            )
+        if peer["direction"] not in (direction, "rx-tx"):
+            _run(self.session, "peer", "set", self.name, peer["uuid"], "direction", "rx-tx")
+        return str(peer["uuid"])
+
+
+def _try_token(name: str, token: Mapping[str, str], own_sites: set[str]) -> None:
+    """Make the checks of Ceph's import, which can only run after the old peer has gone."""
+    access = {**token, "user": f"client.{token['client_id']}"}
+    with mirror_access.peer_cluster(access) as peer, mirror_access.peer_pool(peer, name) as pool:
+        first = next(iter(mirror_access.binding("rbd").RBD().mirror_peer_list(pool)), None)
+    if token["direction"] == "rx-tx" and first and first["site_name"] not in own_sites:
+        raise HostError(
+            f"the peer's pool has another peer, {first['site_name']}. If that one is gone, run "
+            f"`rbd mirror pool peer remove {name} {first['uuid']}` there"
+        )
+
+
+def _copies(pool: str) -> Iterator[str]:
+    """Yield the images of a pool and its namespaces that are mirrored and not primary."""
+    for place in (pool, *(f"{pool}/{one}" for one in pool_removal.namespaces(pool))):
+        if query(place, "info")["mode"] not in (DISABLED, INIT_ONLY):
+            listed = pool_removal.rbd("mirror", "pool", "status", "--verbose", place)["images"]
+            for image in (f"{place}/{one['name']}" for one in listed):
+                if not pool_removal.rbd("info", image)["mirroring"]["primary"]:
+                    yield image
+
+
+def _import(argv: Sequence[str], wanted: Entry) -> None:
+    """Run the `rbd` command that imports a peer's token. Raise HostError if it fails.
+
+    The token is passed on stdin, so that it does not appear in the process list.
+    """
+    failed = f"the token of the Secret {wanted['secret']} was not imported"
+    try:
+        done = subprocess.run(
+            argv,
+            input=wanted["token"].strip(),
+            text=True,
+            capture_output=True,
+            timeout=_SECONDS,
+            check=False,
+            env=program.environment_with({}),
+        )
+    except subprocess.TimeoutExpired:
+        raise HostError(f"{failed}: the peer's mons or OSDs do not answer") from None
+    if done.returncode:
+        said = " ".join(program.last_output_lines(done.stderr).splitlines()[-2:])
+        raise HostError(f"{failed}. Ceph says: {said}")

@@ -1,0 +1,177 @@
+"""Contains the code that pool mirroring and filesystem mirroring share."""
+
+from __future__ import annotations
+
+import errno
+import time
+from abc import ABC, abstractmethod
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.commands import Command
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping, Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirroring import (
+        mirror_records,
+    )
+
+    Entry = Mapping[str, Any]
+
+_PATIENCE_SECONDS, _PAUSE_SECONDS = 90.0, 0.5
+_NOT_READY = (errno.EAGAIN, errno.EOPNOTSUPP, errno.ETIMEDOUT)
+_NOT_READY_TEXTS = ("No handler found", "is not mirrored", "does not exist", "no such file system")
+"""Error texts that the mgr returns until it has received the newest cluster maps."""
+
+
+class Session:
+    """Sends the Ceph commands of one run. `done` lists the commands that change something."""
+
+    def __init__(self, client: CephClient, *, check: bool) -> None:
+        self.client, self.check = client, check
+        self.done: list[str] = []
+        self._until = 0.0
+
+    def do(self, text: str, action: Callable[[], object]) -> None:
+        if not self.check:
+            action()
+        self.done.append(text)
+
+    def tell_mgr(self, prefix: str, **arguments: object) -> None:
+        given = {name: value for name, value in arguments.items() if value != ""}
+        self.do(Command(prefix, given).shown, lambda: self.ask_mgr(prefix, **given))
+
+    def ask_mgr(self, prefix: str, **arguments: Any) -> Any:  # noqa: ANN401 - JSON
+        """Send a command to the mgr and return the answer. Retry while the mgr is not ready.
+
+        The mgr restarts when a mgr module is enabled, so it may not be ready yet.
+        """
+        while True:
+            try:
+                answer = self.client.command(prefix, target="mgr", **arguments)
+            except CephError as error:  # noqa: PERF203 - it is tried again
+                if self.check and _is_not_ready(error) and error.refused:
+                    return {}  # the real run turns the module on first
+                self._until = self._until or time.monotonic() + _PATIENCE_SECONDS
+                if not _is_not_ready(error) or time.monotonic() > self._until:
+                    raise
+                time.sleep(_PAUSE_SECONDS)
+                if error.errno == errno.ETIMEDOUT:
+                    self.client.reconnect()
+            else:
+                return answer
+
+
+def _is_not_ready(error: CephError) -> bool:
+    return error.errno in _NOT_READY or any(text in error.message for text in _NOT_READY_TEXTS)
+
+
+class Peers(ABC):
+    """Adds the mirror peers in the manifest, and removes peers that were deleted from it.
+
+    We store these fields for each peer:
+
+    - `secret`: the name of the Secret with the peer's token
+    - `digest`: the digest of the imported token
+    - `site`: the remote site that the token describes
+    - `uuid`: the peer's uuid in Ceph
+    """
+
+    def __init__(self, session: Session, name: str, record: mirror_records.MirrorRecord) -> None:
+        self.session, self.name, self.record = session, name, record
+
+    @abstractmethod
+    def parse(self, wanted: Entry) -> dict[str, str]:
+        """Parse the token of the peer `wanted`. In the result, the key `site` names the peer."""
+
+    @abstractmethod
+    def uuids(self) -> list[str]:
+        """List the uuids of the mirror peers that are configured in Ceph."""
+
+    @abstractmethod
+    def usable_uuids(self) -> list[str]:
+        """List those of `uuids` for which a daemon that starts now finds a key and addresses."""
+
+    @abstractmethod
+    def try_token(self, token: Mapping[str, str]) -> None:
+        """Raise HostError unless the peer accepts the token, and can be a peer of ours."""
+
+    @abstractmethod
+    def add(self, wanted: Entry, token: Mapping[str, str]) -> str:
+        """Import a peer's token, and return the peer's uuid.
+
+        If the peer already exists, update its cephx key and its mon addresses.
+        """
+
+    @abstractmethod
+    def remove(self, uuid: str) -> None:
+        """Remove a peer from Ceph."""
+
+    def check_sites(self, sites: set[str]) -> None:  # noqa: B027 - not each kind needs it
+        """Raise HostError if it is not safe to add these sites as mirror peers."""
+
+    def keep(self, wanted: Sequence[Entry]) -> None:
+        """Add and remove mirror peers, so that they match the list `wanted`.
+
+        Peers are removed only if every entry in `wanted` has its token. We need all tokens to
+        tell which of the existing peers must stay. An entry without a token is skipped. No peer
+        goes before each new token has been tried.
+        """
+        tokens = {one["secret"]: self.parse(one) for one in wanted if one["token"]}
+        sites = {token["site"] for token in tokens.values()}
+        self.check_sites(sites)
+        new = [
+            peer
+            for peer in wanted
+            if peer["token"] and not self._is_imported(peer, tokens[peer["secret"]])
+        ]
+        for peer in () if self.session.check else new:
+            self._try(peer["secret"], tokens[peer["secret"]])
+        if len(tokens) == len(wanted):
+            self._remove_others(sites)
+        for peer in new:
+            self._import(peer, tokens[peer["secret"]])
+        named = [one for one in self.record.listed("peers") if one["secret"] in tokens]
+        if len(tokens) == len(wanted) and named != self.record.listed("peers"):
+            self.record.write(peers=named)
+
+    def remove_all(self) -> None:
+        for uuid in self.uuids():
+            self.remove(uuid)
+
+    def _remove_others(self, sites: set[str]) -> None:
+        left = (one for one in self.record.listed("peers") if one["site"] not in sites)
+        for uuid in sorted({one["uuid"] for one in left if not one["kept"]} & set(self.uuids())):
+            self.remove(uuid)
+
+    def _try(self, secret: str, token: Mapping[str, str]) -> None:
+        try:
+            self.try_token(token)
+        except HostError as error:
+            raise HostError(
+                f"the token of the Secret {secret} was not imported, and no peer was changed: "
+                f"{error}"
+            ) from error
+
+    def _is_imported(self, wanted: Entry, token: Mapping[str, str]) -> bool:
+        listed = self.record.listed("peers")
+        return any(_noted(wanted, token, uuid) in listed for uuid in self.usable_uuids())
+
+    def _import(self, wanted: Entry, token: Mapping[str, str]) -> None:
+        others = [one for one in self.record.listed("peers") if one["secret"] != wanted["secret"]]
+        peers = [*others, _noted(wanted, token, self.add(wanted, token))]
+        self.record.write(peers=peers, last_site=token["site"])
+
+
+def _noted(wanted: Entry, token: Mapping[str, str], uuid: str) -> dict[str, Any]:
+    given = {name: wanted[name] for name in ("secret", "digest", "kept")}
+    return {**given, "site": token["site"], "uuid": uuid}

@@ -1,0 +1,246 @@
+"""Gathers facts about the mirroring that we have set up.
+
+If we have set up no mirroring, Ceph is not queried.
+"""
+
+from __future__ import annotations
+
+import errno
+import time
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import (
+    failed_modules,
+    owned,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import intents
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirroring import (
+    mirror_copies,
+    mirror_filesystems,
+    mirror_pools,
+    mirror_records,
+    mirror_tokens,
+    snapshot_schedules,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+    Entry = Mapping[str, Any]
+
+_AT_ONCE = 4
+_NO_KEY = {"problem": mirror_copies.SILENT, "message": "Ceph has stored no key of the peer"}
+_ODD = (KeyError, TypeError, ValueError, AttributeError)
+
+
+def query(client: CephClient, answers: Entry, seconds: float) -> dict[str, Any]:
+    """Return the mirroring state of each pool, namespace and filesystem that we mirror.
+
+    The result is indexed by name. `answers` has the results of earlier Ceph queries.
+    """
+    try:
+        stored = mirror_records.among(intents.parse(answers["intents"]))
+        ids = mirror_records.ids(answers["osd dump"], answers["fs dump"]) if stored else {}
+        records = {
+            name: one for name, one in stored.items() if mirror_records.is_current(name, one, ids)
+        }
+        return _Look(client, answers, seconds).at(records) if records else {}
+    except _ODD:
+        return {}  # the sections of these answers report the problem
+
+
+class _Look:
+    def __init__(self, client: CephClient, answers: Entry, seconds: float) -> None:
+        self._client, self._answers = client, answers
+        self._until = time.monotonic() + seconds
+        self._keys = {one["entity"]: one.get("key") for one in answers["auth ls"]["auth_dump"]}
+        self._caps = {one["entity"]: one.get("caps", {}) for one in answers["auth ls"]["auth_dump"]}
+        self._copies = _Copies()
+        self._mons = client.command("mon dump")
+        self._remembered: dict[str, Any] = {}
+
+    def at(self, records: Mapping[str, Entry]) -> dict[str, Any]:
+        found = {}
+        with ThreadPoolExecutor(_AT_ONCE) as threads:
+            pools = {
+                name: threads.submit(self._ask_rbd, name.partition("/")[2])
+                for name in records
+                if name.startswith(mirror_records.POOL)
+            }
+            for name, record in records.items():
+                own = name.partition("/")[2]
+                read = (
+                    partial(self._pool, own, pools[name].result)
+                    if name in pools
+                    else partial(self._filesystem, own)
+                )
+                token = self._token_digest("" if name in pools else own, record)
+                checked = mirror_copies.stamp(time.time())
+                found[name] = {"checked": checked, "token": token, **_or_error(read, record)}
+        self._copies.add_to(found)
+        return found
+
+    def _token_digest(self, filesystem: str, record: Entry) -> str:
+        key = self._keys.get(
+            mirror_tokens.FILESYSTEM_USER if filesystem else mirror_tokens.POOL_USER
+        )
+        namespace = record.get("cluster_namespace", "")
+        return (
+            owned.digest(mirror_tokens.build(self._mons, key, filesystem, namespace)) if key else ""
+        )
+
+    def _seconds_left(self) -> float:
+        left = self._until - time.monotonic()
+        if left <= 0:
+            raise HostError("not asked, the cluster is too slow")
+        return left
+
+    def _ask_rbd(self, place: str) -> tuple[Entry, Entry]:
+        info = mirror_pools.query(place, "info", self._seconds_left())
+        if info["mode"] in (mirror_pools.DISABLED, mirror_pools.INIT_ONLY):
+            return info, {}
+        return info, mirror_pools.query(place, "status", self._seconds_left())["summary"]
+
+    def _ask_mgr(self, prefix: str, **arguments: Any) -> Any:  # noqa: ANN401 - JSON
+        key = repr((prefix, arguments))
+        if key not in self._remembered:
+            self._seconds_left()
+            if not self._answers["mgr dump"].get("available"):
+                raise HostError("no mgr is active")
+            self._remembered[key] = self._client.command(prefix, target="mgr", **arguments)
+        return self._remembered[key]
+
+    def _pool(
+        self, place: str, answer: Callable[[], tuple[Entry, Entry]], record: Entry
+    ) -> dict[str, Any]:
+        info, summary = answer()
+        listing = {}
+        if "rbd_support" not in failed_modules.in_map(self._answers["mgr dump"]):
+            listing = self._ask_mgr(f"{mirror_pools.SCHEDULE} list", level_spec="")
+        own = mirror_pools.own_schedules(place, listing)
+        missing = mirror_pools.missing_schedules(record.get("schedules") or (), own)
+        drifted = [
+            *(mirror_pools.differences(place, record, info) if "mode" in record else ()),
+            *(f"the schedule {one['interval']} is missing" for one in missing),
+        ]
+        accesses = mirror_pools.accesses(self._client, record["id"], info.get("peers") or ())
+        self._copies.ask_for_images(place, accesses, has_images=bool(summary.get("states")))
+        return {
+            "drifted": drifted,
+            "lost_peers": list(_lost_peers(record, accesses)),
+            "info": info,
+            "summary": summary,
+            "schedules": own,
+        }
+
+    def _filesystem(self, name: str, record: Entry) -> dict[str, Any]:
+        peers = mirror_filesystems.peers_in(self._answers["fs dump"], name)
+        if peers is None:
+            return {"drifted": ["it is off"]}
+        paths = {one["path"] for one in record.get("schedules") or ()}
+        listed = {
+            path: snapshot_schedules.query(self._ask_mgr, name, path) for path in sorted(paths)
+        }
+        ours = record.get("directories") or ()
+        directories = self._directories(name, ours)
+        drifted = [
+            *(f"the directory {path} is not mirrored" for path in ours if path not in directories),
+            *snapshot_schedules.drift(record, listed),
+            *self._lost_rights(name),
+        ]
+        daemons = self._ask_mgr(f"{mirror_filesystems.MIRROR} daemon status")
+        accesses = mirror_filesystems.accesses(self._client, name, peers)
+        self._copies.ask_for_directories(name, directories, accesses)
+        return {
+            "drifted": drifted,
+            "lost_peers": list(_lost_peers(record, accesses)),
+            "daemons": daemons,
+            "directories": directories,
+            "peers": {uuid: _NO_KEY for uuid in peers if uuid not in accesses},
+            "schedules": [one for schedules in listed.values() for one in schedules],
+        }
+
+    def _directories(self, name: str, ours: Sequence[str]) -> list[str]:
+        try:
+            return sorted(self._ask_mgr(f"{mirror_filesystems.MIRROR} ls", fs_name=name))
+        except CephError as error:  # older releases have no such list
+            if error.errno not in (errno.EINVAL, errno.EOPNOTSUPP):
+                raise
+        is_mirrored = partial(mirror_filesystems.is_directory_mirrored, self._ask_mgr, name)
+        return list(filter(is_mirrored, ours))
+
+    def _lost_rights(self, name: str) -> Iterator[str]:
+        caps = self._caps.get(mirror_tokens.FILESYSTEM_USER)
+        granted = map(str.strip, (caps or {}).get("mds", "").split(","))
+        if caps is not None and f"allow rwps fsname={name}" not in granted:
+            yield "the user of its token may not write to it"
+
+
+class _Copies:
+    """Collects the questions about copies, to ask them all at the same time."""
+
+    def __init__(self) -> None:
+        self._places: list[str] = []
+        self._peer_pools: dict[frozenset[tuple[str, str]], dict[str, str]] = {}
+        self._filesystems: dict[tuple[str, str], mirror_copies.Probe] = {}
+
+    def ask_for_images(
+        self, place: str, accesses: Mapping[str, Entry], *, has_images: bool
+    ) -> None:
+        if has_images:
+            self._places.append(place)
+        for uuid, access in accesses.items():  # pools with the same peer share one connection
+            self._peer_pools.setdefault(frozenset(access.items()), {})[place] = uuid
+
+    def ask_for_directories(
+        self, name: str, paths: Sequence[str], accesses: Mapping[str, Entry]
+    ) -> None:
+        for uuid, access in accesses.items():
+            self._filesystems[name, uuid] = partial(mirror_copies.directories, name, paths, access)
+
+    def add_to(self, states: Mapping[str, dict[str, Any]]) -> None:
+        probes: dict[Any, mirror_copies.Probe] = dict(self._filesystems)
+        for access, pools in self._peer_pools.items():
+            probes[access] = partial(mirror_copies.pools_at_peer, dict(access), list(pools))
+        if self._places:
+            probes["images"] = partial(mirror_copies.images, self._places)
+        answers = mirror_copies.run_together(probes)
+        for name, uuid in self._filesystems:
+            state = states[f"{mirror_records.FILESYSTEM}/{name}"]
+            state.setdefault("peers", {})[uuid] = answers[name, uuid]
+        for access, pools in self._peer_pools.items():
+            for pool, uuid in pools.items():
+                state = states[f"{mirror_records.POOL}/{pool}"]
+                state.setdefault("peers", {})[uuid] = _part(answers[access], pool)
+        for place in self._places:
+            states[f"{mirror_records.POOL}/{place}"]["copies"] = _part(answers["images"], place)
+
+
+def _part(answer: Entry, place: str) -> Entry:
+    """Return the answer for one place, or the problem of the whole probe."""
+    return dict(answer["each"][place]) if "each" in answer else answer
+
+
+def _lost_peers(record: Entry, uuids: Collection[str]) -> Iterator[str]:
+    return (one["secret"] for one in record.get("peers") or () if one["uuid"] not in uuids)
+
+
+def _or_error(read: Callable[[Entry], dict[str, Any]], record: Entry) -> dict[str, Any]:
+    try:
+        return read(record)
+    except (CephError, HostError) as error:
+        return {"error": str(error)}
+    except _ODD as error:
+        return {"error": f"odd answer ({type(error).__name__}: {error})"}

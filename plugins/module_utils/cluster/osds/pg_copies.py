@@ -1,0 +1,122 @@
+"""Works out which placement groups (PGs) would not be active if some OSDs stopped.
+
+The rule is the one that OSDs follow when they peer. A PG is active with `min_size` copies, or
+shards if it is erasure-coded. In a stretched pool, these must also be in enough sites.
+
+This file does no I/O.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from dataclasses import dataclass
+from enum import Enum
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterable, Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.osds import (
+        failure_domains,
+    )
+
+_NO_ITEM = 2**31 - 1
+"""What Ceph's maps have in place of a missing OSD or bucket."""
+
+_MAY_LACK_OBJECTS = frozenset(("degraded", "recovering", "recovery_wait"))
+
+
+class Danger(Enum):
+    """Why a PG forbids a stop. In a message, the value follows the names of the PGs."""
+
+    UNKNOWN = "of unknown state"
+    NO_POOL = "without a pool"
+    INACTIVE = "already inactive"
+    TOO_FEW_COPIES = "would become inactive"
+    TOO_FEW_SITES = "would become inactive without a copy in each site"
+    OLD_REPORT = "not reported since an OSD restarted"
+
+
+@dataclass(frozen=True)
+class _Group:
+    """A PG as it last reported, in `epoch`. `copies` are the OSDs that have all its objects."""
+
+    pool: int
+    states: frozenset[str]
+    copies: tuple[int, ...]
+    epoch: int
+
+
+def boot_epochs(osd_map: Mapping[str, Any]) -> dict[int, int]:
+    """Map each OSD that is up to the epoch in which it came up."""
+    return {osd["osd"]: osd["up_from"] for osd in osd_map["osds"] if osd["up"]}
+
+
+class Copies:
+    """Where the copies of PGs are. It knows only the PGs whose reports were added."""
+
+    def __init__(self, osd_map: Mapping[str, Any], crush: failure_domains.Crush) -> None:
+        self.up_since = boot_epochs(osd_map)
+        self._pools = {pool["pool"]: pool for pool in osd_map["pools"]}
+        self._crush = crush
+        self._groups_on: dict[int, dict[str, _Group]] = defaultdict(dict)
+
+    def add(self, reports: Iterable[Mapping[str, Any]]) -> None:
+        """Add PGs, as `ceph pg ls` lists them."""
+        for report in reports:
+            group = _parse(report)
+            for osd in self.up_since.keys() & report["acting"]:
+                self._groups_on[osd][report["pgid"]] = group
+
+    def failure_domain(self, osd: int) -> frozenset[int]:
+        """Return the OSDs that may fail together with `osd`, by the rules of its pools."""
+        pools = {group.pool for group in self._groups_on[osd].values()} & self._pools.keys()
+        return self._crush.domain(osd, {self._pools[pool]["crush_rule"] for pool in pools})
+
+    def dangers(self, osd: int, stopping: Collection[int]) -> dict[str, Danger]:
+        """Return the PGs of `osd` that forbid it to stop together with the OSDs in `stopping`."""
+        gone = {osd, *stopping}
+        groups = self._groups_on[osd].items()
+        return {name: danger for name, group in groups if (danger := self._danger(group, gone))}
+
+    def _danger(self, group: _Group, gone: Collection[int]) -> Danger | None:
+        if group.pool not in self._pools:
+            return Danger.NO_POOL
+        if group.states & {"stale", "unknown"}:
+            return Danger.UNKNOWN
+        if "active" not in group.states:
+            return Danger.INACTIVE
+        pool = self._pools[group.pool]
+        staying = [osd for osd in group.copies if osd in self.up_since and osd not in gone]
+        # A report can be seconds old. An OSD that has restarted since may have missed writes.
+        certain = [osd for osd in staying if self.up_since[osd] <= group.epoch]
+        if self._shortage(pool, certain):
+            return self._shortage(pool, staying) or Danger.OLD_REPORT
+        return None
+
+    def _shortage(self, pool: Mapping[str, Any], copies: Collection[int]) -> Danger | None:
+        if len(copies) < pool["min_size"]:
+            return Danger.TOO_FEW_COPIES
+        if pool.get("peering_crush_bucket_count") and not self._spans_sites(pool, copies):
+            return Danger.TOO_FEW_SITES
+        return None
+
+    def _spans_sites(self, pool: Mapping[str, Any], copies: Collection[int]) -> bool:
+        """After the loss of a site, Ceph lowers the count and makes the other site mandatory."""
+        site_of = self._crush.sites(pool["crush_rule"], pool["peering_crush_bucket_barrier"])
+        sites = {site_of[osd] for osd in copies if osd in site_of}
+        mandatory = {pool["peering_crush_bucket_mandatory_member"]} - {_NO_ITEM}
+        return len(sites) >= pool["peering_crush_bucket_count"] and mandatory <= sites
+
+
+def _parse(report: Mapping[str, Any]) -> _Group:
+    states, copies = frozenset(report["state"].split("+")), report["acting"]
+    if states & _MAY_LACK_OBJECTS:
+        whole = set(report["avail_no_missing"])  # "7" for a copy, "7(2)" for the third shard
+        copies = [osd for shard, osd in enumerate(copies) if whole & {f"{osd}", f"{osd}({shard})"}]
+    return _Group(
+        pool=int(report["pgid"].partition(".")[0]),
+        states=states,
+        copies=tuple(copies),
+        epoch=int(report["reported_epoch"]),
+    )

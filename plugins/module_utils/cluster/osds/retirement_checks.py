@@ -1,0 +1,208 @@
+"""Asks Ceph whether an OSD may be destroyed, and whether the daemons of a host may stop.
+
+Each check returns an objection: a text that says why the action is not safe. The text is
+empty only if Ceph clearly confirms that the action is safe.
+
+In this file, a "request" is a config-key entry that asks for such an action.
+"""
+
+from __future__ import annotations
+
+import errno
+from functools import cached_property
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import intents
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.osds import (
+    spare_osds,
+    stoppable,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+    Request = Mapping[str, Any]
+
+_INCOMPLETE = ("degraded", "recover", "stale", "unfound")
+
+
+class Checks:
+    """Checks whether it is safe to destroy OSDs or to stop hosts.
+
+    All checks use the OSD map that is passed as `dump`. Ceph's answers about destroying OSDs are
+    cached.
+    """
+
+    def __init__(
+        self, client: CephClient, requests: Mapping[str, Request], dump: Mapping[str, Any]
+    ) -> None:
+        self._client, self.requests, self.dump = client, requests, dump
+        self.osds = {one["osd"]: one for one in dump["osds"]}
+
+    def old_osd(self, request: Request) -> Mapping[str, Any] | None:
+        """Return the OSD map entry of the OSD that `request` wants to remove or replace.
+
+        Return None if this OSD is already destroyed or purged. A new OSD with the same id does
+        not count.
+        """
+        osd = self.osds.get(request.get("id"))
+        same = osd and osd["uuid"] == request.get("uuid") and "destroyed" not in osd["state"]
+        return osd if same else None
+
+    def has_noout(self, bucket: str) -> bool:
+        return "noout" in (self.dump.get("crush_node_flags") or {}).get(bucket, ())
+
+    def objection_to_destroying(self, request: Request) -> str:
+        if self.osds[request["id"]]["in"]:
+            return "it is not out"
+        safe = request["id"] in self._safe
+        if safe and not self._incomplete_states:
+            return ""
+        if request.get("force"):
+            return self._objection_to_force or self._objection_during_recovery(request)
+        if safe:
+            return f"placement groups are {self._incomplete_states[0]}, and may need its copies"
+        left = self._placement_groups.get(request["id"])
+        if left:
+            return f"{left} placement group{'' if left == 1 else 's'} left"
+        return "not safe to destroy until all placement groups are active and clean"
+
+    @cached_property
+    def _leaving(self) -> list[Request]:
+        found = (one for key, one in self.requests.items() if key.startswith("osd/"))
+        return [one for one in found if self.old_osd(one)]
+
+    @cached_property
+    def _safe(self) -> list[int]:
+        return spare_osds.safe_to_destroy(self._client, [one["id"] for one in self._leaving]) or []
+
+    @cached_property
+    def _incomplete_states(self) -> list[str]:
+        """The states of all placement groups (PGs) that may lack a copy, such as `degraded`.
+
+        We check these states in addition to `osd safe-to-destroy`. That command accepts an `out`
+        OSD as soon as no PG is mapped to it. But PGs may still need this OSD for recovery.
+        """
+        return [
+            state
+            for state in stoppable.pg_counts(self._client)
+            if _is_inactive(state) or any(word in state for word in _INCOMPLETE)
+        ]
+
+    def _objection_during_recovery(self, request: Request) -> str:
+        """Return why a running OSD must not stop now, or "" if it may stop.
+
+        The OSD must not stop while placement groups are recovering or inactive, because it may
+        have the last copy of an object. Ceph would report that object as unfound only after the
+        OSD stops.
+        """
+        for state in self._incomplete_states if self.osds[request["id"]]["up"] else ():
+            if "recover" in state or _is_inactive(state):
+                return f"placement groups are {state}, and it may have their last copy"
+        return ""
+
+    @cached_property
+    def _placement_groups(self) -> dict[int, int]:
+        nodes = self._client.command("osd df", target="mgr")["nodes"]
+        return {one["id"]: one.get("pgs", 0) for one in nodes}
+
+    @cached_property
+    def _objection_to_force(self) -> str:
+        """Return why a forced removal of OSDs could lose data, or "" if it is safe.
+
+        `force` may reduce redundancy, but must never lose data. So each placement group must stay
+        active without the OSDs. Also, the cluster must have no unfound objects, and no inactive or
+        stale placement groups.
+        """
+        pgmap = self._client.command("status")["pgmap"]
+        for one in pgmap.get("pgs_by_state") or ():
+            state = one["state_name"]
+            if _is_inactive(state) or "stale" in state or "unfound" in state:
+                return f"placement groups are {state}, and it may have their last copy"
+        if pgmap.get("unfound_objects"):
+            return "objects are unfound, and it may have their last copy"
+        forced = [one["id"] for one in self._leaving if one.get("force")]
+        return stoppable.check_osds(self._client, sorted(forced)).reason
+
+    @property
+    def _maintenances(self) -> list[Request]:
+        return [one for one in self.requests.values() if one.get("goal") == "maintenance"]
+
+    def objections_to_stopping(self, request: Request) -> Iterator[str]:
+        """Yield the reasons why the OSDs, mons or MDS daemons of a host must not stop.
+
+        The check includes the daemons of all hosts in maintenance, because those hosts may stop
+        at any moment. Raise CephError if Ceph does not answer, because that is no refusal.
+        """
+        others = self._maintenances
+        for kind, field in (("osd", "osds"), ("mon", "mons"), ("mds", "mds")):
+            ids = sorted({name for one in (request, *others) for name in one.get(field, ())})
+            why = self._objection_to_stopping(kind, ids) if request.get(field) else ""
+            if why:
+                yield f"{', '.join(f'{kind}.{name}' for name in ids)} may not stop: {why}"
+
+    def _objection_to_stopping(self, kind: str, ids: list[Any]) -> str:
+        if kind == "osd":
+            answer = stoppable.check_osds(self._client, ids)
+            if not answer.answered:
+                text = f"it is not known whether the OSDs may stop: {answer.reason}. Try again"
+                raise CephError(errno.ETIMEDOUT, text)
+            return answer.reason
+        try:
+            self._client.command(f"{kind} ok-to-stop", ids=ids)
+        except CephError as error:
+            if error.errno != errno.EBUSY:
+                raise
+            return error.message
+        return ""
+
+    def maintenance_state(self, request: Request) -> dict[str, bool]:
+        """Return two flags about a host in maintenance.
+
+        - `lacks_noout`: the host has OSDs, but its CRUSH bucket does not have `noout`
+        - `restarted`: every running OSD of the host was started after the maintenance began
+
+        `restarted` ignores OSDs that are down. It is false if no OSD is running.
+        """
+        bucket = request.get("bucket", "")
+        osds = [self.osds[one] for one in request.get("osds", ()) if one in self.osds]
+        restarted = [one["up_from"] > request.get("epoch", 0) for one in osds if one["up"]]
+        return {
+            "lacks_noout": bool(bucket and osds) and not self.has_noout(bucket),
+            "restarted": bool(restarted) and all(restarted),
+        }
+
+
+def _is_inactive(state: str) -> bool:
+    return "active" not in state.split("+")
+
+
+def request_states(client: CephClient, stored: Any, dump: Any, mgrs: Any) -> dict[str, Any]:  # noqa: ANN401 - JSON
+    """Return the state of each stored request, by the request's name.
+
+    A request is a config-key entry. It asks, for example, to remove an OSD or to put a host into
+    maintenance. `stored` is the dump of these entries, and `dump` is the OSD map.
+
+    Ceph is queried only if there are requests. Return {} if the data cannot be parsed.
+    """
+    try:
+        checks = Checks(client, intents.parse(stored), dump)
+        return dict(_states(checks, has_mgr=bool(mgrs and mgrs.get("available"))))
+    except (AttributeError, KeyError, TypeError, ValueError):
+        return {}  # a request without a state waits
+
+
+def _states(checks: Checks, *, has_mgr: bool) -> Iterator[tuple[str, Mapping[str, Any]]]:
+    for key, request in checks.requests.items():
+        if key.startswith("host/") and request.get("goal") == "maintenance":
+            yield key, checks.maintenance_state(request)
+        elif key.startswith("osd/") and checks.old_osd(request):
+            why = checks.objection_to_destroying(request) if has_mgr else "no mgr is active"
+            yield key, {"objection": why}

@@ -1,0 +1,225 @@
+"""Chooses OSDs that may stop together, and checks OSDs right before they stop.
+
+Two checks must say yes: our own count of the copies of each placement group (PG), and
+`ceph osd ok-to-stop` for exactly these OSDs. Ceph's answer alone is not enough. It knows nothing
+of stretch mode, and in 20.2.4 it checks a PG only if the last of its OSDs stops. Nor may Ceph
+choose the batch (`--max`): that blocks the mgr for one walk over all PGs for each candidate.
+"""
+
+from __future__ import annotations
+
+import errno
+import time
+from dataclasses import asdict, dataclass, replace
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+    decode_output,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import intents
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.osds import (
+    failure_domains,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.osds.pg_copies import (
+    Copies,
+    Danger,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping, Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+_SHOWN = 5
+_MOST_UNDERSIZED = 5000
+"""How many undersized PGs we list at once. Each takes 2.5 kB, and the mgr is blocked meanwhile."""
+
+_NO_ANSWER = (CephError, AttributeError, KeyError, TypeError, ValueError)
+_CEPHS_DANGERS = {
+    "unknown_pgs": Danger.UNKNOWN,
+    "bad_no_pool_pgs": Danger.NO_POOL,
+    "bad_already_inactive": Danger.INACTIVE,
+    "bad_become_inactive": Danger.TOO_FEW_COPIES,
+}
+
+
+@dataclass(frozen=True)
+class Answer:
+    """Whether an OSD may stop.
+
+    - `osds`: all OSDs that may stop together, including `osd`
+    - `answered`: false if Ceph gave no usable answer. That is neither a yes nor a refusal.
+    """
+
+    osd: int
+    ok: bool
+    osds: tuple[int, ...] = ()
+    reason: str = ""
+    answered: bool = True
+
+    def result(self) -> dict[str, Any]:
+        return {**asdict(self), "osds": list(self.osds)}
+
+
+def check_until_ok(
+    client: CephClient,
+    osds: Sequence[int],
+    max_osds: int,
+    timeout: float,
+    osd_map: Mapping[str, Any] | None = None,
+) -> list[dict[str, Any]]:
+    """Search `osds`, in their order, for a batch inside one failure domain that may stop.
+
+    Return the refusals on the way, and last the answer with the batch if there is one. The search
+    ends early after the timeout, or if Ceph does not answer.
+    """
+    answers: dict[int, Answer] = {}
+    until = time.monotonic() + timeout
+    try:
+        for answer in _Check(client, osd_map).search(osds, max_osds, until) if osds else ():
+            answers[answer.osd] = answer
+    except _NO_ANSWER as error:
+        open_osd = next((osd for osd in osds if osd not in answers), osds[-1])
+        answers[open_osd] = _unanswered(open_osd, error)
+    return [answer.result() for answer in answers.values()]
+
+
+def check_osds(client: CephClient, osds: Sequence[int]) -> Answer:
+    """Check whether exactly these OSDs may stop together.
+
+    OSDs that still run on a host in maintenance stop with them: it may go off at any moment.
+    """
+    try:
+        check = _Check(client)
+        away = [osd for osd in _in_maintenance(client) if osd not in osds and check.is_up(osd)]
+        answer = check.both_opinions([*osds, *away])
+    except _NO_ANSWER as error:
+        return _unanswered(osds[0], error)
+    if away and not answer.ok:
+        return replace(answer, reason=f"{answer.reason} (a host in maintenance counts as off)")
+    return answer
+
+
+def reports_of(client: CephClient, osd: int) -> list[dict[str, Any]]:
+    """Return the last report of each PG that this OSD serves. The OSD must be up."""
+    return _reports(client.command("pg ls-by-osd", target="mgr", osd=osd))
+
+
+def pg_counts(client: CephClient) -> dict[str, int]:
+    """Return the number of PGs in each state. The mgr has newer states than the mons."""
+    answer = client.command("pg stat", target="mgr")
+    states = answer.get("pg_summary", answer)["num_pg_by_state"]
+    return {state["name"]: state["num"] for state in states}
+
+
+class _Check:
+    """Checks OSDs against the maps of one moment. It reads only the PGs that it needs."""
+
+    def __init__(self, client: CephClient, osd_map: Mapping[str, Any] | None = None) -> None:
+        self._client = client
+        osd_map = osd_map or client.command("osd dump")
+        tree, rules = client.command("osd tree"), client.command("osd crush rule dump")
+        self._copies = Copies(osd_map, failure_domains.Crush(tree, rules))
+        self._unread = set(self._copies.up_since)
+
+    def is_up(self, osd: int) -> bool:
+        return osd in self._copies.up_since
+
+    def both_opinions(self, osds: Sequence[int]) -> Answer:
+        dangers: dict[str, Danger] = {}
+        for osd in osds:
+            self._read(osd)
+            dangers.update(self._copies.dangers(osd, osds))
+        return _refusal(osds[0], dangers) if dangers else _ask_ceph(self._client, osds)
+
+    def search(self, waiting: Sequence[int], most: int, until: float) -> Iterator[Answer]:
+        self._read_undersized()
+        for index, osd in enumerate(waiting):
+            if dangers := self._dangers(osd, ()):
+                answer = _refusal(osd, dangers)
+            else:
+                answer = self._consent(self._batch(osd, waiting[index + 1 :], most, until))
+            yield answer
+            if answer.ok or time.monotonic() > until:
+                return
+
+    def _batch(self, first: int, others: Sequence[int], most: int, until: float) -> list[int]:
+        """OSDs of other pools may have smaller failure domains. The batch stays inside each."""
+        batch, domain = [first], self._copies.failure_domain(first)
+        for osd in others:
+            if len(batch) >= most or time.monotonic() > until:
+                break
+            if osd in domain and not self._dangers(osd, batch):
+                shared = domain & self._copies.failure_domain(osd)
+                if shared.issuperset(batch):
+                    batch, domain = [*batch, osd], shared
+        return batch
+
+    def _consent(self, batch: Sequence[int]) -> Answer:
+        """Ask Ceph. If it objects to one OSD of the batch, that must not hold up the others."""
+        answer = _ask_ceph(self._client, batch)
+        return answer if answer.ok or len(batch) == 1 else _ask_ceph(self._client, batch[:1])
+
+    def _dangers(self, osd: int, stopping: Sequence[int]) -> dict[str, Danger]:
+        """A yes needs all PGs of the OSD. For a no, those that we know already may be enough."""
+        if not self._copies.dangers(osd, stopping):
+            self._read(osd)
+        return self._copies.dangers(osd, stopping)
+
+    def _read(self, osd: int) -> None:
+        if osd in self._unread:
+            self._copies.add(reports_of(self._client, osd))
+            self._unread.remove(osd)
+
+    def _read_undersized(self) -> None:
+        """One OSD that is down holds up hundreds. Its PGs name them all, with one question."""
+        counts = pg_counts(self._client)
+        if 0 < sum(counts[state] for state in counts if "undersized" in state) <= _MOST_UNDERSIZED:
+            listing = self._client.command("pg ls", target="mgr", states=["undersized"])
+            self._copies.add(_reports(listing))
+
+
+def _reports(listing: Mapping[str, Any]) -> list[dict[str, Any]]:
+    if not listing["pg_ready"]:
+        raise CephError(errno.EAGAIN, "the mgr has just started, and not all OSDs have reported")
+    return list(listing.get("pg_stats", ()))
+
+
+def _in_maintenance(client: CephClient) -> list[int]:
+    requests = intents.read_all(client).values()
+    hosts = (request for request in requests if request.get("goal") == "maintenance")
+    return sorted({osd for host in hosts for osd in host.get("osds", ())})
+
+
+def _ask_ceph(client: CephClient, osds: Sequence[int]) -> Answer:
+    try:
+        report = client.command("osd ok-to-stop", target="mgr", ids=[str(osd) for osd in osds])
+    except CephError as error:
+        if error.errno not in (errno.EBUSY, errno.EAGAIN):
+            raise
+        report = decode_output(error.output.encode())
+        if not isinstance(report, dict):
+            return Answer(osds[0], ok=False, reason=error.message)
+    else:
+        if report["ok_to_stop"] is True and set(osds) <= set(report["osds"]):
+            return Answer(osds[0], ok=True, osds=tuple(osds))
+    listed = reversed(_CEPHS_DANGERS.items())  # a PG can be in two lists; the first says more
+    return _refusal(osds[0], {pg: danger for key, danger in listed for pg in report.get(key, ())})
+
+
+def _refusal(osd: int, dangers: Mapping[str, Danger]) -> Answer:
+    for danger in Danger:
+        if pgs := [pg for pg in dangers if dangers[pg] is danger]:
+            more = f" and {len(pgs) - _SHOWN} more" if len(pgs) > _SHOWN else ""
+            reason = f"pg {', '.join(pgs[:_SHOWN])}{more} {danger.value}"
+            return Answer(osd, ok=False, reason=reason)
+    return Answer(osd, ok=False, reason="Ceph says that it is not ok to stop")
+
+
+def _unanswered(osd: int, error: Exception) -> Answer:
+    odd = f"Ceph's answer is not understood ({type(error).__name__}: {error})"
+    reason = error.message if isinstance(error, CephError) else odd
+    return Answer(osd, ok=False, reason=reason, answered=False)

@@ -1,0 +1,68 @@
+"""Deletes the RBD images in a pool, even while clients use them.
+
+A snapshot that has a clone stays, and so does the snapshot's image. Deleting them would
+destroy the data of the clone, which may be in another pool.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import (
+    pool_removal,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+
+if TYPE_CHECKING:
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+_SECONDS = 60.0
+_BLOCKED_SECONDS = 1200.0
+"""How long the clients of a deleted image stay on the blocklist. Rook uses the same time."""
+
+
+def start_for_pool(client: CephClient, pool: str) -> None:
+    """Start to empty a pool: delete its RBD snapshots, and ask the mgr to delete its images."""
+    for place in (pool, *(f"{pool}/{one}" for one in pool_removal.namespaces(pool))):
+        start_for_namespace(client, place)
+
+
+def start_for_namespace(client: CephClient, namespace_path: str) -> None:
+    """Delete the RBD snapshots in one RADOS namespace, and ask the mgr to delete its images.
+
+    Pass a namespace as `images/team-a`, or only the pool name for the default namespace. Raise
+    HostError if mirroring is enabled there.
+    """
+    if (
+        pool_removal.rbd("mirror", "pool", "info", namespace_path).get("mode", "disabled")
+        != "disabled"
+    ):
+        raise HostError(
+            f"{namespace_path} is mirrored, and its copies would go too: end the mirroring first"
+        )
+    for name in pool_removal.rbd("ls", namespace_path):
+        image = f"{namespace_path}/{name}"
+        _blocklist_watchers(client, image)
+        _delete_snapshots(image)
+        program.run(["rbd", "trash", "mv", image], _SECONDS)
+    for one in pool_removal.rbd("trash", "ls", namespace_path):
+        spec = f"{namespace_path}/{one['id']}"
+        client.command("rbd task add trash remove", target="mgr", image_id_spec=spec)
+
+
+def _blocklist_watchers(client: CephClient, image: str) -> None:
+    for watcher in pool_removal.rbd("status", image).get("watchers") or ():
+        values = {"blocklistop": "add", "addr": watcher["address"], "expire": _BLOCKED_SECONDS}
+        client.command("osd blocklist", **values)
+
+
+def _delete_snapshots(image: str) -> None:
+    for one in pool_removal.rbd("snap", "ls", image):
+        if str(one.get("protected")) == "true":
+            program.run(["rbd", "snap", "unprotect", f"{image}@{one['name']}"], _SECONDS)
+        program.run(["rbd", "snap", "rm", "--no-progress", f"{image}@{one['name']}"], _SECONDS)

@@ -1,0 +1,111 @@
+"""Removes a pool with its CRUSH rule and its erasure code profile.
+
+A pool that still has images, snapshots or images in the trash is not removed.
+"""
+
+from __future__ import annotations
+
+import json
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.commands import Command
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.made_objects import (
+    NEW_POOL,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import (
+    pool_records,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.wording import pluralize
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterator, Mapping
+
+OWN_RULE = "replicated_rule"
+"""Ceph's default CRUSH rule. It is never removed, because other pools use it."""
+_SECONDS = 60.0
+NAMED = 5
+_DATA = "rbd_data."
+_KNOWN = ("rbd_", "csi.")
+"""Name prefixes of the RADOS objects that `rbd` and the CSI drivers create.
+
+Even a pool without images has a few of these objects.
+"""
+
+
+def commands(
+    name: str, existing: Mapping[str, Any] | None, rules_in_use: Collection[str]
+) -> Iterator[Command]:
+    """List the commands that remove a pool, its erasure code profile and its CRUSH rule.
+
+    The rule is kept if another pool uses it. The argument `rules_in_use` lists the other pools'
+    rules.
+    """
+    if existing:
+        sure = {"yes_i_really_really_mean_it": True}
+        yield Command("osd pool delete", {"pool": name, "pool2": name, **sure})
+        if not existing.get("owner"):  # its creation may never have been finished
+            yield Command("config-key rm", {"key": f"{NEW_POOL}{name}"})
+    yield Command("config-key rm", {"key": pool_records.key(name)})
+    yield Command("osd erasure-code-profile rm", {"name": f"{name}_ecprofile"})
+    if name not in {*rules_in_use, OWN_RULE}:
+        yield Command("osd crush rule rm", {"name": name})
+
+
+def describe_images(pool: str) -> str:
+    """Describe the images, snapshots and trash in a pool and its namespaces.
+
+    Return "" if there are none.
+    """
+    inner = (("--pool", pool, "--namespace", one) for one in namespaces(pool))
+    places = [("--pool", pool), *inner]
+    return ", ".join(text for place in places for text in _describe_rbd_contents(place))
+
+
+def namespace_contents(pool: str, name: str) -> str:
+    """Describe the images, snapshots and trash in a RADOS namespace. Return "" if it is empty."""
+    return ", ".join(_describe_rbd_contents(("--pool", pool, "--namespace", name)))
+
+
+def namespaces(pool: str) -> list[str]:
+    return [str(one["name"]) for one in rbd("namespace", "ls", "--pool", pool)]
+
+
+def describe_remaining_objects(pool: str) -> str:
+    """Return a text that says how many RADOS objects are left in a pool that lists no RBD images.
+
+    These objects may belong to another application. Or an RBD image in another pool may use this
+    pool as its data pool. Return "" if no data is left.
+    """
+    lines = program.run(["rados", "--pool", pool, "ls", "--all"], _SECONDS).splitlines()
+    listed = [line.split("\t")[1] for line in lines if "\t" in line]
+    if others := sum(not one.startswith(_KNOWN) for one in listed):
+        return f"{pluralize(others, 'object that is', 'objects that are')} not part of images"
+    count = sum(one.startswith(_DATA) for one in listed)
+    return f"{pluralize(count, 'object')} of images that are listed in other pools" if count else ""
+
+
+def _describe_rbd_contents(pool_arguments: tuple[str, ...]) -> Iterator[str]:
+    stats = rbd("pool", "stats", *pool_arguments)
+    images, trash = stats["images"], stats["trash"]
+    within = f" in namespace {pool_arguments[-1]}" if "--namespace" in pool_arguments else ""
+    if images["count"]:
+        names = [str(one) for one in rbd("ls", *pool_arguments)]
+        yield f"{pluralize(images['count'], 'image')}{within} ({abbreviate_names(names)})"
+    if trash["count"]:
+        names = [str(one["name"]) for one in rbd("trash", "ls", *pool_arguments)]
+        trashed = pluralize(trash["count"], "image")
+        yield f"{trashed} in the trash{within} ({abbreviate_names(names)})"
+    if images["snap_count"] + trash["snap_count"]:
+        yield f"{pluralize(images['snap_count'] + trash['snap_count'], 'snapshot')}{within}"
+
+
+def abbreviate_names(names: list[str]) -> str:
+    """Join the first five names with spaces, and append "…" if there are more."""
+    more = ["…"] if len(names) > NAMED else []
+    return " ".join([*names[:NAMED], *more])
+
+
+def rbd(*words: str) -> Any:  # noqa: ANN401 - JSON
+    """Run `rbd` and return its parsed JSON output."""
+    return json.loads(program.run(["rbd", *words, "--format", "json"], _SECONDS) or "[]")

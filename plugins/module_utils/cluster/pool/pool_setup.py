@@ -1,0 +1,229 @@
+"""Lists the commands that create or update a pool.
+
+The functions are pure: they run no command.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_value
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.commands import Command
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.made_objects import (
+    NEW_POOL,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool.pools import OWNER
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterator, Mapping
+
+    Pool = Mapping[str, Any]
+
+RBD = "rbd"
+_AT_CREATION: dict[str, Any] = {
+    "pg_num": int,
+    "pg_num_max": int,
+    "pg_num_min": int,
+    "target_size_ratio": float,
+}
+"""The pool parameters that are passed directly to `osd pool create`.
+
+A new pool has one placement group. If a higher `pg_num_min` is set only afterwards, Ceph refuses it
+until the pool has more placement groups.
+"""
+INIT = "rbd pool init"
+"""The command that initializes an RBD pool. The program `rbd` runs it, not the mons."""
+TEXT_RULE = "crush rule"
+"""A pseudo-command that adds a CRUSH rule with the module `crush_text`.
+
+This command and `INIT` are the only commands that are not sent to the mons.
+"""
+
+
+def commands(
+    wanted: Pool,
+    existing: Pool | None,
+    existing_rules: Collection[str],
+    creation_markers: Collection[str] = (),
+) -> Iterator[Command]:
+    """List the commands that create the pool or update the existing one, in order.
+
+    The existing pool may be incomplete if an earlier run was interrupted.
+
+    - `existing_rules`: the names of all CRUSH rules in the cluster
+    - `creation_markers`: the config-key names that mark incomplete pools
+    """
+    key = f"{NEW_POOL}{wanted['name']}"
+    new = existing is None or (key in creation_markers and _has_our_rule_or_profile(existing))
+    if existing is None:
+        *preparation, creation = _creation_commands(wanted, existing_rules)
+        yield from preparation
+        if wanted["owner"]:
+            yield Command("config-key set", {"key": key, "val": wanted["owner"]})
+        yield creation
+    if new and (existing["erasure_coded"] if existing else wanted["data_chunks"]):
+        yield _pool_set_command(wanted["name"], "allow_ec_overwrites", "true")
+    set_before = {} if existing else _initial_parameters(wanted["parameters"])
+    settings = (
+        *_size_commands(wanted, existing),
+        *_rule_commands(wanted, existing, existing_rules),
+        *_parameter_commands(wanted, existing or {"parameters": set_before}),
+    )
+    yield from sorted(settings, key=_turn)
+    yield from _application_commands(wanted, existing or {})
+    yield from _quota_commands(wanted, existing or {})
+    yield from _owner_tag_commands(wanted, existing or {}, new=new)
+    if key in creation_markers or (new and wanted["owner"]):
+        yield Command("config-key rm", {"key": key})
+
+
+def _turn(command: Command) -> int:
+    """A parameter that forbids other changes is cleared before them, or set after them."""
+    name = command.arguments.get("var")
+    if name not in {"nosizechange", "nopgchange", "pg_num_min", "pg_num_max"}:
+        return 0
+    if config_value.are_equivalent("0", command.arguments["val"]):
+        return -1
+    return int(name in {"nosizechange", "nopgchange"})
+
+
+def _has_our_rule_or_profile(existing: Pool) -> bool:
+    """Return whether the pool's CRUSH rule or erasure code profile has a name that we would use.
+
+    For a pool `images`, we use the rule `images` or the profile `images_ecprofile`. After an
+    interrupted run, these names show whether we created the pool.
+    """
+    if existing["erasure_coded"]:
+        return bool(existing["profile"] == f"{existing['name']}_ecprofile")
+    return bool(existing["rule"] == existing["name"])
+
+
+def _creation_commands(wanted: Pool, existing_rules: Collection[str]) -> Iterator[Command]:
+    name = wanted["name"]
+    sure = {"yes_i_really_mean_it": True} if name.startswith(".") or wanted["size"] == 1 else {}
+    given = _creation_arguments(wanted["parameters"])
+    if wanted["data_chunks"]:
+        profile = f"{name}_ecprofile"
+        values = {"name": profile, "profile": _profile(wanted), "force": True}
+        yield Command("osd erasure-code-profile set", values)
+        kind = {"pool_type": "erasure", "erasure_code_profile": profile}
+        yield Command("osd pool create", {"pool": name, **kind, **given, **sure})
+        return
+    if name not in existing_rules:
+        yield _new_rule(name, wanted)
+    kind = {"pool_type": "replicated", "rule": name, "size": wanted["size"]}
+    yield Command("osd pool create", {"pool": name, **kind, **given, **sure})
+
+
+def _creation_arguments(parameters: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the arguments for the command that creates a pool.
+
+    They include the autoscale mode. If the mode were set later, the autoscaler could change the
+    number of placement groups in between.
+    """
+    mode = parameters.get("pg_autoscale_mode")
+    return {**_initial_parameters(parameters), **({"autoscale_mode": str(mode)} if mode else {})}
+
+
+def _initial_parameters(parameters: Mapping[str, Any]) -> dict[str, Any]:
+    return {
+        name: number(parameters[name])
+        for name, number in _AT_CREATION.items()
+        if name in parameters
+    }
+
+
+def _profile(wanted: Pool) -> list[str]:
+    values = {
+        "k": wanted["data_chunks"],
+        "m": wanted["coding_chunks"],
+        "plugin": wanted["algorithm"],
+        "stripe_unit": wanted["stripe_unit"],
+        "crush-failure-domain": wanted["failure_domain"],
+        "crush-root": wanted["root"],
+        "crush-device-class": wanted["device_class"],
+        "crush-num-failure-domains": wanted["domains"],
+        "crush-osds-per-failure-domain": wanted["osds_per_domain"],
+    }
+    return [f"{key}={value}" for key, value in values.items() if value]
+
+
+def _new_rule(name: str, wanted: Pool) -> Command:
+    if wanted["steps"]:
+        return Command(TEXT_RULE, {"name": name, "steps": wanted["steps"]})
+    place = {"name": name, "root": wanted["root"], "type": wanted["failure_domain"]}
+    only = {"class": wanted["device_class"]} if wanted["device_class"] else {}
+    return Command("osd crush rule create-replicated", {**place, **only})
+
+
+def _pool_set_command(pool: str, name: str, value: str, **sure: bool) -> Command:
+    return Command("osd pool set", {"pool": pool, "var": name, "val": value, **sure})
+
+
+def _size_commands(wanted: Pool, existing: Pool | None) -> Iterator[Command]:
+    if (
+        existing
+        and not (wanted["data_chunks"] or existing["erasure_coded"])
+        and existing["size"] != wanted["size"]
+    ):
+        sure = {"yes_i_really_mean_it": True} if wanted["size"] == 1 else {}
+        yield _pool_set_command(wanted["name"], "size", str(wanted["size"]), **sure)
+
+
+def _rule_commands(
+    wanted: Pool, existing: Pool | None, existing_rules: Collection[str]
+) -> Iterator[Command]:
+    """List the commands that give an existing pool another CRUSH rule.
+
+    This moves the pool's data, so it is done only if a rule is explicitly requested.
+    """
+    name = wanted["rule"]
+    if not existing or not name or existing["erasure_coded"] or existing["rule"] == name:
+        return
+    if name not in existing_rules:
+        yield _new_rule(name, wanted)
+    yield _pool_set_command(wanted["name"], "crush_rule", name)
+
+
+def _parameter_commands(wanted: Pool, existing: Pool) -> Iterator[Command]:
+    current = {**existing.get("parameters", {}), "crush_rule": existing.get("rule", "")}
+    if "size" in existing and any(_size_commands(wanted, existing)):
+        current.pop("min_size", None)  # the mons reset it with each new size
+    for name, value in wanted["parameters"].items():
+        if not config_value.are_equivalent(str(current.get(name, "0")), str(value)):
+            yield _pool_set_command(wanted["name"], name, str(value))
+
+
+def _application_commands(wanted: Pool, existing: Pool) -> Iterator[Command]:
+    pool, application = wanted["name"], wanted["application"]
+    if application in existing.get("applications", ()):
+        return
+    if application == RBD:
+        yield Command(INIT, {"pool": pool})
+    elif application:
+        sure = {"yes_i_really_mean_it": True}
+        yield Command("osd pool application enable", {"pool": pool, "app": application, **sure})
+
+
+def _owner_tag_commands(wanted: Pool, existing: Pool, *, new: bool) -> Iterator[Command]:
+    """Yield the command that tags a pool with the name of the resource that owns it.
+
+    The tag is stored in the pool's application metadata. A pool that somebody else created gets
+    a tag only when we adopt the pool. That tag contains `=taken`.
+    """
+    tag, present = wanted["owner"], existing.get("owner")
+    taken = "taken" in tag.split("=")[2:]
+    if new and taken:  # planning could not read the record of the creation
+        tag = tag.removesuffix("=taken")
+    if tag and tag != present and (new or present or taken):
+        place = {"pool": wanted["name"], "app": wanted["application"]}
+        yield Command("osd pool application set", {**place, "key": OWNER, "value": tag})
+
+
+def _quota_commands(wanted: Pool, existing: Pool) -> Iterator[Command]:
+    for name in ("max_bytes", "max_objects"):
+        value = wanted[name]
+        if value is not None and value != existing.get(name, 0):
+            yield Command(
+                "osd pool set-quota", {"pool": wanted["name"], "field": name, "val": str(value)}
+            )

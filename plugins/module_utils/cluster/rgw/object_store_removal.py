@@ -1,0 +1,95 @@
+"""Removes an object store that has no buckets: its zone, zone group and realm, and its pools.
+
+`radosgw-admin` runs only while the pools exist, because it would recreate missing pools.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import (
+    pool_removal,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import (
+    object_stores,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.commands import (
+        Command,
+    )
+
+    Pools = Mapping[str, Mapping[str, Any]]
+
+ROOT = ".rgw.root"
+"""The pool that holds the realms and zones of all object stores."""
+
+_APPLICATION = "rgw"
+_SECONDS = 60.0
+
+
+def observe(name: str, pools: Pools) -> object_stores.Found:
+    """List the realms, zone groups and zones. There are none if the pool `.rgw.root` is missing."""
+    return object_stores.observe(name) if ROOT in pools else object_stores.Found()
+
+
+def describe_buckets(name: str, pools: Pools, existing: object_stores.Found) -> str:
+    """Return the first few bucket names of an object store, or "" if it has no buckets.
+
+    Only one page of results is requested, because a store may have very many buckets.
+    """
+    if f"{name}.rgw.meta" not in pools:
+        return ""
+    if name not in existing.zones:
+        return pool_removal.abbreviate_names(buckets_from_rados(f"{name}.rgw.meta", "root"))
+    asked = ("metadata", "list", "bucket", f"--max-entries={pool_removal.NAMED + 1}")
+    answer = object_stores.query_admin(name, asked)
+    listed = answer.get("keys") if isinstance(answer, dict) else answer
+    return pool_removal.abbreviate_names([str(one) for one in listed or ()])
+
+
+def buckets_from_rados(pool: str, namespace: str) -> list[str]:
+    """List an object store's buckets by reading its metadata pool directly with `rados`.
+
+    `radosgw-admin` cannot list buckets if the zone is missing, as after an interrupted removal.
+    """
+    place = ("--pool", pool, "--namespace", namespace)
+    listed = program.run(["rados", *place, "ls"], _SECONDS).splitlines()
+    return [one for one in listed if not one.startswith(".bucket.meta.")]
+
+
+def realm_commands(name: str, existing: object_stores.Found) -> Iterator[tuple[str, ...]]:
+    """List the `radosgw-admin` commands that remove the store's zone, zone group and realm."""
+    held = {"zone": existing.zones, "zonegroup": existing.groups, "realm": existing.realms}
+    for noun, there in held.items():
+        if name in there:
+            yield (noun, "rm" if noun == "realm" else "delete")
+
+
+def is_last_store(name: str, existing: object_stores.Found) -> bool:
+    """Return whether this is the last object store: no other realm, zone group or zone exists."""
+    return existing.realms | existing.groups | existing.zones <= {name}
+
+
+def pool_commands(
+    store: Mapping[str, Any], existing_pools: Pools, *, last: bool
+) -> Iterator[Command]:
+    """List the commands that remove the store's pools.
+
+    The shared pool `.rgw.root` is removed too if nothing needs it any more. This means that the
+    store is the last one (`last`), and that `.rgw.root` is the only RGW pool left.
+    """
+    gone = list(store["pools"])
+    others = [pool for name, pool in existing_pools.items() if name not in gone]
+    if (
+        last
+        and gone
+        and [one["name"] for one in others if _APPLICATION in one["applications"]] == [ROOT]
+    ):
+        gone.append(ROOT)
+    for name in gone:
+        used = {str(pool["rule"]) for pool in existing_pools.values() if pool["name"] not in gone}
+        yield from pool_removal.commands(name, existing_pools.get(name), used)

@@ -1,0 +1,54 @@
+"""Finds the gateways whose realm has further zones. An upgrade must keep their sync working."""
+
+from __future__ import annotations
+
+import errno
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import ceph_client
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import (
+    object_stores,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    managed_file,
+    program,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Mapping
+
+
+def query(client: ceph_client.CephClient, versions: Any, seconds: float) -> dict[str, str] | None:  # noqa: ANN401 - JSON
+    """Map the id of each such gateway to its zone. Return None if Ceph was not asked.
+
+    `radosgw-admin` is slow, so it runs only near the end of an upgrade: while a gateway has a
+    version that no OSD has.
+    """
+    listed = versions if isinstance(versions, dict) else {}
+    if not set(listed.get("rgw") or ()) - set(listed.get("osd") or ()):
+        return None
+
+    def ask(*words: str) -> Any:  # noqa: ANN401 - JSON
+        return object_stores.parse_json(program.run(["radosgw-admin", *words], seconds))
+
+    try:
+        realms = ask("realm", "list")["realms"]
+        periods = [ask("period", "get", f"--rgw-realm={realm}") for realm in realms]
+        return gateways_with_peers(periods, client.command("service dump", target="mgr"))
+    except (managed_file.HostError, KeyError, TypeError, ValueError) as error:
+        raise ceph_client.CephError(errno.EIO, f"the zones of the realms: {error}") from error
+
+
+def gateways_with_peers(
+    periods: Iterable[Mapping[str, Any]], service_dump: Mapping[str, Any]
+) -> dict[str, str]:
+    realms = (
+        [zone["id"] for group in period["period_map"]["zonegroups"] for zone in group["zones"]]
+        for period in periods
+    )
+    synced = {zone for zones in realms if len(zones) > 1 for zone in zones}
+    daemons = service_dump["services"].get("rgw", {}).get("daemons", {}).values()
+    gateways = (daemon["metadata"] for daemon in daemons if isinstance(daemon, dict))
+    return {
+        gateway["id"]: gateway["zone_name"] for gateway in gateways if gateway["zone_id"] in synced
+    }

@@ -1,0 +1,188 @@
+"""Creates or updates the CephConnection and the ClientProfile for the Ceph CSI operator.
+
+They contain the mon addresses and the mount options. As in Rook, both are in our operator's
+namespace and are named after the cluster's namespace. The CSI drivers have no other source for the
+mon addresses, so outdated addresses make all mounts fail.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
+    csi as kubernetes_csi,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
+    drift as kubernetes_drift,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.api import Api
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
+        Cluster,
+    )
+
+    Object = dict[str, Any]
+    Held = Mapping[str, Sequence[Mapping[str, Any]] | None]
+
+VERSION = "csi.ceph.io/v1"
+CONNECTION, PROFILE = "CephConnection", "ClientProfile"
+PLURALS = {CONNECTION: "cephconnections", PROFILE: "clientprofiles"}
+MIRROR = "CephRBDMirror"
+
+_AFFINITY = "readAffinity"
+_PROVISIONERS = {"cephFs": "rook-csi-cephfs-provisioner", "rbd": "rook-csi-rbd-provisioner"}
+
+
+def read_existing(api: Api, cluster: Cluster) -> Held:
+    """Return the existing CephConnections, ClientProfiles and CephRBDMirrors, by kind.
+
+    A kind is unreadable if its CRD is missing or access is denied. If CephConnection is
+    unreadable, return {}. Any other unreadable kind has the value None in the result.
+    """
+    place = api.elsewhere(cluster.operator_namespace)
+    connections = place.custom(VERSION, PLURALS[CONNECTION], "")
+    if connections is None:  # the Ceph CSI operator is not installed
+        return {}
+    return {
+        CONNECTION: connections,
+        PROFILE: place.custom(VERSION, PLURALS[PROFILE], ""),
+        MIRROR: api.custom("ceph.rook.io/v1", "cephrbdmirrors", ""),
+    }
+
+
+def write(
+    api: Api, cluster: Cluster, mons: Sequence[str], *, check: bool, new: bool = True
+) -> list[str]:
+    """Create or update the CephConnection and the ClientProfile. Return the actions taken.
+
+    With `new=False`, only existing resources are updated, and none are created.
+    """
+    place, done = api.elsewhere(cluster.operator_namespace), []
+    for one in resources_to_write(cluster, mons, read_existing(api, cluster)):
+        is_new = "uid" not in one["metadata"]
+        if is_new and not new:
+            continue
+        done.append(f"{'create' if is_new else 'change'} {one['kind']} {one['metadata']['name']}")
+        if not check:
+            (place.create if is_new else place.replace)(one)
+    return done
+
+
+def update_mon_addresses(api: Api, cluster: Cluster, mons: Sequence[str]) -> list[str]:
+    """Write changed mon addresses to the existing CephConnection. Return the actions taken.
+
+    API errors are ignored, so that they do not stop the work on the mons. The next fact gathering
+    detects the outdated addresses.
+    """
+    try:
+        return write(api, cluster, mons, check=False, new=False)
+    except kubernetes_api.KubernetesError:
+        return []
+
+
+def resources_to_write(cluster: Cluster, mons: Sequence[str], there: Held) -> list[Object]:
+    """Return each CephConnection or ClientProfile that must be created or updated.
+
+    Spec fields that we do not set are preserved, such as Rook's mirroring settings.
+    """
+    found = []
+    for wanted in (_connection(cluster, mons, there.get(MIRROR) or ()), _profile(cluster)):
+        listed = there.get(wanted["kind"])
+        if listed is None or (wanted["kind"] == CONNECTION and not mons):
+            continue
+        name = wanted["metadata"]["name"]
+        live = next((one for one in listed if one["metadata"]["name"] == name), None)
+        body = _merge_spec(live, wanted) if live else wanted
+        if live is None or body["spec"] != live.get("spec"):
+            found.append(body)
+    return found
+
+
+def drift_messages(cluster: Cluster, mons: Sequence[str], there: Held) -> list[str]:
+    """Return a message for each missing or outdated CephConnection or ClientProfile."""
+    return [
+        f"{one['kind']} {one['metadata']['name']}: {_describe_drift(one, there)}"
+        for one in resources_to_write(cluster, mons, there)
+    ]
+
+
+def _describe_drift(wanted: Object, existing: Held) -> str:
+    name = wanted["metadata"]["name"]
+    live = [one for one in existing[wanted["kind"]] or () if one["metadata"]["name"] == name]
+    if not live:
+        return "missing"
+    specs = ({"spec": one.get("spec")} for one in (live[0], wanted))
+    return (
+        "differs: "
+        f"{kubernetes_drift.summarize_paths(kubernetes_drift.differences(*specs) or ['spec'])}"
+    )
+
+
+def _merge_spec(live: Mapping[str, Any], wanted: Object) -> Object:
+    """Merge the desired spec into the existing resource, and return the result.
+
+    `readAffinity` is replaced as a whole. All other existing fields stay, even a single mount
+    option that somebody else added.
+    """
+    before = {key: value for key, value in (live.get("spec") or {}).items() if key != _AFFINITY}
+    metadata = {key: one for key, one in live["metadata"].items() if key != "managedFields"}
+    return {**wanted, "metadata": metadata, "spec": _deep_merge(before, wanted["spec"])}
+
+
+def _deep_merge(existing: Any, wanted: Any) -> Any:  # noqa: ANN401 - JSON
+    if not (hasattr(existing, "items") and hasattr(wanted, "items")):
+        return wanted
+    mine = {key: _deep_merge(existing.get(key), value) for key, value in wanted.items()}
+    return {**existing, **mine}
+
+
+def _connection(
+    cluster: Cluster, mons: Sequence[str], mirrors: Sequence[Mapping[str, Any]]
+) -> Object:
+    """Return the desired CephConnection. As in Rook, only the first CephRBDMirror is used."""
+    affinity = kubernetes_csi.read_affinity(cluster)
+    mirror = (mirrors[0].get("spec") or {}) if mirrors else {}
+    spec = {
+        "monitors": list(mons),
+        **({_AFFINITY: affinity} if affinity else {}),
+        **({"rbdMirrorDaemonCount": mirror["count"]} if mirror.get("count") else {}),
+    }
+    return _object(cluster, CONNECTION, spec)
+
+
+def _profile(cluster: Cluster) -> Object:
+    secrets = {
+        kind: {
+            "cephCsiSecrets": {
+                "controllerPublishSecret": {"name": name, "namespace": cluster.namespace}
+            }
+        }
+        for kind, name in _PROVISIONERS.items()
+    }
+    mounting = {
+        name: _parse_mount_options(text)
+        for name, text in kubernetes_csi.mount_options(cluster).items()
+    }
+    spec = {
+        "cephConnectionRef": {"name": cluster.namespace},
+        **secrets,
+        "cephFs": {**secrets["cephFs"], **mounting},
+    }
+    return _object(cluster, PROFILE, spec)
+
+
+def _parse_mount_options(text: str) -> dict[str, str]:
+    """Read mount options such as `a=b,c=d`. As in Rook, options without a value are left out."""
+    words = (word.partition("=") for word in text.split(","))
+    return {name.strip(): value.strip() for name, sign, value in words if sign}
+
+
+def _object(cluster: Cluster, kind: str, spec: Object) -> Object:
+    place = {"name": cluster.namespace, "namespace": cluster.operator_namespace}
+    return {"apiVersion": VERSION, "kind": kind, "metadata": place, "spec": spec}

@@ -1,0 +1,78 @@
+"""Builds the Deployment of Ceph's COSI driver, as in Rook.
+
+The functions in this file do no I/O.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    scheduling as kubernetes_scheduling,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
+        Cluster,
+    )
+
+    Object = dict[str, Any]
+
+KIND, COMPONENT = "CephCOSIDriver", "ceph-cosi-driver"
+_SIDECAR = "objectstorage-provisioner-sidecar"
+
+
+def objects(cluster: Cluster, workload: Mapping[str, Any]) -> list[Object]:
+    owner = cluster.seen_by({**workload, "type": "cosi"})
+    labels = {
+        "app": owner.name,
+        "rook_cluster": owner.namespace,
+        **{f"app.kubernetes.io/{name}": COMPONENT for name in ("name", "component", "part-of")},
+    }
+    noted = {kubernetes_cluster.RECORD: workload["record"]}
+    deployment = {
+        "apiVersion": "apps/v1",
+        "kind": "Deployment",
+        "metadata": owner.metadata(workload["name"], labels, noted),
+        "spec": {
+            "replicas": 1,
+            "revisionHistoryLimit": cluster.revisions,
+            "minReadySeconds": 30,
+            "strategy": {"type": "Recreate"},
+            "selector": {"matchLabels": labels},
+            "template": {
+                "metadata": {"name": COMPONENT, "labels": labels},
+                "spec": _pod(owner, workload["settings"]),
+            },
+        },
+    }
+    return [deployment]
+
+
+def _pod(owner: Cluster, settings: Mapping[str, Any]) -> Object:
+    driver = _container(COMPONENT, settings["image"], "--driver-prefix=rook-ceph")
+    return {
+        **kubernetes_scheduling.placement(owner, "cosi"),
+        "serviceAccountName": "objectstorage-provisioner",
+        "containers": [
+            {**driver, "resources": dict(owner.section("resources", "cosi"))},
+            _container(_SIDECAR, settings["sidecar_image"], "--v=5"),
+        ],
+        "volumes": [{"name": "socket", "emptyDir": {}}],
+    }
+
+
+def _container(name: str, image: str, argument: str) -> Object:
+    namespace = {"fieldRef": {"fieldPath": "metadata.namespace"}}
+    return {
+        "name": name,
+        "image": image,
+        "args": [argument],
+        "env": [{"name": "POD_NAMESPACE", "valueFrom": namespace}],
+        "volumeMounts": [{"name": "socket", "mountPath": "/var/lib/cosi"}],
+    }

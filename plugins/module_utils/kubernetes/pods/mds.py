@@ -1,0 +1,82 @@
+"""Builds the Deployment of an MDS, as in Rook. Kubernetes chooses its node.
+
+The functions in this file do no I/O.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    pod as kubernetes_pod,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    scheduling as kubernetes_scheduling,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
+        Cluster,
+    )
+
+    Object = dict[str, Any]
+
+_DATA = "ceph-daemon-data"
+
+
+def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object:
+    """Return the Deployment of an MDS.
+
+    The MDS daemons of a filesystem prefer different nodes, so that a standby survives a node
+    failure.
+
+    The argument `cluster` must come from `Cluster.seen_by(daemon)`. It then has the name and
+    the pod settings of the CephFilesystem.
+    """
+    mds = str(daemon["id"])
+    keyring = daemon_types.by_name("mds").secret(mds)
+    data = f"/var/lib/ceph/mds/ceph-{mds}"
+    mounted = [*kubernetes_pod.mounts(keyring), {"name": _DATA, "mountPath": data}]
+    amounts = kubernetes_pod.resources(cluster, "mds")
+    pod = {
+        **kubernetes_scheduling.with_fast_eviction(kubernetes_scheduling.placement(cluster, "mds")),
+        **kubernetes_pod.network(cluster),
+        **kubernetes_scheduling.priority(cluster, "mds"),
+        "serviceAccountName": "rook-ceph-default",
+        "initContainers": [kubernetes_pod.chown_container(cluster, mounted, [data], amounts)],
+        "containers": [
+            _container(cluster, mds, fsid, mounted),
+            *kubernetes_pod.log_collector(cluster, "mds", mds, mounted),
+        ],
+        "volumes": [*kubernetes_pod.volumes(cluster, keyring), {"name": _DATA, "emptyDir": {}}],
+    }
+    return kubernetes_pod.deployment(
+        cluster,
+        "mds",
+        mds,
+        pod=kubernetes_scheduling.with_anti_affinity(cluster, pod, "mds", required=False),
+        record=str(daemon.get("record") or ""),
+    )
+
+
+def _container(cluster: Cluster, mds: str, fsid: str, volume_mounts: list[Object]) -> Object:
+    address = [] if cluster.host_network else ["--public-addr=$(ROOK_POD_IP)"]
+    return {
+        **kubernetes_pod.container(cluster, "mds", volume_mounts),
+        "command": ["ceph-mds"],
+        "args": [
+            f"--fsid={fsid}",
+            f"--keyring={kubernetes_pod.KEYRING}",
+            *kubernetes_pod.arguments(cluster),
+            f"--id={mds}",
+            "--setuser=ceph",
+            "--setgroup=ceph",
+            "--foreground",
+            *address,
+        ],
+        "resources": kubernetes_pod.resources(cluster, "mds"),
+        **kubernetes_pod.probes(cluster, "mds", mds),
+    }

@@ -1,0 +1,180 @@
+"""Builds the Deployment of a mgr, as in Rook, and the Services that route to the active mgr.
+
+The functions in this file do no I/O.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    pod as kubernetes_pod,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    scheduling as kubernetes_scheduling,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
+        Cluster,
+    )
+
+    Object = dict[str, Any]
+
+METRICS, DAEMON = 9283, 6800
+SECURE_DASHBOARD, PLAIN_DASHBOARD = 8443, 7000
+_PRIVILEGED = 1024
+_SEVERAL = 2
+
+
+def keyring_secret_name(mgr: str) -> str:
+    return daemon_types.by_name("mgr").secret(mgr)
+
+
+def deployment(
+    cluster: Cluster, daemon: Mapping[str, Any], fsid: str, node: str, sidecar_source: str = ""
+) -> Object:
+    """Return the Deployment of a mgr.
+
+    `sidecar_source` is the source code of the sidecar that labels the active mgr's pod.
+    The pod is not pinned to `node`, because a mgr stores no data on its node.
+    """
+    mgr = str(daemon["id"])
+    data = f"/var/lib/ceph/mgr/ceph-{mgr}"
+    mounted = [*kubernetes_pod.mounts(keyring_secret_name(mgr)), {"name": _DATA, "mountPath": data}]
+    several = cluster.count("mgr", 1) >= _SEVERAL
+    own = cluster.section("mgr").get("hostNetwork")
+    pod = {
+        **kubernetes_scheduling.with_fast_eviction(kubernetes_scheduling.placement(cluster, "mgr")),
+        **kubernetes_pod.network(cluster, own),
+        **kubernetes_scheduling.priority(cluster, "mgr"),
+        "serviceAccountName": "rook-ceph-mgr",
+        "initContainers": [
+            kubernetes_pod.chown_container(
+                cluster, mounted, [data], kubernetes_pod.resources(cluster, "mgr")
+            )
+        ],
+        "containers": [
+            _container(cluster, mgr, fsid, mounted),
+            *(
+                [_watch_active_sidecar(cluster, mgr, fsid, mounted, sidecar_source)]
+                if several and sidecar_source
+                else []
+            ),
+            *kubernetes_pod.log_collector(cluster, "mgr", mgr, mounted),
+        ],
+        "volumes": [
+            *kubernetes_pod.volumes(cluster, keyring_secret_name(mgr)),
+            {"name": _DATA, "emptyDir": {}},
+        ],
+    }
+    alone = not cluster.section("mgr").get("allowMultiplePerNode")
+    built = kubernetes_pod.deployment(
+        cluster,
+        "mgr",
+        mgr,
+        pod=kubernetes_scheduling.with_anti_affinity(cluster, pod, "mgr", required=alone),
+        record=str(daemon.get("record") or ""),
+        annotations={kubernetes_cluster.HOST: node},
+        pod_annotations=_prometheus_annotations(cluster),
+    )
+    # Each pod starts with this label. The sidecar `watch-active` corrects it on the active mgr.
+    role = {"mgr_role": "standby" if several else "active"}
+    built["spec"]["template"]["metadata"]["labels"].update(role)
+    return built
+
+
+_DATA = "ceph-daemon-data"
+
+
+def _prometheus_annotations(cluster: Cluster) -> dict[str, str]:
+    """Return the annotations that tell Prometheus to scrape the mgr.
+
+    Return {} if the user has set any annotations for mgrs in the manifest.
+    """
+    if kubernetes_cluster.labels_or_annotations(cluster, "annotations", "mgr"):
+        return {}
+    return {"prometheus.io/scrape": "true", "prometheus.io/port": str(METRICS)}
+
+
+def _container(cluster: Cluster, mgr: str, fsid: str, volume_mounts: list[Object]) -> Object:
+    ports = [("mgr", DAEMON), ("http-metrics", METRICS), ("dashboard", dashboard_port(cluster))]
+    return {
+        **kubernetes_pod.container(cluster, "mgr", volume_mounts),
+        "command": ["ceph-mgr"],
+        "args": [
+            f"--fsid={fsid}",
+            f"--keyring={kubernetes_pod.KEYRING}",
+            *kubernetes_pod.arguments(cluster),
+            f"--id={mgr}",
+            "--setuser=ceph",
+            "--setgroup=ceph",
+            "--client-mount-uid=0",
+            "--client-mount-gid=0",
+            "--foreground",
+        ],
+        "ports": [{"name": name, "containerPort": port, "protocol": "TCP"} for name, port in ports],
+        "resources": kubernetes_pod.resources(cluster, "mgr"),
+        **kubernetes_pod.probes(cluster, "mgr", mgr),
+    }
+
+
+def _watch_active_sidecar(
+    cluster: Cluster, mgr: str, fsid: str, volume_mounts: list[Object], program: str
+) -> Object:
+    return {
+        **kubernetes_pod.container(cluster, "watch-active", volume_mounts),
+        "command": ["python3", "-c", program],
+        "args": [f"--id={mgr}", f"--fsid={fsid}", f"--keyring={kubernetes_pod.KEYRING}"],
+        "resources": kubernetes_pod.resources(cluster, "mgr-sidecar"),
+    }
+
+
+def dashboard_port(cluster: Cluster) -> int:
+    """Return the port on which the dashboard listens in its pod.
+
+    If the manifest sets port 1024 or higher, return that port. Otherwise, return the default
+    port. For example, with the privileged port 443 in the manifest, the Service listens on 443
+    and forwards to the default port.
+    """
+    asked = cluster.section("dashboard")
+    default = SECURE_DASHBOARD if asked.get("ssl") else PLAIN_DASHBOARD
+    port = int(asked.get("port") or 0)
+    return port if port >= _PRIVILEGED else default
+
+
+def services(cluster: Cluster) -> list[Object]:
+    """Return the Services for the mgr's metrics and, if it is enabled, for the dashboard."""
+    asked = cluster.section("dashboard")
+    found = [_service(cluster, "rook-ceph-mgr", "http-metrics", METRICS, METRICS)]
+    if asked.get("enabled"):
+        inside = dashboard_port(cluster)
+        name = "https-dashboard" if asked.get("ssl") else "http-dashboard"
+        outside = int(asked.get("port") or inside)
+        found.append(_service(cluster, "rook-ceph-mgr-dashboard", name, outside, inside))
+    return found
+
+
+def unwanted_services(cluster: Cluster) -> list[str]:
+    enabled = cluster.section("dashboard").get("enabled")
+    return [] if enabled else ["rook-ceph-mgr-dashboard"]
+
+
+def _service(cluster: Cluster, name: str, port_name: str, port: int, target: int) -> Object:
+    labels = {"app": kubernetes_cluster.app("mgr"), "rook_cluster": cluster.namespace}
+    return {
+        "apiVersion": "v1",
+        "kind": "Service",
+        "metadata": cluster.metadata(name, labels),
+        "spec": {
+            "type": "ClusterIP",
+            "selector": {**labels, "mgr_role": "active"},
+            "ports": [{"name": port_name, "port": port, "targetPort": target, "protocol": "TCP"}],
+        },
+    }

@@ -1,0 +1,82 @@
+"""Builds the Deployments of rbd-mirror and cephfs-mirror, as in Rook.
+
+The functions in this file do no I/O.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    pod as kubernetes_pod,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    scheduling as kubernetes_scheduling,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
+        Cluster,
+    )
+
+    Object = dict[str, Any]
+
+TYPES = ("rbd-mirror", "fs-mirror")
+
+
+def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object:
+    """Return the Deployment of an rbd-mirror or cephfs-mirror daemon.
+
+    All pods of the Deployment share one cephx key.
+
+    The argument `cluster` must come from `Cluster.seen_by(daemon)`. It then has the name and
+    the pod settings of the daemon's custom resource, such as a CephRBDMirror.
+    """
+    kind, daemon_id = str(daemon["type"]), str(daemon["id"])
+    keyring = daemon_types.by_name(kind).secret(daemon_id)
+    mounted = kubernetes_pod.mounts(keyring)
+    amounts = kubernetes_pod.resources(cluster, kind)
+    pod = {
+        **kubernetes_scheduling.with_fast_eviction(kubernetes_scheduling.placement(cluster, kind)),
+        **kubernetes_pod.network(cluster),
+        **kubernetes_scheduling.priority(cluster, kind),
+        "serviceAccountName": "rook-ceph-default",
+        "initContainers": [kubernetes_pod.chown_container(cluster, mounted, [], amounts)],
+        "containers": [
+            {
+                **kubernetes_pod.container(cluster, kind, mounted),
+                "command": [daemon_types.by_name(kind).program],
+                "args": _arguments(cluster, kind, daemon_id, fsid),
+                "resources": amounts,
+            }
+        ],
+        "volumes": kubernetes_pod.volumes(cluster, keyring),
+    }
+    built = kubernetes_pod.deployment(
+        cluster,
+        kind,
+        daemon_id,
+        pod=kubernetes_scheduling.with_anti_affinity(cluster, pod, kind, required=False),
+        record=str(daemon.get("record") or ""),
+    )
+    built["spec"]["replicas"] = int((daemon.get("object") or {}).get("replicas") or 1)
+    built["spec"]["strategy"] = {"type": "RollingUpdate"}
+    # These pods have no probe. Without a pause, one that ends at once would replace a working one.
+    built["spec"]["minReadySeconds"] = 10
+    return built
+
+
+def _arguments(cluster: Cluster, kind: str, daemon_id: str, fsid: str) -> list[str]:
+    return [
+        f"--fsid={fsid}",
+        f"--keyring={kubernetes_pod.KEYRING}",
+        *kubernetes_pod.arguments(cluster),
+        "--default-log-to-file=false",  # replicas on one node would write into the same file
+        "--setuser=ceph",
+        "--setgroup=ceph",
+        "--foreground",
+        f"--name={daemon_types.by_name(kind).entity(daemon_id)}",
+    ]

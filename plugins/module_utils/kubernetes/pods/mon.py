@@ -1,0 +1,261 @@
+"""Builds a mon's Deployment, as in Rook, and the Service that gives the mon its address."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    pod as kubernetes_pod,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    scheduling as kubernetes_scheduling,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
+    volume_claims as kubernetes_volume_claims,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import mon_election
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
+        Cluster,
+    )
+
+    Object = dict[str, Any]
+
+KEYRING = "rook-ceph-mons-keyring"
+MSGR2, MSGR1 = 3300, 6789
+_DATA = "ceph-daemon-data"
+_FIVE = 5
+REFUSED = 77
+"""The exit code of an init container after a permanent error.
+
+The container's message says how to fix the error.
+"""
+
+# A new store is created in a staging folder and then moved, because Ceph would use an incomplete
+# store. An existing store must belong to this cluster: its mon key or the fsid in its monmap must
+# match. The monmap is read from a copy, because opening a store writes to it. If only the fsid
+# matches, the key was rotated, and the mon gets the new one.
+#
+# A new mon gets a monmap with the names of all mons, if their addresses are known. Without the
+# names, mons change their ranks during the first election, and each change causes another election.
+_MKFS = """set -eu
+data=$1 fsid=$2 where=$3 keyring=$4 mon=$5 wait=$6; shift 6
+key() { ceph-authtool "$1" --name=mon. --print-key 2>/dev/null || true; }
+if [ -d "$data/store.db" ]; then
+  [ "$(key "$data/keyring")" != "$(key "$keyring")" ] || exit 0
+  copy=$(mktemp -d)
+  cp -a "$data/store.db" "$data/kv_backend" "$copy" || true
+  ceph-mon --id=any --mon-data="$copy" --extract-monmap="$copy/map" >/dev/null 2>&1 || true
+  held=$(monmaptool --print "$copy/map" 2>/dev/null | sed -n 's/^fsid //p')
+  rm -rf "$copy"
+  [ "$held" != "$fsid" ] || exec install -o ceph -g ceph -m 600 "$keyring" "$data/keyring"
+  echo "$where of this node holds the store of a mon of another Ceph cluster," \\
+    "${held:-which never had a quorum}; nothing of it was touched. To go on with that" \\
+    "cluster, restore its Secret rook-ceph-mon and its ConfigMap rook-ceph-mon-endpoints;" \\
+    "if it is of no use any more, move the folder away"
+  exit REFUSED
+fi
+map=$(mktemp -d)
+echo "$ROOK_CEPH_MON_INITIAL_MEMBERS" | tr , '\\n' > "$map/names"
+echo "$ROOK_CEPH_MON_HOST" | sed 's/],\\[/]\\n[/g' > "$map/addresses"
+paste -d ' ' "$map/names" "$map/addresses" > "$map/mons"
+if [ "$(wc -l < "$map/names")" = "$(wc -l < "$map/addresses")" ] && grep -q "^$mon \\[" "$map/mons"
+then
+  monmaptool --create --fsid "$fsid" $(sed 's/^/--addv /' "$map/mons") "$map/map"
+  chmod -R a+rX "$map"
+  set -- "$@" --monmap="$map/map"
+fi
+rm -rf "$data/.mkfs"
+install -d -o ceph -g ceph "$data/.mkfs"
+ceph-mon "$@" --mkfs --mon-data="$data/.mkfs"
+for one in "$data"/.mkfs/*; do [ "${one##*/}" = store.db ] || mv -f "$one" "$data"; done
+mv "$data/.mkfs/store.db" "$data"
+rmdir "$data/.mkfs"
+[ ! -e "$map/map" ] || bash -c "$wait" lowest-last "$mon" "$map/map" SECONDS
+""".replace("REFUSED", str(REFUSED)).replace("SECONDS", str(mon_election.SECONDS))
+
+
+def service(cluster: Cluster, mon: str, cluster_ip: str = "") -> Object:
+    """Return the Service whose ClusterIP is the mon's address.
+
+    Pass `cluster_ip` to recreate a lost Service with its old address.
+    """
+    old = [] if cluster.msgr2_only else [_port("tcp-msgr1", MSGR1)]
+    labels = {**kubernetes_cluster.labels(cluster, "mon", mon), "mon_daemon": "true"}
+    name = kubernetes_cluster.deployment_name("mon", mon)
+    return {
+        "apiVersion": "v1",
+        "kind": "Service",
+        "metadata": cluster.metadata(name, labels, controller=False),
+        "spec": {
+            "selector": kubernetes_cluster.selector(cluster, "mon", mon),
+            "ports": [*old, _port("tcp-msgr2", MSGR2)],
+            "publishNotReadyAddresses": True,
+            **({"clusterIP": cluster_ip} if cluster_ip else {}),
+        },
+    }
+
+
+def _port(name: str, number: int) -> Object:
+    return {"name": name, "port": number, "targetPort": number, "protocol": "TCP"}
+
+
+def deployment(
+    cluster: Cluster, daemon: Mapping[str, Any], fsid: str, address: str, node: str
+) -> Object:
+    """Return the Deployment of a mon.
+
+    The mon's store is in a folder on the node, or on the PVC that `daemon["claim"]` names.
+    """
+    mon, claim = str(daemon["id"]), daemon.get("claim") or {}
+    data = f"/var/lib/ceph/mon/ceph-{mon}"
+    inside = {"subPath": "data"} if claim else {}  # the root of a volume may have lost+found
+    mounted = [*kubernetes_pod.mounts(KEYRING), {"name": _DATA, "mountPath": data, **inside}]
+    arguments = _arguments(cluster, mon, fsid, address)
+    home = f"the claim {claim['name']}" if claim else f"{cluster.data_dir}/mon-{mon}"
+    variables = daemon.get("environment") or {}
+    pod = {
+        **kubernetes_scheduling.mon_placement(cluster, variables.get("CEPH_ARGS", "")),
+        **kubernetes_pod.network(cluster),
+        **kubernetes_scheduling.priority(cluster, "mon"),
+        "serviceAccountName": "rook-ceph-default",
+        **({"nodeSelector": {cluster.hostname_label: node}} if claim.get("pinned", True) else {}),
+        "initContainers": [
+            kubernetes_pod.chown_container(
+                cluster, mounted, [data], kubernetes_pod.resources(cluster, "mon")
+            ),
+            {
+                **kubernetes_pod.container(cluster, "init-mon-fs", mounted),
+                "command": ["sh", "-c", _MKFS, "init-mon-fs"],
+                "args": [
+                    *(data, fsid, home, kubernetes_pod.KEYRING, mon, mon_election.LOWEST_LAST),
+                    *arguments,
+                    f"--public-addr={address}",
+                ],
+                "terminationMessagePolicy": "FallbackToLogsOnError",
+                "resources": kubernetes_pod.resources(cluster, "mon"),
+            },
+        ],
+        "containers": [
+            {
+                **kubernetes_pod.container(cluster, "mon", mounted),
+                "env": [
+                    *kubernetes_pod.environment(cluster),
+                    *({"name": name, "value": value} for name, value in variables.items()),
+                ],
+                "command": ["ceph-mon"],
+                "args": [
+                    *arguments,
+                    "--foreground",
+                    *_address_arguments(cluster, daemon, address),
+                    _setuser_match_argument(data),
+                ],
+                "ports": _ports(cluster),
+                "resources": kubernetes_pod.resources(cluster, "mon"),
+                **kubernetes_pod.probes(cluster, "mon", mon),
+            },
+            *kubernetes_pod.log_collector(cluster, "mon", mon, mounted),
+        ],
+        "volumes": [
+            *kubernetes_pod.volumes(cluster, KEYRING),
+            kubernetes_volume_claims.volume(claim["name"], _DATA)
+            if claim
+            else kubernetes_pod.host_path(_DATA, f"{home}/data"),
+        ],
+    }
+    alone = not cluster.section("mon").get("allowMultiplePerNode")
+    return kubernetes_pod.deployment(
+        cluster,
+        "mon",
+        mon,
+        pod=kubernetes_scheduling.with_anti_affinity(cluster, pod, "mon", required=alone),
+        record=str(daemon.get("record") or ""),
+        labels={
+            "mon_cluster": cluster.namespace,
+            "mon_daemon": "true",
+            **({"pvc_name": claim["name"]} if claim else {}),
+        },
+    )
+
+
+def _arguments(cluster: Cluster, mon: str, fsid: str, address: str) -> list[str]:
+    family = ["--ms-bind-ipv4=false", "--ms-bind-ipv6=true"] if ":" in address else []
+    return [
+        f"--fsid={fsid}",
+        f"--keyring={kubernetes_pod.KEYRING}",
+        *kubernetes_pod.arguments(cluster),
+        f"--id={mon}",
+        "--setuser=ceph",
+        "--setgroup=ceph",
+        *(family if not cluster.section("network").get("dualStack") else []),
+    ]
+
+
+def _address_arguments(cluster: Cluster, daemon: Mapping[str, Any], address: str) -> list[str]:
+    """Return the command-line arguments that set the mon's addresses.
+
+    On the host network, the mon has one address. On the pod network, it advertises its
+    Service IP and binds to its pod IP.
+
+    A mon that uses only msgr2 binds to `POD_IP:3300`. In a dual-stack cluster we omit the
+    port, because we know no syntax for it that works with both IPv4 and IPv6.
+    """
+    own = f"--public-addr={address}"
+    if cluster.host_network:
+        return [own]
+    bound = "$(ROOK_POD_IP)"
+    if _is_msgr2_only(cluster, daemon) and not cluster.section("network").get("dualStack"):
+        bound = f"[{bound}]:{MSGR2}" if ":" in address else f"{bound}:{MSGR2}"
+    return [own, f"--public-bind-addr={bound}"]
+
+
+def _is_msgr2_only(cluster: Cluster, daemon: Mapping[str, Any]) -> bool:
+    """Return whether the mon uses only msgr2.
+
+    False if the monmap still has a v1 address for the mon, even if the manifest requires msgr2.
+    """
+    known = str((daemon.get("settings") or {}).get("public_addrv") or "")
+    return cluster.msgr2_only and "v1:" not in known
+
+
+def _setuser_match_argument(data: str) -> str:
+    return f"--setuser-match-path={data}/store.db"
+
+
+def _ports(cluster: Cluster) -> list[Object]:
+    old = [] if cluster.msgr2_only else [("tcp-msgr1", MSGR1)]
+    ports = [*old, ("tcp-msgr2", MSGR2)]
+    return [{"name": name, "containerPort": port, "protocol": "TCP"} for name, port in ports]
+
+
+def quorum_budget(cluster: Cluster, api_version: str, mon_count: int) -> Object | None:
+    """Return the PodDisruptionBudget that protects the mon quorum during node drains.
+
+    Return None if managePodBudgets is off, or if there are fewer than three mons.
+    """
+    managed = cluster.section("disruptionManagement").get("managePodBudgets")
+    if not managed or mon_count <= 2:  # noqa: PLR2004 - two mons can lose none
+        return None
+    return disruption_budget(cluster, api_version, "mon", 2 if mon_count >= _FIVE else 1)
+
+
+def disruption_budget(
+    cluster: Cluster, api_version: str, kind: str, max_unavailable: int
+) -> Object:
+    name = "rook-ceph-osd" if kind == "osd" else f"rook-ceph-{kind}-pdb"
+    labels = {"app": kubernetes_cluster.app(kind), "rook_cluster": cluster.namespace}
+    return {
+        "apiVersion": api_version,
+        "kind": "PodDisruptionBudget",
+        "metadata": cluster.metadata(name),
+        "spec": {
+            "maxUnavailable": max_unavailable,
+            "selector": {"matchLabels": labels if kind != "osd" else {"app": labels["app"]}},
+        },
+    }

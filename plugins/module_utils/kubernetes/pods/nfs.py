@@ -1,0 +1,182 @@
+"""Builds the Deployment, Service and ConfigMap of an NFS server, with Rook's names.
+
+The functions in this file do no I/O.
+"""
+
+from __future__ import annotations
+
+import hashlib
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    nfs_security as kubernetes_nfs_security,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    pod as kubernetes_pod,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    scheduling as kubernetes_scheduling,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.nfs import ganesha_conf
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
+        Cluster,
+    )
+
+    Object = dict[str, Any]
+
+_METRICS_PORT = 9587
+_LONGEST_HOSTNAME = 63
+_NFS_PROGRAM = "100003"
+_CEPH = {"name": "etc-ceph", "mountPath": "/etc/ceph"}
+_KEYRING = {"name": "keyring", "mountPath": "/etc/ceph/keyring-store/", "readOnly": True}
+_CONFIG = {"name": "ganesha-config", "mountPath": "/etc/ganesha"}
+_DBUS = {"name": "run-dbus", "mountPath": "/run/dbus"}
+_RUN = {"name": "run-ganesha", "mountPath": "/run/ganesha"}
+_CEPH_CONF = r"""set -eu
+printf '[global]\nfsid = %s\nmon_host = %s\n\n[%s]\nkeyring = %s\n' \
+  "$1" "$ROOK_CEPH_MON_HOST" "$2" "$3" >/etc/ceph/ceph.conf
+"""
+"""A separate ceph.conf for Ganesha, which does not accept Ceph options as arguments."""
+
+
+def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object:
+    """Return the Deployment of an NFS server.
+
+    The argument `cluster` must come from `Cluster.seen_by(daemon)`. It then has the name and
+    the pod settings of the CephNFS.
+    """
+    server_id, server = str(daemon["id"]), daemon["object"]["server"]
+    network = kubernetes_pod.network(cluster, server.get("host_network"))
+    pod = {
+        **kubernetes_scheduling.with_fast_eviction(kubernetes_scheduling.placement(cluster, "nfs")),
+        **network,
+        **kubernetes_scheduling.priority(cluster, "nfs"),
+        # All servers have the same host name, so that they can share one Kerberos principal.
+        "hostname": f"{cluster.namespace}-{cluster.name}"[:_LONGEST_HOSTNAME].rstrip("-"),
+        "serviceAccountName": "rook-ceph-default",
+        "initContainers": [_ceph_conf_container(cluster, server_id, fsid)],
+        "containers": [_ganesha(cluster, server), _dbus(cluster, server)],
+        "volumes": _volumes(server_id),
+    }
+    pod = kubernetes_nfs_security.added(cluster, pod, server.get("security") or {})
+    read_at_start = f"{_config(daemon)}{server.get('principal') or ''}{server.get('remount', '')}"
+    return kubernetes_pod.deployment(
+        cluster,
+        "nfs",
+        server_id,
+        pod=kubernetes_scheduling.with_anti_affinity(cluster, pod, "nfs", required=False),
+        record=str(daemon.get("record") or ""),
+        pod_annotations={"config-hash": hashlib.sha256(read_at_start.encode()).hexdigest()[:32]},
+    )
+
+
+def _config(daemon: Mapping[str, Any]) -> str:
+    return ganesha_conf.render(str(daemon["id"]), int(daemon["object"]["server"]["port"]))
+
+
+def _volumes(server_id: str) -> list[Object]:
+    names = daemon_types.by_name("nfs")
+    items = [{"key": "config", "path": "ganesha.conf"}]
+    return [
+        *({"name": one["name"], "emptyDir": {}} for one in (_CEPH, _DBUS, _RUN)),
+        {"name": _KEYRING["name"], "secret": {"secretName": names.secret(server_id)}},
+        {
+            "name": _CONFIG["name"],
+            "configMap": {"name": names.deployment(server_id), "items": items},
+        },
+    ]
+
+
+def _ceph_conf_container(cluster: Cluster, server_id: str, fsid: str) -> Object:
+    name, entity = "generate-minimal-ceph-conf", daemon_types.by_name("nfs").entity(server_id)
+    return {
+        **kubernetes_pod.container(cluster, name, [_CEPH]),
+        "command": ["sh", "-c", _CEPH_CONF, name, fsid, entity, kubernetes_pod.KEYRING],
+        "resources": kubernetes_pod.resources(cluster, "nfs"),
+    }
+
+
+def _container(cluster: Cluster, server: Mapping[str, Any], name: str, *mounts: Object) -> Object:
+    """Return a container that uses the NFS server's image. The default is the Ceph image."""
+    usual = kubernetes_pod.container(cluster, name, mounts)
+    policy = "IfNotPresent" if server.get("image") else usual["imagePullPolicy"]
+    return {
+        **usual,
+        "image": server.get("image") or usual["image"],
+        "imagePullPolicy": server.get("image_pull_policy") or policy,
+        "resources": kubernetes_pod.resources(cluster, "nfs"),
+    }
+
+
+def _ganesha(cluster: Cluster, server: Mapping[str, Any]) -> Object:
+    name, port = kubernetes_cluster.container_name("nfs"), int(server["port"])
+    pid = f"{_RUN['mountPath']}/ganesha.pid"
+    return {
+        **_container(cluster, server, name, _CEPH, _KEYRING, _CONFIG, _DBUS, _RUN),
+        "command": ["ganesha.nfsd"],
+        "args": ["-F", "-L", "STDERR", "-p", pid, "-N", str(server["log_level"])],
+        # With host networking, this makes the scheduler avoid nodes where the port is in use.
+        "ports": [{"name": "nfs", "containerPort": port}],
+        "startupProbe": {"tcpSocket": {"port": port}, "periodSeconds": 2, "failureThreshold": 300},
+        **_liveness_probe(cluster, port),
+    }
+
+
+def _liveness_probe(cluster: Cluster, port: int) -> Object:
+    wanted = cluster.section("healthCheck", "livenessProbe").get("nfs") or {}
+    address = "127.0.0.1.{}.{}".format(*divmod(port, 256))  # RPC writes a port as two bytes
+    usual = {
+        "exec": {"command": ["rpcinfo", "-a", address, "-T", "tcp", _NFS_PROGRAM, "4"]},
+        "initialDelaySeconds": 10,
+        "timeoutSeconds": 5,
+        "failureThreshold": 10,
+    }
+    probe = kubernetes_pod.merge_probe(usual, wanted.get("probe") or {})
+    return {} if wanted.get("disabled") else {"livenessProbe": probe}
+
+
+def _dbus(cluster: Cluster, server: Mapping[str, Any]) -> Object:
+    """Return the D-Bus container, which passes admin commands to Ganesha.
+
+    The uid of the D-Bus user differs between images, so we cannot set it in the pod spec.
+    Instead, the container starts as root, and D-Bus switches to that user itself.
+    """
+    return {
+        **_container(cluster, server, "dbus-daemon", _DBUS),
+        "command": ["dbus-daemon"],
+        "args": ["--nofork", "--system", "--nopidfile"],
+    }
+
+
+def supporting_objects(cluster: Cluster, daemon: Mapping[str, Any]) -> list[Object]:
+    """Return the server's Service, and the ConfigMap with its ganesha.conf."""
+    server_id, server = str(daemon["id"]), daemon["object"]["server"]
+    name = kubernetes_cluster.deployment_name("nfs", server_id)
+    labels = kubernetes_cluster.labels(cluster, "nfs", server_id)
+    ports = {"nfs": int(server["port"]), "nfs-metrics": _METRICS_PORT}
+    on_host = kubernetes_pod.network(cluster, server.get("host_network"))
+    service = {
+        "type": "ClusterIP",
+        **({"clusterIP": "None"} if on_host else {}),
+        "selector": kubernetes_cluster.selector(cluster, "nfs", server_id),
+        "ports": [
+            {"name": one, "port": port, "targetPort": port, "protocol": "TCP"}
+            for one, port in ports.items()
+        ],
+    }
+    parts: dict[str, Object] = {
+        "Service": {"spec": service},
+        "ConfigMap": {"data": {"config": _config(daemon)}},
+    }
+    return [
+        {"apiVersion": "v1", "kind": kind, "metadata": cluster.metadata(name, labels), **part}
+        for kind, part in parts.items()
+    ]

@@ -1,0 +1,294 @@
+"""Builds the Deployment, Service and ConfigMap for an object store's RGW gateways, as in Rook.
+
+All gateways of a store are replicas of one Deployment. Kubernetes chooses their nodes, and a
+Service routes to those that are ready.
+
+The functions in this file do no I/O.
+"""
+
+from __future__ import annotations
+
+import mimetypes
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    pod as kubernetes_pod,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    scheduling as kubernetes_scheduling,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
+        Cluster,
+    )
+
+    Object = dict[str, Any]
+
+INSIDE = 8080
+"""The plain HTTP port of a gateway on the pod network.
+
+As in Rook, clients use the port in the manifest, and the Service forwards it to this port.
+"""
+
+CERTIFICATE_AND_KEY = "cert"
+"""The name of a Secret entry that can hold a certificate plus its private key, as in Rook."""
+
+_DATA, _MIME, _TLS = "ceph-daemon-data", "mime-types", "rook-ceph-rgw-cert"
+_CERTIFICATES = "/etc/ceph/private"
+_TLS_KEYS = ("tls.crt", "tls.key")
+_FRONTENDS = "rgw_frontends"
+_BUSY, _BROKEN = "503", "500"
+
+_ASK = """import socket, sys
+port, path, way, *fine = sys.argv[1:]
+asked = socket.create_connection(("localhost", int(port)), 4)
+if way == "https":
+    import ssl
+    asked = ssl._create_unverified_context().wrap_socket(asked)
+asked.sendall(("GET " + path + " HTTP/1.0\\r\\n\\r\\n").encode())
+code = asked.recv(12).decode().split()[1]
+sys.exit(not ("200" <= code < "400" or code in fine))
+"""
+"""The probe script: it sends an HTTP request to the gateway in the same pod.
+
+The arguments are the port, the path and the protocol. Any further arguments are HTTP
+error codes that the probe accepts as success, such as 503 from a busy gateway.
+"""
+
+
+def service_name(store: str) -> str:
+    return f"rook-ceph-rgw-{store}"
+
+
+def mime_types_name(store: str) -> str:
+    return f"{service_name(store)}-mime-types"
+
+
+def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object:
+    """Return the Deployment of an object store's RGW gateways.
+
+    - `cluster`: must come from `Cluster.seen_by(daemon)`, so that it has the name and the pod
+      settings of the CephObjectStore
+    - `daemon`: has the ports, the number of replicas and the certificate, in
+      `daemon["object"]["gateway"]`
+    """
+    gateway = daemon["object"]["gateway"]
+    keyring = daemon_types.by_name("rgw").secret(str(daemon["id"]))
+    data = f"/var/lib/ceph/rgw/ceph-{cluster.name}"
+    mounted = [*kubernetes_pod.mounts(keyring), {"name": _DATA, "mountPath": data}]
+    amounts = kubernetes_pod.resources(cluster, "rgw")
+    network = kubernetes_pod.network(cluster, gateway.get("host_network"))
+    pod = {
+        **kubernetes_scheduling.with_fast_eviction(kubernetes_scheduling.placement(cluster, "rgw")),
+        **network,
+        **kubernetes_scheduling.priority(cluster, "rgw"),
+        "serviceAccountName": "rook-ceph-rgw",
+        "initContainers": [kubernetes_pod.chown_container(cluster, mounted, [data], amounts)],
+        "containers": [_container(cluster, daemon, fsid, mounted)],
+        "volumes": [
+            *kubernetes_pod.volumes(cluster, keyring),
+            {"name": _DATA, "emptyDir": {}},
+            {"name": _MIME, "configMap": {"name": mime_types_name(cluster.name), "optional": True}},
+            *_certificate_volumes(gateway),
+        ],
+    }
+    built = kubernetes_pod.deployment(
+        cluster,
+        "rgw",
+        str(daemon["id"]),
+        # With host networking, two gateways on one node would need the same port.
+        pod=kubernetes_scheduling.with_anti_affinity(cluster, pod, "rgw", required=bool(network)),
+        record=str(daemon.get("record") or ""),
+    )
+    built["spec"]["replicas"] = int(gateway["instances"])
+    rolling = {"maxUnavailable": 1, "maxSurge": 0}
+    built["spec"]["strategy"] = {"type": "RollingUpdate", "rollingUpdate": rolling}
+    return built
+
+
+def _container(
+    cluster: Cluster, daemon: Mapping[str, Any], fsid: str, volume_mounts: list[Object]
+) -> Object:
+    gateway, ports = daemon["object"]["gateway"], _ports(cluster, daemon["object"]["gateway"])
+    settings = {_FRONTENDS: _frontends(gateway, ports), **(daemon.get("settings") or {})}
+    own = [
+        {"name": _MIME, "mountPath": "/etc/ceph/rgw", "readOnly": True},
+        *(
+            [{"name": _TLS, "mountPath": _CERTIFICATES, "readOnly": True}]
+            if _tls_secret_name(gateway)
+            else []
+        ),
+    ]
+    return {
+        **kubernetes_pod.container(cluster, "rgw", [*volume_mounts, *own]),
+        "command": ["radosgw"],
+        "args": [
+            f"--fsid={fsid}",
+            f"--keyring={kubernetes_pod.KEYRING}",
+            # Replicas on one node would write the same file, so all messages go to stderr.
+            *(one for one in kubernetes_pod.arguments(cluster) if "-log-to-file" not in one),
+            "--default-log-to-file=false",
+            "--default-mon-cluster-log-to-file=false",
+            f"--id=rgw.{daemon['id']}",
+            "--setuser=ceph",
+            "--setgroup=ceph",
+            "--foreground",
+            "--rgw-mime-types-file=/etc/ceph/rgw/mime.types",
+            "--host=$(POD_NAME)",
+            *(f"--{name.replace('_', '-')}={value}" for name, value in settings.items()),
+        ],
+        **_host_ports(cluster, gateway, ports),
+        "resources": kubernetes_pod.resources(cluster, "rgw"),
+        **_probes(cluster, gateway, ports),
+    }
+
+
+def _host_ports(cluster: Cluster, gateway: Mapping[str, Any], ports: Mapping[str, int]) -> Object:
+    """Return the container's `ports` field if the gateway uses the host network, else {}.
+
+    With the ports declared, the Kubernetes scheduler avoids port conflicts on the node.
+    """
+    if not kubernetes_pod.network(cluster, gateway.get("host_network")):
+        return {}
+    return {"ports": [{"name": name, "containerPort": port} for name, port in ports.items()]}
+
+
+def _ports(cluster: Cluster, gateway: Mapping[str, Any]) -> dict[str, int]:
+    """Map `http` and `https` to the ports on which the gateway listens in its pod."""
+    plain, secure = int(gateway.get("port") or 0), int(gateway.get("secure_port") or 0)
+    on_host = kubernetes_pod.network(cluster, gateway.get("host_network"))
+    found = {"http": (plain if on_host else INSIDE) if plain else 0}
+    return {name: port for name, port in {**found, "https": secure}.items() if port}
+
+
+def _frontends(gateway: Mapping[str, Any], ports: Mapping[str, int]) -> str:
+    words = ["beast"]
+    if "http" in ports:
+        words.append(f"port={ports['http']}")
+    if "https" in ports:
+        words += [f"ssl_port={ports['https']}", f"ssl_certificate={_CERTIFICATES}/rgw-cert.pem"]
+        if gateway.get("certificate_type") != CERTIFICATE_AND_KEY:
+            words.append(f"ssl_private_key={_CERTIFICATES}/rgw-key.pem")
+    return " ".join(words)
+
+
+def certificate_secret_name(daemon: Mapping[str, Any]) -> str:
+    """Return the name of the gateway's TLS Secret, or "" if the gateway does not use TLS."""
+    return _tls_secret_name((daemon.get("object") or {}).get("gateway") or {})
+
+
+def with_certificate_type(daemon: Mapping[str, Any], secret: Mapping[str, Any] | None) -> Object:
+    """Return a copy of `daemon` with `certificate_type` added to the gateway settings.
+
+    `certificate_type` is `tls.crt` or `cert`. It says under which name the TLS Secret stores
+    the certificate. Raise HostError if the Secret is missing or incomplete.
+    """
+    keys = (secret or {}).get("data") or {}
+    forms = (_TLS_KEYS, (CERTIFICATE_AND_KEY,))
+    found = next((form for form in forms if all(map(keys.get, form))), None)
+    if found is None:
+        state = "lacks certificate or key" if secret else "is not there"
+        raise HostError(
+            f"rgw.{daemon['id']}: the Secret {certificate_secret_name(daemon)} of spec.gateway."
+            f"sslCertificateRef {state}. Make it with `kubectl create secret tls`"
+        )
+    owner = daemon["object"]
+    gateway = {**owner["gateway"], "certificate_type": found[0]}
+    return {**daemon, "object": {**owner, "gateway": gateway}}
+
+
+def _tls_secret_name(gateway: Mapping[str, Any]) -> str:
+    return str(gateway.get("certificate") or "") if gateway.get("secure_port") else ""
+
+
+def _certificate_volumes(gateway: Mapping[str, Any]) -> list[Object]:
+    """Return the volume with the certificate and its key, as one file or as two files."""
+    files = dict(zip(_TLS_KEYS, ("rgw-cert.pem", "rgw-key.pem")))
+    if gateway.get("certificate_type") == CERTIFICATE_AND_KEY:
+        files = {CERTIFICATE_AND_KEY: "rgw-cert.pem"}
+    items = [{"key": key, "path": path} for key, path in files.items()]
+    name = _tls_secret_name(gateway)
+    return [{"name": _TLS, "secret": {"secretName": name, "items": items}}] if name else []
+
+
+def _probes(cluster: Cluster, gateway: Mapping[str, Any], ports: Mapping[str, int]) -> Object:
+    """Return the gateway's startup and readiness probes.
+
+    As in Rook, there is no liveness probe, because it could restart a gateway that is only busy.
+    """
+    path = str(gateway.get("path", "/"))
+    if not path or not ports:
+        return {}
+    way = next(iter(ports))
+    asked = ["python3", "-S", "-c", _ASK, str(ports[way]), path, way, _BUSY]
+    kinds = {
+        "startupProbe": ([], {"periodSeconds": 5, "failureThreshold": 66}),
+        "readinessProbe": ([_BROKEN], {"periodSeconds": 10, "failureThreshold": 3}),
+    }
+    return {
+        name: kubernetes_pod.merge_probe(
+            {"exec": {"command": [*asked, *fine]}, "timeoutSeconds": 5, **defaults},
+            wanted.get("probe") or {},
+        )
+        for name, (fine, defaults) in kinds.items()
+        for wanted in [cluster.section("healthCheck", name).get("rgw") or {}]
+        if not wanted.get("disabled")
+    }
+
+
+def supporting_objects(cluster: Cluster, daemon: Mapping[str, Any]) -> list[Object]:
+    """Return the Service and the MIME types ConfigMap for an object store's gateways."""
+    return [service(cluster, daemon), mime_types(cluster)]
+
+
+def service(cluster: Cluster, daemon: Mapping[str, Any]) -> Object:
+    gateway = daemon["object"]["gateway"]
+    given = gateway.get("service") or {}
+    labels = kubernetes_cluster.labels(cluster, "rgw", str(daemon["id"]))
+    return {
+        "apiVersion": "v1",
+        "kind": "Service",
+        "metadata": cluster.metadata(
+            service_name(cluster.name),
+            {**(given.get("labels") or {}), **labels},
+            given.get("annotations") or {},
+        ),
+        "spec": {
+            "type": "ClusterIP",
+            "selector": kubernetes_cluster.selector(cluster, "rgw", str(daemon["id"])),
+            "ports": list(_service_ports(gateway, _ports(cluster, gateway))),
+        },
+    }
+
+
+def _service_ports(gateway: Mapping[str, Any], ports: Mapping[str, int]) -> Iterator[Object]:
+    outside = {"http": gateway["port"], "https": gateway["secure_port"]}
+    for name, port in ports.items():
+        yield {"name": name, "port": int(outside[name]), "targetPort": port, "protocol": "TCP"}
+
+
+def mime_types(cluster: Cluster) -> Object:
+    """Return the ConfigMap that maps file extensions to MIME types for the gateways.
+
+    As in Rook, it is created once and never updated, so users can edit it.
+    """
+    endings: dict[str, list[str]] = {}
+    for ending, kind in sorted(mimetypes.MimeTypes(filenames=()).types_map[1].items()):
+        endings.setdefault(kind, []).append(ending.lstrip("."))
+    lines = [f"{kind} {' '.join(names)}" for kind, names in sorted(endings.items())]
+    return {
+        "apiVersion": "v1",
+        "kind": "ConfigMap",
+        "metadata": cluster.metadata(mime_types_name(cluster.name)),
+        "data": {"mime.types": "\n".join([*lines, ""])},
+    }

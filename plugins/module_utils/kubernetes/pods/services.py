@@ -1,0 +1,275 @@
+"""Builds the crash collector and the metrics exporter of a node, as in Rook.
+
+The functions in this file do no I/O.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    report as kubernetes_report,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    pod as kubernetes_pod,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    scheduling as kubernetes_scheduling,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
+    adoption as kubernetes_adoption,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
+    drift as kubernetes_drift,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterable, Iterator, Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
+        Cluster,
+    )
+
+    Object = dict[str, Any]
+
+CRASH, EXPORTER = "crash", "exporter"
+NAMES = (CRASH, EXPORTER)
+APPS = {CRASH: "rook-ceph-crashcollector", EXPORTER: "rook-ceph-exporter"}
+USERS = {CRASH: "client.crash", EXPORTER: "client.ceph-exporter"}
+SECTIONS = {CRASH: "crashcollector", EXPORTER: "exporter"}
+"""Maps each service to its key in manifest sections such as `resources` and `labels`."""
+
+PORT, PORT_NAME = 9926, "ceph-exporter-http-metrics"
+_PRIORITY, _PERIOD = 5, 5
+
+
+def deployment(cluster: Cluster, name: str, node: str, record: str = "") -> Object:
+    """Return the Deployment of the crash collector or the metrics exporter on `node`."""
+    section = SECTIONS[name]
+    theirs = kubernetes_cluster.labels_or_annotations(cluster, "labels", section)
+    noted = kubernetes_cluster.labels_or_annotations(cluster, "annotations", section)
+    own = _labels(cluster, name, node)
+    inside = {**noted, **({} if noted else _prometheus_annotations(cluster, name))}
+    keep = {**noted, kubernetes_cluster.RECORD: record}
+    return {
+        "apiVersion": "apps/v1",
+        "kind": "Deployment",
+        "metadata": cluster.metadata(deployment_name(name, node), {**theirs, **own}, keep),
+        "spec": {
+            "replicas": 1,
+            "revisionHistoryLimit": cluster.revisions,
+            "strategy": {"type": "Recreate"},
+            "selector": {"matchLabels": _selector(name, node)},
+            "template": {
+                "metadata": {
+                    "labels": {**theirs, **own},
+                    **({"annotations": inside} if inside else {}),
+                },
+                "spec": _pod(cluster, name, node),
+            },
+        },
+    }
+
+
+def deployment_name(name: str, node: str) -> str:
+    return kubernetes_cluster.object_name(f"{APPS[name]}-{{}}", node)
+
+
+def _selector(name: str, node: str) -> dict[str, str]:
+    label = kubernetes_cluster.object_name("{}", node)
+    return {kubernetes_cluster.HOSTNAME: label, "app": APPS[name], "node_name": label}
+
+
+def _labels(cluster: Cluster, name: str, node: str) -> dict[str, str]:
+    return {
+        **_selector(name, node),
+        **({"crashcollector": "crash"} if name == CRASH else {}),
+        "ceph_daemon_id": name,
+        "rook_cluster": cluster.namespace,
+    }
+
+
+def _prometheus_annotations(cluster: Cluster, name: str) -> dict[str, str]:
+    """Return the annotations for Prometheus. Only the metrics exporter has them."""
+    if name != EXPORTER:
+        return {}
+    return {"prometheus.io/scrape": "true", "prometheus.io/port": str(port(cluster))}
+
+
+def _pod(cluster: Cluster, name: str, node: str) -> Object:
+    keyring = kubernetes_identity.keyring_name(USERS[name])
+    mounted = kubernetes_pod.mounts(keyring)
+    limits = kubernetes_pod.resources(cluster, SECTIONS[name])
+    init = [kubernetes_pod.chown_container(cluster, mounted, [])]
+    if name == CRASH:
+        init.insert(0, _crash_dir_container(cluster, mounted))
+    return {
+        "restartPolicy": "Always",
+        "nodeSelector": {cluster.hostname_label: node},
+        **tolerations(cluster, name),
+        **kubernetes_pod.network(cluster, _host_network_override(cluster, name)),
+        **kubernetes_scheduling.priority(cluster, SECTIONS[name]),
+        "serviceAccountName": "rook-ceph-default",
+        "initContainers": [{**one, "resources": limits} for one in init],
+        "containers": [{**_container(cluster, name, mounted), "resources": limits}],
+        "volumes": kubernetes_pod.volumes(cluster, keyring),
+    }
+
+
+def tolerations(cluster: Cluster, name: str) -> Object:
+    """Return the tolerations for a helper service: its own, plus those of all daemon types.
+
+    The crash collector and the metrics exporter must run on every node that has a Ceph daemon.
+    """
+    placement = cluster.section("placement")
+    kinds = ("all", *daemon_types.TYPES, "arbiter", SECTIONS[name])
+    sets = cluster.section("storage").get("storageClassDeviceSets") or ()
+    found: list[Object] = []
+    for place in (*map(placement.get, kinds), *(one.get("placement") for one in sets)):
+        listed = (place or {}).get("tolerations") or []
+        found += [dict(one) for one in listed if one not in found]
+    return {"tolerations": found} if found else {}
+
+
+def _host_network_override(cluster: Cluster, name: str) -> Any:  # noqa: ANN401 - from the manifest
+    return (
+        cluster.section("monitoring", "exporter").get("hostNetwork") if name == EXPORTER else None
+    )
+
+
+def _crash_dir_container(cluster: Cluster, volume_mounts: list[Object]) -> Object:
+    """Return the init container that creates the folder /var/lib/ceph/crash/posted."""
+    return {
+        **kubernetes_pod.container(cluster, "make-container-crash-dir", volume_mounts),
+        "command": ["mkdir", "-p"],
+        "args": ["/var/lib/ceph/crash/posted"],
+    }
+
+
+def _container(cluster: Cluster, name: str, volume_mounts: list[Object]) -> Object:
+    built = kubernetes_pod.container(cluster, f"ceph-{name}", volume_mounts)
+    # The program drops root privileges itself, because only the image knows the uid of `ceph`.
+    arguments = f"-m $(ROOK_CEPH_MON_HOST) -k {kubernetes_pod.KEYRING}"
+    if name == CRASH:
+        known = [*built["env"], {"name": "CEPH_ARGS", "value": arguments}]
+        return {**built, "env": known, "command": ["ceph-crash"]}
+    arguments = f"-n {USERS[name]} {arguments}"
+    return {
+        **built,
+        "env": [*built["env"], {"name": "CEPH_ARGS", "value": arguments}],
+        "command": ["ceph-exporter"],
+        "args": _options(cluster),
+        "ports": [{"name": "http-metrics", "containerPort": port(cluster), "protocol": "TCP"}],
+    }
+
+
+def _options(cluster: Cluster) -> list[str]:
+    asked = cluster.section("monitoring", "exporter")
+    values = {
+        "--sock-dir": "/run/ceph",
+        "--port": port(cluster),
+        "--prio-limit": _int_option(asked, "perfCountersPrioLimit", _PRIORITY),
+        "--stats-period": _int_option(asked, "statsPeriodSeconds", _PERIOD),
+    }
+    found = [word for pair in values.items() for word in map(str, pair)]
+    network = cluster.section("network")
+    six = network.get("ipFamily") == "IPv6" or bool(network.get("dualStack"))
+    return [*found, "--addrs", "::"] if six else found
+
+
+def _int_option(settings: Mapping[str, Any], name: str, default: int) -> int:
+    value = settings.get(name)
+    return default if value is None else int(value)
+
+
+def port(cluster: Cluster) -> int:
+    return int(cluster.section("monitoring", "exporter").get("port") or PORT)
+
+
+def services(cluster: Cluster, name: str) -> list[Object]:
+    """Return a list with the metrics exporter's Service, or [] for the crash collector."""
+    if name != EXPORTER:
+        return []
+    labels = {"app": APPS[name], "rook_cluster": cluster.namespace}
+    number = port(cluster)
+    return [
+        {
+            "apiVersion": "v1",
+            "kind": "Service",
+            "metadata": cluster.metadata(APPS[name], labels),
+            "spec": {
+                "type": "ClusterIP",
+                "selector": labels,
+                "ports": [
+                    {"name": PORT_NAME, "port": number, "targetPort": number, "protocol": "TCP"}
+                ],
+            },
+        }
+    ]
+
+
+def deployments_by_node(name: str, deployments: Iterable[Mapping[str, Any]]) -> dict[str, str]:
+    """Find the Deployments of one service, such as `crash`. Return {node: Deployment name}.
+
+    Deployments marked `do-not-reconcile` are skipped.
+    """
+    return {
+        node: one["metadata"]["name"]
+        for one in deployments
+        if (one["metadata"].get("labels") or {}).get("app") == APPS[name]
+        and not kubernetes_cluster.has_do_not_reconcile(one)
+        and (node := kubernetes_cluster.pinned_node(one["spec"]["template"]["spec"]))
+    }
+
+
+def report_for_node(
+    cluster: Cluster,
+    node: str,
+    live: Mapping[tuple[str, str], Mapping[str, Any]],
+    keyrings: frozenset[str],
+    programs: Collection[str] | None = None,
+) -> Iterator[Object]:
+    """Report the state of the crash collector and the metrics exporter on `node`.
+
+    `live` has the existing Kubernetes objects by kind and name. `programs` lists the programs in
+    the Ceph image, or is None if they are unknown.
+    """
+    for name in NAMES:
+        made = live.get(("Deployment", deployment_name(name, node)))
+        known = kubernetes_cluster.record(made) and not kubernetes_cluster.has_do_not_reconcile(
+            made
+        )
+        secret = kubernetes_identity.keyring_name(USERS[name])
+        report = kubernetes_report.service_facts(
+            name,
+            made,
+            _drift_messages(cluster, name, node, live) if known else [],
+            installed=programs is None or f"ceph-{name}" in programs,
+            keyring=secret in keyrings,
+        )
+        yield {**report, "lost_secrets": [secret]} if made and secret not in keyrings else report
+
+
+def _drift_messages(
+    cluster: Cluster, name: str, node: str, live: Mapping[tuple[str, str], Mapping[str, Any]]
+) -> list[str]:
+    """Report each missing or outdated Deployment or Service of a crash collector or exporter."""
+    made = live[("Deployment", deployment_name(name, node))]
+    record = made["metadata"]["annotations"][kubernetes_cluster.RECORD]
+    found = []
+    desired = kubernetes_adoption.with_rooks_template(made, deployment(cluster, name, node, record))
+    for wanted in (desired, *services(cluster, name)):
+        kind, own = wanted["kind"], wanted["metadata"]["name"]
+        there = live.get((kind, own))
+        if there is None:
+            found.append(f"{kind} {own}: missing")
+        elif differing := kubernetes_drift.paths_to_update(there, wanted):
+            found.append(f"{kind} {own} differs: {kubernetes_drift.summarize_paths(differing)}")
+    return found

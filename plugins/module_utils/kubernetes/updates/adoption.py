@@ -1,0 +1,150 @@
+"""Adopts Deployments that Rook created, without restarting their pods.
+
+Rook's pods run the same daemons as our pods. So an adopted Deployment keeps Rook's pod
+template until a change requires a new pod. Until then, the user can also return to Rook
+without a restart.
+
+At adoption, we compare Rook's pod settings with the manifest once. After that, we detect
+manifest changes and manual edits in the same way as for our own Deployments.
+
+The functions in this file do no I/O.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    pod as kubernetes_pod,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
+    drift as kubernetes_drift,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
+    renewal as kubernetes_renewal,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    Object = dict[str, Any]
+
+OTHER = "another"
+"""A dummy hash that marks an adopted Deployment as outdated.
+
+An annotation on each Deployment holds a hash of its settings. If Rook's settings differ
+from the manifest, we store this value there. It equals no real hash, so the next run sees
+that the Deployment needs an update.
+"""
+
+_POD = ("hostNetwork", "priorityClassName", "nodeSelector", "topologySpreadConstraints")
+_CONTAINER = ("image", "resources")
+
+
+def is_unmanaged(live: Mapping[str, Any]) -> bool:
+    """Return whether the Deployment lacks the annotation that marks it as managed by us."""
+    notes = live["metadata"].get("annotations") or {}
+    return kubernetes_cluster.RECORD not in notes
+
+
+def build_adopted_deployment(live: Mapping[str, Any], wanted: Object, kind: str) -> Object:
+    """Return the existing Deployment with our annotations and owner. This restarts no pod.
+
+    If its pod settings differ from the desired ones, an annotation marks the Deployment as
+    outdated. A later run then replaces the pods: mons and mgrs one at a time, OSDs when Ceph allows
+    it.
+    """
+    notes = dict(wanted["metadata"]["annotations"])
+    if differences(live, wanted, kind):
+        notes[kubernetes_cluster.SETTINGS] = OTHER
+    else:
+        notes[kubernetes_cluster.ADOPTED_AS] = kubernetes_renewal.pod_hash(wanted)
+    theirs = live["metadata"]
+    metadata = {
+        **theirs,
+        "annotations": {**(theirs.get("annotations") or {}), **notes},
+        "ownerReferences": wanted["metadata"].get("ownerReferences") or [],
+    }
+    metadata.pop("managedFields", None)
+    kept = {key: value for key, value in live.items() if key not in ("metadata", "status")}
+    marked = kubernetes_drift.with_last_applied({**kept, "metadata": {"annotations": notes}})
+    return {
+        **kept,
+        "metadata": {
+            **metadata,
+            "annotations": {**metadata["annotations"], **_last_applied_annotation(marked)},
+        },
+    }
+
+
+def with_rooks_template(live: Mapping[str, Any] | None, wanted: Object) -> Object:
+    """Return the desired Deployment, but keep Rook's pod template if possible.
+
+    Keeping it avoids a restart of the pod. At adoption, we store a hash of the pod template
+    that we would have written. Rook's template is kept while `wanted` still matches this hash.
+    """
+    notes = (live["metadata"].get("annotations") or {}) if live else {}
+    if live and notes.get(kubernetes_cluster.ADOPTED_AS) == kubernetes_renewal.pod_hash(wanted):
+        return _with_adopted_template(live, wanted)
+    return wanted
+
+
+def adopt_node_service(live: Mapping[str, Any] | None, wanted: Object, container: str) -> Object:
+    """Return the desired Deployment of a crash collector or metrics exporter.
+
+    If Rook's pod already has the desired settings, keep Rook's pod template. Tolerations are
+    not compared. They may differ, because Rook copies them only from the Ceph daemons on the
+    pod's node.
+    """
+    if live and is_unmanaged(live) and set(differences(live, wanted, container)) <= {"tolerations"}:
+        return _with_adopted_template(live, wanted)
+    return with_rooks_template(live, wanted)
+
+
+def _with_adopted_template(live: Mapping[str, Any], wanted: Object) -> Object:
+    mark = {kubernetes_cluster.ADOPTED_AS: kubernetes_renewal.pod_hash(wanted)}
+    metadata = {**wanted["metadata"], "annotations": {**wanted["metadata"]["annotations"], **mark}}
+    return kubernetes_renewal.with_previous_template(live, {**wanted, "metadata": metadata})
+
+
+def _last_applied_annotation(deployment: Object) -> Object:
+    name = kubernetes_cluster.APPLIED
+    return {name: deployment["metadata"]["annotations"][name]}
+
+
+def differences(live: Mapping[str, Any], wanted: Object, daemon_type: str) -> list[str]:
+    """List the pod settings that differ between Rook's Deployment and the desired one.
+
+    Settings that Rook adds by itself, such as tolerations, do not count.
+    """
+    held, asked = (one["spec"]["template"]["spec"] for one in (live, wanted))
+    daemons = [_container(one, daemon_type) for one in (held, asked)]
+    affinity = [(one.get("affinity") or {}).get("nodeAffinity") for one in (held, asked)]
+    pairs = {
+        **{name: (held.get(name), asked.get(name)) for name in _POD},
+        **{name: (daemons[0].get(name), daemons[1].get(name)) for name in _CONTAINER},
+        "nodeAffinity": (affinity[0], affinity[1]),
+    }
+    if mounted := kubernetes_pod.mounted_conf_map_name(held):
+        pairs["ceph.conf"] = (mounted, kubernetes_pod.mounted_conf_map_name(asked))
+    missing = [one for one in asked.get("tolerations") or [] if one not in _tolerations(held)]
+    found = [name for name, (one, other) in pairs.items() if _differ(one, other)]
+    return found + (["tolerations"] if missing else [])
+
+
+def _container(spec: Mapping[str, Any], daemon_type: str) -> Mapping[str, Any]:
+    name = kubernetes_cluster.container_name(daemon_type)
+    return next((one for one in spec["containers"] if one["name"] == name), {})
+
+
+def _tolerations(spec: Mapping[str, Any]) -> list[Any]:
+    return spec.get("tolerations") or []
+
+
+def _differ(live: Any, wanted: Any) -> bool:  # noqa: ANN401 - JSON
+    if not live or not wanted:
+        return bool(live) != bool(wanted)
+    return bool(kubernetes_drift.differences({"": live}, {"": wanted}))

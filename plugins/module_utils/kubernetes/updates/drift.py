@@ -1,0 +1,156 @@
+"""Compares existing Kubernetes objects with the desired objects.
+
+Default values that the API server adds are ignored.
+
+The functions in this file do no I/O.
+"""
+
+from __future__ import annotations
+
+import json
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
+    APPLIED,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
+    quantities as kubernetes_quantities,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping, Sequence
+
+    Object = dict[str, Any]
+
+_LISTED = 3
+
+quantity = kubernetes_quantities.quantity
+
+
+def with_last_applied(wanted: Object) -> Object:
+    """Return the object with a copy of itself in the `last-applied` annotation, as in Rook.
+
+    Later runs use the annotation to detect manual edits and fields that are no longer wanted. A
+    Secret is returned unchanged, because the annotation would expose its data.
+    """
+    if wanted["kind"] == "Secret":
+        return wanted
+    metadata = dict(wanted["metadata"])
+    text = json.dumps(_without_cluster_ip(wanted), sort_keys=True, separators=(",", ":"))
+    own = {**(metadata.get("annotations") or {}), APPLIED: text}
+    return {**wanted, "metadata": {**metadata, "annotations": own}}
+
+
+def _without_cluster_ip(wanted: Object) -> Object:
+    """Return the object without `spec.clusterIP`, for the `last-applied` annotation.
+
+    We set clusterIP only when we recreate a lost Service with its old address. Later runs
+    do not set it, and must not treat that as a change.
+    """
+    spec = {key: value for key, value in (wanted.get("spec") or {}).items() if key != "clusterIP"}
+    return {**wanted, "spec": spec} if spec else wanted
+
+
+def last_applied(live: Mapping[str, Any]) -> Object | None:
+    """Parse our `last-applied` annotation. Return None if it is missing or invalid."""
+    text = (live["metadata"].get("annotations") or {}).get(APPLIED)
+    try:
+        found = json.loads(text or "null")
+    except ValueError:
+        return None
+    return found if isinstance(found, dict) else None
+
+
+def edited_paths(live: Mapping[str, Any]) -> list[str]:
+    """List the fields that somebody has changed since we wrote them."""
+    wanted = last_applied(live)
+    if wanted is None:
+        return []
+    body = {key: value for key, value in wanted.items() if key != "metadata"}
+    names = [part for part in ("labels", "annotations") if wanted["metadata"].get(part)]
+    kept = {part: wanted["metadata"][part] for part in names}
+    found = differences(live, {**body, "metadata": kept})
+    return [path for path in found if path != ".spec.selector"]
+
+
+def differences(live: Mapping[str, Any], wanted: Mapping[str, Any]) -> list[str]:
+    """Compare the existing object with the desired object. Return the paths that differ.
+
+    An example of a path is `.spec.replicas`. Only fields of the desired object are compared.
+    """
+    return list(_differences(live, wanted, ""))
+
+
+def paths_to_update(live: Mapping[str, Any], wanted: Object) -> list[str]:
+    """List the paths of the fields that must be updated in the existing object.
+
+    The selector is ignored, because it is immutable. Quantities such as `1Gi` and `1024Mi`
+    count as equal.
+
+    The `last-applied` annotation is listed only if it is the sole difference. That happens
+    when a field was removed from the desired object.
+    """
+    found = differences(live, with_last_applied(wanted))
+    note = f".metadata.annotations.{APPLIED}"
+    before, now = last_applied(live), last_applied(with_last_applied(wanted))
+    if before and kubernetes_quantities.normalize_resources(
+        before
+    ) == kubernetes_quantities.normalize_resources(now):
+        found = [path for path in found if path != note]
+    shown = [path for path in found if path != note and not path.startswith(".spec.selector")]
+    return shown or [path for path in found if path == note]
+
+
+def template_differences(live: Mapping[str, Any], wanted: Mapping[str, Any]) -> list[str]:
+    """List the pod template fields that differ. Updating them restarts the pods."""
+    theirs, ours = (one["spec"]["template"] for one in (live, wanted))
+    return [f"spec.template{path}" for path in _differences(theirs, ours, "")]
+
+
+def describe_missing_or_edited(
+    kind: str, names: Sequence[str], live: Mapping[str, Mapping[str, Any]]
+) -> list[str]:
+    """Check the given Kubernetes objects, and return a message for each missing or edited object.
+
+    `live` maps names to the existing objects.
+    """
+    found = []
+    for name in names:
+        if name not in live:
+            found.append(f"{kind} {name}: missing")
+        elif paths := edited_paths(live[name]):
+            found.append(f"{kind} {name} was edited: {summarize_paths(paths)}")
+    return found
+
+
+def summarize_paths(paths: list[str]) -> str:
+    more = f" and {len(paths) - _LISTED} more" if len(paths) > _LISTED else ""
+    return ", ".join(path.lstrip(".") for path in paths[:_LISTED]) + more
+
+
+def _differences(live: Any, wanted: Any, path: str) -> Iterator[str]:  # noqa: ANN401 - JSON
+    if hasattr(wanted, "items"):
+        held = live if hasattr(live, "items") else {}
+        for key, value in wanted.items():
+            yield from _differences(held.get(key), value, f"{path}.{key}")
+    elif isinstance(wanted, (list, tuple)):
+        yield from _list_differences(live, wanted, path)
+    elif not _is_same_value(live, wanted):
+        yield path
+
+
+def _list_differences(live: Any, wanted: Any, path: str) -> Iterator[str]:  # noqa: ANN401 - JSON
+    held = live or []
+    if len(held) != len(wanted):
+        yield path
+        return
+    for place, (one, other) in enumerate(zip(held, wanted)):
+        yield from _differences(one, other, f"{path}[{place}]")
+
+
+def _is_same_value(live: Any, wanted: Any) -> bool:  # noqa: ANN401 - JSON
+    if live == wanted or (live is None and wanted in ("", False, 0)):
+        return True
+    if wanted is None or live is None:
+        return live in (None, "", False, 0) and not wanted
+    return quantity(live) is not None and quantity(live) == quantity(wanted)

@@ -1,0 +1,170 @@
+"""Decides whether a change to a Deployment justifies restarting its daemon.
+
+A newer operator release may build a different pod template from the same manifest. That alone
+causes no restart. The daemon gets the new template when its pod must be replaced for another
+reason.
+
+The functions in this file do no I/O.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    osd as kubernetes_osd,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    pod as kubernetes_pod,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
+    drift as kubernetes_drift,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
+    quantities as kubernetes_quantities,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
+        Cluster,
+    )
+
+    Object = dict[str, Any]
+
+_TEMPLATE = ".spec.template"
+_TOLD = ("encrypted", "device-class", "device-type", "rook.io/operator-namespace")
+"""Pod labels that only give information to people and to Rook. No selector uses them."""
+
+_BOUND = "--public-bind-addr="
+"""The prefix of the command-line argument that binds a mon to its pod IP.
+
+Some releases add a port to the IP, and others do not. This difference must not restart the
+mon, so we ignore the argument when we compare pods.
+"""
+
+
+def with_compatible_hash(
+    live: Mapping[str, Any], wanted: Object, cluster: Cluster, daemon_type: str
+) -> Object:
+    """Return the desired Deployment, with a settings hash that causes no needless restart.
+
+    An annotation holds a hash of the manifest's pod settings. An earlier operator release may
+    have computed this hash in another way. If no setting has changed, keep the old hash.
+    """
+    metadata = wanted["metadata"]
+    found = kubernetes_pod.settings_hash(cluster, daemon_type, held=_settings_hash(live))
+    notes = {**metadata["annotations"], kubernetes_cluster.SETTINGS: found}
+    return {**wanted, "metadata": {**metadata, "annotations": notes}}
+
+
+def needs_new_pod(live: Mapping[str, Any], wanted: Object) -> bool:
+    """Return whether the daemon needs a new pod.
+
+    It does if the desired pod settings have changed since we last wrote the Deployment. It also
+    does if somebody else edited the pod template.
+    """
+    before = kubernetes_drift.last_applied(live)
+    if before is None or any(
+        path.startswith(_TEMPLATE) for path in kubernetes_drift.edited_paths(live)
+    ):
+        return True
+    if _settings_hash(live) != _settings_hash(wanted):
+        return True
+    one, other = (_restart_relevant_parts(body["spec"]["template"]) for body in (before, wanted))
+    return bool(kubernetes_drift.differences(one, other) + kubernetes_drift.differences(other, one))
+
+
+def with_previous_template(live: Mapping[str, Any], wanted: Object) -> Object:
+    """Return the desired Deployment with the last applied pod template, to avoid a restart."""
+    before = kubernetes_drift.last_applied(live) or live
+    return {**wanted, "spec": {**wanted["spec"], "template": before["spec"]["template"]}}
+
+
+def pod_hash(wanted: Mapping[str, Any]) -> str:
+    """Return a hash of a Deployment. The hash changes only when the daemon needs a new pod."""
+    parts = _restart_relevant_parts(wanted["spec"]["template"])
+    hashed = [_settings_hash(wanted), kubernetes_quantities.normalize_resources(parts)]
+    return hashlib.sha256(json.dumps(hashed, sort_keys=True).encode()).hexdigest()[:16]
+
+
+def _settings_hash(deployment: Mapping[str, Any]) -> str:
+    notes = deployment["metadata"].get("annotations") or {}
+    return str(notes.get(kubernetes_cluster.SETTINGS) or "")
+
+
+def _restart_relevant_parts(template: Mapping[str, Any]) -> Object:
+    """Return the parts of a pod template that decide whether the daemon must restart.
+
+    Those parts come from the manifest and the gathered facts. Parts that depend on the operator
+    release are left out.
+    """
+    metadata, pod = template.get("metadata") or {}, template["spec"]
+    labels = metadata.get("labels") or {}
+    return {
+        "labels": {key: value for key, value in labels.items() if key not in _TOLD},
+        "annotations": metadata.get("annotations") or {},
+        "spec": {
+            **pod,
+            "volumes": _without_admin_keyring(pod.get("volumes")),
+            "initContainers": [
+                {**_container(one), "resources": {}} for one in pod.get("initContainers") or []
+            ],
+            "containers": [_container(one) for one in pod["containers"]],
+        },
+    }
+
+
+def _container(container: Mapping[str, Any]) -> Object:
+    listed = container.get("env") or []
+    arguments = container.get("args") or []
+    # An earlier operator release called ceph-bluestore-tool directly, with the same arguments.
+    grows = container["name"] == kubernetes_osd.GROWTH
+    return {
+        **_mask_scripts(container),
+        **({"command": [kubernetes_osd.GROWTH_TOOL]} if grows else {}),
+        "volumeMounts": _without_admin_keyring(container.get("volumeMounts")),
+        "env": [one for one in listed if not _is_rook_only_variable(one)],
+        "args": [_mask_scripts(one) for one in arguments if not one.startswith(_BOUND)],
+    }
+
+
+def _without_admin_keyring(
+    volumes_or_mounts: Sequence[Mapping[str, Any]] | None,
+) -> list[Mapping[str, Any]]:
+    """Return a pod's volumes or mounts without the admin keyring, for comparing pods.
+
+    New OSD pods use this keyring to fetch a rotated key from Ceph. Older OSD pods lack the
+    keyring, and that difference alone must not restart them.
+    """
+    return [
+        one for one in volumes_or_mounts or () if one["name"] != kubernetes_identity.ADMIN_KEYRING
+    ]
+
+
+def _is_rook_only_variable(variable: Mapping[str, Any]) -> bool:
+    """Return whether this is a ROOK_* environment variable with a literal value.
+
+    Only Rook reads such a variable. The daemon gets the same information from its arguments.
+    """
+    return str(variable["name"]).startswith("ROOK_") and not variable.get("valueFrom")
+
+
+def _mask_scripts(value: Any) -> Any:  # noqa: ANN401 - JSON
+    """Replace each multi-line string with a placeholder, so that comparisons ignore scripts."""
+    if isinstance(value, str):
+        return "(a program)" if "\n" in value else value
+    if hasattr(value, "items"):
+        return {key: _mask_scripts(one) for key, one in value.items()}
+    if isinstance(value, (list, tuple)):
+        return [_mask_scripts(one) for one in value]
+    return value

@@ -1,0 +1,144 @@
+"""Builds the Job that creates an OSD on the PVCs of a device set.
+
+The Job has the same name and labels as in Rook. Kubernetes chooses the node. The pod sees only
+the volumes of these PVCs. The pod is privileged only if it must encrypt the volumes.
+
+The functions in this file do no I/O.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    osd as kubernetes_osd,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    pod as kubernetes_pod,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    scheduling as kubernetes_scheduling,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
+    osd_encryption as kubernetes_osd_encryption,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
+    osd_on_claims as kubernetes_osd_on_claims,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
+    volume_claims as kubernetes_volume_claims,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
+        Cluster,
+    )
+
+    Object = dict[str, Any]
+
+APP = "rook-ceph-osd-prepare"
+RETRY_SECONDS = 300
+"""Kubernetes deletes a finished Job after this time. A failed Job is then created again."""
+
+_NAME_LIMIT = 53
+_KEY = "prepareosd"
+
+
+def name(claim: str) -> str:
+    return kubernetes_cluster.object_name(f"{APP}-{{}}", claim, _NAME_LIMIT)
+
+
+def job(
+    cluster: Cluster, order: Mapping[str, Any], claim: Mapping[str, Any], fsid: str, program: str
+) -> Object:
+    """Return the Job that creates an OSD on the given data PVC.
+
+    The PVC owns the Job. The uid of the PVC becomes the uuid of the OSD.
+    """
+    data, uid = claim["metadata"]["name"], claim["metadata"]["uid"]
+    labels = {
+        **kubernetes_cluster.labels_or_annotations(cluster, "labels", _KEY),
+        "app": APP,
+        "rook_cluster": cluster.namespace,
+        kubernetes_volume_claims.OF_OSD: data,
+        kubernetes_volume_claims.SET: order["device_set"],
+    }
+    notes = kubernetes_cluster.labels_or_annotations(cluster, "annotations", _KEY)
+    own = {kubernetes_cluster.RECORD: order["record"]}
+    own |= kubernetes_osd_encryption.annotation(order)
+    metadata = cluster.metadata(name(data), labels, own)
+    osd = [f"--fsid={fsid}", f"--uuid={uid}", f"--device-class={order['device_class']}"]
+    pod = _pod(cluster, order, program, osd)
+    if order.get("key_store"):
+        pod = _with_encryption(cluster, pod, order, program, osd)
+    return {
+        "apiVersion": "batch/v1",
+        "kind": "Job",
+        "metadata": {**metadata, "ownerReferences": [kubernetes_volume_claims.as_owner(claim)]},
+        "spec": {
+            "backoffLimit": 0,
+            "ttlSecondsAfterFinished": RETRY_SECONDS,
+            "template": {"metadata": {"labels": labels, "annotations": notes}, "spec": pod},
+        },
+    }
+
+
+def _pod(cluster: Cluster, order: Mapping[str, Any], program: str, osd: list[str]) -> Object:
+    admin, claims = kubernetes_identity.ADMIN_KEYRING, order["volumes"]
+    conf = [kubernetes_pod.mounts()[0], kubernetes_osd.admin_mount()]
+    container = {
+        **kubernetes_pod.container(cluster, "provision", conf),
+        "envFrom": [kubernetes_osd.ENVIRONMENT],
+        "command": ["python3", "-c", program],
+        "args": [*osd, *(f"--{role}=/{claim}" for role, claim in sorted(claims.items()))],
+        "volumeDevices": kubernetes_volume_claims.devices(claims),
+        "resources": kubernetes_pod.resources(cluster, _KEY) or order["resources"],
+        "terminationMessagePolicy": "FallbackToLogsOnError",
+    }
+    return {
+        **order["scheduling"],
+        **kubernetes_pod.network(cluster),
+        **kubernetes_scheduling.priority(cluster, _KEY),
+        "restartPolicy": "Never",
+        "serviceAccountName": "rook-ceph-osd",
+        "containers": [container],
+        "volumes": [
+            kubernetes_pod.volumes(cluster)[0],
+            {"name": admin, "secret": {"secretName": admin}},
+            *map(kubernetes_volume_claims.volume, sorted(claims.values())),
+        ],
+    }
+
+
+def _with_encryption(
+    cluster: Cluster, pod: Object, order: Mapping[str, Any], program: str, osd: list[str]
+) -> Object:
+    """Return the Job's pod spec, changed so that it creates an encrypted OSD.
+
+    Encryption needs a privileged container. But `volumeDevices` does not always work in a
+    privileged container. So an init container copies the device nodes into a shared folder.
+    """
+    (plain,), folder = pod["containers"], {"name": "bridge", "mountPath": "/mnt"}
+    mapper = kubernetes_osd_on_claims.device_mapper(cluster, order, folder)
+    own = kubernetes_osd_encryption.container(cluster, "prepare", order, folder, program)
+    container = {
+        **own,
+        **{field: plain[field] for field in ("name", "envFrom", "resources")},
+        "args": [*osd, *own["args"]],
+        "volumeMounts": [*plain["volumeMounts"], *own["volumeMounts"]],
+    }
+    nodes = {"name": folder["name"], "emptyDir": {"medium": "Memory"}}
+    return {
+        **pod,
+        "initContainers": [{**mapper, "volumeMounts": [folder], "resources": plain["resources"]}],
+        "containers": [container],
+        "volumes": [*pod["volumes"], nodes, kubernetes_osd_encryption.account_volume()],
+    }

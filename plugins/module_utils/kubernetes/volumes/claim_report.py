@@ -1,0 +1,232 @@
+"""Reports the PVCs of OSDs and mons, with their sizes, their OSDs and their prepare Jobs."""
+
+from __future__ import annotations
+
+import json
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    daemons as kubernetes_daemons,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    mon as kubernetes_mon,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
+    quantities as kubernetes_quantities,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
+    claim_job as kubernetes_claim_job,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
+    key_rotation as kubernetes_key_rotation,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
+    osd_encryption as kubernetes_osd_encryption,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
+    osd_on_claims as kubernetes_osd_on_claims,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
+    volume_claims as kubernetes_volume_claims,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping, Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.api import Api
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
+        Cluster,
+    )
+
+    Object = Mapping[str, Any]
+
+_LOCATION = "--crush-location="
+_LONGEST = 500
+
+
+def are_used(cluster: Cluster, deployments: Sequence[Object], pods: Sequence[Object] = ()) -> bool:
+    """Return whether the cluster may have PVCs. If not, the caller can skip listing PVCs."""
+    confirmed = cluster.deleting and cluster.section("cleanupPolicy").get("confirmation")
+    return bool(
+        confirmed
+        or cluster.section("storage").get("storageClassDeviceSets")
+        or kubernetes_volume_claims.are_wanted_for_mons(cluster)
+        or any(map(kubernetes_daemons.claim_of, deployments))
+        or any(kubernetes_volume_claims.OF_OSD in pod["metadata"]["labels"] for pod in pods)
+    )
+
+
+def report(api: Api, snapshot: kubernetes_daemons.Known) -> list[dict[str, Any]]:
+    claims = [one for one in api.list(kubernetes_volume_claims.KIND) if _owner(one)]
+    roles = {one["metadata"]["name"]: kubernetes_volume_claims.role_of(one) for one in claims}
+    jobs = {
+        one["metadata"]["name"]: one for one in api.list("Job", kubernetes_volume_claims.OF_OSD)
+    }
+    osds = {
+        kubernetes_daemons.claim_of(one): _osd_of_deployment(one, roles)
+        for one in snapshot.daemons
+        if kubernetes_daemons.kind_of(one) == "osd" and kubernetes_daemons.claim_of(one)
+    }
+    rotations = {
+        one["metadata"]["labels"][kubernetes_volume_claims.OF_OSD]: one
+        for one in api.list(kubernetes_cluster.CRON_JOB, kubernetes_volume_claims.OF_OSD)
+    }
+    return [
+        {
+            **_claim(one),
+            "osd": osds.get(name) or _parse(_notes(one).get(kubernetes_volume_claims.OSD)) or None,
+            "rotation": kubernetes_key_rotation.report(rotations[name], list(jobs.values()))
+            if name in rotations
+            else None,
+            "job": _job(job, snapshot, roles) if job else None,
+        }
+        for one in claims
+        for name in [one["metadata"]["name"]]
+        for job in [jobs.get(kubernetes_claim_job.name(name))]
+    ]
+
+
+def _owner(claim: Object) -> dict[str, Any]:
+    """Return the device set or the mon that a PVC belongs to, or {} for any other PVC."""
+    labels = claim["metadata"].get("labels") or {}
+    index = str(labels.get(kubernetes_volume_claims.INDEX))
+    if labels.get(kubernetes_volume_claims.SET) and index.isdecimal():
+        return {"device_set": labels[kubernetes_volume_claims.SET], "index": int(index)}
+    is_of_mon = labels.get("app") == kubernetes_cluster.app("mon") and labels.get("mon")
+    return {"mon": labels["mon"]} if is_of_mon else {}
+
+
+def _claim(claim: Object) -> dict[str, Any]:
+    metadata, status = claim["metadata"], claim.get("status") or {}
+    template = _notes(claim).get(kubernetes_volume_claims.TEMPLATE)
+    unbound = kubernetes_volume_claims.is_unbound(claim)
+    return {
+        **_owner(claim),
+        "name": metadata["name"],
+        "uid": metadata["uid"],
+        "role": kubernetes_volume_claims.role_of(claim),
+        "requested": _bytes((claim["spec"].get("resources") or {}).get("requests")),
+        "capacity": _bytes(status.get("capacity")),
+        "storage_class": claim["spec"].get("storageClassName") or "",
+        "volume": claim["spec"].get("volumeName") or "",
+        "template": _parse(template) if template and unbound else None,
+        "deleting": "deletionTimestamp" in metadata,
+        "fsid": _notes(claim).get(kubernetes_volume_claims.FSID, ""),
+    }
+
+
+def _notes(live: Object) -> Mapping[str, str]:
+    return live["metadata"].get("annotations") or {}
+
+
+def _bytes(amounts: Object | None) -> int:
+    return int(kubernetes_quantities.quantity((amounts or {}).get("storage")) or 0)
+
+
+def _parse(text: str | None) -> dict[str, Any]:
+    try:
+        found = json.loads(text or "{}")
+    except ValueError:
+        return {}
+    return found if isinstance(found, dict) else {}
+
+
+def _volumes(pod: Object, roles: Mapping[str, str]) -> dict[str, str]:
+    return {roles.get(one, "lost"): one for one in kubernetes_volume_claims.mounted_by(pod)}
+
+
+def _osd_of_deployment(deployment: Object, roles: Mapping[str, str]) -> dict[str, Any]:
+    pod, labels = deployment["spec"]["template"]["spec"], deployment["metadata"]["labels"]
+    variables, notes = kubernetes_daemons.environment_of(deployment), _notes(deployment)
+    words = (one for one in pod["containers"][0].get("args") or () if one.startswith(_LOCATION))
+    encrypted = labels.get("encrypted") == "true" or "-dmcrypt" in variables.get(
+        "ROOK_BLOCK_PATH", ""
+    )
+    key_store = _parse(notes.get(kubernetes_osd_encryption.KEY_STORE))
+    return {
+        "id": int(kubernetes_daemons.id_of(deployment)),
+        "uuid": variables.get("ROOK_OSD_UUID", ""),
+        "node": kubernetes_cluster.pinned_node(pod) or notes.get(kubernetes_cluster.HOST, ""),
+        "portable": labels.get("portable") == "true",
+        "location": next(words, "")[len(_LOCATION) :],
+        "affinity": variables.get("ROOK_TOPOLOGY_AFFINITY", ""),
+        "volumes": _volumes(pod, roles),
+        "plain": variables.get("ROOK_CV_MODE") == "raw" and (not encrypted or bool(key_store)),
+        "key_store": key_store,
+        "settings": _parse(notes.get(kubernetes_osd_on_claims.SETTINGS)),
+    }
+
+
+def _job(job: Object, snapshot: kubernetes_daemons.Known, roles: Mapping[str, str]) -> Object:
+    uid = job["metadata"]["uid"]
+    pods = (one for one in snapshot.pods if _is_owned_by(one, uid))
+    pod: Object = next(pods, {})
+    node = (pod.get("spec") or {}).get("nodeName") or ""
+    return {
+        "name": job["metadata"]["name"],
+        "record": kubernetes_cluster.record(job),
+        "seconds": snapshot.now
+        - kubernetes_cluster.parse_timestamp(job["metadata"].get("creationTimestamp")),
+        "node": snapshot.hostnames.get(node, node),
+        "key_store": _parse(_notes(job).get(kubernetes_osd_encryption.KEY_STORE)),
+        "volumes": _volumes(job["spec"]["template"]["spec"], roles),
+        **_progress(job, pod.get("status") or {}),
+    }
+
+
+def _is_owned_by(pod: Object, uid: str) -> bool:
+    return any(one.get("uid") == uid for one in pod["metadata"].get("ownerReferences") or ())
+
+
+def _progress(job: Object, status: Object) -> Object:
+    state = (status.get("containerStatuses") or [{}])[0].get("state") or {}
+    if ended := state.get("terminated"):
+        return _result(ended)
+    if state.get("running"):
+        return {"state": "running"}
+    if any((job.get("status") or {}).get(one) for one in ("failed", "succeeded")):
+        return {"state": "failed", "message": "its pod is gone"}
+    return {"state": "waiting", "message": next(_obstacles(status, state), "it has no pod")}
+
+
+def _result(ended: Object) -> Object:
+    said = str(ended.get("message") or "").strip()
+    osd = _parse(said)
+    if ended.get("exitCode") == 0 and "id" in osd and "uuid" in osd:
+        return {"state": "done", "osd_id": osd["id"], "osd_uuid": osd["uuid"]}
+    state = "refused" if ended.get("exitCode") == kubernetes_mon.REFUSED else "failed"
+    return {"state": state, "message": said[-_LONGEST:] or str(ended.get("reason") or "")}
+
+
+def _obstacles(status: Object, state: Object) -> Iterator[str]:
+    for one in status.get("conditions") or ():
+        if one["type"] == "PodScheduled" and one["status"] == "False":
+            yield str(one.get("message") or one.get("reason"))[:_LONGEST]
+    if state.get("waiting"):
+        yield str(state["waiting"].get("reason"))
+    if status:
+        yield "its pod waits for a node or a volume"
+
+
+def free_classes(api: Api, hostname_label: str) -> dict[str, list[str]]:
+    """Map each node to the storage classes of its free local PersistentVolumes.
+
+    Only volumes that a mon can use are counted.
+    """
+    found: dict[str, list[str]] = {}
+    for one in api.list("PersistentVolume"):
+        spec = one["spec"]
+        if (one.get("status") or {}).get("phase") == "Available" and spec["volumeMode"] != "Block":
+            for node in _nodes_of_volume(spec, hostname_label):
+                found.setdefault(node, []).append(spec.get("storageClassName") or "")
+    return found
+
+
+def _nodes_of_volume(spec: Object, label: str) -> Iterator[str]:
+    terms = ((spec.get("nodeAffinity") or {}).get("required") or {}).get("nodeSelectorTerms")
+    for one in (one for term in terms or () for one in term.get("matchExpressions") or ()):
+        if one["key"] in (label, kubernetes_cluster.HOSTNAME) and one["operator"] == "In":
+            yield from one["values"]

@@ -1,0 +1,121 @@
+"""Builds the CronJob that rotates the key of an encrypted OSD, with Rook's name and labels.
+
+The functions in this file do no I/O.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    pod as kubernetes_pod,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    scheduling as kubernetes_scheduling,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
+    osd_encryption as kubernetes_osd_encryption,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
+    volume_claims as kubernetes_volume_claims,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
+        Cluster,
+    )
+
+    Object = dict[str, Any]
+
+APP = "rook-ceph-osd-key-rotation"
+_KEY = "keyrotation"
+_ATTEMPTS = 3
+_LONGEST_SECONDS = 3600
+"""The time limit of a Job that rotates an OSD's encryption key.
+
+If the OSD is down, the Job could wait forever, and the next Job could never start.
+"""
+
+
+def cron_job(
+    cluster: Cluster, order: Mapping[str, Any], claim: Mapping[str, Any], version: str, program: str
+) -> Object:
+    """Return the key rotation CronJob for the OSD on a data PVC. The PVC owns the CronJob."""
+    labels = {
+        **kubernetes_cluster.labels_or_annotations(cluster, "labels", _KEY),
+        "app": APP,
+        "rook_cluster": cluster.namespace,
+        kubernetes_volume_claims.OF_OSD: claim["metadata"]["name"],
+    }
+    notes = kubernetes_cluster.labels_or_annotations(cluster, "annotations", _KEY)
+    record = {kubernetes_cluster.RECORD: order["record"]}
+    metadata = cluster.metadata(f"{APP}-{order['id']}", labels, record)
+    pod = {
+        "metadata": {"labels": labels, "annotations": notes},
+        "spec": _pod(cluster, order, program),
+    }
+    limits = {"backoffLimit": _ATTEMPTS - 1, "activeDeadlineSeconds": _LONGEST_SECONDS}
+    return {
+        "apiVersion": version,
+        "kind": kubernetes_cluster.CRON_JOB,
+        "metadata": {**metadata, "ownerReferences": [kubernetes_volume_claims.as_owner(claim)]},
+        "spec": {
+            "schedule": order["schedule"],
+            "concurrencyPolicy": "Forbid",
+            "successfulJobsHistoryLimit": 1,
+            "jobTemplate": {"metadata": {"labels": labels}, "spec": {**limits, "template": pod}},
+        },
+    }
+
+
+def _pod(cluster: Cluster, order: Mapping[str, Any], program: str) -> Object:
+    """Return the pod spec of the key rotation Job.
+
+    The pod runs on the same node as the OSD. It uses the device nodes in the OSD's folder.
+    """
+    data = order["volumes"]["data"]
+    folder = {"name": "bridge", "mountPath": "/var/lib/ceph/osd"}
+    on_node = f"{cluster.namespace_dir}/{data}/ceph-{order['id']}"
+    osd = {"matchLabels": kubernetes_cluster.selector(cluster, "osd", str(order["id"]))}
+    beside = [{"labelSelector": osd, "topologyKey": cluster.hostname_label}]
+    container = kubernetes_osd_encryption.container(cluster, "rotate", order, folder, program)
+    return {
+        **kubernetes_pod.network(cluster),
+        **kubernetes_scheduling.priority(cluster, "osd"),
+        "affinity": {"podAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": beside}},
+        "tolerations": order["tolerations"],
+        "restartPolicy": "Never",
+        "serviceAccountName": "rook-ceph-osd",
+        "containers": [{**container, "resources": kubernetes_osd_encryption.FOR_PROGRAM}],
+        "volumes": [
+            kubernetes_pod.host_path(folder["name"], on_node, "Directory"),
+            kubernetes_osd_encryption.account_volume(),
+        ],
+    }
+
+
+def report(live: Mapping[str, Any], jobs: Sequence[Mapping[str, Any]]) -> Object:
+    """Report the state of a key rotation CronJob.
+
+    If the most recent finished Job has failed, the field `failed_job` has that Job's name.
+    """
+    claim = live["metadata"]["labels"][kubernetes_volume_claims.OF_OSD]
+    ends = [
+        (job["metadata"]["creationTimestamp"], one["type"], job["metadata"]["name"])
+        for job in jobs
+        if {"app": APP, kubernetes_volume_claims.OF_OSD: claim}.items()
+        <= job["metadata"]["labels"].items()
+        for one in (job.get("status") or {}).get("conditions") or ()
+        if one["type"] in ("Complete", "Failed") and one["status"] == "True"
+    ]
+    _, end, name = max(ends, default=("", "", ""))
+    return {
+        "name": live["metadata"]["name"],
+        "record": kubernetes_cluster.record(live),
+        "failed_job": name if end == "Failed" else "",
+    }

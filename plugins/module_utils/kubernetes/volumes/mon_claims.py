@@ -1,0 +1,103 @@
+"""Decides whether a mon keeps its store on a PVC, and builds the PVC for a new mon."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    letters,
+    managed_file,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
+    volume_claims as kubernetes_volume_claims,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.api import Api
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
+        Cluster,
+    )
+
+    Object = dict[str, Any]
+
+_PROVISIONER = "volume.beta.kubernetes.io/storage-provisioner"
+
+
+def with_store(
+    api: Api, cluster: Cluster, daemon: Mapping[str, Any], node: str
+) -> tuple[Object, Object | None]:
+    """Decide whether a mon stores its data on a PVC. Return two values.
+
+    - a copy of `daemon`, with the extra field `claim` if the mon uses a PVC
+    - the PVC to create, or None
+
+    A mon keeps the store that its Deployment or its PVC shows. Any other follows the template.
+    A mon that Rook created on a PVC stays free to move between nodes.
+    """
+    mon = str(daemon["id"])
+    name = kubernetes_cluster.deployment_name("mon", mon)
+    live = api.get("Deployment", name)
+    pod = live["spec"]["template"]["spec"] if live else {}
+    if live and not kubernetes_volume_claims.mounted_by(pod):
+        return dict(daemon), None
+    claim = api.get(kubernetes_volume_claims.KIND, name)
+    template = None if claim else _template(api, cluster, node)
+    if not claim and (live or template is not None):
+        _require_other_mon(api, mon)
+    if not claim and template is None:
+        return dict(daemon), None
+    if claim and "deletionTimestamp" in claim["metadata"]:
+        daemon = {**daemon, "restart": False}  # the claim would go with the pod
+    pinned = not live or bool(kubernetes_cluster.pinned_node(pod))
+    new = None if template is None else kubernetes_volume_claims.for_mon(cluster, mon, template)
+    return {**daemon, "claim": {"name": name, "pinned": pinned}}, new
+
+
+def _require_other_mon(api: Api, mon: str) -> None:
+    """Refuse an empty store for a mon that was in quorum, if no other mon could fill it."""
+    stored = api.get("ConfigMap", kubernetes_identity.ENDPOINTS) or {}
+    if letters.place(mon) > kubernetes_identity.parse_mon_map(stored.get("data")).highest:
+        return
+    name = kubernetes_cluster.deployment_name("mon", mon)
+    mons = api.list("Deployment", f"app={kubernetes_cluster.app('mon')}")
+    others = (other for other in mons if other["metadata"]["name"] != name)
+    if not any((other.get("status") or {}).get("availableReplicas") for other in others):
+        raise managed_file.HostError(
+            f"mon.{mon} has no claim {name}, and no other mon runs from which it could copy "
+            "the data; bind its volume to a claim of that name again"
+        )
+
+
+def why_no_volume(api: Api, name: str) -> str:
+    """Describe a mon's PVC if it has no volume, and no provisioner was asked for one."""
+    claim = api.get(kubernetes_volume_claims.KIND, name)
+    if claim is None or not kubernetes_volume_claims.is_unbound(claim):
+        return ""
+    if _PROVISIONER in (claim["metadata"].get("annotations") or {}):
+        return ""
+    spec = claim["spec"]
+    return (
+        f"no volume is bound to the claim {name} ({spec['resources']['requests']['storage']} from "
+        f"the storage class {spec.get('storageClassName') or '(none)'}). Check that the class "
+        "exists and has such a volume for this node, or correct the template"
+    )
+
+
+def _template(api: Api, cluster: Cluster, node: str) -> Object | None:
+    if not kubernetes_volume_claims.are_wanted_for_mons(cluster):
+        return None
+    label, templates = kubernetes_volume_claims.mon_zones(cluster)
+    nodes = api.node_labels().values() if templates else ()
+    zone = next(
+        (one.get(label, "") for one in nodes if one.get(cluster.hostname_label) == node), ""
+    )
+    found: Object | None = templates.get(zone, cluster.section("mon").get("volumeClaimTemplate"))
+    return found

@@ -1,0 +1,163 @@
+"""Builds the Deployment of an OSD on PVCs, as in Rook.
+
+The code starts with the Deployment of an OSD on a local disk, and adapts it.
+
+The functions in this file do no I/O.
+"""
+
+from __future__ import annotations
+
+import json
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    osd as kubernetes_osd,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    pod as kubernetes_pod,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
+    osd_encryption as kubernetes_osd_encryption,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
+    volume_claims as kubernetes_volume_claims,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
+        Cluster,
+    )
+
+    Object = dict[str, Any]
+
+SETTINGS = f"{kubernetes_cluster.GROUP}/device-set"
+"""This annotation stores the settings of the OSD's device set.
+
+So the settings are still known after the device set is removed from the manifest.
+"""
+
+_FILES = {"data": "block", "metadata": "block.db", "wal": "block.wal"}
+_COPY = """set -eu
+while [ $# != 0 ]; do cp --archive --remove-destination --verbose "$1" "$2"; shift 2; done
+"""
+_OF_DISKS = ("devices", "run-udev", "activate-osd")
+_PLACEMENT = ("affinity", "tolerations", "topologySpreadConstraints")
+
+
+def deployment(
+    cluster: Cluster, daemon: Mapping[str, Any], fsid: str, programs: Mapping[str, str]
+) -> Object:
+    """Return the Deployment of an OSD on PVCs. `daemon["claim"]` describes the PVCs."""
+    claim = daemon["claim"]
+    data = claim["volumes"]["data"]
+    told = {
+        **daemon,
+        "path": f"/mnt/{data}",
+        "encrypted": bool(claim.get("key_store")),
+        "crush_location": claim["location"],
+        "restart_on": claim["restart_on"],
+        **({"conf_map": kubernetes_pod.CONF_MAP} if claim["portable"] else {}),
+    }
+    node = data if claim["portable"] else claim["node"]
+    built = kubernetes_osd.deployment(cluster, told, fsid, node, programs)
+    template = built["spec"]["template"]
+    template["spec"] = _pod(cluster, template["spec"], claim, str(daemon["id"]))
+    if claim.get("key_store"):
+        program = programs[kubernetes_osd_encryption.PROGRAM]
+        template["spec"] = _with_encryption(cluster, template["spec"], claim, program)
+    for metadata in (built["metadata"], template["metadata"]):
+        metadata["labels"].update(_labels(claim))
+    built["metadata"]["annotations"].update(
+        {
+            SETTINGS: json.dumps(claim["settings"], sort_keys=True),
+            kubernetes_cluster.HOST: claim["node"],
+            **kubernetes_osd_encryption.annotation(claim),
+        }
+    )
+    return built
+
+
+def _labels(claim: Mapping[str, Any]) -> dict[str, str]:
+    return {
+        kubernetes_volume_claims.OF_OSD: claim["volumes"]["data"],
+        kubernetes_volume_claims.SET: claim["device_set"],
+        "portable": "true" if claim["portable"] else "false",
+    }
+
+
+def _pod(cluster: Cluster, pod: Object, claim: Mapping[str, Any], osd: str) -> Object:
+    data, folder = claim["volumes"]["data"], f"/var/lib/ceph/osd/ceph-{osd}"
+    bridge = {"name": f"{data}-bridge", "mountPath": folder, "subPath": f"ceph-{osd}"}
+    dropped = (*_PLACEMENT, *(["nodeSelector"] if claim["portable"] else []))
+    amounts = claim["settings"].get("resources") or {}
+    first = [device_mapper(cluster, claim, bridge), *pod["initContainers"]]
+    daemon, *beside = (_with_bridge(one, bridge) for one in pod["containers"])
+    return {
+        **{name: value for name, value in pod.items() if name not in dropped},
+        **claim["scheduling"],
+        "initContainers": [{**_with_bridge(one, bridge), "resources": amounts} for one in first],
+        "containers": [{**_daemon_container(daemon, claim), "resources": amounts}, *beside],
+        "volumes": [
+            *(one for one in pod["volumes"] if one["name"] not in _OF_DISKS),
+            *map(kubernetes_volume_claims.volume, sorted(claim["volumes"].values())),
+            kubernetes_pod.host_path(bridge["name"], f"{cluster.namespace_dir}/{data}"),
+        ],
+    }
+
+
+def _with_encryption(
+    cluster: Cluster, pod: Object, claim: Mapping[str, Any], program: str
+) -> Object:
+    mapper, *later = pod["initContainers"]
+    (folder,) = mapper["volumeMounts"]
+    opener = kubernetes_osd_encryption.container(cluster, "open", claim, folder, program)
+    holder = kubernetes_osd_encryption.holder(cluster, claim["volumes"], folder)
+    return {
+        **pod,
+        "initContainers": [mapper, {**opener, "resources": mapper["resources"]}, *later],
+        "containers": [*pod["containers"], holder],
+        "volumes": [*pod["volumes"], kubernetes_osd_encryption.account_volume()],
+    }
+
+
+def device_mapper(cluster: Cluster, osd: Mapping[str, Any], bridge: Object) -> Object:
+    """Return the init container that copies the device nodes into the OSD's folder.
+
+    The container must not be privileged, because some container runtimes ignore
+    `volumeDevices` for privileged containers.
+    """
+    built = kubernetes_pod.container(cluster, "blkdevmapper", [])
+    claims, folder = osd["volumes"], bridge["mountPath"]
+    end = kubernetes_osd_encryption.SUFFIX if osd.get("key_store") else ""
+    pairs = ((f"/{name}", f"{folder}/{_FILES[role]}{end}") for role, name in claims.items())
+    return {
+        **built,
+        "command": ["sh", "-c", _COPY, "blkdevmapper"],
+        "args": [path for pair in sorted(pairs) for path in pair],
+        "volumeDevices": kubernetes_volume_claims.devices(claims),
+        "securityContext": {**built["securityContext"], "capabilities": {"add": ["MKNOD"]}},
+    }
+
+
+def _with_bridge(container: Object, bridge: Object) -> Object:
+    kept = (one for one in container["volumeMounts"] if one["name"] not in _OF_DISKS)
+    return {**container, "volumeMounts": [*kept, bridge]}
+
+
+def _daemon_container(container: Object, claim: Mapping[str, Any]) -> Object:
+    own = {
+        "ROOK_PVC_BACKED_OSD": "true",
+        "ROOK_OSD_PVC_SIZE": claim["size"],
+        "ROOK_TOPOLOGY_AFFINITY": claim["affinity"],
+    }
+    kept = (one for one in container["env"] if one["name"] not in own)
+    return {
+        **container,
+        "env": [*kept, *({"name": name, "value": value} for name, value in own.items())],
+        "args": [*container["args"], *claim["settings"].get("arguments", ())],
+    }

@@ -1,0 +1,121 @@
+"""Test the variables that one host gets in a step: its devices and daemons."""
+
+import pytest
+import yaml
+
+from orchestrator.ansible.arguments import host_variables
+from orchestrator.model.daemons.resources import DaemonResources
+from orchestrator.model.disks.decisions import Mode, WantedDevice
+from orchestrator.model.facts import DaemonType
+from orchestrator.model.plan import (
+    AbsentStep,
+    MgrStep,
+    OsdClass,
+    OsdHost,
+    OsdStep,
+    PlacedDaemon,
+    Remains,
+    RemovedDaemon,
+)
+from tests.fakes import facts
+
+BASE = {"changes": (), "fsid": facts.OURS, "mons": facts.MONS, "admin_host": "store-a"}
+AMOUNTS = DaemonResources(memory_limit=7, memory_request=5, cpu_limit=1500)
+
+
+def osds(**values):
+    host = OsdHost(host="store-d", crush_location="", record="r", **values)
+    return host_variables.variables_by_host(OsdStep(hosts=(host,), **BASE), facts.healthy())[
+        "store-d"
+    ]
+
+
+def test_device_options_are_plain_values_for_yaml():
+    full = WantedDevice(
+        path="/dev/sdb",
+        mode=Mode.LVM,
+        osds_per_device=2,
+        encrypted=True,
+        metadata_device="/dev/nvme0n1",
+        database_size_mb=1024,
+        initial_weight="0",
+    )
+
+    found = osds(devices=(full,), ignored=(facts.uuid(3),))
+
+    assert found["osd_ignored_uuids"] == [facts.uuid(3)]
+    assert yaml.safe_load(yaml.safe_dump(found))["osd_devices"] == [
+        {
+            "path": "/dev/sdb",
+            "mode": "lvm",
+            "osds_per_device": 2,
+            "encrypted": True,
+            "metadata_device": "/dev/nvme0n1",
+            "database_size_mb": 1024,
+            "initial_weight": "0",
+        }
+    ]
+
+
+@pytest.mark.parametrize(
+    ("name", "data", "expected"),
+    [
+        ("c", Remains.ASIDE, True),
+        ("c", Remains.DELETE, True),
+        ("c", Remains.KEEP, False),
+        ("x", Remains.ASIDE, False),
+    ],
+)
+def test_the_keys_leave_a_host_with_its_last_mon_and_its_data(name, data, expected):
+    mon = RemovedDaemon(type=DaemonType.MON, id=name, host="store-c", data=data)
+
+    found = host_variables.variables_by_host(AbsentStep(daemons=(mon,), **BASE), facts.healthy())
+
+    assert found["store-c"].get("mon_keys_removed", False) is expected
+
+
+def test_only_limits_are_given_to_the_supervisor():
+    target = PlacedDaemon(id="a", host="store-d", record="r", resources=AMOUNTS)
+
+    found = host_variables.variables_by_host(
+        MgrStep(targets=(target,), modules=(), **BASE), facts.healthy()
+    )
+
+    limits = {"memory_limit": 7, "cpu_limit": 1500}
+    assert found["store-d"]["mgr_daemons"] == [{"id": "a", "record": "r", "resources": limits}]
+
+
+def test_osds_are_limited_by_their_class():
+    one = OsdClass(record="r.s", resources=AMOUNTS, environment={"POD_MEMORY_LIMIT": "7"})
+
+    found = osds(classes={"": one}, device_classes={3: "ssd"})
+
+    assert found["osd_resources"] == {
+        "": {
+            "record": "r.s",
+            "resources": {"memory_limit": 7, "cpu_limit": 1500},
+            "environment": {"POD_MEMORY_LIMIT": "7"},
+        }
+    }
+    assert found["osd_known_classes"] == {"3": "ssd"}
+
+
+def test_a_type_whose_role_takes_nothing_away_goes_with_its_whole_description(monkeypatch):
+    monkeypatch.setattr(host_variables, "REMOVING", frozenset({DaemonType.MON}))
+    gone = RemovedDaemon(type=DaemonType.MGR, id="b", host="store-b", data=Remains.DELETE)
+
+    found = host_variables.variables_by_host(AbsentStep(daemons=(gone,), **BASE), facts.healthy())
+
+    assert found == {
+        "store-b": {
+            "daemon_removed": [
+                {
+                    "type": "mgr",
+                    "id": "b",
+                    "data": "delete",
+                    "data_dir": "/var/lib/ceph/mgr/ceph-b",
+                    "state": "absent",
+                }
+            ]
+        }
+    }

@@ -1,0 +1,48 @@
+"""Test the inventory variables that control packages."""
+
+from typing import Any
+
+import pytest
+
+from orchestrator.ansible.inventories import inventory
+from orchestrator.ansible.results.facts import Member
+
+
+def member(**variables: Any) -> Member:
+    return inventory.parse_hosts({"_meta": {"hostvars": {"ceph-1": variables}}})[0]
+
+
+@pytest.mark.parametrize(
+    "given", ["upstream", "/srv/ceph", "{{ mirror }}", {"url": "http://m/{release}", "key": "/k"}]
+)
+def test_good_values_are_read(given: object) -> None:
+    assert (
+        member(ceph_packages="managed", ceph_package_repository=given).package_policy == "managed"
+    )
+
+
+@pytest.mark.parametrize("value", ["unmanged", False, ["ceph"], ""])
+def test_a_misspelled_policy_is_refused(value: object) -> None:
+    with pytest.raises(
+        inventory.InventoryError, match=r"ceph-1: ceph_packages: .*write managed or"
+    ):
+        member(ceph_packages=value)
+
+
+@pytest.mark.parametrize(
+    ("given", "told"),
+    [
+        ("debs", "url: 'debs'; remedy: write upstream, a URL or a full path"),
+        ({"suite": "trixie"}, "url: ''"),
+        ({"url": "/a", "sweet": "x"}, "sweet: 'x'; remedy: remove it"),
+        ({"url": "/a", "key": "http://m/key"}, "key: 'http://m/key'"),
+        ({"url": "/a", "trusted": "no"}, "trusted: 'no'"),
+        ("https://me:hunter2@m/ceph", "url: a password"),
+    ],
+)
+def test_a_wrong_repository_is_refused(given: object, told: str) -> None:
+    with pytest.raises(inventory.InventoryError) as raised:
+        member(ceph_package_repository=given)
+
+    assert f"ceph-1: ceph_package_repository.{told}" in str(raised.value)
+    assert "hunter2" not in str(raised.value)

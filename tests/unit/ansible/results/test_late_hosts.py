@@ -1,0 +1,31 @@
+from orchestrator.ansible.results.late_hosts import LateHosts
+from orchestrator.model.outcome import TOO_LATE, Cause, Failure, Outcome
+
+HUNG = Failure(
+    host="a", task="", message="", causes=(Cause("host", TOO_LATE, ""),), unreachable=True
+)
+OFF = Failure(host="b", task="", message="Connection timed out", unreachable=True)
+
+
+def look(*failures, reports=()):
+    answers = {host: {} for host in reports}
+    return Outcome(ok=False, run="", playbook="facts.yml", failures=failures, reports=answers)
+
+
+def test_a_host_that_hung_is_late_until_it_answers():
+    late = LateHosts()
+    late.note(look(HUNG, OFF))
+    assert late.variables() == {"facts_late_hosts": ["a"]}
+    late.note(look(reports=["a"]))
+    assert late.variables() == {}
+
+
+def test_short_looks_that_fail_do_not_put_off_the_next_long_one():
+    now = [0.0]
+    late = LateHosts(lambda: now[0])
+    late.note(look(HUNG))
+    now[0] = 599.0
+    late.note(look(HUNG))
+    assert late.variables() == {"facts_late_hosts": ["a"]}
+    now[0] = 601.0
+    assert late.variables() == {}

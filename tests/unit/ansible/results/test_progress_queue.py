@@ -1,0 +1,51 @@
+"""Progress is reported in order, and a slow listener never delays the run."""
+
+import threading
+import time
+
+from orchestrator.ansible.results import progress_queue
+from orchestrator.ansible.results.events import Progress
+
+
+def progress(number):
+    return Progress(run="7", playbook="x.yml", kind="ok", task=str(number))
+
+
+def test_all_progress_is_reported_in_order_before_the_end():
+    told = []
+
+    with progress_queue.report_in_background(lambda one: told.append(one.task)) as tell:
+        for number in range(1000):
+            tell(progress(number))
+
+    assert told == [str(number) for number in range(1000)]
+
+
+def test_a_slow_listener_holds_nothing_up(monkeypatch):
+    monkeypatch.setattr(progress_queue, "LAST_WORDS_SECONDS", 0.1)
+    gate = threading.Event()
+    begun = time.monotonic()
+
+    with progress_queue.report_in_background(lambda _one: gate.wait(60)) as tell:
+        for number in range(100):
+            tell(progress(number))
+
+    assert time.monotonic() - begun < 30
+    gate.set()
+
+
+def test_the_queue_is_bounded(monkeypatch):
+    monkeypatch.setattr(progress_queue, "MOST_WAITING", 10)
+    monkeypatch.setattr(progress_queue, "LAST_WORDS_SECONDS", 0.1)
+    gate, told = threading.Event(), []
+
+    def listen(one):
+        gate.wait(60)
+        told.append(one)
+
+    with progress_queue.report_in_background(listen) as tell:
+        for number in range(10_000):
+            tell(progress(number))
+    gate.set()
+
+    assert len(told) <= 11

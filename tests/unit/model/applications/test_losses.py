@@ -1,0 +1,70 @@
+"""What Ceph has lost is called new and empty, before and after the run that makes it again."""
+
+from dataclasses import replace
+from datetime import UTC, datetime
+
+from orchestrator import condition_times, status
+from orchestrator.ansible.arguments import variables
+from orchestrator.kinds import planning, states
+from orchestrator.kinds.pools import BLOCK_POOL
+from orchestrator.model.applications import losses
+from orchestrator.model.plan import Action, Change, ObjectPlan, Plan
+from tests.fakes import pools
+
+NOON = datetime(2026, 1, 1, 12, tzinfo=UTC)
+WANTED = pools.described("CephBlockPool", {})
+CLUSTER_PLAN = Plan(admin_host=next(iter(pools.stored().hosts)))
+CREATION = Change(action=Action.CREATE, subject="pool images", reason="3 copies")
+LOSS = replace(losses.mark(CREATION).loss, owner="CephBlockPool/images")
+STEP = planning.merge_into_step([ObjectPlan(changes=(replace(CREATION, loss=LOSS),))], CLUSTER_PLAN)
+BEFORE = "pool images is gone from Ceph. It is made again, new and empty: what it held is lost"
+AFTER = (
+    "pool images was gone from Ceph at 2026-01-01T11:00:00Z, so it is new and empty: what it held "
+    "is lost. This note stays for 7 days, or until you run "
+    "`ceph config-key rm ceph-orchestrator/intents/lost/CephBlockPool/images/pool-images`"
+)
+
+
+def after_the_run():
+    records = variables.for_step(STEP, pools.stored(), "").extra["objects_lost"]["records"]
+    stamp = {"written": "2026-01-01T11:00:00Z"}
+    return pools.stored(pools.IMAGES, intents={name: records[name] | stamp for name in records})
+
+
+def cluster_status(facts, plan=CLUSTER_PLAN, previous=None):
+    condition = status.end_of_pass_condition(plan, None)
+    return status.build_status(WANTED.cluster, facts, condition, previous or {}, NOON)
+
+
+def told(any_status):
+    return condition_times.find_condition(any_status, "NewAndEmpty").get("message")
+
+
+def test_the_status_tells_before_the_run_and_only_once_after_a_failed_run():
+    assert told(cluster_status(pools.stored(intents={}), Plan(steps=(STEP,)))) == BEFORE
+    assert told(cluster_status(after_the_run(), Plan(steps=(STEP,)))) == BEFORE
+
+
+def test_the_plan_tells_after_the_run_while_the_manifest_has_the_resource():
+    plan = planning.plan(WANTED, after_the_run(), CLUSTER_PLAN)
+    assert plan.converged
+    assert [(notice.code, notice.message) for notice in plan.notices] == [("NewAndEmpty", AFTER)]
+    assert not planning.plan(replace(WANTED, children=()), after_the_run(), CLUSTER_PLAN).notices
+
+
+def test_the_status_tells_until_the_record_is_known_to_be_gone():
+    before = cluster_status(after_the_run())
+    assert told(before) == AFTER
+    assert told(cluster_status(pools.stored(intents=None), previous=before)) == AFTER
+    assert told(cluster_status(pools.stored(intents={}), previous=before)) is None
+
+
+def test_the_resource_has_the_condition_until_the_record_is_gone():
+    def ready(facts):
+        return states.ready_state(BLOCK_POOL, WANTED.children[0], facts)
+
+    before = states.build_status(ready(after_the_run()), {}, 1, NOON)
+    assert (before["phase"], told(before)) == ("Ready", AFTER)
+    waiting = states.State(phase=states.Phase.PROGRESSING)
+    assert told(states.build_status(waiting, before, 1, NOON)) == AFTER
+    assert told(states.build_status(ready(pools.stored(intents={})), before, 1, NOON)) is None

@@ -1,0 +1,68 @@
+"""The status has the URLs of the active mgr, so that other tools can find it."""
+
+import pytest
+
+from orchestrator.model.daemons import mgr_report
+from orchestrator.model.facts import DaemonType, Mgr
+from tests.fakes import facts
+
+URLS = {"a": "http://192.0.2.1:9283/", "b": "http://192.0.2.2:9283/"}
+
+
+def mgr(active, *standbys):
+    services = {"prometheus": URLS[active]} if active else {}
+    return Mgr(available=bool(active), active=active, standbys=standbys, services=services)
+
+
+def reported(found, previous, **view):
+    seen = facts.changed(facts.healthy(), cluster=facts.view(mgr=found, **view))
+    return mgr_report.report(seen, previous)
+
+
+def test_a_mgr_that_ceph_still_lists_is_named_if_its_host_is_off():
+    seen = facts.changed(facts.healthy(), facts.silent("store-b"))
+
+    assert mgr_report.report(seen, {})["unreachable"] == ["b"]
+
+
+def test_the_urls_follow_the_active_mgr_and_stay_while_there_is_none():
+    first = reported(mgr("a", "b"), {})
+    assert first == {
+        "active": "a",
+        "available": True,
+        "host": "store-a",
+        "services": {"prometheus": URLS["a"]},
+        "standbys": ["b"],
+    }
+
+    second = reported(mgr("b", "a"), first)
+    assert (second["active"], second["host"]) == ("b", "store-b")
+    assert second["services"] == {"prometheus": URLS["b"]}
+    assert second["standbys"] == ["a"]
+
+    third = reported(mgr(""), second)
+    assert third == {**second, "available": False}
+
+    fourth = reported(mgr("a"), third)
+    assert (fourth["active"], fourth["available"]) == ("a", True)
+    assert "standbys" not in fourth
+
+
+def test_a_single_mgr_is_active_from_the_start():
+    assert reported(mgr("a"), {})["active"] == "a"
+
+
+def test_before_the_first_mgr_there_are_no_urls():
+    assert reported(mgr(""), {}) == {}
+
+
+@pytest.mark.parametrize("view", [{"unanswered": ("mgr",)}])
+def test_a_missing_answer_of_ceph_changes_nothing(view):
+    before = reported(mgr("a", "b"), {})
+    assert reported(mgr(""), before, **view) == before
+    assert mgr_report.report(facts.changed(facts.healthy(), cluster=None), before) == before
+
+
+def test_the_host_is_that_of_the_active_mgr():
+    seen = facts.with_daemon(facts.healthy(), "store-a", DaemonType.MGR, active="inactive")
+    assert "host" not in mgr_report.report(seen, {})

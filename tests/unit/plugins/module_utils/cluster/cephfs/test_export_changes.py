@@ -1,0 +1,47 @@
+"""A change that the mgr refuses leaves the export as it was."""
+
+import errno
+import json
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.cephfs import (
+    export_changes,
+)
+
+from tests.unit.plugins.module_utils.nfs.test_nfs_exports import LISTED, WANTED
+
+
+class RefusingMgr:
+    """Exports only the directory `/`."""
+
+    def __init__(self):
+        self.exports = [LISTED]
+
+    def command(self, prefix, inbuf=b"", **_):
+        if prefix == "nfs export rm":
+            self.exports = []
+        if prefix == "nfs export apply":
+            if json.loads(inbuf)["path"] != "/":
+                raise CephError(errno.EAGAIN, "earmark has already been set by smb")
+            self.exports = [json.loads(inbuf)]
+        return {
+            "fs dump": {"filesystems": [{"id": 1, "mdsmap": {"fs_name": "files"}}]},
+            "auth ls": {"auth_dump": []},
+            "nfs export ls": self.exports,
+        }.get(prefix, {})
+
+    def call(self, _work):
+        return 5, False
+
+
+def test_the_former_export_comes_back_with_its_id(monkeypatch):
+    monkeypatch.setattr("time.sleep", lambda _: None)
+    mgr = RefusingMgr()
+    moved = WANTED | {"path": "/smb", "state": "present", "take_over": False}
+
+    failures = list(map(str, export_changes.Exports(mgr, "shares", check=False).keep([moved])))
+
+    assert failures == ["export /files of shares: earmark has already been set by smb"]
+    assert [(export["export_id"], export["path"]) for export in mgr.exports] == [(1, "/")]

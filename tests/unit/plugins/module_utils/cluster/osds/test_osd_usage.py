@@ -1,0 +1,26 @@
+"""Test when the mgr is asked how full the OSDs are, and what its answer means."""
+
+from unittest.mock import Mock
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.osds import osd_usage
+
+
+def query(share, *answers, available=True):
+    df = {"pools": [{"stats": {"percent_used": share}}]}
+    return osd_usage.query(Mock(command=Mock(side_effect=answers)), df, {"available": available})
+
+
+def test_an_osd_that_is_out_is_measured_by_its_placement_groups():
+    nodes = [
+        {"id": 0, "kb": 100, "kb_used": 40, "pgs": 20},
+        {"id": 1, "kb": 0, "kb_used": 0, "pgs": 5},
+    ]
+    assert query(0.4, {"nodes": nodes}) == {
+        "0": {"size": 102400, "used": 40960},
+        "1": {"size": 0, "used": 10240},
+    }
+
+
+def test_an_empty_cluster_differs_from_a_silent_mgr():
+    assert query(0.0) is None
+    assert query(0.4, available=False) == query(0.4, osd_usage.CephError(110, "")) == {}

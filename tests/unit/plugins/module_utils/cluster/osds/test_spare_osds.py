@@ -1,0 +1,92 @@
+"""Test the search for OSDs that the cluster no longer needs."""
+
+import errno
+import json
+from typing import Any
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.osds import spare_osds
+
+MGRS = {"available": True}
+
+
+def osd(number: int, *, up: int = 0, in_: int = 0, state: tuple[str, ...] = ("exists",)):
+    return {"osd": number, "up": up, "in": in_, "state": list(state)}
+
+
+DUMP = {
+    "osds": [
+        osd(0, up=1, in_=1, state=("exists", "up")),
+        osd(1, in_=1),
+        osd(2),
+        osd(3, state=("exists", "new")),
+        osd(4),
+    ]
+}
+
+
+class Mgr:
+    def __init__(self, answer: Any) -> None:
+        self.answer = answer
+        self.asked: list[list[str]] = []
+
+    def command(self, prefix: str, *, target: str, ids: list[str]) -> Any:
+        assert (prefix, target) == ("osd safe-to-destroy", "mgr")
+        self.asked.append(ids)
+        if isinstance(self.answer, Exception):
+            raise self.answer
+        return self.answer
+
+
+def safe(*osds: int, **more: Any) -> dict[str, Any]:
+    return {"safe_to_destroy": list(osds), "active": [], "missing_stats": [], **more}
+
+
+def refused(output: object) -> CephError:
+    return CephError(errno.EBUSY, "OSD(s) 4 have 12 pgs", json.dumps(output))
+
+
+def test_one_question_covers_all_osds_that_are_down_and_out() -> None:
+    mgr = Mgr(safe(2, 4))
+    assert spare_osds.query(mgr, DUMP, MGRS) == [2, 4]  # type: ignore[arg-type]
+    assert mgr.asked == [["2", "4"]]
+
+
+def test_an_osd_that_never_came_up_may_be_needed() -> None:
+    assert spare_osds.candidates(DUMP) == [2, 4]
+
+
+def test_a_needed_osd_does_not_hide_the_others() -> None:
+    mgr = Mgr(refused(safe(2, active=[4])))
+    assert spare_osds.query(mgr, DUMP, MGRS) == [2]  # type: ignore[arg-type]
+
+
+def test_an_osd_that_was_not_asked_about_does_not_count() -> None:
+    assert spare_osds.query(Mgr(safe(0, 2)), DUMP, MGRS) == [2]  # type: ignore[arg-type]
+
+
+def test_nothing_is_asked_without_candidates() -> None:
+    mgr = Mgr(RuntimeError("asked"))
+    dump = {"osds": DUMP["osds"][:2]}
+    assert spare_osds.query(mgr, dump, None) == []  # type: ignore[arg-type]
+
+
+@pytest.mark.parametrize("answer", [refused("no"), "odd", {}, safe("2"), {"safe_to_destroy": "2"}])
+def test_an_unreadable_answer_lists_no_osd(answer: Any) -> None:
+    assert not spare_osds.query(Mgr(answer), DUMP, MGRS)  # type: ignore[arg-type]
+
+
+@pytest.mark.parametrize(
+    ("dump", "mgrs", "answer"),
+    [
+        (None, MGRS, safe(2)),
+        (DUMP, None, safe(2)),
+        (DUMP, {"available": False}, safe(2)),
+        (DUMP, MGRS, CephError(errno.EAGAIN, "68 pgs have unknown state")),
+    ],
+)
+def test_the_result_is_unknown_without_an_answer(dump: Any, mgrs: Any, answer: Any) -> None:
+    assert spare_osds.query(Mgr(answer), dump, mgrs) is None  # type: ignore[arg-type]

@@ -1,0 +1,141 @@
+"""Test the objects from which Ceph's CSI drivers learn about a cluster.
+
+The objects have the same names as in Rook.
+"""
+
+import json
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
+    csi as kubernetes_csi,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
+    drift as kubernetes_drift,
+)
+
+MONS = ["10.0.0.1:6789", "[fd00::2]:3300"]
+
+
+def cluster(**spec):
+    raw = {"metadata": {"name": "c", "namespace": "rook-ceph", "uid": "u-1"}, "spec": spec}
+    return kubernetes_cluster.parse(raw)
+
+
+def entry(**spec):
+    (found,) = json.loads(kubernetes_csi.cluster_config_json(cluster(**spec), MONS))
+    return found
+
+
+def test_drivers_get_the_mons_of_the_namespace():
+    assert entry() == {
+        "clusterID": "rook-ceph",
+        "monitors": MONS,
+        "namespace": "rook-ceph",
+        "cephFS": {},
+    }
+    built = kubernetes_csi.config_map(cluster(), MONS, "r1")
+    assert built["metadata"]["name"] == "rook-ceph-csi-config"
+    assert list(built["data"]) == ["csi-cluster-config-json"]
+
+
+@pytest.mark.parametrize(
+    ("connections", "given", "wanted"),
+    [
+        ({}, "", {}),
+        ({"requireMsgr2": True}, "", {"kernelMountOptions": "ms_mode=prefer-crc"}),
+        ({"compression": {"enabled": True}}, "", {"kernelMountOptions": "ms_mode=prefer-crc"}),
+        ({"encryption": {"enabled": True}}, "", {"kernelMountOptions": "ms_mode=secure"}),
+        ({"encryption": {"enabled": True}}, "noatime", {"kernelMountOptions": "noatime"}),
+    ],
+)
+def test_a_kernel_gets_the_protocol_that_the_mons_have(connections, given, wanted):
+    csi = {"cephfs": {"kernelMountOptions": given}}
+    assert entry(network={"connections": connections}, csi=csi)["cephFS"] == wanted
+
+
+def test_mount_options_and_read_affinity_come_from_the_manifest():
+    csi = {
+        "cephfs": {"fuseMountOptions": "debug"},
+        "readAffinity": {"enabled": True, "crushLocationLabels": ["rack"]},
+    }
+    found = entry(csi=csi)
+    assert found["cephFS"] == {"fuseMountOptions": "debug"}
+    assert found["readAffinity"] == {"enabled": True, "crushLocationLabels": ["rack"]}
+    usual = entry(csi={"readAffinity": {"enabled": True}})["readAffinity"]["crushLocationLabels"]
+    assert usual[0] == "kubernetes.io/hostname"
+    assert "readAffinity" not in entry(csi={"readAffinity": {"crushLocationLabels": ["rack"]}})
+
+
+def test_users_have_rooks_names_and_secrets():
+    names = [f"client.csi-{one}" for one in ("rbd-provisioner", "rbd-node", "cephfs-provisioner")]
+    names.append("client.csi-cephfs-node")
+    assert tuple(kubernetes_identity.keyring_name(one) for one in names) == kubernetes_csi.SECRETS
+    assert kubernetes_csi.secret_name("client.crash") == ""
+    assert kubernetes_csi.user_secret_data("client.csi-rbd-node", "K") == {
+        "userID": "csi-rbd-node",
+        "userKey": "K",
+    }
+
+
+@pytest.mark.parametrize(
+    ("held", "kept"),
+    [
+        ({"userID": "csi-rbd-node", "userKey": "K"}, True),
+        ({"userID": "csi-rbd-node.2", "userKey": "L"}, True),
+        ({"userID": "csi-rbd-node", "userKey": "L"}, False),
+        ({"userID": "csi-rbd-node", "userKey": "K", "adminID": "admin"}, False),
+        ({}, False),
+    ],
+)
+def test_a_newer_user_of_rook_stays_in_its_secret(held, kept):
+    assert kubernetes_csi.secret_has_user(held, "client.csi-rbd-node", "K") is kept
+
+
+def told(live, secrets=kubernetes_csi.SECRETS, **spec):
+    return kubernetes_csi.report_state(cluster(**spec), MONS, live, secrets)
+
+
+def test_the_state_of_the_objects_is_reported():
+    live = kubernetes_drift.with_last_applied(kubernetes_csi.config_map(cluster(), MONS, "r1"))
+    found = told(live)
+    assert (found["record"], found["drifted"], found["keyring"]) == ("r1", [], True)
+    assert (found["active"], found["enabled"]) == ("active", True)
+    assert told(live, kubernetes_csi.SECRETS[1:])["keyring"] is False
+    gone = told(None)
+    assert (gone["record"], gone["active"], gone["enabled"]) == ("", "", False)
+
+
+def test_other_mons_are_a_difference():
+    live = kubernetes_drift.with_last_applied(kubernetes_csi.config_map(cluster(), MONS[:1], "r1"))
+    assert told(live)["drifted"] == [
+        "ConfigMap rook-ceph-csi-config differs: .data.csi-cluster-config-json"
+    ]
+    rooks = kubernetes_csi.config_map(cluster(), MONS[:1])
+    assert told(rooks)["drifted"] == []
+
+
+def test_entries_that_rook_made_for_parts_of_pools_stay_and_get_the_new_mons():
+    part = {"clusterID": "80fc4f4b", "namespace": "rook-ceph", "rbd": {"radosNamespace": "a"}}
+    other = {"clusterID": "west", "namespace": "west", "monitors": ["192.0.2.9:6789"]}
+    held = [{"clusterID": "rook-ceph", "monitors": []}, {**part, "monitors": ["old"]}, other]
+    live = {"metadata": {}, "data": {kubernetes_csi.KEY: json.dumps(held)}}
+
+    built = kubernetes_csi.config_map(cluster(), MONS, "r1", live)
+    own, *others = json.loads(built["data"][kubernetes_csi.KEY])
+    assert (own["clusterID"], own["monitors"]) == ("rook-ceph", MONS)
+    assert others == [{**part, "monitors": MONS}, other]
+    assert told(kubernetes_drift.with_last_applied(built))["drifted"] == []
+
+
+@pytest.mark.parametrize("text", ["", "no JSON", "{}", "[1]"])
+def test_a_broken_list_is_written_anew(text):
+    live = {"metadata": {}, "data": {kubernetes_csi.KEY: text}}
+    assert kubernetes_csi.config_map(cluster(), MONS, "", live) == kubernetes_csi.config_map(
+        cluster(), MONS
+    )

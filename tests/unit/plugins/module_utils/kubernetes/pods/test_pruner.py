@@ -1,0 +1,90 @@
+"""Test the CronJob that removes old crash reports. It has the same names as in Rook."""
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    pruner as kubernetes_pruner,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
+    drift as kubernetes_drift,
+)
+
+
+def cluster(**spec):
+    told = {"crashCollector": {"daysToRetain": 30}, "cephVersion": {"image": "ceph:20"}, **spec}
+    raw = {"metadata": {"name": "c", "namespace": "ns", "uid": "u-1"}, "spec": told}
+    return kubernetes_cluster.parse(raw)
+
+
+def job(version="batch/v1", **spec):
+    return kubernetes_pruner.cron_job(cluster(**spec), version, "r")
+
+
+def pod(made):
+    return made["spec"]["jobTemplate"]["spec"]["template"]["spec"]
+
+
+def test_it_is_like_rooks():
+    made = job()
+    assert (made["apiVersion"], made["kind"]) == ("batch/v1", "CronJob")
+    assert made["metadata"]["name"] == "rook-ceph-crashcollector-pruner"
+    assert made["metadata"]["labels"] == {
+        "app": "rook-ceph-crashcollector-pruner",
+        "rook_cluster": "ns",
+    }
+    (owner,) = made["metadata"]["ownerReferences"]
+    assert (owner["kind"], owner["uid"], owner["controller"]) == ("CephCluster", "u-1", True)
+    assert made["spec"]["schedule"] == "0 0 * * *"
+    (container,) = pod(made)["containers"]
+    assert container["image"] == "ceph:20"
+    assert container["command"] == ["ceph", "-n", "client.crash", "crash", "prune"]
+    assert container["args"] == ["30"]
+    assert {"name": "CEPH_ARGS", "value": WAY} in container["env"]
+
+
+WAY = "-m $(ROOK_CEPH_MON_HOST) -k /etc/ceph/keyring-store/keyring"
+
+
+def test_it_has_its_own_key_and_mounts_nothing_of_the_node():
+    volumes = pod(job())["volumes"]
+    assert not any("hostPath" in one for one in volumes)
+    names = [one["name"] for one in volumes]
+    assert names == ["rook-config-override", "rook-ceph-crash-collector-keyring"]
+    mounted = [one["name"] for one in pod(job())["containers"][0]["volumeMounts"]]
+    assert mounted == names
+    assert pod(job())["containers"][0]["securityContext"]["privileged"] is False
+
+
+def test_it_has_the_daemons_tolerations_and_network():
+    placement = {"osd": {"tolerations": [{"key": "storage", "operator": "Exists"}]}}
+    made = pod(job(placement=placement, network={"provider": "host"}))
+    assert made["tolerations"] == placement["osd"]["tolerations"]
+    assert made["hostNetwork"] is True
+    assert "hostNetwork" not in pod(job())
+
+
+def told(live, **spec):
+    return kubernetes_pruner.report_state(cluster(**spec), live)
+
+
+def test_a_matching_cronjob_has_no_drift():
+    found = told(kubernetes_drift.with_last_applied(job()))
+    assert (found["record"], found["active"], found["drifted"]) == ("r", "active", [])
+    assert told(kubernetes_drift.with_last_applied(job("batch/v1beta1")))["drifted"] == []
+    assert told(None)["record"] == ""
+
+
+@pytest.mark.parametrize(
+    "spec", [{"crashCollector": {"daysToRetain": 7}}, {"cephVersion": {"image": "ceph:21"}}]
+)
+def test_a_changed_manifest_is_reported(spec):
+    (text,) = told(kubernetes_drift.with_last_applied(job()), **spec)["drifted"]
+    assert text.startswith("CronJob rook-ceph-crashcollector-pruner differs: spec.jobTemplate")
+
+
+def test_a_cronjob_that_is_left_alone_has_no_drift():
+    live = kubernetes_drift.with_last_applied(job())
+    live["metadata"]["labels"]["ceph.rook.io/do-not-reconcile"] = "true"
+    assert told(live, crashCollector={"daysToRetain": 7})["drifted"] == []

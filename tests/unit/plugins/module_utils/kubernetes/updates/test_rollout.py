@@ -1,0 +1,21 @@
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
+    rollout,
+)
+
+DONE = {"observedGeneration": 2, "replicas": 2, "updatedReplicas": 2, "availableReplicas": 2}
+CRASHING = {"status": {"containerStatuses": [{"state": {"waiting": {"reason": "BackOff"}}}]}}
+
+
+@pytest.mark.parametrize(
+    ("status", "why"),
+    [
+        ({}, ""),
+        ({"observedGeneration": 1}, "Kubernetes has not begun to replace its pods"),
+        ({"availableReplicas": 1}, "1 of 2 pods are ready (BackOff)"),
+        ({"replicas": 3}, "its former pods are not replaced yet (BackOff)"),
+    ],
+)
+def test_a_deployment_serves_when_all_its_pods_are_new_and_ready(status, why):
+    deployment = {"metadata": {"generation": 2}, "spec": {"replicas": 2}, "status": DONE | status}
+    assert rollout.why_not_serving(deployment, [CRASHING]) == why

@@ -1,0 +1,79 @@
+"""Test whether a mon keeps its data on a PVC or in a folder of the node."""
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    mon as kubernetes_mon,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
+    mon_claims as kubernetes_mon_claims,
+)
+
+from tests.fakes import api_server, deployments
+
+MON = {"type": "mon", "id": "a"}
+GENERAL = {"volumeClaimTemplate": {"spec": {"storageClassName": "general"}}}
+CLAIM = {"kind": "PersistentVolumeClaim", "metadata": {"name": "rook-ceph-mon-a"}}
+ENDPOINTS = {
+    "kind": "ConfigMap",
+    "metadata": {"name": "rook-ceph-mon-endpoints"},
+    "data": {"maxMonId": "2"},
+}
+PEER = {
+    "kind": "Deployment",
+    "metadata": {"name": "rook-ceph-mon-b", "labels": {"app": "rook-ceph-mon"}},
+    "status": {"availableReplicas": 1},
+}
+
+
+def store(monkeypatch, section, *objects):
+    api_server.connect(monkeypatch, *objects)
+    api, cluster = kubernetes_api.Api("rook-ceph"), deployments.cluster(mon=section)
+    return kubernetes_mon_claims.with_store(api, cluster, MON, "node-1")
+
+
+def test_a_new_mon_gets_a_claim_without_an_owner_from_the_template_of_its_zone(monkeypatch):
+    labels = {"kubernetes.io/hostname": "node-1", "topology.kubernetes.io/zone": "z"}
+    node = {"kind": "Node", "metadata": {"name": "n1", "labels": labels}}
+    zones = [{"name": "z", "volumeClaimTemplate": {"spec": {"storageClassName": "own"}}}]
+
+    daemon, claim = store(monkeypatch, {**GENERAL, "zones": zones}, node)
+
+    assert daemon["claim"] == {"name": "rook-ceph-mon-a", "pinned": True}
+    assert "ownerReferences" not in claim["metadata"]
+    assert claim["spec"] == {
+        "storageClassName": "own",
+        "accessModes": ["ReadWriteOnce"],
+        "resources": {"requests": {"storage": "10Gi"}},
+    }
+
+
+def test_a_mon_in_a_folder_stays_there(monkeypatch):
+    assert store(monkeypatch, GENERAL, deployments.mon()) == (MON, None)
+    assert store(monkeypatch, {}, ENDPOINTS) == (MON, None)
+
+
+def test_a_mon_without_deployment_and_claim_comes_back_on_a_claim(monkeypatch):
+    daemon, claim = store(monkeypatch, GENERAL, ENDPOINTS, PEER)
+    assert daemon["claim"]["name"] == claim["metadata"]["name"] == "rook-ceph-mon-a"
+
+
+def test_a_mon_gets_no_empty_store_while_no_other_mon_runs(monkeypatch):
+    with pytest.raises(managed_file.HostError, match="has no claim rook-ceph-mon-a"):
+        store(monkeypatch, GENERAL, ENDPOINTS, {**PEER, "status": {}})
+
+
+def test_a_mon_keeps_its_claim_without_a_template(monkeypatch):
+    daemon, claim = store(monkeypatch, {}, CLAIM)
+    assert (daemon["claim"]["name"], claim) == ("rook-ceph-mon-a", None)
+
+
+def test_a_mon_from_rook_stays_without_a_node(monkeypatch):
+    free = {**MON, "claim": {"name": "rook-ceph-mon-a", "pinned": False}}
+    live = kubernetes_mon.deployment(deployments.cluster(), free, deployments.FSID, "10.0.0.1", "")
+
+    assert "nodeSelector" not in deployments.pod(live)
+    assert store(monkeypatch, GENERAL, live, CLAIM) == (free, None)

@@ -1,0 +1,107 @@
+"""Test the pods of encrypted OSDs.
+
+The tests check which containers get a token, and that all parts use the same names.
+"""
+
+import json
+from pathlib import Path
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.lookup import encryption_program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
+    claim_job,
+    key_rotation,
+    osd_encryption,
+    osd_on_claims,
+)
+
+from orchestrator.model.disks import key_stores
+from tests.fakes import deployments
+from tests.fakes.facts import OURS, uuid
+from tests.unit.roles.encryption import program, stores
+
+STORE = {"provider": "vault", "details": {"VAULT_BACKEND_PATH": "$(POD_NAME)"}, "secret": "token"}
+VOLUMES = {"data": "set1-data-0a", "metadata": "set1-metadata-0b", "wal": "set1-wal-0c"}
+CLAIM = {"metadata": {"name": VOLUMES["data"], "uid": uuid(3)}}
+OSD = {"device_set": "set1", "volumes": VOLUMES, "key_store": STORE, "scheduling": {}}
+
+
+def osd_pod():
+    place = {"node": "node-1", "portable": False, "location": "host=node-1", "affinity": ""}
+    claim = {**OSD, **place, "size": "1", "restart_on": "", "settings": {}}
+    daemon = {"id": 3, "osd_uuid": uuid(3), "claim": claim, "before_start": [{"argv": ["true"]}]}
+    built = osd_on_claims.deployment(deployments.cluster(), daemon, OURS, {"encryption": "text"})
+    return built["spec"]["template"]["spec"]
+
+
+def job_pod():
+    order = {**OSD, "record": "r", "device_class": "", "resources": {}}
+    return claim_job.job(deployments.cluster(), order, CLAIM, OURS, "text")["spec"]["template"][
+        "spec"
+    ]
+
+
+def cron_job():
+    order = {**OSD, "id": 3, "record": "r", "schedule": "@daily", "tolerations": []}
+    return key_rotation.cron_job(deployments.cluster(), order, CLAIM, "batch/v1", "text")
+
+
+def with_token(pod):
+    return [
+        one["name"]
+        for one in (*pod.get("initContainers", ()), *pod["containers"])
+        if any(mount["mountPath"] == str(stores.ACCOUNT) for mount in one["volumeMounts"])
+    ]
+
+
+def test_only_the_containers_that_fetch_the_key_get_a_token():
+    rotation = cron_job()["spec"]["jobTemplate"]["spec"]["template"]["spec"]
+
+    assert with_token(osd_pod()) == ["encryption-open"]
+    assert with_token(job_pod()) == ["provision"]
+    assert with_token(rotation) == ["encryption-rotate"]
+
+
+def test_the_volumes_are_open_before_bluestore_looks_at_their_size():
+    names = [one["name"] for one in osd_pod()["initContainers"]]
+    assert names[:4] == ["blkdevmapper", "encryption-open", "activate", "expand-bluefs"]
+
+
+def test_the_containers_and_the_program_use_the_same_names():
+    pod, folder = osd_pod(), Path("/var/lib/ceph/osd/ceph-3")
+    volumes = [program.Volume(role, claim, folder) for role, claim in VOLUMES.items()]
+
+    assert pod["initContainers"][0]["args"][1::2] == [one.encrypted for one in volumes]
+    assert pod["containers"][-1]["args"] == [str(folder), *(one.mapping for one in volumes)]
+    assert osd_encryption.secret_name("claim") == stores.NAME.format(claim="claim")
+
+
+def test_kubernetes_puts_no_variable_into_the_program_or_a_users_text():
+    (store,) = (one for one in job_pod()["containers"][0]["args"] if one.startswith("--key-store="))
+
+    assert json.loads(store.partition("=")[2])["details"] == {"VAULT_BACKEND_PATH": "$$(POD_NAME)"}
+    assert not any(mark in encryption_program.program() for mark in ("$(", "$$"))
+
+
+@pytest.mark.parametrize(
+    ("ends", "failed"),
+    [([], ""), (["Failed", "Complete"], ""), (["Complete", "Failed", "Suspended"], "job-1")],
+)
+def test_the_last_job_that_has_ended_says_whether_the_rotation_fails(ends, failed):
+    live = cron_job()
+    jobs = [
+        {
+            "metadata": {**live["metadata"], "name": f"job-{day}", "creationTimestamp": f"0{day}"},
+            "status": {"conditions": [{"type": end, "status": "True"}]},
+        }
+        for day, end in enumerate(ends)
+    ]
+    assert key_rotation.report(live, jobs)["failed_job"] == failed
+
+
+def test_only_stores_that_use_a_secret_get_one():
+    def needs(provider):
+        return osd_encryption.needs_secret({"key_store": {"provider": provider}})
+
+    assert list(filter(needs, key_stores.OPTIONS)) == ["secrets", "kmip", "ibmkeyprotect"]
+    assert not osd_encryption.needs_secret({"key_store": {}})
