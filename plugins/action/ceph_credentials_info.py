@@ -5,6 +5,6 @@ If the task names a pipe, the secrets are written to this pipe and left out of t
 
 from __future__ import annotations
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.plugin_utils import handing_over
+from ..plugin_utils import handing_over
 
 ActionModule = handing_over.action("ceph_credentials_info")

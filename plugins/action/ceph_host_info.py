@@ -5,6 +5,6 @@ A host that does not answer in time is reported as unreachable.
 
 from __future__ import annotations
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.plugin_utils import time_limit
+from ..plugin_utils import time_limit
 
 ActionModule = time_limit.Look

@@ -5,6 +5,6 @@ In the operator, the module runs inside the Ansible worker. See `plugin_utils/in
 
 from __future__ import annotations
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.plugin_utils import in_process
+from ..plugin_utils import in_process
 
 ActionModule = in_process.action("ceph_kubernetes_quorum")

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
+from ..module_utils.common import daemon_types
 
 _NAMED = f"""
 options:

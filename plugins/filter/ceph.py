@@ -7,13 +7,11 @@ import re
 from typing import TYPE_CHECKING, Any
 
 from ansible.errors import AnsibleFilterError
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.letters import letter
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import mon_election
-from ansible_collections.ceph_orchestrator.ceph.plugins.plugin_utils.members import (
-    placed_mgrs,
-    placed_mons,
-)
+
+from ..module_utils.common import daemon_types
+from ..module_utils.common.letters import letter
+from ..module_utils.mon import mon_election
+from ..plugin_utils.members import placed_mgrs, placed_mons
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Iterator, Mapping

@@ -149,17 +149,11 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import cephx_keys, owned
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephClient,
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
-    cluster,
-    key_rotation,
-    made_objects,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import Failure
+
+from ..module_utils.ceph import cephx_keys, owned
+from ..module_utils.ceph.ceph_client import CephClient, CephError
+from ..module_utils.cluster import cluster, key_rotation, made_objects
+from ..module_utils.common.failure import Failure
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping, Sequence

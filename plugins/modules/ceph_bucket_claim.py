@@ -119,33 +119,21 @@ reclaimed:
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.buckets import reclaiming
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.buckets.provisioning import (
-    Provisioning,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.buckets.records import Records
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.buckets.store import Store
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
-    cluster,
-    commands,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import Failure
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.api import (
-    KubernetesError,
-)
+
+from ..module_utils.buckets import reclaiming
+from ..module_utils.buckets.provisioning import Provisioning
+from ..module_utils.buckets.records import Records
+from ..module_utils.buckets.store import Store
+from ..module_utils.ceph.ceph_client import CephError
+from ..module_utils.cluster import cluster, commands
+from ..module_utils.common.failure import Failure
+from ..module_utils.common.managed_file import HostError
+from ..module_utils.kubernetes.api import KubernetesError
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from ..module_utils.ceph.ceph_client import CephClient
 
     Entry = Mapping[str, Any]
 

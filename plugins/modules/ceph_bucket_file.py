@@ -51,9 +51,10 @@ commands:
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import commands
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import bucket_files
+
+from ..module_utils.cluster import commands
+from ..module_utils.common import managed_file
+from ..module_utils.host import bucket_files
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping

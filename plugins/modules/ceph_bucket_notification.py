@@ -164,41 +164,21 @@ commands:
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_keys
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
-    cluster,
-    commands,
-    made_objects,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import (
-    object_stores,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import Failure
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    api as kubernetes_api,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    identity as kubernetes_identity,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import (
-    arguments,
-    notifications,
-    store_events,
-    topics,
-)
+
+from ..module_utils.ceph import config_keys
+from ..module_utils.ceph.ceph_client import CephError
+from ..module_utils.cluster import cluster, commands, made_objects
+from ..module_utils.cluster.rgw import object_stores
+from ..module_utils.common.failure import Failure
+from ..module_utils.common.managed_file import HostError
+from ..module_utils.kubernetes import api as kubernetes_api
+from ..module_utils.kubernetes import identity as kubernetes_identity
+from ..module_utils.s3 import arguments, notifications, store_events, topics
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from ..module_utils.ceph.ceph_client import CephClient
 
     Entry = Mapping[str, Any]
 

@@ -41,14 +41,10 @@ commands:
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import owned
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
-    cluster,
-    commands,
-    intents,
-    locks,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import pools
+
+from ..module_utils.ceph import owned
+from ..module_utils.cluster import cluster, commands, intents, locks
+from ..module_utils.cluster.pool import pools
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping

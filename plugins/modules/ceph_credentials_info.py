@@ -96,28 +96,18 @@ import errno
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirroring import (
-    mirror_tokens,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import arguments
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import (
-    realm_keys,
-    user_commands,
-)
+
+from ..module_utils.ceph.ceph_client import CephError
+from ..module_utils.cluster import cluster
+from ..module_utils.cluster.mirroring import mirror_tokens
+from ..module_utils.common.managed_file import HostError
+from ..module_utils.s3 import arguments
+from ..module_utils.sites import realm_keys, user_commands
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from ..module_utils.ceph.ceph_client import CephClient
 
 
 def read_cephx_keys(client: CephClient, users: Sequence[str]) -> dict[str, dict[str, str]]:

@@ -70,13 +70,11 @@ import time
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_keys, owned
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephClient,
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import redact
+
+from ..module_utils.ceph import config_keys, owned
+from ..module_utils.ceph.ceph_client import CephClient, CephError
+from ..module_utils.cluster import cluster
+from ..module_utils.common import redact
 
 if TYPE_CHECKING:
     from collections.abc import Callable

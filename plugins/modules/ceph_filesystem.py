@@ -117,32 +117,18 @@ import time
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import failed_modules
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-    read_until,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
-    cluster,
-    commands,
-    made_objects,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.cephfs import (
-    filesystem_removal,
-    filesystems,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import pools
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import (
-    Failure,
-    NotEmptyError,
-)
+
+from ..module_utils.ceph import failed_modules
+from ..module_utils.ceph.ceph_client import CephError, read_until
+from ..module_utils.cluster import cluster, commands, made_objects
+from ..module_utils.cluster.cephfs import filesystem_removal, filesystems
+from ..module_utils.cluster.pool import pools
+from ..module_utils.common.failure import Failure, NotEmptyError
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from ..module_utils.ceph.ceph_client import CephClient
 
 _PAUSE_SECONDS = 0.5
 _GROUP = "fs subvolumegroup create"

@@ -48,11 +48,9 @@ opened:
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
-    daemon_types,
-    managed_file,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import firewall
+
+from ..module_utils.common import daemon_types, managed_file
+from ..module_utils.host import firewall
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:

@@ -56,12 +56,10 @@ unmuted:
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import owned
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephClient,
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
+
+from ..module_utils.ceph import owned
+from ..module_utils.ceph.ceph_client import CephClient, CephError
+from ..module_utils.cluster import cluster
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping

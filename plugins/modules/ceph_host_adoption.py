@@ -62,14 +62,11 @@ actions:
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import ceph_conf
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
-    adoption,
-    release,
-    running_options,
-)
+
+from ..module_utils.cluster import cluster
+from ..module_utils.common import managed_file
+from ..module_utils.conf import ceph_conf
+from ..module_utils.daemon import adoption, release, running_options
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:

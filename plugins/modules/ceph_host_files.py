@@ -67,31 +67,15 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
-    as_found,
-    daemon_types,
-    managed_file,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    ManagedFile,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import (
-    ceph_conf,
-    conf_record,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
-    daemon_description,
-    found_daemons,
-    removal,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import (
-    bucket_files,
-    client_keyrings,
-    file_paths,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import mon_store
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import prepare_records
+
+from ..module_utils.cluster import cluster
+from ..module_utils.common import as_found, daemon_types, managed_file
+from ..module_utils.common.managed_file import ManagedFile
+from ..module_utils.conf import ceph_conf, conf_record
+from ..module_utils.daemon import daemon_description, found_daemons, removal
+from ..module_utils.host import bucket_files, client_keyrings, file_paths
+from ..module_utils.mon import mon_store
+from ..module_utils.osd import prepare_records
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

@@ -543,16 +543,11 @@ import time
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
-    locks,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
-    adoption,
-    found_daemons,
-    running_options,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import devices, lvm_list
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import (
+
+from ..module_utils.cluster import locks
+from ..module_utils.daemon import adoption, found_daemons, running_options
+from ..module_utils.disk import devices, lvm_list
+from ..module_utils.host import (
     addresses,
     bucket_files,
     ceph_install,
@@ -563,14 +558,14 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import
     listeners,
     other_clusters,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import prepare_records
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.packages import installation
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.views import cluster_view
+from ..module_utils.osd import prepare_records
+from ..module_utils.packages import installation
+from ..module_utils.views import cluster_view
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import monmap
+    from ..module_utils.mon import monmap
 
 
 _NAMES_SECONDS = 1.0

@@ -44,13 +44,11 @@ written:
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import keyring
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
-    as_found,
-    managed_file,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import ceph_conf
+
+from ..module_utils.ceph import keyring
+from ..module_utils.cluster import cluster
+from ..module_utils.common import as_found, managed_file
+from ..module_utils.conf import ceph_conf
 
 
 def observe() -> dict[str, str]:

@@ -96,23 +96,15 @@ from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import keyring
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephClient,
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
-    managed_file,
-    program,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import ceph_conf
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
-    bluestore_label,
-    devices,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import other_clusters
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import mon_store
+
+from ..module_utils.ceph import keyring
+from ..module_utils.ceph.ceph_client import CephClient, CephError
+from ..module_utils.cluster import cluster
+from ..module_utils.common import managed_file, program
+from ..module_utils.conf import ceph_conf
+from ..module_utils.disk import bluestore_label, devices
+from ..module_utils.host import other_clusters
+from ..module_utils.mon import mon_store
 
 _DEVICE_SECONDS = 2.0
 _MON_KEY_SECONDS = 5.0

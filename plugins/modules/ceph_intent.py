@@ -52,12 +52,9 @@ commands:
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_keys
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
-    cluster,
-    commands,
-    intents,
-)
+
+from ..module_utils.ceph import config_keys
+from ..module_utils.cluster import cluster, commands, intents
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:

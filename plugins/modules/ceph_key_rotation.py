@@ -114,15 +114,9 @@ import time
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephClient,
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
-    cluster,
-    key_rotation,
-    restart_checks,
-)
+
+from ..module_utils.ceph.ceph_client import CephClient, CephError
+from ..module_utils.cluster import cluster, key_rotation, restart_checks
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping

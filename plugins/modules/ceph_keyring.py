@@ -101,15 +101,11 @@ from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import keyring
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
-    as_found,
-    keyring_record,
-    managed_file,
-    program,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import ceph_conf
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import client_keyrings
+
+from ..module_utils.ceph import keyring
+from ..module_utils.common import as_found, keyring_record, managed_file, program
+from ..module_utils.conf import ceph_conf
+from ..module_utils.host import client_keyrings
 
 _FOLDER_MODE = 0o750
 _SHARED_FOLDER_MODE = 0o755

@@ -91,14 +91,11 @@ commands:
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import commands
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import Failure
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    api as kubernetes_api,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
-    bucket_claims,
-)
+
+from ..module_utils.cluster import commands
+from ..module_utils.common.failure import Failure
+from ..module_utils.kubernetes import api as kubernetes_api
+from ..module_utils.kubernetes.clients import bucket_claims
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

@@ -105,46 +105,21 @@ from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    api as kubernetes_api,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    cluster as kubernetes_cluster,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    desired as kubernetes_desired,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    identity as kubernetes_identity,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    pod as kubernetes_pod,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    rgw as kubernetes_rgw,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    versions as kubernetes_versions,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
-    absence as kubernetes_absence,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
-    adoption as kubernetes_adoption,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
-    drift as kubernetes_drift,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
-    maintenance as kubernetes_maintenance,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
-    renewal as kubernetes_renewal,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
-    mon_claims as kubernetes_mon_claims,
-)
+
+from ..module_utils.common import managed_file
+from ..module_utils.kubernetes import api as kubernetes_api
+from ..module_utils.kubernetes import cluster as kubernetes_cluster
+from ..module_utils.kubernetes import desired as kubernetes_desired
+from ..module_utils.kubernetes import identity as kubernetes_identity
+from ..module_utils.kubernetes.pods import pod as kubernetes_pod
+from ..module_utils.kubernetes.pods import rgw as kubernetes_rgw
+from ..module_utils.kubernetes.pods import versions as kubernetes_versions
+from ..module_utils.kubernetes.updates import absence as kubernetes_absence
+from ..module_utils.kubernetes.updates import adoption as kubernetes_adoption
+from ..module_utils.kubernetes.updates import drift as kubernetes_drift
+from ..module_utils.kubernetes.updates import maintenance as kubernetes_maintenance
+from ..module_utils.kubernetes.updates import renewal as kubernetes_renewal
+from ..module_utils.kubernetes.volumes import mon_claims as kubernetes_mon_claims
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence

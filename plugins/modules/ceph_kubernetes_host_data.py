@@ -72,8 +72,9 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import keyring
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
+
+from ..module_utils.ceph import keyring
+from ..module_utils.common import managed_file
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

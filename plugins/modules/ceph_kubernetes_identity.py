@@ -75,34 +75,21 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    api as kubernetes_api,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    cluster as kubernetes_cluster,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    identity as kubernetes_identity,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
-    client_conf as kubernetes_client_conf,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
-    csi_objects as kubernetes_csi_objects,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.identity import Mon
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    mon as kubernetes_mon,
-)
+
+from ..module_utils.common import managed_file
+from ..module_utils.kubernetes import api as kubernetes_api
+from ..module_utils.kubernetes import cluster as kubernetes_cluster
+from ..module_utils.kubernetes import identity as kubernetes_identity
+from ..module_utils.kubernetes.clients import client_conf as kubernetes_client_conf
+from ..module_utils.kubernetes.clients import csi_objects as kubernetes_csi_objects
+from ..module_utils.kubernetes.identity import Mon
+from ..module_utils.kubernetes.pods import mon as kubernetes_mon
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.api import Api
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
-        Cluster,
-    )
+    from ..module_utils.kubernetes.api import Api
+    from ..module_utils.kubernetes.cluster import Cluster
 
 
 def conflict_message(mon_secret: Mapping[str, Any] | None, parameters: Mapping[str, Any]) -> str:

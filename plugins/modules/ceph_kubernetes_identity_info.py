@@ -79,23 +79,14 @@ offer:
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import keyring
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    api as kubernetes_api,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    cluster as kubernetes_cluster,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    identity as kubernetes_identity,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
-    client_conf as kubernetes_client_conf,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    versions as kubernetes_versions,
-)
+
+from ..module_utils.ceph import keyring
+from ..module_utils.common import managed_file
+from ..module_utils.kubernetes import api as kubernetes_api
+from ..module_utils.kubernetes import cluster as kubernetes_cluster
+from ..module_utils.kubernetes import identity as kubernetes_identity
+from ..module_utils.kubernetes.clients import client_conf as kubernetes_client_conf
+from ..module_utils.kubernetes.pods import versions as kubernetes_versions
 
 
 def conflict_message(identity: kubernetes_identity.Identity, wanted_fsid: str) -> str:

@@ -86,19 +86,12 @@ removed:
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import keyring
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    api as kubernetes_api,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    cluster as kubernetes_cluster,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    identity as kubernetes_identity,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
-    csi as kubernetes_csi,
-)
+
+from ..module_utils.ceph import keyring
+from ..module_utils.kubernetes import api as kubernetes_api
+from ..module_utils.kubernetes import cluster as kubernetes_cluster
+from ..module_utils.kubernetes import identity as kubernetes_identity
+from ..module_utils.kubernetes.clients import csi as kubernetes_csi
 
 _KEPT = ("mon.", "client.admin", "client.crash", "client.ceph-exporter")
 """The Ceph users whose Secrets stay until the cluster is deleted.

@@ -49,16 +49,11 @@ from dataclasses import replace
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import letters
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    api as kubernetes_api,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    cluster as kubernetes_cluster,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    identity as kubernetes_identity,
-)
+
+from ..module_utils.common import letters
+from ..module_utils.kubernetes import api as kubernetes_api
+from ..module_utils.kubernetes import cluster as kubernetes_cluster
+from ..module_utils.kubernetes import identity as kubernetes_identity
 
 
 def with_raised_max_mon_id(

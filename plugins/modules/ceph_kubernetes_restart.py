@@ -47,18 +47,11 @@ actions:
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    api as kubernetes_api,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    cluster as kubernetes_cluster,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    desired as kubernetes_desired,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
-    maintenance as kubernetes_maintenance,
-)
+
+from ..module_utils.kubernetes import api as kubernetes_api
+from ..module_utils.kubernetes import cluster as kubernetes_cluster
+from ..module_utils.kubernetes import desired as kubernetes_desired
+from ..module_utils.kubernetes.updates import maintenance as kubernetes_maintenance
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence

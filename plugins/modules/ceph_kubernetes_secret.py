@@ -88,16 +88,11 @@ removed:
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import Failure
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    api as kubernetes_api,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    cluster as kubernetes_cluster,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
-    user_secrets as kubernetes_user_secrets,
-)
+
+from ..module_utils.common.failure import Failure
+from ..module_utils.kubernetes import api as kubernetes_api
+from ..module_utils.kubernetes import cluster as kubernetes_cluster
+from ..module_utils.kubernetes.clients import user_secrets as kubernetes_user_secrets
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

@@ -59,42 +59,19 @@ from datetime import datetime, timezone
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    api as kubernetes_api,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    budgets as kubernetes_budgets,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    cluster as kubernetes_cluster,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    identity as kubernetes_identity,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    monitors as kubernetes_monitors,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
-    csi as kubernetes_csi,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
-    csi_objects as kubernetes_csi_objects,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
-    slices as kubernetes_slices,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    pruner as kubernetes_pruner,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    services as kubernetes_services,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
-    adoption as kubernetes_adoption,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
-    drift as kubernetes_drift,
-)
+
+from ..module_utils.kubernetes import api as kubernetes_api
+from ..module_utils.kubernetes import budgets as kubernetes_budgets
+from ..module_utils.kubernetes import cluster as kubernetes_cluster
+from ..module_utils.kubernetes import identity as kubernetes_identity
+from ..module_utils.kubernetes import monitors as kubernetes_monitors
+from ..module_utils.kubernetes.clients import csi as kubernetes_csi
+from ..module_utils.kubernetes.clients import csi_objects as kubernetes_csi_objects
+from ..module_utils.kubernetes.clients import slices as kubernetes_slices
+from ..module_utils.kubernetes.pods import pruner as kubernetes_pruner
+from ..module_utils.kubernetes.pods import services as kubernetes_services
+from ..module_utils.kubernetes.updates import adoption as kubernetes_adoption
+from ..module_utils.kubernetes.updates import drift as kubernetes_drift
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

@@ -66,24 +66,13 @@ actions:
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    api as kubernetes_api,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    cluster as kubernetes_cluster,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
-    claim_job as kubernetes_claim_job,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
-    key_rotation as kubernetes_key_rotation,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
-    osd_encryption as kubernetes_osd_encryption,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
-    volume_claims as kubernetes_volume_claims,
-)
+
+from ..module_utils.kubernetes import api as kubernetes_api
+from ..module_utils.kubernetes import cluster as kubernetes_cluster
+from ..module_utils.kubernetes.volumes import claim_job as kubernetes_claim_job
+from ..module_utils.kubernetes.volumes import key_rotation as kubernetes_key_rotation
+from ..module_utils.kubernetes.volumes import osd_encryption as kubernetes_osd_encryption
+from ..module_utils.kubernetes.volumes import volume_claims as kubernetes_volume_claims
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping

@@ -86,33 +86,17 @@ objects:
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import ceph_client
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import Failure
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    api as kubernetes_api,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    cluster as kubernetes_cluster,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    identity as kubernetes_identity,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    workloads as kubernetes_workloads,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.api import (
-    KubernetesError,
-    ObjectsError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
-    client_conf as kubernetes_client_conf,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    cosi as kubernetes_cosi,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    nvmeof as kubernetes_nvmeof,
-)
+
+from ..module_utils.ceph import ceph_client
+from ..module_utils.common.failure import Failure
+from ..module_utils.kubernetes import api as kubernetes_api
+from ..module_utils.kubernetes import cluster as kubernetes_cluster
+from ..module_utils.kubernetes import identity as kubernetes_identity
+from ..module_utils.kubernetes import workloads as kubernetes_workloads
+from ..module_utils.kubernetes.api import KubernetesError, ObjectsError
+from ..module_utils.kubernetes.clients import client_conf as kubernetes_client_conf
+from ..module_utils.kubernetes.pods import cosi as kubernetes_cosi
+from ..module_utils.kubernetes.pods import nvmeof as kubernetes_nvmeof
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping

@@ -76,16 +76,13 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
-    claims,
-    cluster,
-    locks,
-)
+
+from ..module_utils.cluster import claims, cluster, locks
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.claims import Claim
+    from ..module_utils.cluster.claims import Claim
 
 
 class Locks:

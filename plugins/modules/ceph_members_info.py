@@ -62,12 +62,11 @@ from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import addresses
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import mon_store, monmap
+
+from ..module_utils.ceph.ceph_client import CephError
+from ..module_utils.cluster import cluster
+from ..module_utils.host import addresses
+from ..module_utils.mon import mon_store, monmap
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

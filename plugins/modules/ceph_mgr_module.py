@@ -93,15 +93,9 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from urllib.parse import urlsplit
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephClient,
-    CephError,
-    read_until,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
-    cluster,
-    earlier_values,
-)
+
+from ..module_utils.ceph.ceph_client import CephClient, CephError, read_until
+from ..module_utils.cluster import cluster, earlier_values
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence

@@ -149,35 +149,20 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
-    cluster,
-    commands,
-    intents,
-    key_rotation,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.cephfs import (
-    filesystem_removal,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirroring import (
+
+from ..module_utils.ceph.ceph_client import CephError
+from ..module_utils.cluster import cluster, commands, intents, key_rotation
+from ..module_utils.cluster.cephfs import filesystem_removal
+from ..module_utils.cluster.mirroring import (
     mirror_filesystems,
     mirror_pools,
     mirror_records,
     mirror_steps,
     mirror_tokens,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import (
-    pool_removal,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import (
-    Failure,
-    NotEmptyError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
+from ..module_utils.cluster.pool import pool_removal
+from ..module_utils.common.failure import Failure, NotEmptyError
+from ..module_utils.common.managed_file import HostError
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping

@@ -94,13 +94,10 @@ import time
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephClient,
-    CephError,
-    read_until,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import readiness
+
+from ..module_utils.ceph.ceph_client import CephClient, CephError, read_until
+from ..module_utils.cluster import cluster
+from ..module_utils.daemon import readiness
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence

@@ -77,30 +77,18 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_keys
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
-    cluster,
-    commands,
-    made_objects,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.cephfs import (
-    export_changes,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.nfs import (
-    ganesha_conf,
-    rados_objects,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.nfs.ganesha_conf import POOL
+
+from ..module_utils.ceph import config_keys
+from ..module_utils.ceph.ceph_client import CephError
+from ..module_utils.cluster import cluster, commands, made_objects
+from ..module_utils.cluster.cephfs import export_changes
+from ..module_utils.nfs import ganesha_conf, rados_objects
+from ..module_utils.nfs.ganesha_conf import POOL
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from ..module_utils.ceph.ceph_client import CephClient
 
 KIND = "CephNFS"
 SERVER = "NfsServer"

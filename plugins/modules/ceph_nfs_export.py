@@ -113,17 +113,11 @@ commands:
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
-    cluster,
-    commands,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.cephfs import (
-    export_changes,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import Failure
+
+from ..module_utils.ceph.ceph_client import CephError
+from ..module_utils.cluster import cluster, commands
+from ..module_utils.cluster.cephfs import export_changes
+from ..module_utils.common.failure import Failure
 
 _EXPORT: dict[str, dict[str, Any]] = {
     "cluster": {"type": "str", "required": True},

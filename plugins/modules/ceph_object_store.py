@@ -119,36 +119,20 @@ commands:
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
-    cluster,
-    commands,
-    made_objects,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import pools
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import (
-    gateway_options,
-    object_store_removal,
-    object_stores,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import (
-    Failure,
-    NotEmptyError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import zone_stores
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.admin import Admin
+
+from ..module_utils.ceph.ceph_client import CephError
+from ..module_utils.cluster import cluster, commands, made_objects
+from ..module_utils.cluster.pool import pools
+from ..module_utils.cluster.rgw import gateway_options, object_store_removal, object_stores
+from ..module_utils.common.failure import Failure, NotEmptyError
+from ..module_utils.common.managed_file import HostError
+from ..module_utils.sites import zone_stores
+from ..module_utils.sites.admin import Admin
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from ..module_utils.ceph.ceph_client import CephClient
 
 _REMOVED: dict[str, dict[str, Any]] = {
     "name": {"type": "str", "required": True},

@@ -173,40 +173,20 @@ import time
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
-    cluster,
-    commands,
-    made_objects,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import (
-    pool_removal,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import (
-    object_stores,
-    object_users,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import (
-    Failure,
-    NotEmptyError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import arguments
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import (
-    accounts,
-    user_commands,
-)
+
+from ..module_utils.ceph.ceph_client import CephError
+from ..module_utils.cluster import cluster, commands, made_objects
+from ..module_utils.cluster.pool import pool_removal
+from ..module_utils.cluster.rgw import object_stores, object_users
+from ..module_utils.common.failure import Failure, NotEmptyError
+from ..module_utils.common.managed_file import HostError
+from ..module_utils.s3 import arguments
+from ..module_utils.sites import accounts, user_commands
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from ..module_utils.ceph.ceph_client import CephClient
 
 KIND = "CephObjectStoreUser"
 UNFINISHED = "unfinished"

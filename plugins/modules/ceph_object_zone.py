@@ -202,28 +202,16 @@ from contextlib import contextmanager, suppress
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
-    cluster,
-    commands,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import (
-    object_store_removal,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import Failure
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.signing import Keys
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import (
-    realms,
-    removal,
-    zones,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.admin import Admin
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.records import Records
+
+from ..module_utils.ceph.ceph_client import CephError
+from ..module_utils.cluster import cluster, commands
+from ..module_utils.cluster.rgw import object_store_removal
+from ..module_utils.common.failure import Failure
+from ..module_utils.common.managed_file import HostError
+from ..module_utils.s3.signing import Keys
+from ..module_utils.sites import realms, removal, zones
+from ..module_utils.sites.admin import Admin
+from ..module_utils.sites.records import Records
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping

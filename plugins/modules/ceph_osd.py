@@ -188,16 +188,11 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
-    blank,
-    devices,
-    lvm_list,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
+
+from ..module_utils.common import program
+from ..module_utils.common.managed_file import HostError
+from ..module_utils.disk import blank, devices, lvm_list
+from ..module_utils.osd import (
     ceph_volume_commands,
     osd_listing,
     osd_prepare,

@@ -51,15 +51,14 @@ classes:
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import readiness
+
+from ..module_utils.cluster import cluster
+from ..module_utils.daemon import readiness
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from ..module_utils.ceph.ceph_client import CephClient
 
 
 def difference(current: Mapping[int, str], osds: Sequence[Mapping[str, Any]]) -> dict[int, str]:

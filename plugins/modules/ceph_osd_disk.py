@@ -82,28 +82,13 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
-    managed_file,
-    program,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
-    blank,
-    device_lock,
-    lvm_list,
-    sanitize,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
-    devices as block_devices,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
-    osd_partitions,
-    prepare_records,
-    prepare_volumes,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
+
+from ..module_utils.common import managed_file, program
+from ..module_utils.common.managed_file import HostError
+from ..module_utils.disk import blank, device_lock, lvm_list, sanitize
+from ..module_utils.disk import devices as block_devices
+from ..module_utils.osd import osd_partitions, prepare_records, prepare_volumes
+from ..module_utils.systemd import systemctl
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Sequence

@@ -61,18 +61,14 @@ set:
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import full_ratios
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
-    cluster,
-    earlier_values,
-)
+
+from ..module_utils.ceph import full_ratios
+from ..module_utils.cluster import cluster, earlier_values
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from ..module_utils.ceph.ceph_client import CephClient
 
 _DEFAULTS = {"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95}
 """Ceph's default ratios. They are used if the cluster does not exist yet."""

@@ -51,14 +51,13 @@ flagged:
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
+
+from ..module_utils.cluster import cluster
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from ..module_utils.ceph.ceph_client import CephClient
 
 _FLAG = "noout"
 

@@ -64,25 +64,12 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
-    managed_file,
-    program,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
-    device_lock,
-    devices,
-    lvm_list,
-    sanitize,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
-    osd_partitions,
-    osd_prepare,
-    prepare_volumes,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
+
+from ..module_utils.common import managed_file, program
+from ..module_utils.common.managed_file import HostError
+from ..module_utils.disk import device_lock, devices, lvm_list, sanitize
+from ..module_utils.osd import osd_partitions, osd_prepare, prepare_volumes
+from ..module_utils.systemd import systemctl
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence

@@ -72,8 +72,9 @@ import re
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.packages import installation
+
+from ..module_utils.common import managed_file
+from ..module_utils.packages import installation
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:

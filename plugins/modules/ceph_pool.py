@@ -167,16 +167,10 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
-    cluster,
-    commands,
-    earlier_values,
-    made_objects,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import (
+
+from ..module_utils.ceph.ceph_client import CephError
+from ..module_utils.cluster import cluster, commands, earlier_values, made_objects
+from ..module_utils.cluster.pool import (
     crush_text,
     pool_emptying,
     pool_records,
@@ -185,21 +179,14 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.poo
     pool_statistics,
     pools,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import (
-    Failure,
-    NotEmptyError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
+from ..module_utils.common import program
+from ..module_utils.common.failure import Failure, NotEmptyError
+from ..module_utils.common.managed_file import HostError
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from ..module_utils.ceph.ceph_client import CephClient
 
 _INIT_SECONDS = 60.0
 _PROGRAMS_AT_ONCE = 16

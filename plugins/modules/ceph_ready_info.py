@@ -124,18 +124,12 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephClient,
-    CephError,
-    read_until,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
-    cluster,
-    upgrade_checks,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import readiness
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon.readiness import Look
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import mon_store
+
+from ..module_utils.ceph.ceph_client import CephClient, CephError, read_until
+from ..module_utils.cluster import cluster, upgrade_checks
+from ..module_utils.daemon import readiness
+from ..module_utils.daemon.readiness import Look
+from ..module_utils.mon import mon_store
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping

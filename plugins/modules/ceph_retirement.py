@@ -89,14 +89,10 @@ import errno
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
-    cluster,
-    commands,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.osds import (
-    retirement_orders,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import Failure
+
+from ..module_utils.cluster import cluster, commands
+from ..module_utils.cluster.osds import retirement_orders
+from ..module_utils.common.failure import Failure
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:

@@ -57,19 +57,16 @@ tiebreaker:
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import crush_text
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon.monmap import location_of
+
+from ..module_utils.cluster import cluster
+from ..module_utils.cluster.pool import crush_text
+from ..module_utils.common.managed_file import HostError
+from ..module_utils.mon.monmap import location_of
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from ..module_utils.ceph.ceph_client import CephClient
 
 _CONNECTIVITY = 3
 _ELECTION_SECONDS = 60.0

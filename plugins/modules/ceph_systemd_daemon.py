@@ -142,13 +142,9 @@ from dataclasses import replace
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
-    daemon_types,
-    managed_file,
-    program,
-    records,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
+
+from ..module_utils.common import daemon_types, managed_file, program, records
+from ..module_utils.daemon import (
     daemon_description,
     daemon_setup,
     daemon_upgrade,

@@ -41,11 +41,9 @@ text:
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
-    daemon_types,
-    managed_file,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
+
+from ..module_utils.common import daemon_types, managed_file
+from ..module_utils.systemd import systemctl
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

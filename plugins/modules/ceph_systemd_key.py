@@ -50,18 +50,12 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import keyring
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
-    daemon_types,
-    keyring_record,
-    managed_file,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-    ManagedFile,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import ceph_conf
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
+
+from ..module_utils.ceph import keyring
+from ..module_utils.common import daemon_types, keyring_record, managed_file
+from ..module_utils.common.managed_file import HostError, ManagedFile
+from ..module_utils.conf import ceph_conf
+from ..module_utils.systemd import systemctl
 
 if TYPE_CHECKING:
     from collections.abc import Iterable

@@ -125,14 +125,9 @@ actions:
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
-    managed_file,
-    program,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
-    daemon_description,
-    service_setup,
-)
+
+from ..module_utils.common import managed_file, program
+from ..module_utils.daemon import daemon_description, service_setup
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:

@@ -54,11 +54,9 @@ actions:
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
-    daemon_upgrade,
-    readiness,
-)
+
+from ..module_utils.common import managed_file
+from ..module_utils.daemon import daemon_upgrade, readiness
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:

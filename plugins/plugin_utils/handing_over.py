@@ -10,7 +10,7 @@ import json
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.plugin_utils import in_process
+from . import in_process
 
 
 class _HandingOver:

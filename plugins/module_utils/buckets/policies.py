@@ -5,12 +5,12 @@ from __future__ import annotations
 import json
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.client import S3Error
+from ..s3.client import S3Error
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.client import Client
+    from ..s3.client import Client
 
     Policy = dict[str, Any]
 

@@ -9,24 +9,17 @@ from contextlib import ExitStack
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.buckets import policies
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import (
-    object_stores,
-    object_users,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import bucket_files
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import access
+from ..cluster.rgw import object_stores, object_users
+from ..common.managed_file import HostError
+from ..host import bucket_files
+from ..s3 import access
+from . import policies
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.buckets.records import (
-        Records,
-    )
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.buckets.store import Store
+    from .records import Records
+    from .store import Store
 
     User = Mapping[str, Any]
 

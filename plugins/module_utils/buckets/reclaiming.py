@@ -5,15 +5,13 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.buckets import policies
+from . import policies
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.buckets.records import (
-        Records,
-    )
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.buckets.store import Store
+    from .records import Records
+    from .store import Store
 
 
 def reclaim(store: Store, records: Records, binding: Mapping[str, Any]) -> None:

@@ -5,15 +5,13 @@ from __future__ import annotations
 import json
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_keys
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import made_objects
+from ..ceph import config_keys
+from ..cluster import made_objects
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from ..ceph.ceph_client import CephClient
 
 _CLAIMS = f"{made_objects.PREFIX}ObjectBucketClaim/"
 

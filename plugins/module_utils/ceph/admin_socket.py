@@ -12,10 +12,7 @@ import struct
 import time
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-    decode_output,
-)
+from .ceph_client import CephError, decode_output
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

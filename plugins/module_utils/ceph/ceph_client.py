@@ -13,8 +13,8 @@ import re
 import time
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import repeated_commands
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child, redact
+from ..common import child, redact
+from . import repeated_commands
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping, Sequence

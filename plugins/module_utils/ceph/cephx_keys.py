@@ -14,16 +14,12 @@ import re
 import time
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-)
+from .ceph_client import CephError
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Iterable, Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from .ceph_client import CephClient
 
 TYPES = {1: "aes", 2: "aes256k"}
 """Maps the type number in a key's first two bytes to the type's name."""

@@ -6,14 +6,10 @@ import errno
 import json
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-)
+from .ceph_client import CephError
 
 if TYPE_CHECKING:
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from .ceph_client import CephClient
 
 
 def get(client: CephClient, key: str) -> Any:  # noqa: ANN401 - JSON

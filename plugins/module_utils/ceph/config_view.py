@@ -7,13 +7,13 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_keys, owned
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import redact
+from ..common import redact
+from . import config_keys, owned
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import ceph_client
+    from . import ceph_client
 
 DASHBOARD = "mgr/dashboard/"
 

@@ -12,8 +12,8 @@ import time
 import uuid
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import ceph_conf
+from ..common import program
+from ..conf import ceph_conf
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

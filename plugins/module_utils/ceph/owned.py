@@ -13,12 +13,10 @@ import copy
 import hashlib
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_keys
+from . import config_keys
 
 if TYPE_CHECKING:
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from .ceph_client import CephClient
 
 KEY = "ceph-orchestrator/config"
 DASHBOARD = "ceph-orchestrator/dashboard"

@@ -9,11 +9,9 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import env_fallback
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephClient,
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import own_mon
+
+from ..ceph.ceph_client import CephClient, CephError
+from ..mon import own_mon
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping

@@ -5,10 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import (
-    Failure,
-    report,
-)
+from ..common.failure import Failure, report
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

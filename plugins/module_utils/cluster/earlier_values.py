@@ -10,15 +10,13 @@ import json
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_value
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import intents
+from ..ceph import config_value
+from . import intents
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from ..ceph.ceph_client import CephClient
 
     EarlierRecord = Mapping[str, Any]
 

@@ -21,12 +21,9 @@ import re
 import subprocess
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import cephx_keys, owned
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephClient,
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import intents
+from ..ceph import cephx_keys, owned
+from ..ceph.ceph_client import CephClient, CephError
+from . import intents
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence

@@ -7,20 +7,15 @@ import fcntl
 import os
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import claims
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
-    managed_file,
-    records,
-)
+from ..common import managed_file, records
+from . import claims
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
     from pathlib import Path
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.claims import Claim
+    from ..ceph.ceph_client import CephClient
+    from .claims import Claim
 
 FILE = records.FOLDER / "lock"
 PREFIX = "ceph-orchestrator/lock/"

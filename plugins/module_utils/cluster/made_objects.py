@@ -9,17 +9,13 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_keys
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
+from ..ceph import config_keys
+from ..common.managed_file import HostError
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from ..ceph.ceph_client import CephClient
 
 PREFIX = "ceph-orchestrator/made/"
 NEW_POOL = f"{PREFIX}NewPool/"

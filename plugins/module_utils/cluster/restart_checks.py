@@ -4,13 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.osds import stoppable
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
+from ..common import daemon_types
+from .osds import stoppable
 
 if TYPE_CHECKING:
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from ..ceph.ceph_client import CephClient
 
 _SERVICES = {"rgw": "rgw", "rbd-mirror": "rbd-mirror", "fs-mirror": "cephfs-mirror"}
 """Maps our name of a daemon type to the name that Ceph's service map uses.

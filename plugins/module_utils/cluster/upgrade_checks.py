@@ -4,18 +4,13 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import restart_checks
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.osds import (
-    pg_copies,
-    stoppable,
-)
+from . import restart_checks
+from .osds import pg_copies, stoppable
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from ..ceph.ceph_client import CephClient
 
 _ASKING_SECONDS = 1.0
 

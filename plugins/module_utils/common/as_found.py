@@ -9,7 +9,7 @@ import json
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
+from . import managed_file
 
 FOLDER = Path("/var/lib/ceph-orchestrator/as-found")
 

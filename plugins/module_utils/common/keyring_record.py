@@ -15,10 +15,7 @@ from dataclasses import asdict, dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
-    managed_file,
-    records,
-)
+from . import managed_file, records
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

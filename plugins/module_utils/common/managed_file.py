@@ -15,11 +15,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import redact
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import (
-    ceph_conf,
-    conf_record,
-)
+from ..conf import ceph_conf, conf_record
+from . import redact
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping

@@ -14,10 +14,8 @@ import time
 from contextlib import suppress
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import redact
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
+from . import redact
+from .managed_file import HostError
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence

@@ -13,7 +13,7 @@ import re
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import ceph_conf
+from . import ceph_conf
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence

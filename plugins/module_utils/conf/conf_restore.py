@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import ceph_conf
+from . import ceph_conf
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

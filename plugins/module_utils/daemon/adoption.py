@@ -10,15 +10,11 @@ from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
-    as_found,
-    daemon_types,
-    managed_file,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import ceph_conf
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import found_daemons
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import unit_states
+from ..cluster import cluster
+from ..common import as_found, daemon_types, managed_file
+from ..conf import ceph_conf
+from ..systemd import unit_states
+from . import found_daemons
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

@@ -11,11 +11,9 @@ from dataclasses import dataclass, field
 from pathlib import PurePosixPath
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    ManagedFile,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.nfs import host_server
+from ..common import daemon_types
+from ..common.managed_file import ManagedFile
+from ..nfs import host_server
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence

@@ -11,23 +11,12 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
-    daemon_types,
-    managed_file,
-    program,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-    ManagedFile,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
-    daemon_description,
-    serving,
-    serving_setup,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.nfs import host_server
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
+from ..cluster import cluster
+from ..common import daemon_types, managed_file, program
+from ..common.managed_file import HostError, ManagedFile
+from ..nfs import host_server
+from ..systemd import systemctl
+from . import daemon_description, serving, serving_setup
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence

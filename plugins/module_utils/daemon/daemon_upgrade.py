@@ -4,16 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
-    readiness,
-    running_version,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import ceph_install
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
+from ..common import daemon_types
+from ..common.managed_file import HostError
+from ..host import ceph_install
+from ..systemd import systemctl
+from . import readiness, running_version
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

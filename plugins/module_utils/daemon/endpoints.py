@@ -6,13 +6,10 @@ import re
 from pathlib import Path
 from typing import NamedTuple
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
-    daemon_types,
-    managed_file,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import ceph_conf
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import listeners
+from ..cluster import cluster
+from ..common import daemon_types, managed_file
+from ..conf import ceph_conf
+from ..host import listeners
 
 TYPES = ("rgw", "nfs")
 FRONTENDS = "rgw_frontends"

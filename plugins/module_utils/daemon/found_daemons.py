@@ -15,27 +15,14 @@ from datetime import datetime, timezone
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import keyring, owned
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
-    daemon_types,
-    records,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
-    endpoints,
-    running_version,
-    serving,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import listeners
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import (
-    mon_reach,
-    monmap,
-    store_problem,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import osd_sizes
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import unit_states
+from ..ceph import keyring, owned
+from ..ceph.ceph_client import CephError
+from ..common import daemon_types, records
+from ..host import listeners
+from ..mon import mon_reach, monmap, store_problem
+from ..osd import osd_sizes
+from ..systemd import unit_states
+from . import endpoints, running_version, serving
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping, Sequence

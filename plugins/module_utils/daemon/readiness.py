@@ -6,18 +6,14 @@ import contextlib
 import time
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import admin_socket
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import mon_store, monmap
+from ..ceph import admin_socket
+from ..ceph.ceph_client import CephError
+from ..mon import mon_store, monmap
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from ..ceph.ceph_client import CephClient
 
 _FIRST_PAUSE = 0.1
 _LAST_PAUSE = 1.0

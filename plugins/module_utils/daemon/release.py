@@ -10,24 +10,12 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
-    as_found,
-    daemon_types,
-    managed_file,
-    records,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import (
-    ceph_conf,
-    conf_record,
-    conf_restore,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import adoption
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import file_paths
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import (
-    systemctl,
-    unit_states,
-)
+from ..cluster import cluster
+from ..common import as_found, daemon_types, managed_file, records
+from ..conf import ceph_conf, conf_record, conf_restore
+from ..host import file_paths
+from ..systemd import systemctl, unit_states
+from . import adoption
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping

@@ -13,30 +13,20 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import keyring
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-    ManagedFile,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import (
-    ceph_conf,
-    conf_record,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon.found_daemons import (
-    ASIDE_PREFIX,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import mounts
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import mon_store
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
+from ..ceph import keyring
+from ..cluster import cluster
+from ..common import managed_file
+from ..common.managed_file import HostError, ManagedFile
+from ..conf import ceph_conf, conf_record
+from ..host import mounts
+from ..mon import mon_store
+from ..systemd import systemctl
+from .found_daemons import ASIDE_PREFIX
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
-        daemon_description,
-    )
+    from . import daemon_description
 
 KEEP, ASIDE, DELETE = "keep", "aside", "delete"
 BOOT_UNITS = Path("/etc/systemd/system/multi-user.target.wants")

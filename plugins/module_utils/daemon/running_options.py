@@ -10,16 +10,8 @@ import time
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import (
-    admin_socket,
-    ceph_client,
-    owned,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
-    daemon_types,
-    managed_file,
-    redact,
-)
+from ..ceph import admin_socket, ceph_client, owned
+from ..common import daemon_types, managed_file, redact
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping

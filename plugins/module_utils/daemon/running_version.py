@@ -8,12 +8,10 @@ from __future__ import annotations
 import contextlib
 import re
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import admin_socket
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import monmap
+from ..ceph import admin_socket
+from ..ceph.ceph_client import CephError
+from ..common import daemon_types
+from ..mon import monmap
 
 
 def ask_daemon(kind: str, daemon_id: str) -> str:

@@ -12,19 +12,10 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
-    keyring_record,
-    managed_file,
-    records,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-    ManagedFile,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
-    daemon_description,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
+from ..common import keyring_record, managed_file, records
+from ..common.managed_file import HostError, ManagedFile
+from ..systemd import systemctl
+from . import daemon_description
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence

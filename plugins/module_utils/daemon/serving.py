@@ -10,28 +10,17 @@ import time
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
-    daemon_types,
-    managed_file,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import ceph_conf
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
-    endpoints,
-    probes,
-    running_options,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
+from ..cluster import cluster
+from ..common import daemon_types, managed_file
+from ..common.managed_file import HostError
+from ..conf import ceph_conf
+from ..systemd import systemctl
+from . import endpoints, probes, running_options
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host.listeners import (
-        HeldPort,
-    )
+    from ..host.listeners import HeldPort
 
 TYPES = ("mds", "rgw", "nfs", "rbd-mirror", "fs-mirror")
 START_SECONDS = 300.0

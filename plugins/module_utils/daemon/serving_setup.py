@@ -6,22 +6,15 @@ import contextlib
 import time
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
-    endpoints,
-    serving,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import listeners
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
+from ..common.managed_file import HostError
+from ..host import listeners
+from ..systemd import systemctl
+from . import endpoints, serving
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
-        daemon_description,
-    )
+    from . import daemon_description
 
     Daemon = daemon_description.Daemon
 

@@ -11,17 +11,9 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child, program
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
-    bluestore_label,
-    device_head,
-    device_lock,
-    label_copies,
-    probe,
-)
+from ..common import child, program
+from ..common.managed_file import HostError
+from . import bluestore_label, device_head, device_lock, label_copies, probe
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping

@@ -10,10 +10,8 @@ import contextlib
 import os
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import blank, device_head
+from ..common.managed_file import HostError
+from . import blank, device_head
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence

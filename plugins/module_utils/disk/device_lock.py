@@ -15,9 +15,7 @@ import os
 import struct
 from pathlib import Path
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
+from ..common.managed_file import HostError
 
 _GETLK, _SETLK = 36, 37  # F_OFD_GETLK and F_OFD_SETLK, which some Python versions lack
 SYS_BLOCK = Path("/sys/class/block")

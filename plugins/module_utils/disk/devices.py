@@ -8,15 +8,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
-    bluestore_label,
-    label_copies,
-    lsblk,
-    probe,
-    raw_list,
-    udev,
-)
+from ..common import child
+from . import bluestore_label, label_copies, lsblk, probe, raw_list, udev
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence

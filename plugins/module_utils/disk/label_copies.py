@@ -10,7 +10,7 @@ import os
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import bluestore_label
+from . import bluestore_label
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

@@ -11,8 +11,8 @@ import re
 from dataclasses import asdict, dataclass, field
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import sysfs
+from ..common import child
+from . import sysfs
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence

@@ -10,16 +10,12 @@ import re
 from dataclasses import asdict, dataclass
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
-    answer,
-    child,
-    redact,
-)
+from ..common import answer, child, redact
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import lsblk
+    from . import lsblk
 
 _UNSET = "None"
 _MEMBER = "LVM2_member"

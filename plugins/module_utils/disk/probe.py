@@ -8,8 +8,8 @@ from __future__ import annotations
 import json
 from dataclasses import dataclass
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import device_head
+from ..common import child
+from . import device_head
 
 TABLES = frozenset({"dos", "gpt", "PMBR", "atari", "mac", "sun", "sgi", "bsd"})
 _NOTHING_FOUND, _AMBIVALENT = 2, 8

@@ -11,11 +11,7 @@ import time
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
-    answer,
-    child,
-    redact,
-)
+from ..common import answer, child, redact
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

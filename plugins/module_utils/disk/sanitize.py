@@ -14,15 +14,8 @@ import os
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
-    blank,
-    bluestore_label,
-    device_lock,
-    label_copies,
-)
+from ..common.managed_file import HostError
+from . import blank, bluestore_label, device_lock, label_copies
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

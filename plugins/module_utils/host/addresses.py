@@ -10,7 +10,7 @@ import struct
 from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child
+from ..common import child
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator

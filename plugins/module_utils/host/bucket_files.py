@@ -10,8 +10,8 @@ import stat
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import owned
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
+from ..ceph import owned
+from ..common import managed_file
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

@@ -7,13 +7,10 @@ import shutil
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import owned
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child, redact
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import (
-    ceph_conf,
-    conf_record,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.nfs import host_server
+from ..ceph import owned
+from ..common import child, redact
+from ..conf import ceph_conf, conf_record
+from ..nfs import host_server
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

@@ -9,9 +9,9 @@ import json
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import owned
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import ceph_conf
+from ..ceph import owned
+from ..common import managed_file
+from ..conf import ceph_conf
 
 if TYPE_CHECKING:
     from collections.abc import Iterable

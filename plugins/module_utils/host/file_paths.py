@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
+from ..cluster import cluster
 
 TOOLS = ("/usr/local/libexec/ceph-orchestrator",)
 """Folders with programs that the roles install."""

@@ -9,11 +9,7 @@ import re
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
-    daemon_types,
-    managed_file,
-    program,
-)
+from ..common import daemon_types, managed_file, program
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Sequence

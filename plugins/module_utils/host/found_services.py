@@ -7,11 +7,7 @@ from dataclasses import asdict, dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
-    child,
-    keyring_record,
-    records,
-)
+from ..common import child, keyring_record, records
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

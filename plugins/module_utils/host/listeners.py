@@ -10,7 +10,7 @@ from itertools import islice
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
+from ..common import daemon_types
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator

@@ -6,7 +6,7 @@ import re
 from pathlib import Path
 from typing import NamedTuple
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ..common import program
 
 MOUNTS = Path("/proc/self/mounts")
 _SECONDS = 30.0

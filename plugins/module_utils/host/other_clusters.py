@@ -14,9 +14,9 @@ from dataclasses import asdict, dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import ceph_conf
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import unit_states
+from ..common import daemon_types
+from ..conf import ceph_conf
+from ..systemd import unit_states
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

@@ -8,20 +8,11 @@ import os
 import time
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import (
-    Failure,
-    report,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    cluster as kubernetes_cluster,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
-    drift as kubernetes_drift,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
-    merging as kubernetes_merging,
-)
+from ..common import managed_file
+from ..common.failure import Failure, report
+from . import cluster as kubernetes_cluster
+from .updates import drift as kubernetes_drift
+from .updates import merging as kubernetes_merging
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping

@@ -8,42 +8,18 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    budgets as kubernetes_budgets,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    cluster as kubernetes_cluster,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    mds as kubernetes_mds,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    mgr as kubernetes_mgr,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    mirrors as kubernetes_mirrors,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    mon as kubernetes_mon,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    nfs as kubernetes_nfs,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    osd as kubernetes_osd,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    pod as kubernetes_pod,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    rgw as kubernetes_rgw,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
-    osd_on_claims as kubernetes_osd_on_claims,
-)
+from ..common.managed_file import HostError
+from . import budgets as kubernetes_budgets
+from . import cluster as kubernetes_cluster
+from .pods import mds as kubernetes_mds
+from .pods import mgr as kubernetes_mgr
+from .pods import mirrors as kubernetes_mirrors
+from .pods import mon as kubernetes_mon
+from .pods import nfs as kubernetes_nfs
+from .pods import osd as kubernetes_osd
+from .pods import pod as kubernetes_pod
+from .pods import rgw as kubernetes_rgw
+from .volumes import osd_on_claims as kubernetes_osd_on_claims
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence

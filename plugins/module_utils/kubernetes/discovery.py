@@ -16,10 +16,8 @@ import sys
 import threading
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import sysfs, udev
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    cluster as kubernetes_cluster,
-)
+from ..disk import sysfs, udev
+from . import cluster as kubernetes_cluster
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
@@ -140,9 +138,7 @@ def publish_in_subprocess(node: str, namespace: str, disks: Sequence[Mapping[str
 
 def publish() -> None:
     """Read a ConfigMap from standard input, and write it to the API server."""
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (  # noqa: PLC0415 - only this process needs Ansible
-        api as kubernetes_api,
-    )
+    from . import api as kubernetes_api  # noqa: PLC0415 - only this process needs Ansible
 
     body = json.load(sys.stdin)
     try:

@@ -7,25 +7,15 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    cluster as kubernetes_cluster,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    report as kubernetes_report,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    services as kubernetes_services,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
-    drift as kubernetes_drift,
-)
+from . import cluster as kubernetes_cluster
+from . import report as kubernetes_report
+from .pods import services as kubernetes_services
+from .updates import drift as kubernetes_drift
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
-        Cluster,
-    )
+    from .cluster import Cluster
 
     Object = dict[str, Any]
 

@@ -7,9 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    cluster as kubernetes_cluster,
-)
+from . import cluster as kubernetes_cluster
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence

@@ -8,26 +8,16 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    cluster as kubernetes_cluster,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    identity as kubernetes_identity,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    cosi as kubernetes_cosi,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    nvmeof as kubernetes_nvmeof,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
-    drift as kubernetes_drift,
-)
+from . import cluster as kubernetes_cluster
+from . import identity as kubernetes_identity
+from .pods import cosi as kubernetes_cosi
+from .pods import nvmeof as kubernetes_nvmeof
+from .updates import drift as kubernetes_drift
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.api import Api
+    from .api import Api
 
     Object = Mapping[str, Any]
 

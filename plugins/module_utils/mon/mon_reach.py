@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon.monmap import MonView
+    from .monmap import MonView
 
 _SEARCHING = ("probing", "electing")
 _SECONDS = 1.0

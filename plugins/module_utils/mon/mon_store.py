@@ -5,10 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from pathlib import Path
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import monmap
+from ..ceph.ceph_client import CephError
+from . import monmap
 
 DATA = Path("/var/lib/ceph/mon")
 _PREFIX = "ceph-"

@@ -17,15 +17,10 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import (
-    admin_socket,
-    cephx_keys,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import store_problem
+from ..ceph import admin_socket, cephx_keys
+from ..ceph.ceph_client import CephError
+from ..common import child
+from . import store_problem
 
 RUN = Path("/run/ceph")
 DATA = Path("/var/lib/ceph/mon")

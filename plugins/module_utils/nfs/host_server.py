@@ -11,13 +11,10 @@ import socket
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-    ManagedFile,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.nfs import ganesha_conf
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
+from ..common import daemon_types
+from ..common.managed_file import HostError, ManagedFile
+from ..systemd import systemctl
+from . import ganesha_conf
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

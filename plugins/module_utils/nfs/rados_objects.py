@@ -13,7 +13,7 @@ import re
 import struct
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.nfs import ganesha_conf
+from . import ganesha_conf
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Iterator

@@ -18,14 +18,8 @@ from collections import Counter
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
-    managed_file,
-    program,
-    redact,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
+from ..common import managed_file, program, redact
+from ..common.managed_file import HostError
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence

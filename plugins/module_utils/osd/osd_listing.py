@@ -4,14 +4,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
-    blank,
-    devices,
-    lvm_list,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import prepare_orders
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
+from ..common import managed_file
+from ..disk import blank, devices, lvm_list
+from ..systemd import systemctl
+from . import prepare_orders
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Mapping, Sequence

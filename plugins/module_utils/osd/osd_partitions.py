@@ -8,12 +8,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import probe
+from ..disk import probe
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk.lsblk import Device
+    from ..disk.lsblk import Device
 
 LUKS = "crypto_LUKS"
 

@@ -15,23 +15,14 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import keyring
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephClient,
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.wording import pluralize
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
-    blank,
-    bluestore_label,
-    device_hold,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
+from ..ceph import keyring
+from ..ceph.ceph_client import CephClient, CephError
+from ..cluster import cluster
+from ..common import managed_file
+from ..common.managed_file import HostError
+from ..common.wording import pluralize
+from ..disk import blank, bluestore_label, device_hold
+from . import (
     ceph_volume_commands,
     ceph_volume_run,
     osd_volumes,

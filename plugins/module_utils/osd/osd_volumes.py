@@ -17,11 +17,9 @@ import uuid
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import blank
+from ..common import program
+from ..common.managed_file import HostError
+from ..disk import blank
 
 if TYPE_CHECKING:
     from pathlib import Path

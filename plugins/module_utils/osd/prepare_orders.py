@@ -11,16 +11,11 @@ import os
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.wording import pluralize
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import blank, lvm_list
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
-    ceph_volume_commands,
-    osd_volumes,
-)
+from ..common import program
+from ..common.managed_file import HostError
+from ..common.wording import pluralize
+from ..disk import blank, lvm_list
+from . import ceph_volume_commands, osd_volumes
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence

@@ -20,7 +20,7 @@ from dataclasses import asdict, dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
+from ..common import managed_file
 
 if TYPE_CHECKING:
     from collections.abc import Iterable

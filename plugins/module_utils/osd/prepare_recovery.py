@@ -19,26 +19,10 @@ import time
 from pathlib import Path
 from typing import TYPE_CHECKING, Protocol
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
-    managed_file,
-    program,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
-    blank,
-    bluestore_label,
-    device_head,
-    device_lock,
-    label_copies,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
-    ceph_volume_run,
-    prepare_records,
-    prepare_verdict,
-    prepare_volumes,
-)
+from ..common import managed_file, program
+from ..common.managed_file import HostError
+from ..disk import blank, bluestore_label, device_head, device_lock, label_copies
+from . import ceph_volume_run, prepare_records, prepare_verdict, prepare_volumes
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Sequence

@@ -10,25 +10,16 @@ import json
 import os
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
-    bluestore_label,
-    device_head,
-    lvm_list,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
-    prepare_orders,
-    prepare_verdict,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
+from ..common import program
+from ..common.managed_file import HostError
+from ..disk import bluestore_label, device_head, lvm_list
+from ..systemd import systemctl
+from . import prepare_orders, prepare_verdict
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import prepare_records
+    from . import prepare_records
 
 _SECONDS = 120.0
 _TAG = "ceph.osd_fsid="

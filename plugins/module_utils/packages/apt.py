@@ -14,15 +14,9 @@ import tempfile
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
-    managed_file,
-    program,
-    records,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.packages import repository
+from ..common import managed_file, program, records
+from ..common.managed_file import HostError
+from . import repository
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence

@@ -5,11 +5,9 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.packages import repository
+from ..common import program
+from ..common.managed_file import HostError
+from . import repository
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence

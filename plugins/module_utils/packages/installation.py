@@ -11,19 +11,10 @@ import shutil
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
-    managed_file,
-    records,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.packages import (
-    apt,
-    dnf,
-    repository,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
+from ..common import managed_file, records
+from ..common.managed_file import HostError
+from ..systemd import systemctl
+from . import apt, dnf, repository
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence

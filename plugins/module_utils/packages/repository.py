@@ -6,10 +6,8 @@ import re
 from dataclasses import dataclass, fields, replace
 from typing import Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
+from ..common import managed_file
+from ..common.managed_file import HostError
 
 UPSTREAM = {
     "apt": "https://download.ceph.com/debian-{release}",

@@ -7,33 +7,18 @@ import re
 import time
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import (
-    object_stores,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    api as kubernetes_api,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    identity as kubernetes_identity,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    rgw as kubernetes_rgw,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import signing
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.client import (
-    Endpoint,
-    S3Error,
-)
+from ..cluster.rgw import object_stores
+from ..common.managed_file import HostError
+from ..kubernetes import api as kubernetes_api
+from ..kubernetes import identity as kubernetes_identity
+from ..kubernetes.pods import rgw as kubernetes_rgw
+from . import signing
+from .client import Endpoint, S3Error
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from ..ceph.ceph_client import CephClient
 
 _WAIT, _PAUSE, _PROBE = 30.0, 0.5, 3.0
 _LISTENS = re.compile(r"(?<!\S)(ssl_)?(?:port=(\d+)|endpoint=(\[\S+\]|[^\s:]+)(?::(\d+))?)")

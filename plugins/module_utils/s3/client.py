@@ -16,11 +16,9 @@ from http import HTTPStatus
 from typing import TYPE_CHECKING
 from xml.etree import ElementTree as ET
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import redact
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import signing
+from ..common import redact
+from ..common.managed_file import HostError
+from . import signing
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.encoding import Reader
+from ..ceph.encoding import Reader
 
 Place = tuple[str, str]
 """A pool, and a namespace in it."""

@@ -5,28 +5,16 @@ from __future__ import annotations
 import uuid
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import (
-    object_stores,
-    object_users,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import (
-    access,
-    client,
-    notifications,
-    topics,
-)
+from ..cluster.rgw import object_stores, object_users
+from ..common.managed_file import HostError
+from . import access, client, notifications, topics
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
     from xml.etree import ElementTree as ET
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.signing import Keys
+    from ..ceph.ceph_client import CephClient
+    from .signing import Keys
 
 OWNER = "rgw-admin-ops-user"
 """The RGW user that owns new topics. Rook uses the same user, so Rook can change them too."""

@@ -14,14 +14,11 @@ from dataclasses import dataclass, field
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import ceph_client, owned
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
-    made_objects,
-    turns,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import object_users
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import bucket_files
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import topics, zone_reader
+from ..ceph import ceph_client, owned
+from ..cluster import made_objects, turns
+from ..cluster.rgw import object_users
+from ..host import bucket_files
+from . import topics, zone_reader
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping

@@ -10,7 +10,7 @@ from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 from urllib.parse import quote, unquote, urlsplit
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import owned
+from ..ceph import owned
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

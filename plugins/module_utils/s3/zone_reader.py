@@ -11,8 +11,8 @@ import hashlib
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.encoding import Reader
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import metadata
+from ..ceph.encoding import Reader
+from . import metadata
 
 if TYPE_CHECKING:
     from collections.abc import Callable

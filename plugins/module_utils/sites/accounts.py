@@ -4,18 +4,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import made_objects
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import (
-    pool_removal,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import object_users
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import (
-    NotEmptyError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import user_commands
+from ..cluster import made_objects
+from ..cluster.pool import pool_removal
+from ..cluster.rgw import object_users
+from ..common.failure import NotEmptyError
+from ..common.managed_file import HostError
+from . import user_commands
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping

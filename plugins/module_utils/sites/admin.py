@@ -13,12 +13,8 @@ import time
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import (
-    object_stores,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
+from ..cluster.rgw import object_stores
+from ..common.managed_file import HostError
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

@@ -14,12 +14,12 @@ from operator import attrgetter
 from typing import TYPE_CHECKING, Any
 from urllib.parse import unquote
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import client
+from ..s3 import client
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.admin import Admin
+    from .admin import Admin
 
 _PAGE = 20_000
 _DELETE_MARKER = 0x4

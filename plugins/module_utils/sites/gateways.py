@@ -7,20 +7,14 @@ from concurrent.futures import ThreadPoolExecutor
 from http import HTTPStatus
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.client import (
-    Client,
-    S3Error,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import (
-    master_zone,
-    realm_keys,
-)
+from ..s3.client import Client, S3Error
+from . import master_zone, realm_keys
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.signing import Keys
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.periods import Period
+    from ..s3.signing import Keys
+    from .periods import Period
 
 _TRY_SECONDS = 10.0
 

@@ -5,27 +5,17 @@ from __future__ import annotations
 from concurrent.futures import ThreadPoolExecutor
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import (
-    pool_removal,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import (
-    NotEmptyError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import (
-    copies,
-    gateways,
-    realm_keys,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.periods import Period
+from ..cluster.pool import pool_removal
+from ..common.failure import NotEmptyError
+from ..common.managed_file import HostError
+from . import copies, gateways, realm_keys
+from .periods import Period
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.client import Client
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.admin import Admin
+    from ..s3.client import Client
+    from .admin import Admin
 
 ANNOTATION = "ceph-orchestrator/lose-buckets"
 _PROBE_SECONDS = 10.0

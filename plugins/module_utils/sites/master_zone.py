@@ -7,12 +7,12 @@ from http import HTTPStatus
 from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import client
+from ..s3 import client
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.signing import Keys
+    from ..s3.signing import Keys
 
 _PROBE_SECONDS = 5.0
 _REMEDY = "Start its gateways, or give it customEndpoints that this cluster can reach"

@@ -14,18 +14,14 @@ from http import HTTPStatus
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.client import S3Error
+from ..common.managed_file import HostError
+from ..s3.client import S3Error
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.admin import Admin
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.master_zone import (
-        MasterZone,
-    )
+    from .admin import Admin
+    from .master_zone import MasterZone
 
 _POLL_SECONDS = 0.05
 

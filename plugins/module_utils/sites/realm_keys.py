@@ -11,24 +11,18 @@ import errno
 import secrets
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_keys
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.signing import Keys
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.admin import Admin
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.periods import Period
+from ..ceph import config_keys
+from ..ceph.ceph_client import CephError
+from ..common import program
+from ..common.managed_file import HostError
+from ..s3.signing import Keys
+from .admin import Admin
+from .periods import Period
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from ..ceph.ceph_client import CephClient
 
 _PREFIX = "ceph-orchestrator/realm-keys/"
 

@@ -6,31 +6,19 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import made_objects
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import (
-    object_store_removal,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import (
-    periods,
-    realm_keys,
-    sources,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.admin import Admin
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.records import REALM
+from ..ceph.ceph_client import CephError
+from ..cluster import made_objects
+from ..cluster.rgw import object_store_removal
+from ..common.managed_file import HostError
+from . import periods, realm_keys, sources
+from .admin import Admin
+from .records import REALM
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.signing import Keys
+    from ..ceph.ceph_client import CephClient
+    from ..s3.signing import Keys
 
     Raw = Mapping[str, Any]
 

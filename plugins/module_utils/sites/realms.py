@@ -4,30 +4,16 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import (
-    master_zone,
-    periods,
-    pulling,
-    realm_keys,
-    restoring,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.records import (
-    GROUP,
-    REALM,
-    SiteRecorder,
-)
+from ..common.managed_file import HostError
+from . import master_zone, periods, pulling, realm_keys, restoring
+from .records import GROUP, REALM, SiteRecorder
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.signing import Keys
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.admin import Admin
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.records import (
-        Records,
-    )
+    from ..s3.signing import Keys
+    from .admin import Admin
+    from .records import Records
 
 _EPOCH_OF_FIRST_MASTER = 2
 

@@ -12,15 +12,13 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_keys
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import made_objects
+from ..ceph import config_keys
+from ..cluster import made_objects
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from ..ceph.ceph_client import CephClient
 
 REALM, GROUP, ZONE, STORE = "CephObjectRealm", "CephObjectZoneGroup", "CephObjectZone", "ZoneStore"
 

@@ -4,43 +4,20 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import (
-    pool_removal,
-    pools,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import (
-    object_store_removal,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import (
-    NotEmptyError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import (
-    losses,
-    periods,
-    realm_keys,
-    realms,
-    zones,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.periods import Period
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.records import (
-    GROUP,
-    REALM,
-    ZONE,
-)
+from ..cluster.pool import pool_removal, pools
+from ..cluster.rgw import object_store_removal
+from ..common.failure import NotEmptyError
+from ..common.managed_file import HostError
+from . import losses, periods, realm_keys, realms, zones
+from .periods import Period
+from .records import GROUP, REALM, ZONE
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.admin import Admin
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.records import (
-        Records,
-    )
+    from ..ceph.ceph_client import CephClient
+    from .admin import Admin
+    from .records import Records
 
     Raw = Mapping[str, Any]
 

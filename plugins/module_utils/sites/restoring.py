@@ -10,12 +10,12 @@ import json
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import periods, pulling
+from . import periods, pulling
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.admin import Admin
+    from .admin import Admin
 
 
 def realm(admin: Admin, groups: Sequence[str]) -> bool:

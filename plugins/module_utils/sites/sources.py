@@ -11,21 +11,15 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import (
-    gateways,
-    periods,
-    sync_status,
-)
+from ..common.managed_file import HostError
+from . import gateways, periods, sync_status
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.client import Client
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.signing import Keys
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.admin import Admin
+    from ..s3.client import Client
+    from ..s3.signing import Keys
+    from .admin import Admin
 
     Raw = Mapping[str, Any]
 

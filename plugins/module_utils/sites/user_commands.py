@@ -11,20 +11,12 @@ from functools import cache
 from http import HTTPStatus
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import (
-    object_stores,
-    object_users,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.client import S3Error
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import (
-    master_zone,
-    realm_keys,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.admin import Admin
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.periods import Period
+from ..cluster.rgw import object_stores, object_users
+from ..common.managed_file import HostError
+from ..s3.client import S3Error
+from . import master_zone, realm_keys
+from .admin import Admin
+from .periods import Period
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence

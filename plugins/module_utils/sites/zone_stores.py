@@ -7,30 +7,18 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import made_objects
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import (
-    gateway_options,
-    object_store_removal,
-    object_users,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.failure import Failure
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import removal
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.admin import Admin
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.records import (
-    STORE,
-    ZONE,
-    Records,
-)
+from ..cluster import made_objects
+from ..cluster.rgw import gateway_options, object_store_removal, object_users
+from ..common.failure import Failure
+from ..common.managed_file import HostError
+from . import removal
+from .admin import Admin
+from .records import STORE, ZONE, Records
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from ..ceph.ceph_client import CephClient
 
 
 def keep(client: CephClient, parameters: Mapping[str, Any], *, check: bool) -> Iterator[Failure]:

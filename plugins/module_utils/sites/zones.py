@@ -7,32 +7,17 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import (
-    gateways,
-    layouts,
-    master_zone,
-    periods,
-    pulling,
-    realm_keys,
-    restoring,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.periods import Period
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.records import (
-    ZONE,
-    SiteRecorder,
-)
+from ..common.managed_file import HostError
+from . import gateways, layouts, master_zone, periods, pulling, realm_keys, restoring
+from .periods import Period
+from .records import ZONE, SiteRecorder
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3.signing import Keys
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.admin import Admin
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites.records import (
-        Records,
-    )
+    from ..s3.signing import Keys
+    from .admin import Admin
+    from .records import Records
 
     Raw = Mapping[str, Any]
 

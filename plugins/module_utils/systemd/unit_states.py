@@ -7,10 +7,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
-    child,
-    daemon_types,
-)
+from ..common import child, daemon_types
 
 if TYPE_CHECKING:
     from collections.abc import Iterable

@@ -14,7 +14,7 @@ from datetime import datetime
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import (
+from ..ceph import (
     ceph_client,
     cephx_keys,
     config_dump,
@@ -24,39 +24,20 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import
     full_ratios,
     owned,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
-    intents,
-    locks,
-    made_objects,
-    turns,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.cephfs import (
-    file_view,
-    filesystems,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirroring import (
-    mirror_view,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.osds import (
-    grown_osds,
-    osd_usage,
-    retirement_checks,
-    spare_osds,
-    stoppable,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import (
-    pools,
-    rados_namespaces,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import zone_peers
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import own_mon
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.s3 import store_view
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import realm_view
+from ..cluster import intents, locks, made_objects, turns
+from ..cluster.cephfs import file_view, filesystems
+from ..cluster.mirroring import mirror_view
+from ..cluster.osds import grown_osds, osd_usage, retirement_checks, spare_osds, stoppable
+from ..cluster.pool import pools, rados_namespaces
+from ..cluster.rgw import zone_peers
+from ..mon import own_mon
+from ..s3 import store_view
+from ..sites import realm_view
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon.monmap import MonView
+    from ..mon.monmap import MonView
 
 _LOCKS = "config-key dump"
 _ARGUMENTS: Mapping[str, Mapping[str, Any]] = {_LOCKS: {"key": locks.PREFIX}}

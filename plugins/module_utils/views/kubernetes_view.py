@@ -15,67 +15,29 @@ from datetime import datetime, timezone
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import ceph_client
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    api as kubernetes_api,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    budgets as kubernetes_budgets,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    cluster as kubernetes_cluster,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    daemons as kubernetes_daemons,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    identity as kubernetes_identity,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    monitors as kubernetes_monitors,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    workloads as kubernetes_workloads,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
-    bucket_claims,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
-    client_conf as kubernetes_client_conf,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
-    csi as kubernetes_csi,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
-    csi_objects as kubernetes_csi_objects,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
-    slices as kubernetes_slices,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
-    user_secrets as kubernetes_user_secrets,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    mon as kubernetes_mon,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    pod as kubernetes_pod,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    pruner as kubernetes_pruner,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    services as kubernetes_services,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
-    claim_report as kubernetes_claim_report,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
-    volume_claims as kubernetes_volume_claims,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import monmap
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.views import cluster_view
+from ..ceph import ceph_client
+from ..common import daemon_types
+from ..kubernetes import api as kubernetes_api
+from ..kubernetes import budgets as kubernetes_budgets
+from ..kubernetes import cluster as kubernetes_cluster
+from ..kubernetes import daemons as kubernetes_daemons
+from ..kubernetes import identity as kubernetes_identity
+from ..kubernetes import monitors as kubernetes_monitors
+from ..kubernetes import workloads as kubernetes_workloads
+from ..kubernetes.clients import bucket_claims
+from ..kubernetes.clients import client_conf as kubernetes_client_conf
+from ..kubernetes.clients import csi as kubernetes_csi
+from ..kubernetes.clients import csi_objects as kubernetes_csi_objects
+from ..kubernetes.clients import slices as kubernetes_slices
+from ..kubernetes.clients import user_secrets as kubernetes_user_secrets
+from ..kubernetes.pods import mon as kubernetes_mon
+from ..kubernetes.pods import pod as kubernetes_pod
+from ..kubernetes.pods import pruner as kubernetes_pruner
+from ..kubernetes.pods import services as kubernetes_services
+from ..kubernetes.volumes import claim_report as kubernetes_claim_report
+from ..kubernetes.volumes import volume_claims as kubernetes_volume_claims
+from ..mon import monmap
+from . import cluster_view
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping, Sequence

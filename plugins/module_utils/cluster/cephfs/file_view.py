@@ -10,25 +10,15 @@ import time
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import made_objects
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.cephfs import (
-    file_trees,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.nfs import (
-    exports,
-    ganesha_conf,
-    rados_objects,
-)
+from ...ceph.ceph_client import CephError
+from ...nfs import exports, ganesha_conf, rados_objects
+from .. import made_objects
+from . import file_trees
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from ...ceph.ceph_client import CephClient
 
 _SECONDS_IN_OUTAGE = 3.0
 """A read from an inactive placement group never ends, and must not delay the cluster's repair."""

@@ -4,18 +4,14 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.commands import Command
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import (
-    pool_removal,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.wording import pluralize
+from ...common.wording import pluralize
+from ..commands import Command
+from ..pool import pool_removal
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from ...ceph.ceph_client import CephClient
 
 _OWN_GROUPS = ("_nogroup", "_index", "_legacy", "_deleting")
 """Internal folders of the mgr module `volumes`. They are not subvolume groups."""

@@ -8,7 +8,7 @@ from __future__ import annotations
 import stat
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.commands import Command
+from ..commands import Command
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping

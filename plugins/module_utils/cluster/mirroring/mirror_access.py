@@ -12,14 +12,10 @@ import os
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirroring import (
-    mirror_tokens,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child, redact
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
+from ...common import child, redact
+from ...common.managed_file import HostError
+from .. import cluster
+from . import mirror_tokens
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping

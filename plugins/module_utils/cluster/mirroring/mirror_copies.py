@@ -13,11 +13,8 @@ from contextlib import suppress
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirroring import (
-    mirror_access,
-    mirror_source,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child, redact
+from ...common import child, redact
+from . import mirror_access, mirror_source
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence

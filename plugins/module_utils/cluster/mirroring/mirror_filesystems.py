@@ -9,31 +9,17 @@ from pathlib import PurePosixPath
 from typing import TYPE_CHECKING, Any
 from uuid import NAMESPACE_URL, uuid5
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_keys
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirroring import (
-    mirror_access,
-    mirror_source,
-    mirror_steps,
-    mirror_tokens,
-    snapshot_schedules,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
+from ...ceph import config_keys
+from ...ceph.ceph_client import CephError
+from ...common.managed_file import HostError
+from .. import cluster
+from . import mirror_access, mirror_source, mirror_steps, mirror_tokens, snapshot_schedules
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirroring import (
-        mirror_records,
-    )
+    from ...ceph.ceph_client import CephClient
+    from . import mirror_records
 
     Entry = Mapping[str, Any]
 

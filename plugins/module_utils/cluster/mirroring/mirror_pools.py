@@ -11,34 +11,20 @@ import subprocess
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_keys
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirroring import (
-    mirror_access,
-    mirror_steps,
-    mirror_tokens,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import (
-    pool_removal,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.wording import pluralize
+from ...ceph import config_keys
+from ...ceph.ceph_client import CephError
+from ...common import program
+from ...common.managed_file import HostError
+from ...common.wording import pluralize
+from .. import cluster
+from ..pool import pool_removal
+from . import mirror_access, mirror_steps, mirror_tokens
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirroring import (
-        mirror_records,
-    )
+    from ...ceph.ceph_client import CephClient
+    from . import mirror_records
 
     Entry = Mapping[str, Any]
 

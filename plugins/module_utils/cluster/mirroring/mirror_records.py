@@ -9,14 +9,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import intents
+from .. import intents
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from ...ceph.ceph_client import CephClient
 
 TOPIC = "mirroring/"
 POOL, FILESYSTEM = "pool", "filesystem"

@@ -11,12 +11,8 @@ from __future__ import annotations
 import os
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirroring import (
-    mirror_access,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
+from ...common.managed_file import HostError
+from . import mirror_access
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

@@ -7,23 +7,15 @@ import time
 from abc import ABC, abstractmethod
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.commands import Command
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
+from ...ceph.ceph_client import CephError
+from ...common.managed_file import HostError
+from ..commands import Command
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirroring import (
-        mirror_records,
-    )
+    from ...ceph.ceph_client import CephClient
+    from . import mirror_records
 
     Entry = Mapping[str, Any]
 

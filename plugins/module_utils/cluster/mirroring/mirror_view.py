@@ -11,15 +11,11 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import (
-    failed_modules,
-    owned,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import intents
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirroring import (
+from ...ceph import failed_modules, owned
+from ...ceph.ceph_client import CephError
+from ...common.managed_file import HostError
+from .. import intents
+from . import (
     mirror_copies,
     mirror_filesystems,
     mirror_pools,
@@ -27,16 +23,11 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mir
     mirror_tokens,
     snapshot_schedules,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from ...ceph.ceph_client import CephClient
 
     Entry = Mapping[str, Any]
 

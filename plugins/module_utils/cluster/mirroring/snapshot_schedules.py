@@ -8,19 +8,13 @@ from __future__ import annotations
 import errno
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
+from ...ceph.ceph_client import CephError
+from ...common.managed_file import HostError
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirroring import (
-        mirror_steps,
-    )
+    from . import mirror_steps
 
     Entry = Mapping[str, Any]
 

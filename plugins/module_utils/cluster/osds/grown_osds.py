@@ -7,14 +7,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-)
+from ...ceph.ceph_client import CephError
 
 if TYPE_CHECKING:
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from ...ceph.ceph_client import CephClient
 
 _COMMAND = "osd df"
 _KIB_OF_TIB = 1024**3

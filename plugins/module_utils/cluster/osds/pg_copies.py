@@ -16,9 +16,7 @@ from typing import TYPE_CHECKING, Any
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.osds import (
-        failure_domains,
-    )
+    from . import failure_domains
 
 _NO_ITEM = 2**31 - 1
 """What Ceph's maps have in place of a missing OSD or bucket."""

@@ -12,21 +12,14 @@ import errno
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import intents
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.osds import (
-    spare_osds,
-    stoppable,
-)
+from ...ceph.ceph_client import CephError
+from .. import intents
+from . import spare_osds, stoppable
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from ...ceph.ceph_client import CephClient
 
     Request = Mapping[str, Any]
 

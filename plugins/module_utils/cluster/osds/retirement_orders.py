@@ -11,20 +11,13 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
-    commands,
-    intents,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.osds import (
-    retirement_checks,
-)
+from .. import commands, intents
+from . import retirement_checks
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from ...ceph.ceph_client import CephClient
 
 _DESTROYING = ("remove", "replace")
 

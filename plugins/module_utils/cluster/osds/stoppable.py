@@ -13,25 +13,15 @@ import time
 from dataclasses import asdict, dataclass, replace
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-    decode_output,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import intents
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.osds import (
-    failure_domains,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.osds.pg_copies import (
-    Copies,
-    Danger,
-)
+from ...ceph.ceph_client import CephError, decode_output
+from .. import intents
+from . import failure_domains
+from .pg_copies import Copies, Danger
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from ...ceph.ceph_client import CephClient
 
 _SHOWN = 5
 _MOST_UNDERSIZED = 5000

@@ -11,20 +11,14 @@ import tempfile
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
-    HostError,
-)
+from ...ceph.ceph_client import CephError
+from ...common import program
+from ...common.managed_file import HostError
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
-        CephClient,
-    )
+    from ...ceph.ceph_client import CephClient
 
 PROGRAM = "crushtool"
 _SECONDS = 30.0

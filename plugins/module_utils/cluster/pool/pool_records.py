@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import earlier_values
+from .. import earlier_values
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping

@@ -8,15 +8,11 @@ from __future__ import annotations
 import json
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.commands import Command
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.made_objects import (
-    NEW_POOL,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import (
-    pool_records,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.wording import pluralize
+from ...common import program
+from ...common.wording import pluralize
+from ..commands import Command
+from ..made_objects import NEW_POOL
+from . import pool_records
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping

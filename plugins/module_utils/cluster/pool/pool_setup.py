@@ -7,12 +7,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_value
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.commands import Command
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.made_objects import (
-    NEW_POOL,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool.pools import OWNER
+from ...ceph import config_value
+from ..commands import Command
+from ..made_objects import NEW_POOL
+from .pools import OWNER
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping

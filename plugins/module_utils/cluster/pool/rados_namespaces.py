@@ -6,8 +6,8 @@ import errno
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import ceph_client
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import made_objects
+from ...ceph import ceph_client
+from .. import made_objects
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence

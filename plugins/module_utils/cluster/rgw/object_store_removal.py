@@ -7,20 +7,14 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pool import (
-    pool_removal,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import (
-    object_stores,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ...common import program
+from ..pool import pool_removal
+from . import object_stores
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.commands import (
-        Command,
-    )
+    from ..commands import Command
 
     Pools = Mapping[str, Mapping[str, Any]]
 

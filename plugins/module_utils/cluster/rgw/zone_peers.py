@@ -5,14 +5,9 @@ from __future__ import annotations
 import errno
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import ceph_client
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.rgw import (
-    object_stores,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
-    managed_file,
-    program,
-)
+from ...ceph import ceph_client
+from ...common import managed_file, program
+from . import object_stores
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping

@@ -7,14 +7,12 @@ import hashlib
 import json
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.api import (
-    KubernetesError,
-)
+from ..api import KubernetesError
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.api import Api
+    from ..api import Api
 
     Object = dict[str, Any]
 

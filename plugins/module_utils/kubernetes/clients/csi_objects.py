@@ -9,23 +9,15 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    api as kubernetes_api,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
-    csi as kubernetes_csi,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
-    drift as kubernetes_drift,
-)
+from .. import api as kubernetes_api
+from ..updates import drift as kubernetes_drift
+from . import csi as kubernetes_csi
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.api import Api
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
-        Cluster,
-    )
+    from ..api import Api
+    from ..cluster import Cluster
 
     Object = dict[str, Any]
     Held = Mapping[str, Sequence[Mapping[str, Any]] | None]

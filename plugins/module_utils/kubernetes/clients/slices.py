@@ -8,22 +8,14 @@ from __future__ import annotations
 import ipaddress
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    mon as kubernetes_mon,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
-    drift as kubernetes_drift,
-)
+from ..pods import mon as kubernetes_mon
+from ..updates import drift as kubernetes_drift
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
-        Cluster,
-    )
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.identity import (  # noqa: E501 - a name cannot be broken
-        MonMap,
-    )
+    from ..cluster import Cluster
+    from ..identity import MonMap
 
     Object = dict[str, Any]
 

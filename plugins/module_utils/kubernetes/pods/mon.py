@@ -4,26 +4,16 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    cluster as kubernetes_cluster,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    pod as kubernetes_pod,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    scheduling as kubernetes_scheduling,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
-    volume_claims as kubernetes_volume_claims,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import mon_election
+from ...mon import mon_election
+from .. import cluster as kubernetes_cluster
+from ..volumes import volume_claims as kubernetes_volume_claims
+from . import pod as kubernetes_pod
+from . import scheduling as kubernetes_scheduling
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
-        Cluster,
-    )
+    from ..cluster import Cluster
 
     Object = dict[str, Any]
 

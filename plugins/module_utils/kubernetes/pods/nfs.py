@@ -8,27 +8,17 @@ from __future__ import annotations
 import hashlib
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    cluster as kubernetes_cluster,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    nfs_security as kubernetes_nfs_security,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    pod as kubernetes_pod,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    scheduling as kubernetes_scheduling,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.nfs import ganesha_conf
+from ...common import daemon_types
+from ...nfs import ganesha_conf
+from .. import cluster as kubernetes_cluster
+from . import nfs_security as kubernetes_nfs_security
+from . import pod as kubernetes_pod
+from . import scheduling as kubernetes_scheduling
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
-        Cluster,
-    )
+    from ..cluster import Cluster
 
     Object = dict[str, Any]
 

@@ -4,30 +4,18 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    api as kubernetes_api,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    cluster as kubernetes_cluster,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    identity as kubernetes_identity,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.clients import (
-    csi_objects as kubernetes_csi_objects,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    services as kubernetes_services,
-)
+from ...common import daemon_types
+from .. import api as kubernetes_api
+from .. import cluster as kubernetes_cluster
+from .. import identity as kubernetes_identity
+from ..clients import csi_objects as kubernetes_csi_objects
+from ..pods import services as kubernetes_services
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.api import Api
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
-        Cluster,
-    )
+    from ..api import Api
+    from ..cluster import Cluster
 
 _KEPT = "keep"
 

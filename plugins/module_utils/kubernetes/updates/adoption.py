@@ -14,18 +14,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    cluster as kubernetes_cluster,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    pod as kubernetes_pod,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
-    drift as kubernetes_drift,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
-    renewal as kubernetes_renewal,
-)
+from .. import cluster as kubernetes_cluster
+from ..pods import pod as kubernetes_pod
+from . import drift as kubernetes_drift
+from . import renewal as kubernetes_renewal
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

@@ -10,12 +10,8 @@ from __future__ import annotations
 import json
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
-    APPLIED,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
-    quantities as kubernetes_quantities,
-)
+from ..cluster import APPLIED
+from . import quantities as kubernetes_quantities
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence

@@ -8,15 +8,13 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    cluster as kubernetes_cluster,
-)
+from ...common import daemon_types
+from .. import cluster as kubernetes_cluster
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.api import Api
+    from ..api import Api
 
     Object = Mapping[str, Any]
 

@@ -7,9 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
-    drift as kubernetes_drift,
-)
+from . import drift as kubernetes_drift
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping

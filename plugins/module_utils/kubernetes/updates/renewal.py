@@ -13,31 +13,17 @@ import hashlib
 import json
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    cluster as kubernetes_cluster,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    identity as kubernetes_identity,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    osd as kubernetes_osd,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    pod as kubernetes_pod,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
-    drift as kubernetes_drift,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
-    quantities as kubernetes_quantities,
-)
+from .. import cluster as kubernetes_cluster
+from .. import identity as kubernetes_identity
+from ..pods import osd as kubernetes_osd
+from ..pods import pod as kubernetes_pod
+from . import drift as kubernetes_drift
+from . import quantities as kubernetes_quantities
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
-        Cluster,
-    )
+    from ..cluster import Cluster
 
     Object = dict[str, Any]
 

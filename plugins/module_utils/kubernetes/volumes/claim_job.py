@@ -10,37 +10,19 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    cluster as kubernetes_cluster,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    identity as kubernetes_identity,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    osd as kubernetes_osd,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    pod as kubernetes_pod,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    scheduling as kubernetes_scheduling,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
-    osd_encryption as kubernetes_osd_encryption,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
-    osd_on_claims as kubernetes_osd_on_claims,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
-    volume_claims as kubernetes_volume_claims,
-)
+from .. import cluster as kubernetes_cluster
+from .. import identity as kubernetes_identity
+from ..pods import osd as kubernetes_osd
+from ..pods import pod as kubernetes_pod
+from ..pods import scheduling as kubernetes_scheduling
+from . import osd_encryption as kubernetes_osd_encryption
+from . import osd_on_claims as kubernetes_osd_on_claims
+from . import volume_claims as kubernetes_volume_claims
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
-        Cluster,
-    )
+    from ..cluster import Cluster
 
     Object = dict[str, Any]
 

@@ -5,41 +5,21 @@ from __future__ import annotations
 import json
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    cluster as kubernetes_cluster,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    daemons as kubernetes_daemons,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
-    mon as kubernetes_mon,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
-    quantities as kubernetes_quantities,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
-    claim_job as kubernetes_claim_job,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
-    key_rotation as kubernetes_key_rotation,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
-    osd_encryption as kubernetes_osd_encryption,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
-    osd_on_claims as kubernetes_osd_on_claims,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.volumes import (
-    volume_claims as kubernetes_volume_claims,
-)
+from .. import cluster as kubernetes_cluster
+from .. import daemons as kubernetes_daemons
+from ..pods import mon as kubernetes_mon
+from ..updates import quantities as kubernetes_quantities
+from . import claim_job as kubernetes_claim_job
+from . import key_rotation as kubernetes_key_rotation
+from . import osd_encryption as kubernetes_osd_encryption
+from . import osd_on_claims as kubernetes_osd_on_claims
+from . import volume_claims as kubernetes_volume_claims
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.api import Api
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
-        Cluster,
-    )
+    from ..api import Api
+    from ..cluster import Cluster
 
     Object = Mapping[str, Any]
 
