@@ -1,30 +1,19 @@
 """Every filter has its documentation, and its example gives the documented sample."""
 
-import importlib.util
 from pathlib import Path
 from typing import Any
 
 import jinja2.nativetypes
 import pytest
 import yaml
+from ansible_collections.ceph_orchestrator.ceph.plugins.filter.ceph import FilterModule
 
 from tests.contract.paths import ROOT
 
 FOLDER = ROOT / "plugins" / "filter"
 
 
-def filters() -> dict[str, Any]:
-    """Return the collection's filters by name."""
-    spec = importlib.util.spec_from_file_location("collection_filters", FOLDER / "ceph.py")
-    assert spec
-    assert spec.loader
-    module = importlib.util.module_from_spec(spec)
-    spec.loader.exec_module(module)
-    found: dict[str, Any] = module.FilterModule().filters()
-    return found
-
-
-FILTERS = filters()
+FILTERS = FilterModule().filters()
 
 
 def documented(name: str) -> dict[str, Any]:
