@@ -42,7 +42,7 @@ QUICK_LINTERS := $(filter-out lint-ansible,$(LINTERS:%=lint-%))
 
 .PHONY: help demo demo-kubernetes demo-down test test-fast test-hosts test-kubernetes test-long lint bench molecule \
   reliability test-oldest test-parts format crds docs reference picture clean clean-cache packages venv kubernetes \
-  test-packaging-after-kubernetes $(LINTERS:%=lint-%)
+  test-packaging test-without-hosts $(LINTERS:%=lint-%)
 
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' Makefile
@@ -70,16 +70,18 @@ test: ## run all checks except test-long: linters, unit tests and real clusters
 	@$(MAKE) packages PACKAGES='$(PACKAGES) $(TEST_PACKAGES) $(KUBERNETES_PACKAGES)'
 	@# Downloads wait for the network, so more jobs than processors are of use.
 	@$(MAKE) --jobs=4 --output-sync=target venv $(IMAGES) $(QUICK_LINTERS) kubernetes
-	@# Each of these jobs alone would leave a processor idle.
-	@$(MAKE) --jobs=3 --output-sync=none lint-ansible test-hosts test-packaging-after-kubernetes
+	@# The labs go first, as they often wait. What only computes then fills the processors up to the end.
+	@$(MAKE) --jobs=2 --output-sync=none test-hosts test-kubernetes test-without-hosts lint-ansible test-packaging
 
 test-fast: venv ## run the quick linters, and the tests that need no hosts, except tests/integration
 	@$(TOGETHER) --keep-going $(QUICK_LINTERS)
 	@$(MAKE) packages PACKAGES='$(VOLUME_PACKAGES)'
 	$(WITHOUT_HOSTS) --ignore tests/integration
 
-test-hosts:
+test-without-hosts:
 	$(WITHOUT_HOSTS)
+
+test-hosts:
 	pytest -m 'not long' --numprocesses $(LABS) --dist loadgroup tests/e2e
 
 # Many long tests go on with the cluster that a short one has left, so the short ones run too.
@@ -111,10 +113,11 @@ test-oldest: venv ## test the operator with the oldest Kubernetes that we suppor
 	  pytest -m empty_strings tests/integration/apiserver
 
 test-kubernetes: kubernetes
-	pytest -m 'kubernetes and not long' tests/kubernetes tests/integration/apiserver
+	pytest -m 'kubernetes and not long' tests/kubernetes
+	@# A run of their own, so that the nodes are gone and use no processor time.
+	pytest -m 'kubernetes and not long' tests/integration/apiserver
 
-# The tests in Kubernetes end before those on hosts, so these get the free processor time.
-test-packaging-after-kubernetes: test-kubernetes
+test-packaging:
 	pytest -m 'packaging and not long' tests/packaging
 
 lint: venv ## check style, types, imports, YAML and the collection
