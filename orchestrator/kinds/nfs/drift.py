@@ -95,26 +95,6 @@ class InCeph:
                     f"again: {why}. Repair that, or remove it with `ceph nfs export rm`"
                 )
                 yield Reason(code="NfsExportBroken", message=text)
-        yield from self._users_without_rights()
-
-    def _users_without_rights(self) -> Iterator[Reason]:
-        """The mgr owns these users, and the caps that it gives them differ between releases."""
-        writable = {
-            stored.user: (path, stored.filesystem)
-            for path, stored in self.exports.items()
-            if stored.filesystem and any(rule.access == "rw" for rule in stored.rules)
-        }
-        for user in filter(None, map(known.users_by_name(self._cluster).get, writable)):
-            caps = (user.caps.get(service, "") for service in ("mds", "osd"))
-            if not all("rw" in cap or "*" in cap for cap in caps):
-                path, filesystem = writable[user.entity]
-                text = (
-                    f"export {path} of {self._name} takes no writes once its server restarts, "
-                    f"because its user has lost caps. Run `ceph auth caps {user.entity} mon "
-                    f"'allow r' mds 'allow rw' osd 'allow rw tag cephfs data={filesystem}'`, "
-                    "and restart the servers"
-                )
-                yield Reason(code="NfsExportBroken", message=text)
 
     def _defect(self, stored: NfsExport) -> str:
         """Return why a server that starts cannot load the export, or ""."""
@@ -128,6 +108,8 @@ class InCeph:
                 f"it is below the export {stored.parent}, so no server could start without the "
                 f"directory {stored.mount_point} of filesystem {above.filesystem}"
             )
+        if not stored.has_caps:
+            return f"its user {stored.user} has lost caps, and the repair needs a restart"
         return "" if stored.has_key else f"Ceph no longer has its key of {stored.user}"
 
     def _replacement(self, export: Export) -> str:

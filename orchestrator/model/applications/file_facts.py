@@ -19,6 +19,7 @@ class NfsExport:
 
     - `user`: the user of Ceph as which servers mount the filesystem
     - `has_key`: whether Ceph still has that user, with the key that is in the export
+    - `has_caps`: false if that user may do less than the export allows
     - `parent`, `mount_point`: if its pseudo path is below that of another export, that export's
       pseudo path and the directory that must exist in that export's filesystem
     """
@@ -30,6 +31,7 @@ class NfsExport:
     has_nfs4: bool = True
     user: str = ""
     has_key: bool = True
+    has_caps: bool = True
     parent: str = ""
     mount_point: str = ""
 

@@ -111,26 +111,24 @@ def describe(listed: Listed) -> dict[str, Any]:
             "has_nfs4": _VERSION in export["protocols"],
             "user": export["user"],
             "has_key": export["has_key"],
+            "has_caps": export["has_caps"],
             **dict(zip(("parent", "mount_point"), mount_point(pseudo_path, listed))),
         }
         for pseudo_path, export in listed.items()
     }
 
 
-def keys_by_user(auth_list: Mapping[str, Any]) -> dict[str, str]:
-    return {user["entity"]: user.get("key", "") for user in auth_list["auth_dump"]}
-
-
-def parse(blocks: Iterable[str], keys: Mapping[str, str]) -> dict[str, Mapping[str, Any]]:
+def parse(blocks: Iterable[str], auth_list: Mapping[str, Any]) -> dict[str, Mapping[str, Any]]:
     """Read the blocks `EXPORT` that the mgr has written. Return the exports by pseudo path.
 
-    An export's key is left out. `has_key` says whether it is the one that its user has in `keys`.
+    An export's key is left out. `has_key` says whether its user has that key in `auth ls`.
     """
-    listed = (_export(block, keys) for text in blocks for block in _tree(text).get("export", ()))
+    users = {user["entity"]: user for user in auth_list["auth_dump"]}
+    listed = (_export(block, users) for text in blocks for block in _tree(text).get("export", ()))
     return {export["pseudo"]: export for export in listed}
 
 
-def _export(block: Mapping[str, Any], keys: Mapping[str, str]) -> dict[str, Any]:
+def _export(block: Mapping[str, Any], users: Listed) -> dict[str, Any]:
     fsal = block.get("fsal", [{}])[0]
     user, key = f"client.{_word(fsal, 'user_id')}", _word(fsal, "secret_access_key")
     return {
@@ -145,8 +143,18 @@ def _export(block: Mapping[str, Any], keys: Mapping[str, str]) -> dict[str, Any]
             for client in block.get("client", ())
         ],
         "user": user,
-        "has_key": key in ("", keys.get(user)),
+        "has_key": key in ("", users.get(user, {}).get("key")),
+        "has_caps": user not in users or _caps_suffice(users[user]["caps"], block),
     }
+
+
+def _caps_suffice(caps: Mapping[str, str], block: Mapping[str, Any]) -> bool:
+    """The caps that the mgr gives differ between releases, so only the access is compared."""
+    rules = (block, *block.get("client", ()))
+    writes = any(_word(rule, "access_type").lower() == "rw" for rule in rules)
+    granted = (caps.get(service, "") for service in ("mds", "osd"))
+    needed = "allow rw" if writes else "allow r"
+    return "mon" in caps and all(needed in cap or "allow *" in cap for cap in granted)
 
 
 def _given_rights(block: Mapping[str, Any]) -> dict[str, str]:

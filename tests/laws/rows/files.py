@@ -182,6 +182,11 @@ _NFS = Row(
             do="ceph auth ls | grep '^client.nfs.office' | xargs -n1 ceph auth rm",
             says="no longer has its key",
         ),
+        "caps taken": ByHand(
+            do="ceph auth ls | grep '^client.nfs.office' | xargs -I {} ceph auth caps {}"
+            " mon 'allow r' mds 'allow r' osd 'allow r'",
+            says="has lost caps",
+        ),
         "server unregistered": ByHand(
             do="rados -p .nfs -N office rmomapkey grace office.a", says="could not start"
         ),

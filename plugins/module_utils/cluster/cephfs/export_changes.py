@@ -99,6 +99,9 @@ class Exports:
         if stays and (is_remade or export["new_filesystem"]):
             self._ask_for_restart()  # nothing else ends the servers' mount of the former filesystem
             is_same_root = True
+        if stored and not stored["has_caps"]:
+            stays = False  # the mgr sets the caps only for a new export
+            self._ask_for_restart()  # a server's session keeps the caps with which it began
         if not (stays and is_same_root and self._in_pool[path]["has_key"]):
             self._create({**wanted, "export_id": self._free_id(root.export_id)})
         elif differing:
@@ -214,7 +217,7 @@ class Exports:
 
     def _read_pool(self) -> dict[str, Export]:
         blocks = self._with_objects(methodcaller("export_blocks"))[0] if self._pool else []
-        return exports.parse(blocks, exports.keys_by_user(self._client.command("auth ls")))
+        return exports.parse(blocks, self._client.command("auth ls"))
 
     def _ask_mgr(self) -> dict[str, Export]:
         try:

@@ -67,8 +67,8 @@ class _Look:
         pools = (pool["pool_name"] for pool in self._answers["osd dump"]["pools"])
         if not names or ganesha_conf.POOL not in pools:
             return {}
-        keys = exports.keys_by_user(self._answers["auth ls"])
-        return dict(self._call(partial(_read_nfs_clusters, names=names, keys=keys)))
+        users = self._answers["auth ls"]
+        return dict(self._call(partial(_read_nfs_clusters, names=names, users=users)))
 
     def _recorded(self, prefix: str) -> list[str]:
         return [key.removeprefix(prefix) for key in self._records if key.startswith(prefix)]
@@ -88,14 +88,14 @@ def _is_active(mdsmap: Mapping[str, Any]) -> bool:
 def _read_nfs_clusters(
     connection: Any,  # noqa: ANN401 - rados.Rados
     names: Sequence[str],
-    keys: Mapping[str, str],
+    users: Mapping[str, Any],
 ) -> dict[str, Any]:
     clusters = {}
     for name in names:
         objects = rados_objects.Namespace(connection, name, check=True)
         blocks, is_whole = objects.export_blocks()
         clusters[name] = {
-            "exports": exports.describe(exports.parse(blocks, keys)),
+            "exports": exports.describe(exports.parse(blocks, users)),
             "servers": sorted(objects.servers()),
             "is_whole": is_whole,
         }

@@ -12,7 +12,7 @@ from orchestrator.model.applications.file_facts import (
     NfsExport,
     Tree,
 )
-from orchestrator.model.facts import AuthEntity, Filesystem
+from orchestrator.model.facts import Filesystem
 from tests.unit.kinds.nfs.test_nfs_planning import codes, lines, nfs, planned, served, with_view
 
 DOCS = {"pseudoPath": "/docs", "filesystemName": "files", "path": "/docs"}
@@ -43,6 +43,7 @@ def test_an_export_as_described_needs_nothing():
         ({"exports": {}}, "it is gone from Ceph"),
         ({"exports": {"/docs": replace(STORED, rules=())}}, "somebody has changed its access"),
         ({"exports": {"/docs": replace(STORED, has_key=False)}}, "Ceph no longer has its key"),
+        ({"exports": {"/docs": replace(STORED, has_caps=False)}}, "has lost caps"),
         ({"directories": {"/docs": None}}, "its directory /docs is gone"),
         ({"directories": {"/docs": Directory(inode=6)}}, "/docs is another directory now"),
         ({"mounts": {}}, "0 of 1 running servers have loaded it"),
@@ -72,13 +73,6 @@ def test_a_nested_export_of_somebody_else_without_its_mount_point_is_named():
     facts = seen({"/docs": STORED, "/docs/sub": nested}, directories={"/docs/sub": None})
     (notice,) = planned(facts, SHARES).notices
     assert "no server could start without the directory /docs/sub" in notice.message
-
-
-@pytest.mark.parametrize(("cap", "notes"), [("allow r", 1), ("allow rw path=/", 0), ("allow *", 0)])
-def test_a_user_that_can_no_longer_write_is_named(cap, notes):
-    user = AuthEntity(entity="nfs", caps={"mds": cap, "osd": "allow rw tag cephfs data=files"})
-    notices = planned(with_view(seen(), auth=(user,)), SHARES).notices
-    assert sum("ceph auth caps nfs" in notice.message for notice in notices) == notes
 
 
 def test_a_created_directory_is_named_while_it_is_empty():

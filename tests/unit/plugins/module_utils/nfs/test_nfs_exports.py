@@ -58,12 +58,31 @@ BLOCK = """EXPORT {
 }"""
 
 
+def auth_list(key="", **caps):
+    return {"auth_dump": [{"entity": "client.nfs.1", "key": key, "caps": caps}]}
+
+
+@pytest.mark.parametrize(
+    ("access", "cap", "suffices"),
+    [
+        ("RW", "allow rw path=/", True),
+        ("RW", "allow *", True),
+        ("RW", "allow r path=/rw", False),
+        ("RO", "allow r", True),
+        ("RO", "", False),
+    ],
+)
+def test_the_user_must_be_able_to_do_what_the_export_allows(access, cap, suffices):
+    users = auth_list(mon="allow r", osd="allow rw tag cephfs data=files", mds=cap)
+    assert exports.parse([BLOCK.replace("RO", access)], users)["/files"]["has_caps"] is suffices
+
+
 @pytest.mark.parametrize(("key", "has_key"), [("AQ/x==", True), ("other", False)])
 def test_a_block_of_the_mgr_is_read_without_its_key(key, has_key):
     rights = {"clients": ["192.0.2.0/24", "*.example.com"], "read_only": True, "squash": "root"}
     wanted = exports.document(WANTED | rights | {"security_types": ["sys", "krb5"]})
 
-    stored = exports.parse([BLOCK, "} ; { x"], {"client.nfs.1": key})["/files"]
+    stored = exports.parse([BLOCK, "} ; { x"], auth_list(key))["/files"]
 
     assert (exports.differences(stored, wanted), stored["has_key"]) == ([], has_key)
     assert "AQ/x" not in str(stored)
