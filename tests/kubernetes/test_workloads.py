@@ -116,13 +116,6 @@ def test_pods_get_ready_and_a_gateway_registers_with_ceph(built: Site) -> None:
     assert pod_of(built, A)["containers"][0]["resources"]["limits"] == limits["limits"]
 
 
-def test_a_deleted_service_comes_back_and_no_pod_restarts(built: Site) -> None:
-    pods = built.names("pods", "app=rook-ceph-nvmeof")
-    built.kubectl("delete", f"service/{A}")
-    eventually(lambda: f"Service {A}" in objects(built), pause=1)
-    assert built.names("pods", "app=rook-ceph-nvmeof") == pods
-
-
 def test_the_network_of_the_node_makes_the_service_headless(built: Site) -> None:
     patch(built, GATEWAYS, hostNetwork=True)
     until_status(built, GATEWAYS, "Ready")

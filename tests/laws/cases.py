@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
+from operator import methodcaller
 from typing import Any, Protocol, TypeAlias
 
 Document: TypeAlias = dict[str, Any]
@@ -112,6 +113,15 @@ class Row:
 def document(kind: str, name: str, /, **spec: Any) -> Document:
     metadata = {"name": name, "namespace": "rook-ceph"}
     return {"apiVersion": "ceph.rook.io/v1", "kind": kind, "metadata": metadata, "spec": spec}
+
+
+def kubectl(*words: str) -> Action:
+    return methodcaller("kubectl", *words)
+
+
+def deleted(*objects: str) -> ByHand:
+    """Somebody deletes objects that the operator has made."""
+    return ByHand(do=kubectl("delete", *objects), says="", only="kubernetes")
 
 
 def name_of(manifest: Document) -> str:

@@ -33,8 +33,9 @@ def _caps(user: str, client: Client) -> Any:
     return json.loads(client.sh(f"ceph auth get {user} --format json"))[0]["caps"]
 
 
-def _by_hand(user: str) -> dict[str, ByHand]:
+def _by_hand(user: str, stop: str) -> dict[str, ByHand]:
     return {
+        "stopped": ByHand(do=stop, says="-mirror", only="hosts"),
         "user removed": ByHand(do=f"ceph auth rm {user}", says="-mirror"),
         "rights taken": ByHand(do=f"ceph auth caps {user} mon 'allow r'", says="-mirror"),
     }
@@ -79,7 +80,7 @@ ROWS = [
             "no such host": NOWHERE,
             "no such Secret": Mistake(spec={"peers": {"secretNames": ["typo"]}}, says="no Secret"),
         },
-        by_hand=_by_hand("client.rbd-mirror.a"),
+        by_hand=_by_hand("client.rbd-mirror.a", "systemctl stop ceph-rbd-mirror@rbd-mirror.a"),
     ),
     Row(
         manifest=document("CephFilesystemMirror", "cephfs-mirror"),
@@ -91,6 +92,9 @@ ROWS = [
         daemons=["fs-mirror"],
         edits={"memory limit": LIMIT},
         mistakes={"no such host": NOWHERE},
-        by_hand=_by_hand("client.fs-mirror"),
+        by_hand=_by_hand(
+            "client.fs-mirror",
+            "systemctl stop cephfs-mirror@fs-mirror; rm /var/lib/ceph/fs-mirror/*/keyring",
+        ),
     ),
 ]

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from tests.applications.buckets import claim
-from tests.laws.cases import ByHand, Client, Edit, Mistake, Row, document, patched
+from tests.laws.cases import ByHand, Client, Edit, Mistake, Row, deleted, document, patched
 
 PORT = 8080
 """Gateways in pods listen here too, whatever port their Service has."""
@@ -168,6 +168,7 @@ USERS = Row(
         "removed": ByHand(
             do=f"{ADMIN} user rm --uid=alice --purge-data", says="user alice", loses_data=True
         ),
+        "Secret deleted": deleted(f"secret/{ALICE.secret}"),
         "made read-only": ByHand(
             do=f"{ADMIN} user modify --uid=alice --op-mask=read", says="opMask", thorough=True
         ),
@@ -214,6 +215,7 @@ ACCOUNTS = Row(
     },
     by_hand={
         "removed": ByHand(do=remove_account, says="account sales", loses_data=True),
+        "Secret deleted": deleted(f"secret/{SALES.secret}"),
         "root user removed": ByHand(do=remove_root_user, says="its root user is gone"),
         "renamed": ByHand(
             do=f"{ADMIN} account modify {OF_SALES} --account-name=x", says="differs in name"
@@ -311,6 +313,7 @@ CLAIMS = Row(
     },
     by_hand={
         "bucket and user removed": ByHand(do=remove_claims_user, says="is gone", loses_data=True),
+        "Secret deleted": deleted("secret/claimed", "configmap/claimed"),
         "settings": ByHand(do=change_bucket, says="bucketMaxSize, bucketPolicy, bucketLifecycle"),
         "key revoked": ByHand(
             do=lambda client: revoke_key(client, claimed(client)["owner"]), says="differs in keys"

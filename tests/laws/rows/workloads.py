@@ -5,18 +5,12 @@ Their programs exist only as images of a registry, and the lab reaches none. So 
 for a gateway that its Service leads to it. The container that prepares a gateway is the real one.
 """
 
-from operator import methodcaller
-
 from lab.kubernetes.pods import PAUSE
-from tests.laws.cases import Action, ByHand, Edit, Mistake, Row, document
+from tests.laws.cases import ByHand, Edit, Mistake, Row, document, kubectl
 from tests.laws.rows.pools import SHARED
 
 DRIVER, GATEWAY = "deployment/law-cosi", "rook-ceph-nvmeof-law-a"
 LIMITS = {"resources": {"limits": {"memory": "512Mi"}}}
-
-
-def kubectl(*words: str) -> Action:
-    return methodcaller("kubectl", *words)
 
 
 ROWS = [
