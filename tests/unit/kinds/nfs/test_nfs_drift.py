@@ -43,7 +43,7 @@ def test_an_export_as_described_needs_nothing():
         ({"exports": {}}, "it is gone from Ceph"),
         ({"exports": {"/docs": replace(STORED, rules=())}}, "somebody has changed its access"),
         ({"exports": {"/docs": replace(STORED, has_key=False)}}, "Ceph no longer has its key"),
-        ({"exports": {"/docs": replace(STORED, has_caps=False)}}, "has lost caps"),
+        ({"exports": {"/docs": replace(STORED, has_caps=False)}}, "its user nfs has lost caps"),
         ({"directories": {"/docs": None}}, "its directory /docs is gone"),
         ({"directories": {"/docs": Directory(inode=6)}}, "/docs is another directory now"),
         ({"mounts": {}}, "0 of 1 running servers have loaded it"),
