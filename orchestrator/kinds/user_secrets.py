@@ -47,6 +47,11 @@ class SecretChanges:
     changes: tuple[Change, ...] = ()
     entries: tuple[dict[str, Any], ...] = ()
 
+    def after(self, edits: Sequence[Change]) -> "SecretChanges":
+        """Hold removals back while their user has edits, which Ceph may refuse."""
+        removes = any(change.action is Action.REMOVE for change in self.changes)
+        return SecretChanges() if edits and removes else self
+
 
 def owned_secrets(child: Child[Any], facts: Facts) -> tuple[UserSecret, ...]:
     """Return the Secrets that the resource owns."""
@@ -62,17 +67,16 @@ def _secrets_by_owner(facts: Facts) -> Mapping[str, Sequence[UserSecret]]:
 def plan_secret(
     child: Child[Any], wanted: Wanted, facts: Facts, *, renewed: bool = False
 ) -> SecretChanges:
-    """Plan to create or update one Secret of a resource, and to remove its other Secrets.
+    """Plan to create or update one Secret of a resource. Once it is right, the others go.
 
     With `renewed=True`, the Secret is passed to the Ansible role even if it seems up to date.
     Use this if the same run creates or changes the user.
     """
     there = {one.name: one for one in owned_secrets(child, facts)}
     found = there.pop(wanted.name, None)
-    more = _plan_secret_removals(child, () if wanted.others_stay else there)
     right = found is not None and _is_up_to_date(found, wanted)
     if right and not renewed:
-        return more
+        return _plan_secret_removals(child, () if wanted.others_stay else there)
     action, reason = Action.CREATE, wanted.purpose
     if found:
         action, reason = Action.UPDATE, "it has other values than its user"
@@ -84,7 +88,7 @@ def plan_secret(
         "labels": dict(wanted.labels),
     }
     changes = () if right else (_change(action, wanted.name, reason),)
-    return SecretChanges(changes=(*changes, *more.changes), entries=(entry, *more.entries))
+    return SecretChanges(changes=changes, entries=(entry,))
 
 
 def plan_removal(child: Child[Any], facts: Facts, *, only: str = "") -> SecretChanges:

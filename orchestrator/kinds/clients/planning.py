@@ -165,7 +165,7 @@ def _with_key_copies(
     """
     if facts.platform.has_secrets:
         work, notices = (
-            secrets.plan_secret(client, found, facts),
+            secrets.plan_secret(client, found, facts).after(user.changes),
             tuple(secrets.ignored_annotation_notices(client)),
         )
         changes = (*user.changes, *work.changes)

@@ -115,7 +115,7 @@ def _plan_account(
     place |= found_gateways.realm_input(account.spec.store, facts, wanted)
     entry = {**_module_input(account, facts), **place, **takeover.module_option(account)}
     changes = list(_changes(account, entry, facts))
-    secret = _plan_secret(account, wanted, facts, renewed=bool(changes))
+    secret = _plan_secret(account, wanted, facts, renewed=bool(changes)).after(changes)
     shown = secret.entries and entry["root_display_name"]
     return [*changes, *secret.changes], {
         "object_users_accounts": [entry] if changes else [],

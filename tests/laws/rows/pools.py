@@ -116,7 +116,12 @@ ROWS = [
             )
         },
         mistakes={
-            "misspelt cap": Mistake(spec={"caps": {"osd": "allow rw pol=law-shared"}}, says="pol=")
+            "misspelt cap": Mistake(spec={"caps": {"osd": "allow rw pol=law-shared"}}, says="pol="),
+            "Secret of another": Mistake(
+                spec={"secretName": "rook-csi-rbd-node"},
+                says="rook-csi-rbd-node",
+                only="kubernetes",
+            ),
         },
         by_hand={
             "caps": ByHand(do="ceph auth caps client.law-app mon 'allow r'", says="caps of user"),

@@ -83,7 +83,15 @@ def test_a_secret_has_the_user_s_name_in_ceph_and_only_keys_that_kubernetes_allo
 
 def test_a_secret_under_another_name_replaces_the_old_one():
     plan = planned(nodes(secret()), secretName="keys")
-    assert lines(plan) == ["create Secret keys", f"remove Secret {NAME}"]
+    assert lines(plan) == ["create Secret keys"]  # the name may be taken
+    both = nodes(secret(), replace(secret(), name="keys"))
+    assert lines(planned(both, secretName="keys")) == [f"remove Secret {NAME}"]
+
+
+def test_a_secret_stays_until_ceph_has_accepted_the_rest_of_the_edit():
+    before = replace(GLANCE, caps={"mon": "allow x"})
+    plan = planned(nodes(secret(), users=(before,)), removeSecret=True)
+    assert [change.action for change in plan.changes] == ["update"]
 
 
 def test_an_unwanted_secret_is_removed():
