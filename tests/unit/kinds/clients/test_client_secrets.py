@@ -91,7 +91,7 @@ def test_a_secret_under_another_name_replaces_the_old_one():
 def test_a_secret_stays_until_ceph_has_accepted_the_rest_of_the_edit():
     before = replace(GLANCE, caps={"mon": "allow x"})
     plan = planned(nodes(secret(), users=(before,)), removeSecret=True)
-    assert [change.action for change in plan.changes] == ["update"]
+    assert [change.action for change in plan.changes] == ["set"]
 
 
 def test_an_unwanted_secret_is_removed():
