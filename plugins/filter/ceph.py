@@ -12,9 +12,11 @@ from ..module_utils.common import daemon_types
 from ..module_utils.common.letters import letter
 from ..module_utils.mon import mon_election
 from ..plugin_utils.members import placed_mgrs, placed_mons
+from ..plugin_utils.mon_identity import mon_identity
+from ..plugin_utils.osd_work import osd_outcome, osd_work
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Iterator, Mapping
+    from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 
 
 LOCATION = re.compile(r"[^=;,\s]+=[^=;,\s]+(?:[;,\s]+[^=;,\s]+=[^=;,\s]+)*")
@@ -104,9 +106,7 @@ def daemon_descriptions(
     ]
 
 
-def filled(
-    instances: Iterable[Mapping[str, Any]], template: Mapping[str, Any]
-) -> list[dict[str, Any]]:
+def filled(instances: Iterable[Mapping[str, Any]], template: Mapping[str, Any] | str) -> list[Any]:
     """Fill the template once for each instance.
 
     `{id}` and other placeholders are replaced by the instance's values.
@@ -294,6 +294,17 @@ def present_mons(
     ]
 
 
+def tcp_ports(daemons: Sequence[Mapping[str, Any]]) -> list[str]:
+    """Return the ports that the daemons name. A second mon on a host has unusual ones."""
+    addresses = ",".join(str(daemon.get("addrs", "")) for daemon in daemons)
+    ports = [
+        *(daemon.get("port") for daemon in daemons),
+        *(port for daemon in daemons for port in daemon.get("more_ports") or ()),
+        *re.findall(r"v[12]:[^,]{1,255}:([0-9]+)", addresses),
+    ]
+    return [f"{port}/tcp" for port in ports if port]
+
+
 def unit(kind: str, daemon_id: str) -> str:
     """Return the name of a daemon's systemd unit."""
     return daemon_types.by_name(kind).unit(str(daemon_id))
@@ -360,15 +371,19 @@ class FilterModule:
             "letter": letter,
             "lowest_rank_last": lowest_rank_last,
             "mon_host": mon_host,
+            "mon_identity": mon_identity,
             "mon_members": mon_members,
             "peer_tokens": peer_tokens,
             "placed_mgrs": placed_mgrs,
             "placed_mons": placed_mons,
             "present_mons": present_mons,
             "monmap_arguments": monmap_arguments,
+            "osd_outcome": osd_outcome,
+            "osd_work": osd_work,
             "owned_by_nobody": owned_by_nobody,
             "restarted": restarted,
             "secret_value": secret_value,
+            "tcp_ports": tcp_ports,
             "unit": unit,
             "with_addrs": with_addrs,
             "with_keys": with_keys,

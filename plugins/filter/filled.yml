@@ -13,8 +13,8 @@ DOCUMENTATION:
       elements: dict
       required: true
     template:
-      description: The template. It may contain further dictionaries and lists.
-      type: dict
+      description: The template. It is a text, or a dictionary that may contain further dictionaries and lists.
+      type: raw
       required: true
 
 EXAMPLES: |
@@ -27,5 +27,5 @@ RETURN:
   _value:
     description: The filled templates.
     type: list
-    elements: dict
+    elements: raw
     sample: [{entity: mgr.a}, {entity: mgr.b}]

@@ -11,7 +11,7 @@ import yaml
 from tests.contract.paths import ROOT
 
 ROLES = ROOT / "roles"
-NAMES = sorted(role.name for role in ROLES.iterdir())
+NAMES = sorted(role.name for role in ROLES.iterdir() if role.name != "cluster")  # it has only vars
 # Variables that come from Ansible itself or from the caller's inventory.
 GIVEN = {"ceph_orchestrator", "ceph_targets"}
 

@@ -14,7 +14,7 @@ from tests.contract.paths import ROOT
 from tests.packaging.conftest import BIN
 
 ROLES = ROOT / "roles"
-NAMES = sorted(role.name for role in ROLES.iterdir())
+NAMES = sorted(role.name for role in ROLES.iterdir() if role.name != "cluster")  # it has only vars
 FENCE = re.compile(r"```yaml\n(.*?)```", re.DOTALL)
 PREFIX = "ceph_orchestrator.ceph."
 # Variables of the inventory that every role may get.

@@ -6,7 +6,7 @@
     namespace: "{{ buckets_namespace }}"
     claims: "{{ buckets_wanted }}"
   register: _buckets_served
-  delegate_to: "{{ ceph_admin_host | default((groups['mons'] | default([inventory_hostname]))[0]) }}"
+  delegate_to: "{{ _cluster_admin_host }}"
   run_once: true
   no_log: true
   ignore_errors: true
@@ -44,7 +44,7 @@
     namespace: "{{ buckets_namespace }}"
     removed: "{{ buckets_removed }}"
   register: _buckets_ended
-  delegate_to: "{{ ceph_admin_host | default((groups['mons'] | default([inventory_hostname]))[0]) }}"
+  delegate_to: "{{ _cluster_admin_host }}"
   run_once: true
   ignore_errors: true
   when: buckets_removed | length > 0

@@ -4,7 +4,7 @@
     fsid: "{{ ceph_fsid | default('') }}"
     present: "{{ _budgets_flagged }}"
     absent: "{{ budgets_released }}"
-  delegate_to: "{{ _budgets_admin_host }}"
+  delegate_to: "{{ _cluster_admin_host }}"
   when: (_budgets_flagged + budgets_released) | length > 0
 
 - name: Write or remove the disruption budgets

@@ -1,7 +1,4 @@
 ---
-_budgets_group: "{{ groups['mons'] | default([inventory_hostname]) }}"
-_budgets_admin_host: "{{ ceph_admin_host | default(_budgets_group[0]) }}"
-
 _budgets_flagged: "{{ [budgets_draining] if budgets_noout and budgets_draining | length > 0 else [] }}"
 
 _budgets_service:

@@ -7,7 +7,7 @@
       {{ (clients_wanted + clients_removed | ceph_orchestrator.ceph.absent_users)
          | map('combine', {'noted': true}) | list }}
   register: _clients_auth
-  delegate_to: "{{ ceph_admin_host | default((groups['mons'] | default([inventory_hostname]))[0]) }}"
+  delegate_to: "{{ _cluster_admin_host }}"
   run_once: true
   no_log: true
   ignore_errors: true

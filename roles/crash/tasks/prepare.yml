@@ -7,10 +7,10 @@
         fsid: "{{ ceph_fsid | default('') }}"
         users: ["{{ _crash_user }}"]
       register: _crash_auth
-      delegate_to: "{{ _crash_admin_host }}"
+      delegate_to: "{{ _cluster_admin_host }}"
       run_once: true
       no_log: true
-      when: _crash_wanted
+      when: "'present' in _crash_states"
 
     - name: Write or remove its keyring
       ansible.builtin.import_role:

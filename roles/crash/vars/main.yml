@@ -1,16 +1,12 @@
 ---
-_crash_group: "{{ groups['mons'] | default([inventory_hostname]) }}"
-_crash_admin_host: "{{ ceph_admin_host | default(_crash_group[0]) }}"
-
 # The same caps as in Rook. An existing user keeps its caps, because somebody may have changed them.
 _crash_user: {entity: client.crash, caps: {mon: allow profile crash, mgr: allow rw}, keep_caps: true}
 
 # The user is made once for all hosts, if any of them needs it. The first host may have `absent`. If the value is
 # set for this host alone, the default of the others is `present`.
 _crash_others: "{{ 'present' if 'crash_state' in hostvars[inventory_hostname] else crash_state }}"
-_crash_wanted: >-
-  {{ ansible_play_hosts | map('extract', hostvars) | map(attribute='crash_state', default=_crash_others)
-     | select('equalto', 'present') | list | length > 0 }}
+_crash_states: >-
+  {{ ansible_play_hosts | map('extract', hostvars) | map(attribute='crash_state', default=_crash_others) }}
 
 _crash_keyring:
   entity: "{{ _crash_user.entity }}"

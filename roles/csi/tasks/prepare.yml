@@ -8,7 +8,7 @@
         users: "{{ _csi_wanted }}"
         ciphers: "{{ csi_ciphers }}"
       register: _csi_auth
-      delegate_to: "{{ _csi_admin_host }}"
+      delegate_to: "{{ _cluster_admin_host }}"
       no_log: true
       when: csi_users
 
@@ -26,7 +26,7 @@
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ ceph_fsid | default('') }}"
         users: "{{ csi_retired | ceph_orchestrator.ceph.absent_users }}"
-      delegate_to: "{{ _csi_admin_host }}"
+      delegate_to: "{{ _cluster_admin_host }}"
       no_log: true
       when: csi_retired | length > 0
   rescue:

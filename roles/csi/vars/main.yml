@@ -1,7 +1,4 @@
 ---
-_csi_group: "{{ groups['mons'] | default([inventory_hostname]) }}"
-_csi_admin_host: "{{ ceph_admin_host | default(_csi_group[0]) }}"
-
 # The same caps as in Rook.
 _csi_all:
   - entity: client.csi-rbd-provisioner

@@ -7,10 +7,10 @@
         fsid: "{{ ceph_fsid | default('') }}"
         users: ["{{ _exporter_user }}"]
       register: _exporter_auth
-      delegate_to: "{{ _exporter_admin_host }}"
+      delegate_to: "{{ _cluster_admin_host }}"
       run_once: true
       no_log: true
-      when: _exporter_wanted
+      when: "'present' in _exporter_states"
 
     - name: Write or remove its keyring
       ansible.builtin.import_role:

@@ -1,7 +1,4 @@
 ---
-_exporter_group: "{{ groups['mons'] | default([inventory_hostname]) }}"
-_exporter_admin_host: "{{ ceph_admin_host | default(_exporter_group[0]) }}"
-
 # The same caps as in Rook.
 _exporter_user:
   entity: client.ceph-exporter
@@ -10,9 +7,8 @@ _exporter_user:
 # The user is made once for all hosts, if any of them needs it. The first host may have `absent`. If the value is
 # set for this host alone, the default of the others is `present`.
 _exporter_others: "{{ 'present' if 'exporter_state' in hostvars[inventory_hostname] else exporter_state }}"
-_exporter_wanted: >-
-  {{ ansible_play_hosts | map('extract', hostvars) | map(attribute='exporter_state', default=_exporter_others)
-     | select('equalto', 'present') | list | length > 0 }}
+_exporter_states: >-
+  {{ ansible_play_hosts | map('extract', hostvars) | map(attribute='exporter_state', default=_exporter_others) }}
 
 _exporter_keyring:
   entity: "{{ _exporter_user.entity }}"

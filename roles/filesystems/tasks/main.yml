@@ -8,7 +8,7 @@
         fsid: "{{ ceph_fsid | default('') }}"
         filesystems: "{{ filesystems_wanted }}"
         wait: "{{ filesystems_timeout }}"
-      delegate_to: "{{ _filesystems_admin_host }}"
+      delegate_to: "{{ _cluster_admin_host }}"
       run_once: true
       register: _filesystems_kept
   rescue:

@@ -8,7 +8,7 @@
         fsid: "{{ ceph_fsid | default('') }}"
         mirrored:
           - {name: "filesystem/{{ filesystem_removed.name }}", state: deleting}
-      delegate_to: "{{ _filesystems_admin_host }}"
+      delegate_to: "{{ _cluster_admin_host }}"
       run_once: true
       when: filesystem_removed.mirrored | default(false)
 
@@ -20,7 +20,7 @@
             pools: "{{ filesystem_removed.pools | default([]) }}"
             preserve: "{{ filesystem_removed.preserve | default(false) }}"
         wait: "{{ filesystems_timeout }}"
-      delegate_to: "{{ _filesystems_admin_host }}"
+      delegate_to: "{{ _cluster_admin_host }}"
       run_once: true
       when: filesystem_removed.name | length > 0
 

@@ -16,7 +16,7 @@
         only_hosts: "{{ keys_only_hosts }}"
         wait: 60
       register: _keys_begun
-      delegate_to: "{{ ceph_admin_host | default(groups['mons'][0]) }}"
+      delegate_to: "{{ _cluster_admin_host }}"
       run_once: true
       no_log: true
 
@@ -47,6 +47,6 @@
     instances: "{{ _keys_begun.instances }}"
     only_hosts: "{{ keys_only_hosts }}"
     groups: "{{ keys_groups }}"
-  delegate_to: "{{ ceph_admin_host | default(groups['mons'][0]) }}"
+  delegate_to: "{{ _cluster_admin_host }}"
   run_once: true
   when: ansible_play_hosts | length == ansible_play_hosts_all | length

@@ -13,7 +13,7 @@
   ceph_orchestrator.ceph.ceph_config:
     fsid: "{{ ceph_fsid | default('') }}"
     settings: "{{ mds_removed_settings | ceph_orchestrator.ceph.filled(_mds_absent_setting) }}"
-  delegate_to: "{{ _mds_admin_host }}"
+  delegate_to: "{{ _cluster_quorum_host }}"
   run_once: true
   when: mds_removed_settings | length > 0
 
@@ -24,7 +24,7 @@
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ ceph_fsid | default('') }}"
         users: "{{ mds_removed_users | ceph_orchestrator.ceph.absent_users }}"
-      delegate_to: "{{ _mds_admin_host }}"
+      delegate_to: "{{ _cluster_quorum_host }}"
       run_once: true
       no_log: true
   rescue:

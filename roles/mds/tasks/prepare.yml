@@ -4,7 +4,7 @@
   ceph_orchestrator.ceph.ceph_config:
     fsid: "{{ ceph_fsid | default('') }}"
     settings: "{{ mds_settings }}"
-  delegate_to: "{{ _mds_admin_host }}"
+  delegate_to: "{{ _cluster_quorum_host }}"
   run_once: true
   when: mds_settings | length > 0
 
@@ -17,7 +17,7 @@
         fsid: "{{ ceph_fsid | default('') }}"
         users: "{{ mds_daemons | ceph_orchestrator.ceph.filled(_mds_user) }}"
       register: _mds_auth
-      delegate_to: "{{ _mds_admin_host }}"
+      delegate_to: "{{ _cluster_quorum_host }}"
       no_log: true
 
     - name: Write the keyrings of the MDS

@@ -5,7 +5,7 @@
     fsid: "{{ ceph_fsid | default('') }}"
     filesystems: "{{ mds_alone }}"
     wait: 180
-  delegate_to: "{{ _mds_admin_host }}"
+  delegate_to: "{{ _cluster_quorum_host }}"
   run_once: true
   when: mds_alone | length > 0
 

@@ -1,8 +1,4 @@
 ---
-_mds_mons: "{{ ceph_mons | default(daemon_members.mons) | ceph_orchestrator.ceph.mon_members }}"
-_mds_admin_host: >-
-  {{ ceph_admin_host | default(ceph_mons[0].host) | default(daemon_members.admin_host) | default(groups.mons[0]) }}
-
 # An MDS's caps, and the path of its keyring.
 _mds_user:
   entity: "mds.{id}"
@@ -11,11 +7,7 @@ _mds_user:
 _mds_keyring: {entity: "mds.{id}", path: "/var/lib/ceph/mds/ceph-{id}/keyring", state: present}
 
 _mds_conf:
-  global:
-    fsid: "{{ ceph_fsid | default(_mds_auth.fsid, true) }}"
-    mon_host: "{{ _mds_mons | ceph_orchestrator.ceph.mon_host }}"
-    public_network: "{{ ceph_public_network | default('') }}"
-    cluster_network: "{{ ceph_cluster_network | default('') }}"
+  global: "{{ {'fsid': ceph_fsid | default(_mds_auth.fsid, true)} | combine(_cluster_settings) }}"
 
 # One description for all MDS of a host. `{id}` is replaced by each one's id.
 _mds_description:

@@ -7,7 +7,7 @@
         fsid: "{{ _mgr_fsid }}"
         certificate: "{{ mgr_dashboard.certificate | default(true) }}"
         password: "{{ _mgr_password }}"
-      delegate_to: "{{ _mgr_admin_host }}"
+      delegate_to: "{{ _cluster_quorum_host }}"
       run_once: true
       no_log: true
   rescue:

@@ -8,7 +8,7 @@
         fsid: "{{ ceph_fsid | default('') }}"
         users: "{{ _mgr_daemons | ceph_orchestrator.ceph.filled(_mgr_user) }}"
       register: _mgr_auth
-      delegate_to: "{{ _mgr_admin_host }}"
+      delegate_to: "{{ _cluster_quorum_host }}"
       no_log: true
 
     - name: Write the mgrs' keyrings

@@ -5,7 +5,7 @@
     fsid: "{{ _mgr_fsid }}"
     modules: "{{ mgr_modules }}"
     record: true
-  delegate_to: "{{ _mgr_admin_host }}"
+  delegate_to: "{{ _cluster_quorum_host }}"
   run_once: true
   when: mgr_modules | length > 0
 
@@ -26,7 +26,7 @@
     wait: "{{ mgr_active_timeout }}"
     fail: false
   register: _mgr_ready
-  delegate_to: "{{ _mgr_admin_host }}"
+  delegate_to: "{{ _cluster_quorum_host }}"
   when: mgr_active_timeout | int > 0 and _mgr_daemons | length > 0
 
 - name: Ask why mgrs are not ready

@@ -1,8 +1,4 @@
 ---
-_mgr_mons: "{{ ceph_mons | default(daemon_members.mons) | ceph_orchestrator.ceph.mon_members }}"
-_mgr_admin_host: >-
-  {{ ceph_admin_host | default(ceph_mons[0].host) | default(daemon_members.admin_host) | default(groups.mons[0]) }}
-
 # By default a host keeps its mgrs, or gets one with a free name. An orchestrator gives its own list.
 _mgr_group: "{{ (groups['mgrs'] | default([]) + ansible_play_hosts_all) | unique }}"
 _mgr_daemons: "{{ mgr_daemons | default([] if ceph_targets is defined else daemon_mgrs[inventory_hostname]) }}"
@@ -16,11 +12,7 @@ _mgr_keyring: {entity: "mgr.{id}", path: "/var/lib/ceph/mgr/ceph-{id}/keyring", 
 
 _mgr_fsid: "{{ ceph_fsid | default(_mgr_auth.fsid, true) }}"
 _mgr_conf:
-  global:
-    fsid: "{{ _mgr_fsid }}"
-    mon_host: "{{ _mgr_mons | ceph_orchestrator.ceph.mon_host }}"
-    public_network: "{{ ceph_public_network | default('') }}"
-    cluster_network: "{{ ceph_cluster_network | default('') }}"
+  global: "{{ {'fsid': _mgr_fsid} | combine(_cluster_settings) }}"
 
 # One description for all mgrs of a host. `{id}` is replaced by each mgr's id.
 _mgr_description:

@@ -17,7 +17,7 @@
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ ceph_fsid | default('') }}"
         users: "{{ mirror_daemons_removed_users | ceph_orchestrator.ceph.absent_users }}"
-      delegate_to: "{{ _mirror_daemons_admin_host }}"
+      delegate_to: "{{ _cluster_quorum_host }}"
       run_once: true
       no_log: true
   rescue:

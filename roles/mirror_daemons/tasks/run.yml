@@ -8,7 +8,7 @@
         users: >-
           {{ _mirror_daemons_of_type | ceph_orchestrator.ceph.filled(_mirror_daemons_users[_mirror_daemons_type]) }}
       register: _mirror_daemons_auth
-      delegate_to: "{{ _mirror_daemons_admin_host }}"
+      delegate_to: "{{ _cluster_quorum_host }}"
       no_log: true
 
     - name: Write the keyrings of the daemons

@@ -1,14 +1,6 @@
 ---
-_mirror_daemons_mons: "{{ ceph_mons | default(daemon_members.mons) | ceph_orchestrator.ceph.mon_members }}"
-_mirror_daemons_admin_host: >-
-  {{ ceph_admin_host | default(ceph_mons[0].host) | default(daemon_members.admin_host) | default(groups.mons[0]) }}
-
 _mirror_daemons_conf:
-  global:
-    fsid: "{{ ceph_fsid | default(_mirror_daemons_auth.fsid, true) }}"
-    mon_host: "{{ _mirror_daemons_mons | ceph_orchestrator.ceph.mon_host }}"
-    public_network: "{{ ceph_public_network | default('') }}"
-    cluster_network: "{{ ceph_cluster_network | default('') }}"
+  global: "{{ {'fsid': ceph_fsid | default(_mirror_daemons_auth.fsid, true)} | combine(_cluster_settings) }}"
 
 # In all templates below, `{type}` and `{id}` are replaced by those of each daemon.
 _mirror_daemons_users:

@@ -3,7 +3,7 @@
   ceph_orchestrator.ceph.ceph_mgr_module:
     fsid: "{{ ceph_fsid | default('') }}"
     modules: "{{ mirroring_modules | unique }}"
-  delegate_to: "{{ _mirroring_admin_host }}"
+  delegate_to: "{{ _cluster_admin_host }}"
   run_once: true
   when: mirroring_modules | length > 0
   tags: mirroring_run
@@ -18,7 +18,7 @@
         tokens: "{{ mirroring_wanted | ceph_orchestrator.ceph.peer_tokens(ceph_secrets | default({})) }}"
         peer_key_generation: "{{ mirroring_peer_key_generation }}"
         peer_key_type: "{{ mirroring_peer_key_type }}"
-      delegate_to: "{{ _mirroring_admin_host }}"
+      delegate_to: "{{ _cluster_admin_host }}"
       run_once: true
       no_log: true
       when: mirroring_wanted | length > 0 or mirroring_peer_key_generation > 0

@@ -4,7 +4,7 @@
     fsid: "{{ ceph_fsid | default('') }}"
     peer_tokens: "{{ mirroring_tokens }}"
   register: _mirroring_read
-  delegate_to: "{{ _mirroring_admin_host }}"
+  delegate_to: "{{ _cluster_admin_host }}"
   run_once: true
   no_log: true
 

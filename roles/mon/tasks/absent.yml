@@ -4,7 +4,7 @@
   ceph_orchestrator.ceph.ceph_mon:
     fsid: "{{ ceph_fsid | default('') }}"
     mons: "{{ mon_unmapped | ceph_orchestrator.ceph.absent_mons }}"
-  delegate_to: "{{ _mon_admin_host }}"
+  delegate_to: "{{ _cluster_quorum_host }}"
   run_once: true
   when: mon_unmapped | length > 0
 

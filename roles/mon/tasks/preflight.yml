@@ -8,7 +8,7 @@
         rolespec_validate: false
       vars:
         daemon_fsid: "{{ ceph_fsid | default('') }}"
-        daemon_admin_host: "{{ _mon_admin_host }}"
+        daemon_admin_host: "{{ _cluster_quorum_host }}"
   rescue:
     - name: Report why the identity is unknown
       ansible.builtin.fail:
@@ -16,6 +16,8 @@
 
 - name: Make sure that the mons may be set up
   ansible.builtin.assert:
-    that: _mon_problems | length == 0
-    fail_msg: "{{ _mon_problems | join('; ') }}"
+    that: ansible_version.full is version('2.16', '>=') and _mon_identity.problems | length == 0
+    fail_msg: >-
+      {{ _mon_identity.problems | join('; ')
+         or 'ansible-core 2.16 or newer is needed, this is ' ~ ansible_version.full }}
     quiet: true

@@ -7,9 +7,9 @@
         tasks_from: identity
         rolespec_validate: false
       vars:
-        daemon_fsid: "{{ _mon_fsid }}"
-        daemon_mon_key: "{{ _mon_known_mon_key | default(_mon_offer.mon_key, true) }}"
-        daemon_admin_key: "{{ _mon_known_admin_key | default(_mon_offer.admin_key, true) }}"
+        daemon_fsid: "{{ _mon_identity.fsid }}"
+        daemon_mon_key: "{{ _mon_identity.mon_key }}"
+        daemon_admin_key: "{{ _mon_identity.admin_key }}"
         daemon_mons: "{{ _mon_members }}"
   rescue:
     - name: Report why the identity was not written
@@ -18,8 +18,8 @@
 
 - name: Read the monmap that new mons join
   ceph_orchestrator.ceph.ceph_ready_info:
-    fsid: "{{ _mon_fsid }}"
+    fsid: "{{ _mon_identity.fsid }}"
     wait: 0
   register: _mon_seen
-  delegate_to: "{{ _mon_seed }}"
+  delegate_to: "{{ _mon_identity.seed | default(_cluster_quorum_host, true) }}"
   when: _mon_joining

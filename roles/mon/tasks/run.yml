@@ -7,16 +7,16 @@
   vars:
     daemon_conf: "{{ _mon_conf }}"
     daemon_instances: "{{ _mon_instances }}"
-    daemon_ports: "{{ _mon_ports }}"
-    daemon_enabled: "{{ not _mon_new }}"
+    daemon_ports: "{{ _mon_daemons | ceph_orchestrator.ceph.tcp_ports }}"
+    daemon_enabled: "{{ not _mon_identity.new }}"
 
 - name: Change the mons' addresses in the monmap
   ceph_orchestrator.ceph.ceph_mon:
-    fsid: "{{ _mon_fsid }}"
+    fsid: "{{ _mon_identity.fsid }}"
     mons: "{{ _mon_members | ceph_orchestrator.ceph.present_mons(mon_readdressed) }}"
     wait: "{{ mon_quorum_timeout }}"
   register: _mon_spoken
-  delegate_to: "{{ _mon_admin_host }}"
+  delegate_to: "{{ _cluster_quorum_host }}"
   run_once: true
   when: mon_readdressed | length > 0
 
@@ -31,13 +31,13 @@
 
 - name: Wait for the quorum
   ceph_orchestrator.ceph.ceph_ready_info:
-    fsid: "{{ _mon_fsid }}"
+    fsid: "{{ _mon_identity.fsid }}"
     mons: "{{ _mon_awaited }}"
-    first_quorum: "{{ _mon_new }}"
+    first_quorum: "{{ _mon_identity.new }}"
     wait: "{{ mon_quorum_timeout }}"
     fail: false
   register: _mon_ready
-  delegate_to: "{{ _mon_admin_host }}"
+  delegate_to: "{{ _cluster_quorum_host }}"
   run_once: true
 
 - name: Ask why mons are not in quorum
@@ -63,17 +63,17 @@
     rolespec_validate: false
   vars:
     daemon_mons: "{{ _mon_present }}"
-    daemon_enabled: "{{ not _mon_new }}"
+    daemon_enabled: "{{ not _mon_identity.new }}"
 
 - name: Make the first settings of a new cluster
   when: _mon_settings | length > 0
   block:
     - name: Make the first settings
       ceph_orchestrator.ceph.ceph_config:
-        fsid: "{{ _mon_fsid }}"
+        fsid: "{{ _mon_identity.fsid }}"
         settings: "{{ _mon_settings }}"
         record: true
-      delegate_to: "{{ _mon_admin_host }}"
+      delegate_to: "{{ _cluster_quorum_host }}"
       run_once: true
   rescue:
     # The role config tries again when the cluster is complete, and then fails with the reason.
@@ -84,31 +84,31 @@
 
 - name: Mute warnings
   ceph_orchestrator.ceph.ceph_health_mute:
-    fsid: "{{ _mon_fsid }}"
+    fsid: "{{ _mon_identity.fsid }}"
     muted: "{{ config_muted }}"
-  delegate_to: "{{ _mon_admin_host }}"
+  delegate_to: "{{ _cluster_quorum_host }}"
   run_once: true
   when: config_muted | default([]) | length > 0
 
 - name: Set the ratios at which OSDs count as full
   ceph_orchestrator.ceph.ceph_osd_full_ratio:
-    fsid: "{{ _mon_fsid }}"
+    fsid: "{{ _mon_identity.fsid }}"
     nearfull: "{{ config_full_ratios.nearfull | default(omit) }}"
     backfillfull: "{{ config_full_ratios.backfillfull | default(omit) }}"
     full: "{{ config_full_ratios.full | default(omit) }}"
     record: true
-  delegate_to: "{{ _mon_admin_host }}"
+  delegate_to: "{{ _cluster_quorum_host }}"
   run_once: true
   when: config_full_ratios | default({}) | length > 0
 
 - name: Remove users of a new cluster that nobody needs
-  when: _mon_new
+  when: _mon_identity.new
   block:
     - name: Remove the users for making daemons
       ceph_orchestrator.ceph.ceph_auth:
-        fsid: "{{ _mon_fsid }}"
+        fsid: "{{ _mon_identity.fsid }}"
         users: "{{ mon_removed_users | ceph_orchestrator.ceph.absent_users }}"
-      delegate_to: "{{ _mon_admin_host }}"
+      delegate_to: "{{ _cluster_quorum_host }}"
       run_once: true
       no_log: true
       when: mon_removed_users | length > 0

@@ -14,7 +14,7 @@
   ceph_orchestrator.ceph.ceph_nfs:
     fsid: "{{ ceph_fsid | default('') }}"
     former_servers: "{{ nfs_former_servers }}"
-  delegate_to: "{{ _nfs_admin_host }}"
+  delegate_to: "{{ _cluster_quorum_host }}"
   run_once: true
   when: nfs_former_servers | length > 0
 
@@ -25,7 +25,7 @@
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ ceph_fsid | default('') }}"
         users: "{{ _nfs_former_users | ceph_orchestrator.ceph.absent_users }}"
-      delegate_to: "{{ _nfs_admin_host }}"
+      delegate_to: "{{ _cluster_quorum_host }}"
       run_once: true
       no_log: true
   rescue:
@@ -38,6 +38,6 @@
   ceph_orchestrator.ceph.ceph_nfs:
     fsid: "{{ ceph_fsid | default('') }}"
     former_clusters: "{{ nfs_former_clusters }}"
-  delegate_to: "{{ _nfs_admin_host }}"
+  delegate_to: "{{ _cluster_quorum_host }}"
   run_once: true
   when: nfs_former_clusters | length > 0 and _nfs_exports_lacking is not defined

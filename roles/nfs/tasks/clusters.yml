@@ -3,7 +3,7 @@
   ceph_orchestrator.ceph.ceph_mgr_module:
     fsid: "{{ ceph_fsid | default('') }}"
     modules: [{name: nfs, enabled: true}]
-  delegate_to: "{{ _nfs_admin_host }}"
+  delegate_to: "{{ _cluster_quorum_host }}"
   run_once: true
   when: nfs_enable_module
 
@@ -12,7 +12,7 @@
     fsid: "{{ ceph_fsid | default('') }}"
     create_pool: "{{ nfs_create_pool }}"
     clusters: "{{ nfs_clusters }}"
-  delegate_to: "{{ _nfs_admin_host }}"
+  delegate_to: "{{ _cluster_quorum_host }}"
   run_once: true
   when: nfs_clusters | length > 0
 
@@ -24,7 +24,7 @@
       ceph_orchestrator.ceph.ceph_nfs_export:
         fsid: "{{ ceph_fsid | default('') }}"
         exports: "{{ nfs_exports }}"
-      delegate_to: "{{ _nfs_admin_host }}"
+      delegate_to: "{{ _cluster_quorum_host }}"
       run_once: true
   rescue:
     - name: Note which exports are lacking, and go on with the servers

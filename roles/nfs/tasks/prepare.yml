@@ -6,7 +6,7 @@
         fsid: "{{ ceph_fsid | default('') }}"
         users: "{{ nfs_servers | ceph_orchestrator.ceph.filled(_nfs_user) }}"
       register: _nfs_auth
-      delegate_to: "{{ _nfs_admin_host }}"
+      delegate_to: "{{ _cluster_quorum_host }}"
       no_log: true
 
     - name: Write the keyrings of the NFS servers

@@ -6,5 +6,5 @@
   vars:
     daemon_conf: "{{ _nfs_conf }}"
     daemon_instances: "{{ _nfs_instances }}"
-    daemon_ports: "{{ _nfs_ports }}"
+    daemon_ports: "{{ nfs_servers | ceph_orchestrator.ceph.tcp_ports }}"
     daemon_serve_timeout: "{{ nfs_timeout }}"

@@ -1,8 +1,4 @@
 ---
-_nfs_mons: "{{ ceph_mons | default(daemon_members.mons) | ceph_orchestrator.ceph.mon_members }}"
-_nfs_admin_host: >-
-  {{ ceph_admin_host | default(ceph_mons[0].host) | default(daemon_members.admin_host) | default(groups.mons[0]) }}
-
 # A server reads files with the users of its exports. Its own user only needs the objects of its NFS cluster.
 _nfs_user:
   entity: "client.nfs-ganesha.{id}"
@@ -10,11 +6,7 @@ _nfs_user:
 _nfs_keyring: {entity: "client.nfs-ganesha.{id}", path: "/var/lib/ceph/nfs/ceph-{id}/keyring", state: present}
 
 _nfs_conf:
-  global:
-    fsid: "{{ ceph_fsid | default(_nfs_auth.fsid, true) }}"
-    mon_host: "{{ _nfs_mons | ceph_orchestrator.ceph.mon_host }}"
-    public_network: "{{ ceph_public_network | default('') }}"
-    cluster_network: "{{ ceph_cluster_network | default('') }}"
+  global: "{{ {'fsid': ceph_fsid | default(_nfs_auth.fsid, true)} | combine(_cluster_settings) }}"
 
 # One description for all servers of a host. The admin socket tells which version of Ceph's libraries a server runs.
 _nfs_description:
@@ -27,7 +19,6 @@ _nfs_description:
   restart_on: "{port} {log_level} {principal}{remount}"
 _nfs_complete: "{{ [{'remount': ''}] | product(nfs_servers) | map('combine') | list }}"
 _nfs_instances: "{{ _nfs_complete | ceph_orchestrator.ceph.daemon_descriptions(_nfs_description) }}"
-_nfs_ports: "{{ nfs_servers | map(attribute='port') | product(['/tcp']) | map('join') | list }}"
 
 _nfs_absent:
   type: nfs

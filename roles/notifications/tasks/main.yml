@@ -7,7 +7,7 @@
     secrets: "{{ _notifications_secrets }}"
     topics: "{{ notifications_topics }}"
     notifications: "{{ notifications_wanted }}"
-  delegate_to: "{{ ceph_admin_host | default((groups['mons'] | default([inventory_hostname]))[0]) }}"
+  delegate_to: "{{ _cluster_admin_host }}"
   run_once: true
   when: (notifications_topics + notifications_wanted) | length > 0
   tags: notifications_run

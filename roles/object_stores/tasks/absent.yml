@@ -16,7 +16,7 @@
         fsid: "{{ ceph_fsid | default('') }}"
         removed: "{{ _object_stores_gone }}"
       check_mode: true
-      delegate_to: "{{ _object_stores_admin_host }}"
+      delegate_to: "{{ _cluster_admin_host }}"
       run_once: true
 
     # A running gateway would make missing pools again.
@@ -35,7 +35,7 @@
       ceph_orchestrator.ceph.ceph_object_store:
         fsid: "{{ ceph_fsid | default('') }}"
         removed: "{{ _object_stores_gone }}"
-      delegate_to: "{{ _object_stores_admin_host }}"
+      delegate_to: "{{ _cluster_admin_host }}"
       run_once: true
       when: _object_stores_one.zone is not defined
 
@@ -54,7 +54,7 @@
       ceph_orchestrator.ceph.ceph_object_store:
         fsid: "{{ ceph_fsid | default('') }}"
         forgotten: ["{{ _object_stores_one.name }}"]
-      delegate_to: "{{ _object_stores_admin_host }}"
+      delegate_to: "{{ _cluster_admin_host }}"
       run_once: true
       when: _object_stores_one.zone is defined
   rescue:

@@ -3,7 +3,7 @@
   ceph_orchestrator.ceph.ceph_object_store:
     fsid: "{{ ceph_fsid | default('') }}"
     stores: "{{ object_stores_wanted }}"
-  delegate_to: "{{ ceph_admin_host | default((groups['mons'] | default([inventory_hostname]))[0]) }}"
+  delegate_to: "{{ _cluster_admin_host }}"
   run_once: true
   when: object_stores_wanted | length > 0
   tags: object_stores_run

@@ -9,7 +9,7 @@
   register: _object_users_made
   # A user that is refused does not hold up the Secrets of the others: it is told at the end.
   ignore_errors: "{{ object_users_secrets | length > 0 }}"
-  delegate_to: "{{ ceph_admin_host | default((groups['mons'] | default([inventory_hostname]))[0]) }}"
+  delegate_to: "{{ _cluster_admin_host }}"
   run_once: true
   when: >-
     (object_users_wanted + object_users_removed + object_users_accounts + object_users_removed_accounts) | length > 0

@@ -8,7 +8,7 @@
          | rejectattr('name', 'in', _object_users_made.foreign | default([]) | map(attribute='name') | list) | list }}
     lenient: true
   register: _object_users_keys
-  delegate_to: "{{ ceph_admin_host | default((groups['mons'] | default([inventory_hostname]))[0]) }}"
+  delegate_to: "{{ _cluster_admin_host }}"
   run_once: true
   no_log: true
 

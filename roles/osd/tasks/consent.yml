@@ -4,7 +4,7 @@
     fsid: "{{ _osd_fsid }}"
     osds: "{{ _osd_restarts }}"
   register: _osd_consent
-  delegate_to: "{{ _osd_admin_host }}"
+  delegate_to: "{{ _cluster_quorum_host }}"
   run_once: true
 
 - name: Make sure that Ceph allows the restart

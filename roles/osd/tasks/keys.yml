@@ -4,9 +4,9 @@
     - name: Read the OSDs' keys in Ceph
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ _osd_fsid }}"
-        users: "{{ _osd_rekeyed | ceph_orchestrator.ceph.filled(_osd_user) }}"
+        users: "{{ _osd_work.rekeyed | ceph_orchestrator.ceph.filled(_osd_user) }}"
       register: _osd_keys
-      delegate_to: "{{ _osd_admin_host }}"
+      delegate_to: "{{ _cluster_quorum_host }}"
       no_log: true
 
     # Otherwise they could not log in again when their mon restarts. If this fails, the old files show it next time.
@@ -14,9 +14,9 @@
       ceph_orchestrator.ceph.ceph_key_rotation:
         fsid: "{{ _osd_fsid }}"
         state: told
-        live: "{{ _osd_told }}"
-      delegate_to: "{{ _osd_admin_host }}"
-      when: _osd_told | length > 0
+        live: "{{ _osd_work.told }}"
+      delegate_to: "{{ _cluster_quorum_host }}"
+      when: _osd_work.told | length > 0
 
     # The first file is for now. Each start writes it again from the label, which has the old key. The second file then
     # replaces it.
@@ -27,8 +27,8 @@
         rolespec_validate: false
       vars:
         daemon_keyrings: >-
-          {{ (_osd_rekeyed | ceph_orchestrator.ceph.filled(_osd_keyring)
-              + _osd_rekeyed | ceph_orchestrator.ceph.filled(_osd_kept_keyring))
+          {{ (_osd_work.rekeyed | ceph_orchestrator.ceph.filled(_osd_keyring)
+              + _osd_work.rekeyed | ceph_orchestrator.ceph.filled(_osd_kept_keyring))
              | ceph_orchestrator.ceph.with_keys(_osd_keys['keys']) }}
   rescue:
     - name: Report why OSDs did not get their keys

@@ -3,7 +3,7 @@
   ceph_orchestrator.ceph.ceph_ready_info:
     wait: 0
   register: _osd_cluster
-  delegate_to: "{{ _osd_admin_host }}"
+  delegate_to: "{{ _cluster_quorum_host }}"
   run_once: true
   when: ceph_fsid is not defined
 

@@ -8,7 +8,7 @@
         fsid: "{{ _osd_fsid }}"
         users: ["{{ _osd_bootstrap }}", "{{ _osd_cleaner }}"]
       register: _osd_auth
-      delegate_to: "{{ _osd_admin_host }}"
+      delegate_to: "{{ _cluster_quorum_host }}"
       run_once: true
       no_log: true
 
@@ -33,6 +33,6 @@
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ _osd_fsid }}"
         users: "{{ _osd_users | ceph_orchestrator.ceph.absent_users }}"
-      delegate_to: "{{ _osd_admin_host }}"
+      delegate_to: "{{ _cluster_quorum_host }}"
       run_once: true
       no_log: true

@@ -3,21 +3,21 @@
 - name: Check which stopped OSDs the cluster still has
   ceph_orchestrator.ceph.ceph_ready_info:
     fsid: "{{ _osd_fsid }}"
-    osds: "{{ _osd_doubtful | ceph_orchestrator.ceph.booting | ceph_orchestrator.ceph.filled(_osd_wait) }}"
+    osds: "{{ _osd_work.stopped | ceph_orchestrator.ceph.booting | ceph_orchestrator.ceph.filled(_osd_wait) }}"
     wait: 0
     fail: false
   register: _osd_known
-  delegate_to: "{{ _osd_admin_host }}"
-  when: _osd_doubtful | length > 0
+  delegate_to: "{{ _cluster_quorum_host }}"
+  when: _osd_work.stopped | length > 0
 
 # This comes before the start, because an OSD adds itself to the CRUSH map with its size as weight.
 - name: Set first weights and primary affinities
   ceph_orchestrator.ceph.ceph_osd_weight:
     fsid: "{{ _osd_fsid }}"
-    osds: "{{ _osd_weighted | ceph_orchestrator.ceph.filled(_osd_weight) }}"
+    osds: "{{ _osd_work.weighted | ceph_orchestrator.ceph.filled(_osd_weight) }}"
     crush_location: "{{ osd_first_place | default(osd_crush_location | default(_osd_own_location)) }}"
-  delegate_to: "{{ _osd_admin_host }}"
-  when: _osd_weighted | length > 0 and _osd_fsid | length > 0
+  delegate_to: "{{ _cluster_quorum_host }}"
+  when: _osd_work.weighted | length > 0 and _osd_fsid | length > 0
 
 # This comes right before the restart, because the cluster's state may change at any time.
 - name: Ask whether OSDs may be restarted
@@ -28,10 +28,10 @@
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon
     rolespec_validate: false
-  when: _osd_here | length > 0
+  when: _osd_work.run | length > 0
   vars:
     daemon_conf: "{{ _osd_conf }}"
-    daemon_instances: "{{ _osd_described | ceph_orchestrator.ceph.daemon_descriptions(_osd_description) }}"
+    daemon_instances: "{{ _osd_work.run | ceph_orchestrator.ceph.daemon_descriptions(_osd_description) }}"
     daemon_files:
       - path: "{{ _osd_activate }}"
         content: "{{ lookup('ansible.builtin.file', 'ceph_osd_activate.py', rstrip=false) }}"
@@ -45,9 +45,9 @@
     name: ceph_orchestrator.ceph.daemon
     tasks_from: restart
     rolespec_validate: false
-  when: _osd_in_vain | length > 0
+  when: _osd_work.forced | length > 0
   vars:
-    daemon_instances: "{{ _osd_in_vain | ceph_orchestrator.ceph.daemon_descriptions(_osd_description) }}"
+    daemon_instances: "{{ _osd_work.forced | ceph_orchestrator.ceph.daemon_descriptions(_osd_description) }}"
 
 - name: Wait for the OSDs
   ceph_orchestrator.ceph.ceph_ready_info:
@@ -56,8 +56,8 @@
     wait: "{{ osd_up_timeout }}"
     fail: false
   register: _osd_ready
-  delegate_to: "{{ _osd_admin_host }}"
-  when: osd_up_timeout | int > 0 and _osd_here | length > 0
+  delegate_to: "{{ _cluster_quorum_host }}"
+  when: osd_up_timeout | int > 0 and _osd_work.run | length > 0
 
 - name: Ask why OSDs are not up
   ansible.builtin.import_role:
@@ -65,18 +65,18 @@
     tasks_from: explain
     rolespec_validate: false
   vars:
-    daemon_instances: "{{ _osd_silent | ceph_orchestrator.ceph.daemon_descriptions(_osd_description) }}"
-  when: _osd_silent | length > 0
+    daemon_instances: "{{ _osd_outcome.down | ceph_orchestrator.ceph.daemon_descriptions(_osd_description) }}"
+  when: _osd_outcome.down | length > 0
 
 - name: Set device classes that differ
   ceph_orchestrator.ceph.ceph_osd_device_class:
     fsid: "{{ _osd_fsid }}"
-    osds: "{{ _osd_wanted_classes | ceph_orchestrator.ceph.filled(_osd_class) }}"
-  delegate_to: "{{ _osd_admin_host }}"
-  when: _osd_other_classes | length > 0 and _osd_fsid | length > 0
+    osds: "{{ _osd_outcome.reclassed | ceph_orchestrator.ceph.filled(_osd_class) }}"
+  delegate_to: "{{ _cluster_quorum_host }}"
+  when: _osd_outcome.reclassed | length > 0 and _osd_fsid | length > 0
 
 - name: Make sure that all OSDs were made and are up
   ansible.builtin.assert:
-    that: _osd_problems | length == 0
-    fail_msg: "{{ _osd_problems | join('; ') }}"
+    that: _osd_outcome.problems | length == 0
+    fail_msg: "{{ _osd_outcome.problems | join('; ') }}"
     quiet: true

@@ -2,10 +2,7 @@
 # If the supervisor gave the mons their addresses, only the cluster knows them.
 _osd_met: "{{ _osd_cluster.mons | default([]) | ceph_orchestrator.ceph.mon_members }}"
 _osd_mons: >-
-  {{ ceph_mons | default(daemon_members.mons) | ceph_orchestrator.ceph.mon_members
-     | ceph_orchestrator.ceph.addressed(dict(_osd_met | map(attribute='id') | zip(_osd_met))) }}
-_osd_admin_host: >-
-  {{ ceph_admin_host | default(ceph_mons[0].host) | default(daemon_members.admin_host) | default(groups.mons[0]) }}
+  {{ _cluster_mons | ceph_orchestrator.ceph.addressed(dict(_osd_met | map(attribute='id') | zip(_osd_met))) }}
 
 _osd_fsid: "{{ ceph_fsid | default(_osd_cluster.fsid, true) }}"
 _osd_conf:
@@ -26,49 +23,25 @@ _osd_listed: "{{ ansible_play_hosts | map('extract', hostvars) | map(attribute='
 _osd_unfinished: "{{ _osd_looks | map(attribute='unfinished', default=[]) | flatten }}"
 _osd_any_blank: "{{ ((_osd_blank + _osd_unfinished) if osd_look_first else _osd_listed) | length > 0 }}"
 
-# The OSDs on the host after the preparation, and OSDs that the cluster does not know.
+# The OSDs on the host after the preparation, and what to do with them.
 _osd_result: >-
   {{ {'osds': osd_claimed, 'refused': []} if osd_claimed else _osd_made if _osd_made.osds is defined else _osd_look }}
-_osd_doubtful: "{{ _osd_result.osds | rejectattr('new') | rejectattr('running') | list }}"
-_osd_unknown_uuids: >-
-  {{ _osd_known.unknown_osds | default([]) | map(attribute='uuid') | difference(osd_ignored_uuids) }}
-_osd_unknown: "{{ _osd_result.osds | selectattr('uuid', 'in', _osd_unknown_uuids) | map(attribute='path') }}"
-_osd_not_to_run: "{{ osd_ignored_uuids + _osd_unknown_uuids }}"
-_osd_unclassed: "{{ _osd_result.osds | rejectattr('uuid', 'in', _osd_not_to_run) | list }}"
-_osd_here: "{{ _osd_unclassed | ceph_orchestrator.ceph.classed(osd_resources, osd_known_classes) }}"
+_osd_work: >-
+  {{ _osd_result.osds | ceph_orchestrator.ceph.classed(osd_resources, osd_known_classes)
+     | ceph_orchestrator.ceph.osd_work(
+         ignored=osd_ignored_uuids, restarts=osd_restarts, rekeyed=osd_rekeyed, renewed=osd_renewed,
+         unknown=_osd_known.unknown_osds | default([]), kept=daemon_kept.daemons | default([])) }}
+_osd_awaited: >-
+  {{ _osd_work.run | ceph_orchestrator.ceph.booting(_osd_work.restarted, _osd_consent.booted | default({})) }}
+_osd_outcome: >-
+  {{ _osd_work | ceph_orchestrator.ceph.osd_outcome(
+       mapped=_osd_ready.osds | default([]), class_update=osd_class_update,
+       missing=[] if ansible_check_mode else _osd_ready.missing | default([]), why=daemon_explained.text | default(''),
+       refused=_osd_result.refused if osd_refused_is_failure else []) }}
 
-# Running OSDs restart only if osd_restarts lists them. They must come up again after that.
+# Ceph is asked once about the restarts on all hosts of the play.
 _osd_restarts: >-
   {{ ansible_play_hosts | map('extract', hostvars) | map(attribute='osd_restarts', default=[]) | flatten }}
-_osd_described: >-
-  {{ _osd_here | selectattr('id', 'in', osd_restarts) | map('combine', {'restart': true}) | list
-     + _osd_here | rejectattr('id', 'in', osd_restarts) | map('combine', {'restart': false}) | list }}
-_osd_new: "{{ daemon_kept.daemons | default([]) | selectattr('restarted') | map(attribute='name') | list }}"
-_osd_renewed: "{{ osd_renewed | map('regex_replace', '^', 'osd.') | difference(_osd_new) }}"
-_osd_in_vain: >-
-  {{ _osd_described | selectattr('running')
-     | selectattr('id', 'in', osd_rekeyed | selectattr('restart') | map(attribute='id')) | list
-     + _osd_described | selectattr('id', 'in', _osd_renewed | map('replace', 'osd.', '') | map('int')) | list }}
-_osd_restarted: "{{ _osd_new + _osd_renewed }}"
-_osd_awaited: "{{ _osd_here | ceph_orchestrator.ceph.booting(_osd_restarted, _osd_consent.booted | default({})) }}"
-_osd_weighted: >-
-  {{ _osd_here | selectattr('initial_weight') | list
-     | union(_osd_here | selectattr('primary_affinity')) }}
-_osd_reclassed: "{{ _osd_here if osd_class_update else _osd_here | selectattr('new') | list }}"
-_osd_wanted_classes: "{{ _osd_reclassed | selectattr('device_class') | list }}"
-_osd_classes: "{{ _osd_ready.osds | default([]) | items2dict(key_name='id', value_name='device_class') }}"
-_osd_other_classes: >-
-  {{ _osd_wanted_classes | items2dict(key_name='id', value_name='device_class') | dict2items
-     | difference(_osd_classes | dict2items) }}
-_osd_missing: "{{ [] if ansible_check_mode else _osd_ready.missing | default([]) }}"
-_osd_silent_ids: "{{ _osd_missing | select('match', 'osd[.]') | map('regex_replace', '^osd[.]', '') | map('int') }}"
-_osd_silent: "{{ _osd_described | selectattr('id', 'in', _osd_silent_ids) | list }}"
-_osd_problems: >-
-  {{ (['not up: ' ~ _osd_missing | join(', ') ~ '. ' ~ daemon_explained.text | default('')] if _osd_missing else [])
-     + ((_osd_result.refused | map(attribute='path') | zip(_osd_result.refused | map(attribute='reason'))
-       | map('join', ': ') | list) if osd_refused_is_failure else [])
-     + ([_osd_unknown | join(', ') ~ ': the cluster does not have this OSD (any more). Clear the disk, or list '
-         ~ 'the uuid in osd_ignored_uuids: ' ~ _osd_unknown_uuids | join(', ')] if _osd_unknown_uuids else []) }}
 
 # This user may make an OSD but not remove one. After a failure ceph-volume would remove the new OSD's number from
 # the map, and then wipe any device of this host that has this number in its label, even another cluster's. Without
@@ -86,10 +59,6 @@ _osd_cleaner:
 _osd_users: ["{{ _osd_bootstrap.entity }}", "{{ _osd_cleaner.entity }}"]
 
 # OSDs whose key was changed in Ceph. Their caps stay.
-_osd_rekeyed: "{{ _osd_result.osds | selectattr('id', 'in', osd_rekeyed | map(attribute='id')) | list }}"
-_osd_told: >-
-  {{ _osd_rekeyed | selectattr('running') | map(attribute='id')
-     | intersect(osd_rekeyed | rejectattr('restart') | map(attribute='id')) | map('regex_replace', '^', 'osd.') }}
 _osd_user:
   entity: osd.{id}
   caps: {mon: allow profile osd, mgr: allow profile osd, osd: allow *}

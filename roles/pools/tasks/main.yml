@@ -7,7 +7,7 @@
     emptied: "{{ pools_emptied }}"
     rule_roots: "{{ pools_rule_roots }}"
     record: true
-  delegate_to: "{{ ceph_admin_host | default((groups['mons'] | default([inventory_hostname]))[0]) }}"
+  delegate_to: "{{ _cluster_admin_host }}"
   run_once: true
   when: (pools_wanted + pools_removed) | length > 0 or pools_rule_roots | length > 0
   tags: pools_run

@@ -4,7 +4,7 @@
     fsid: "{{ ceph_fsid | default('') }}"
     namespaces: "{{ rados_namespaces_wanted }}"
     removed: "{{ rados_namespaces_removed }}"
-  delegate_to: "{{ ceph_admin_host | default((groups['mons'] | default([inventory_hostname]))[0]) }}"
+  delegate_to: "{{ _cluster_admin_host }}"
   run_once: true
   when: (rados_namespaces_wanted + rados_namespaces_removed) | length > 0
   tags: rados_namespaces_run

@@ -5,7 +5,7 @@
     fsid: "{{ ceph_fsid | default('') }}"
     orders: "{{ retirement_checked }}"
   register: _retirement_check
-  delegate_to: "{{ _retirement_admin_host }}"
+  delegate_to: "{{ _cluster_admin_host }}"
   run_once: true
   when: retirement_checked | length > 0
 
@@ -26,13 +26,13 @@
       ceph_orchestrator.ceph.ceph_kubernetes_replacement:
         cluster: "{{ daemon_cluster }}"
         osds: "{{ retirement_deployments }}"
-      delegate_to: "{{ _retirement_admin_host }}"
+      delegate_to: "{{ _cluster_admin_host }}"
       when: retirement_deployments | length > 0
 
     - name: Change the requests and Ceph's maps
       ceph_orchestrator.ceph.ceph_retirement:
         fsid: "{{ ceph_fsid | default('') }}"
         orders: "{{ retirement_orders }}"
-      delegate_to: "{{ _retirement_admin_host }}"
+      delegate_to: "{{ _cluster_admin_host }}"
       run_once: true
       when: retirement_orders | length > 0

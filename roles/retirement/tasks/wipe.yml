@@ -10,4 +10,4 @@
   ceph_orchestrator.ceph.ceph_retirement:
     fsid: "{{ ceph_fsid }}"
     orders: "{{ retirement_wiped | ceph_orchestrator.ceph.filled(_retirement_wiped) }}"
-  delegate_to: "{{ _retirement_admin_host }}"
+  delegate_to: "{{ _cluster_admin_host }}"

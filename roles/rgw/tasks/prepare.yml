@@ -3,7 +3,7 @@
   ceph_orchestrator.ceph.ceph_config:
     fsid: "{{ ceph_fsid | default('') }}"
     settings: "{{ rgw_settings }}"
-  delegate_to: "{{ _rgw_admin_host }}"
+  delegate_to: "{{ _cluster_quorum_host }}"
   run_once: true
   when: rgw_settings | length > 0
 
@@ -15,7 +15,7 @@
         fsid: "{{ ceph_fsid | default('') }}"
         users: "{{ _rgw_daemons | ceph_orchestrator.ceph.filled(_rgw_user) }}"
       register: _rgw_auth
-      delegate_to: "{{ _rgw_admin_host }}"
+      delegate_to: "{{ _cluster_quorum_host }}"
       no_log: true
 
     - name: Write the gateways' keyrings

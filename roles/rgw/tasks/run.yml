@@ -6,5 +6,5 @@
   vars:
     daemon_conf: "{{ _rgw_conf }}"
     daemon_instances: "{{ _rgw_instances }}"
-    daemon_ports: "{{ _rgw_ports }}"
+    daemon_ports: "{{ _rgw_daemons | ceph_orchestrator.ceph.tcp_ports }}"
     daemon_serve_timeout: "{{ rgw_timeout }}"

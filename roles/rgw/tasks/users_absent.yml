@@ -3,7 +3,7 @@
   ceph_orchestrator.ceph.ceph_config:
     fsid: "{{ ceph_fsid | default('') }}"
     settings: "{{ rgw_removed_settings | ceph_orchestrator.ceph.filled(_rgw_absent_setting) }}"
-  delegate_to: "{{ _rgw_admin_host }}"
+  delegate_to: "{{ _cluster_quorum_host }}"
   when: rgw_removed_settings | length > 0
 
 - name: Remove the users of removed gateways
@@ -12,7 +12,7 @@
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ ceph_fsid | default('') }}"
         users: "{{ rgw_removed | ceph_orchestrator.ceph.filled(_rgw_former) }}"
-      delegate_to: "{{ _rgw_admin_host }}"
+      delegate_to: "{{ _cluster_quorum_host }}"
       no_log: true
   rescue:
     - name: Report why the users were not removed

@@ -1,8 +1,4 @@
 ---
-_rgw_mons: "{{ ceph_mons | default(daemon_members.mons) | ceph_orchestrator.ceph.mon_members }}"
-_rgw_admin_host: >-
-  {{ ceph_admin_host | default(ceph_mons[0].host) | default(daemon_members.admin_host) | default(groups.mons[0]) }}
-
 # A gateway cannot start without its zone. The role `zones` names the zones that it could not make in this run.
 _rgw_without_zone: >-
   {{ rgw_daemons | selectattr('settings', 'defined') | selectattr('settings.rgw_zone', 'defined')
@@ -17,11 +13,7 @@ _rgw_user:
 _rgw_keyring: {entity: "client.rgw.{id}", path: "/var/lib/ceph/radosgw/ceph-rgw.{id}/keyring", state: present}
 
 _rgw_conf:
-  global:
-    fsid: "{{ ceph_fsid | default(_rgw_auth.fsid, true) }}"
-    mon_host: "{{ _rgw_mons | ceph_orchestrator.ceph.mon_host }}"
-    public_network: "{{ ceph_public_network | default('') }}"
-    cluster_network: "{{ ceph_cluster_network | default('') }}"
+  global: "{{ {'fsid': ceph_fsid | default(_rgw_auth.fsid, true)} | combine(_cluster_settings) }}"
 
 # One description for all gateways of a host. `{id}` is replaced by each one's id. They read their settings only when
 # they start.
@@ -30,9 +22,6 @@ _rgw_description:
   data_dir: /var/lib/ceph/radosgw/ceph-rgw.{id}
   restart_on: "{settings}"
 _rgw_instances: "{{ _rgw_daemons | ceph_orchestrator.ceph.daemon_descriptions(_rgw_description) }}"
-_rgw_ports: >-
-  {{ [_rgw_daemons | map(attribute='port', default=0), _rgw_daemons | map(attribute='more_ports', default=0)]
-     | flatten | select | product(['/tcp']) | map('join') | list }}
 
 _rgw_absent: {type: rgw, data: delete, state: absent, data_dir: "/var/lib/ceph/radosgw/ceph-rgw.{id}"}
 _rgw_former: {entity: "client.rgw.{id}", state: absent}

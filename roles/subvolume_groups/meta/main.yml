@@ -9,4 +9,4 @@ galaxy_info:
     - name: Debian
       versions: [bookworm, trixie, forky]
   galaxy_tags: [ceph, storage]
-dependencies: []
+dependencies: [{role: ceph_orchestrator.ceph.cluster}]

@@ -4,7 +4,7 @@
     cluster: "{{ daemon_cluster }}"
     workloads: "{{ workloads_wanted }}"
     descriptions: "{{ ceph_descriptions | default(omit) }}"
-  delegate_to: "{{ ceph_admin_host | default((groups['mons'] | default([inventory_hostname]))[0]) }}"
+  delegate_to: "{{ _cluster_admin_host }}"
   run_once: true
   when: workloads_wanted | length > 0
   tags: workloads_run

@@ -10,7 +10,7 @@
   register: _zones_made
   # What is refused does not hold up the Secrets of the others: it is told at the end.
   ignore_errors: true
-  delegate_to: "{{ _zones_admin_host }}"
+  delegate_to: "{{ _cluster_admin_host }}"
   run_once: true
   no_log: "{{ _zones_secrets | length > 0 }}"
   when: (zones_realms + zones_groups + zones_wanted + zones_removed) | length > 0

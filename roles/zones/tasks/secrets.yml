@@ -4,7 +4,7 @@
     fsid: "{{ ceph_fsid | default('') }}"
     realms: "{{ zones_secrets | map(attribute='owner.name') | list }}"
   register: _zones_keys
-  delegate_to: "{{ _zones_admin_host }}"
+  delegate_to: "{{ _cluster_admin_host }}"
   run_once: true
   no_log: true
 

@@ -38,7 +38,6 @@ COMMON = {
     "mgr_daemons": [{"id": "a"}],
     "rgw_daemons": [{"id": "s.a", "settings": {}, "port": 8080}, {"id": "t.a", "settings": {}}],
     "daemon_identity": {"mons": [{"id": "a"}]},
-    "_mon_fsid": "{{ ceph_fsid }}",
     "_mon_present": "{{ ceph_mons }}",
 }
 CASES: dict[str, dict[str, Any]] = {

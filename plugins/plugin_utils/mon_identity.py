@@ -1,0 +1,73 @@
+"""Decides which fsid and keys the role `mon` writes, and when it must refuse."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Mapping, Sequence
+
+    Report = Mapping[str, Any]
+
+
+def mon_identity(
+    answers: Iterable[tuple[str, Report]],
+    mons: Sequence[Report],
+    given: Mapping[str, str],
+    *,
+    new: bool | None = None,
+    despite: Sequence[str] | None = None,
+) -> dict[str, Any]:
+    """Choose the identity. What neither the hosts nor the user have, the first host offers.
+
+    A cluster is new if none of its mons was ever in quorum. `despite` is None if an orchestrator
+    has already asked the user about other clusters.
+    """
+    by_host = {host: report for host, report in answers if "mons" in report}
+    reports = list(by_host.values())
+    seed = next((host for host, report in by_host.items() if report["formed"]), "")
+    new = not seed if new is None else new
+    offer = reports[0].get("offer", {}) if reports else {}
+    held_fsid = _first(reports, "fsid")
+    fsid = _first([given, *reports, offer], "fsid").lower()
+    holders = [*(report for report in reports if report["fsid"] == fsid), given]
+    keys = {name: key for name in ("mon_key", "admin_key") if (key := _first(holders, name))}
+
+    silent = sorted({str(mon["host"]) for mon in mons} - set(by_host))
+    on_disks = _all(reports, "osd_fsids")
+    others = _all(reports, "other_clusters") | (set() if held_fsid else on_disks)
+    unnamed = [] if despite is None else sorted(others - set(despite))
+    problems = [] if mons else ["no mons are named: fill the group mons, or set ceph_mons"]
+    if new and seed:
+        problems.append(
+            "refused to make a new cluster: a mon here has been in the quorum of the cluster "
+            f"{held_fsid}"
+        )
+    if new and silent:
+        problems.append(
+            "cluster state unknown: a new cluster needs an answer from all its mon hosts, and "
+            f"these gave none: {', '.join(silent)}"
+        )
+    if new and "mon_key" not in keys and fsid in on_disks:
+        problems.append(
+            f"OSDs of the cluster {fsid} are on these hosts, but not its mons: refused to make "
+            "new keys for it"
+        )
+    if new and unnamed:
+        problems.append(
+            f"another Ceph cluster is on these hosts: {', '.join(unnamed)}. To make a new one "
+            "anyway, list it in mon_new_cluster_despite"
+        )
+    if not new and set(keys) != {"mon_key", "admin_key"}:
+        problems.append(f"no mon host that answered has the keys of the cluster {fsid}")
+    # What nobody knows stays undefined, so that no task writes an empty value.
+    identity = {**offer, **keys, **({"fsid": fsid} if fsid else {})}
+    return {**identity, "new": new, "seed": seed, "problems": problems}
+
+
+def _first(reports: Iterable[Report], field: str) -> str:
+    return next((str(report[field]) for report in reports if report.get(field)), "")
+
+
+def _all(reports: Iterable[Report], field: str) -> set[str]:
+    return {fsid for report in reports for fsid in report.get(field, ())}

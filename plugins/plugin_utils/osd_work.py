@@ -1,0 +1,79 @@
+"""Decides which OSDs of a host the role `osd` runs, restarts and waits for."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+
+    Entries = Sequence[Mapping[str, Any]]
+
+
+def osd_work(  # noqa: PLR0913 - the options of a filter
+    osds: Entries,
+    *,
+    ignored: Sequence[str] = (),
+    restarts: Sequence[int] = (),
+    rekeyed: Entries = (),
+    renewed: Sequence[int] = (),
+    unknown: Entries = (),
+    kept: Entries = (),
+) -> dict[str, list[Any]]:
+    """Sort the OSDs by what they need.
+
+    - `stopped`: Ceph is asked whether it still has them. Its answer is `unknown`.
+    - `told`: they get their new key while they run.
+    - `run`: they go to the supervisor, which may restart only `restarts`. Its answer is `kept`.
+    - `forced`: they restart after that, although their description is the same.
+    - `restarted`: they count as up only after a new boot.
+    """
+    purged = {osd["uuid"] for osd in unknown} - set(ignored)
+    barred = purged.union(ignored)
+    run = [{**osd, "restart": osd["id"] in restarts} for osd in osds if osd["uuid"] not in barred]
+    run.sort(key=lambda osd: not osd["restart"])
+    running = {osd["id"] for osd in osds if osd["running"]}
+    locked_out = {osd["id"] for osd in rekeyed if osd.get("restart")}
+    reachable = {osd["id"] for osd in rekeyed if not osd.get("restart")}
+    restarted = [daemon["name"] for daemon in kept if daemon.get("restarted")]
+    due = [int(number) for number in renewed if f"osd.{number}" not in restarted]
+    return {
+        "stopped": [osd for osd in osds if not osd["new"] and not osd["running"]],
+        "unknown": [osd for osd in osds if osd["uuid"] in purged],
+        "rekeyed": [osd for osd in osds if osd["id"] in locked_out | reachable],
+        "told": [f"osd.{number}" for number in sorted(running & reachable)],
+        "weighted": [osd for osd in run if osd["initial_weight"] or osd["primary_affinity"]],
+        "run": run,
+        "forced": [
+            osd for osd in run if osd["id"] in due or (osd["running"] and osd["id"] in locked_out)
+        ],
+        "restarted": [*restarted, *(f"osd.{number}" for number in due)],
+    }
+
+
+def osd_outcome(  # noqa: PLR0913 - the options of a filter
+    work: Mapping[str, Entries],
+    *,
+    mapped: Entries = (),
+    missing: Sequence[str] = (),
+    why: str = "",
+    refused: Entries = (),
+    class_update: bool = False,
+) -> dict[str, list[Any]]:
+    """Say what the OSDs lack. An old OSD keeps its class by default: a change can move data."""
+    classes = {osd["id"]: osd["device_class"] for osd in mapped}
+    classed = [osd for osd in work["run"] if osd["device_class"] and (class_update or osd["new"])]
+    differs = any(osd["device_class"] != classes.get(osd["id"]) for osd in classed)
+    problems = [f"not up: {', '.join(missing)}. {why}"] if missing else []
+    problems += [f"{device['path']}: {device['reason']}" for device in refused]
+    if work["unknown"]:
+        paths, uuids = (", ".join(osd[key] for osd in work["unknown"]) for key in ("path", "uuid"))
+        problems.append(
+            f"{paths}: the cluster does not have this OSD (any more). Clear the disk, or list "
+            f"the uuid in osd_ignored_uuids: {uuids}"
+        )
+    return {
+        "down": [osd for osd in work["run"] if f"osd.{osd['id']}" in missing],
+        "reclassed": classed if differs else [],
+        "problems": problems,
+    }

@@ -1,0 +1,16 @@
+---
+# The host on which Ceph's commands run.
+_cluster_admin_host: "{{ ceph_admin_host | default((groups['mons'] | default([inventory_hostname]))[0]) }}"
+
+# The same for roles that know the mons. The first host of the group may be one that is only now getting its mon.
+_cluster_quorum_host: >-
+  {{ ceph_admin_host | default(ceph_mons[0].host) | default(daemon_members.admin_host) | default(_cluster_admin_host) }}
+
+# All present and new mons. By default those of the monmap, and one for each new host of the group.
+_cluster_mons: "{{ ceph_mons | default(daemon_members.mons) | ceph_orchestrator.ceph.mon_members }}"
+
+# What every daemon needs in ceph.conf beside the fsid.
+_cluster_settings:
+  mon_host: "{{ _cluster_mons | ceph_orchestrator.ceph.mon_host }}"
+  public_network: "{{ ceph_public_network | default('') }}"
+  cluster_network: "{{ ceph_cluster_network | default('') }}"

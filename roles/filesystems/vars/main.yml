@@ -1,2 +1,0 @@
----
-_filesystems_admin_host: "{{ ceph_admin_host | default((groups['mons'] | default([inventory_hostname]))[0]) }}"

@@ -1,0 +1,61 @@
+"""Roles carry out lists. Working them out is for filters, which have types and tests."""
+
+import re
+
+import jinja2
+import pytest
+import yaml
+from jinja2 import nodes
+
+from tests.contract.paths import ROOT
+
+ROLES = sorted((ROOT / "roles").iterdir())
+FREE = ("default", "list", "flatten")
+CHOICES = ("select", "reject", "difference", "intersect", "union", "ternary")
+MOST_STEPS, MOST_CHOICES = 3, 12
+each_role = pytest.mark.parametrize("role", ROLES, ids=lambda role: role.name)
+
+
+def templates(paths):
+    tokens = (token for path in paths for token in yaml.scan(path.read_text()))
+    return [token.value for token in tokens if isinstance(token, yaml.ScalarToken)]
+
+
+def steps(template):
+    tree = jinja2.Environment(autoescape=True).parse(template)
+    used = tree.find_all((nodes.Filter, nodes.CondExpr))
+    return [name for node in used if (name := getattr(node, "name", "ternary")) not in FREE]
+
+
+def is_program(template):
+    return "{%" in template or len(steps(template)) > MOST_STEPS
+
+
+@pytest.mark.parametrize(
+    "template", ["{% for a in b %}{% endfor %}", "{{ a | select | map('int') | sum if b else 0 }}"]
+)
+def test_a_program_would_be_seen(template):
+    assert is_program(template)
+
+
+@each_role
+def test_no_template_is_a_program(role):
+    assert list(filter(is_program, templates(role.glob("[tvd]*/*.yml")))) == []
+
+
+@each_role
+def test_no_program_is_spread_over_many_variables(role):
+    used = [step for template in templates(role.glob("vars/*.yml")) for step in steps(template)]
+    assert sum(step.startswith(CHOICES) for step in used) <= MOST_CHOICES
+
+
+@each_role
+def test_the_mons_and_the_admin_host_come_from_the_role_cluster(role):
+    text = "".join(path.read_text() for path in role.glob("[tv]*/*.yml"))
+    own_rule = re.search(r"daemon_members\.|ceph_admin_host \| default\((?!inventory_h|'')", text)
+    assert bool(own_rule) == (role.name == "cluster")
+
+    # The role daemon evaluates the variables of its callers.
+    if role.name == "daemon" or (re.search(r"\b_cluster_", text) and not own_rule):
+        meta = yaml.safe_load((role / "meta/main.yml").read_text())
+        assert meta["dependencies"] == [{"role": "ceph_orchestrator.ceph.cluster"}]

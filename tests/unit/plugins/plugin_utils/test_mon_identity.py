@@ -1,0 +1,70 @@
+from typing import Any
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.plugin_utils.mon_identity import (
+    mon_identity,
+)
+
+OURS = "0a1b2c3d-1111-4222-8333-444455556666"
+OTHER = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
+REPORT: dict[str, Any] = {
+    "fsid": "",
+    "mons": [],
+    "formed": False,
+    "osd_fsids": [],
+    "mon_key": "",
+    "admin_key": "",
+    "offer": {"fsid": OURS, "mon_key": "k", "admin_key": "k"},
+}
+REFUSED = (
+    f"another Ceph cluster is on these hosts: {OTHER}. To make a new one anyway, list it in "
+    "mon_new_cluster_despite"
+)
+FORMED = {"fsid": OTHER, "formed": True, "mon_key": "mon", "admin_key": "admin"}
+
+
+def identity(report, given=None, hosts="ab", **options):
+    """Host a is blank, b has the report, and c has not answered."""
+    answers = [("a", REPORT), ("b", REPORT | report), ("c", {"unreachable": True})]
+    return mon_identity(answers, [{"host": host} for host in hosts], given or {}, **options)
+
+
+@pytest.mark.parametrize(
+    ("report", "despite", "problems"),
+    [
+        ({}, [], []),
+        ({"other_clusters": [OTHER]}, [], [REFUSED]),
+        ({"osd_fsids": [OTHER]}, [], [REFUSED]),
+        ({"osd_fsids": [OTHER]}, [OTHER], []),
+        ({"osd_fsids": [OTHER]}, None, []),
+        ({"other_clusters": [OTHER], "fsid": OTHER}, [], [REFUSED]),
+        ({"osd_fsids": [OTHER], "fsid": OURS}, [], []),
+    ],
+)
+def test_a_playbook_run_by_hand_makes_no_second_cluster(report, despite, problems):
+    assert identity(report, despite=despite)["problems"] == problems
+
+
+@pytest.mark.parametrize(
+    ("report", "options", "words"),
+    [
+        ({}, {"hosts": ""}, "no mons are named"),
+        ({}, {"hosts": "abc"}, "these gave none: c"),
+        (FORMED, {"new": True}, "refused to make a new cluster"),
+        ({"osd_fsids": [OTHER]}, {"given": {"fsid": OTHER.upper()}}, "refused to make new keys"),
+        (FORMED, {"given": {"fsid": OURS}}, "no mon host that answered has the keys"),
+    ],
+)
+def test_refusals(report, options, words):
+    (problem,) = identity(report, **options)["problems"]
+    assert words in problem
+
+
+def test_keys_come_from_the_hosts_then_from_the_user_then_from_the_offer():
+    given = {"mon_key": "given"}
+    chosen = [identity(FORMED, given), identity({}, given), identity({})]
+    assert [choice["mon_key"] for choice in chosen] == ["mon", "given", "k"]
+
+
+def test_what_nobody_knows_is_left_out():
+    assert set(mon_identity([], [], {"fsid": "", "mon_key": ""})) == {"new", "seed", "problems"}
