@@ -23,19 +23,14 @@
         msg: "no OSD is restarted: {{ upgrade_daemons | join(', ') }}: {{ _upgrade_consent.reason }}"
       when: upgrade_consent_osds | length > 0 and not _upgrade_consent.ok
 
-    - name: Restart the daemons with the installed version
-      ceph_orchestrator.ceph.ceph_systemd_upgrade:
-        daemons: "{{ upgrade_daemons_by_host[inventory_hostname] }}"
-        wait: "{{ daemon_start_timeout | default(omit) }}"
-
-    # A leader of a new release makes the mgrs run their old program again, which fails with the new libraries.
-    - name: Start mgrs that the new leader has ended, without systemd's delay
-      ceph_orchestrator.ceph.ceph_systemd_upgrade:
-        daemons: ["{{ item.name }}"]
-        only_ended: true
-        wait: 6
-      delegate_to: "{{ item.host }}"
-      loop: "{{ upgrade_respawning_mgrs | default([]) }}"
+    - name: Restart the daemons
+      ansible.builtin.import_role:
+        name: ceph_orchestrator.ceph.daemon
+        tasks_from: upgrade
+        rolespec_validate: false
+      vars:
+        daemon_upgraded: "{{ upgrade_daemons_by_host[inventory_hostname] }}"
+        daemon_respawning: "{{ upgrade_respawning_mgrs | default([]) }}"
 
     - name: Wait until Ceph has the daemons back
       ceph_orchestrator.ceph.ceph_upgrade_info:

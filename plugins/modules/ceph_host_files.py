@@ -76,13 +76,14 @@ from ..module_utils.daemon import daemon_description, found_daemons, removal
 from ..module_utils.host import bucket_files, client_keyrings, file_paths
 from ..module_utils.mon import mon_store
 from ..module_utils.osd import prepare_records
+from ..module_utils.systemd import systemctl
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
 
 _DROP_INS = "ceph-*@*.service.d/orchestrator.conf"
-_SYSTEMD = Path("/etc/systemd/system")
+_SYSTEMD = Path(systemctl.FOLDER)
 
 
 @dataclass(frozen=True)

@@ -560,6 +560,7 @@ from ..module_utils.host import (
 )
 from ..module_utils.osd import prepare_records
 from ..module_utils.packages import installation
+from ..module_utils.systemd.supervisor import SUPERVISOR
 from ..module_utils.views import cluster_view
 
 if TYPE_CHECKING:
@@ -668,10 +669,10 @@ def _machine_facts(errors: list[str]) -> dict[str, Any]:
         "moving_addresses": sorted({one.text for one in known if one.moves}),
         "reached_at": addresses.connection_address(known),
         "boot_id": addresses.boot_id(),
-        "ceph_version": "" if packages["unfinished"] else ceph_install.version(errors),
+        "ceph_version": "" if packages["unfinished"] else SUPERVISOR.version(errors),
         "packages": packages,
         "binaries": ceph_install.programs(),
-        "mgr_modules": ceph_install.mgr_modules(),
+        "mgr_modules": SUPERVISOR.mgr_modules(),
         "admin_keyring": ceph_install.ADMIN_KEYRING.is_file(),
         "put_aside": found_daemons.removed_with_kept_data(),
         "crash_dumps": len(file_paths.crash_dumps()),

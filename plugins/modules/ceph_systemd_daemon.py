@@ -238,7 +238,6 @@ def _ensure_daemons(
     upgraded = [one.name for one in daemons if one.name in module.params["upgraded"]]
     outdated = set(daemon_upgrade.outdated_units(upgraded))
     changes.restart += sorted(outdated - {*changes.start, *changes.restart})
-    changes.reset += sorted((outdated & {*changes.restart}) - {*changes.reset})
     serving_setup.check_certificates(changes.starting(daemons))
     shown = daemon_setup.diff(state, changes)
     if not module.check_mode:

@@ -44,13 +44,14 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.common import daemon_types, managed_file
 from ..module_utils.systemd import systemctl
+from ..module_utils.systemd.supervisor import SUPERVISOR
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
 
 def observe(daemons: list[dict[str, Any]]) -> dict[str, systemctl.Unit]:
-    return systemctl.show([daemon_types.by_name(one["type"]).unit(one["id"]) for one in daemons])
+    return systemctl.show([SUPERVISOR.unit(daemon["type"], daemon["id"]) for daemon in daemons])
 
 
 def explanation(units: Mapping[str, systemctl.Unit]) -> str:

@@ -55,7 +55,7 @@ from ..module_utils.ceph import keyring
 from ..module_utils.common import daemon_types, keyring_record, managed_file
 from ..module_utils.common.managed_file import HostError, ManagedFile
 from ..module_utils.conf import ceph_conf
-from ..module_utils.systemd import systemctl
+from ..module_utils.systemd.supervisor import SUPERVISOR
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -107,10 +107,8 @@ def _keyrings_with_new_key(paths: Iterable[Path], user: str, key: str) -> list[M
 
 def _restart(daemon: str) -> None:
     kind, daemon_id = daemon_types.of_entity(daemon)
-    unit = kind.unit(daemon_id)
-    if systemctl.show([unit])[unit].running:
-        systemctl.run("reset-failed", [unit])  # Ceph's units allow only a few starts in 30 min
-        systemctl.run("restart", [unit], seconds=_RESTART_SECONDS)
+    if SUPERVISOR.running(kind.name, [daemon_id]):
+        SUPERVISOR.restart(kind.name, daemon_id, _RESTART_SECONDS)
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:

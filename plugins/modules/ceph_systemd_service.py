@@ -44,7 +44,7 @@ options:
         type: str
         default: ""
       unit:
-        description: The packaged unit. Give either this or O(services[].command).
+        description: The packaged unit. Without a command, the default is C(ceph-NAME.service).
         type: str
         default: ""
       command:

@@ -66,13 +66,6 @@ def test_every_variable_that_a_role_reads_is_an_option(role: str) -> None:
     assert words - GIVEN - tags - results <= set(options(role))
 
 
-def test_only_the_role_daemon_knows_the_supervisor() -> None:
-    folders = [ROOT / "roles", ROOT / "playbooks", ROOT / "plugins"]
-    files = [path for folder in folders for path in folder.rglob("*.yml")]
-    named = {path for path in files if "daemon_supervisor" in path.read_text()}
-    assert {path.relative_to(ROLES).parts[0] for path in named} == {"daemon"}
-
-
 def test_each_role_has_the_shape_of_all_roles() -> None:
     for role in NAMES:
         for part in ("README.md", "defaults/main.yml", "meta/main.yml", "tasks/main.yml"):

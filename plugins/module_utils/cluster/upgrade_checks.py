@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from ..systemd.supervisor import SUPERVISOR
 from . import restart_checks
 from .osds import pg_copies, stoppable
 
@@ -27,7 +28,7 @@ def why_not_back(client: CephClient, daemons: Sequence[str], version: str) -> st
     missing = outdated or _first_unlisted(client, daemons)
     return missing and (
         f"{missing} has not joined the cluster with Ceph {version}; "
-        f"`journalctl -u ceph-{missing.replace('.', '@', 1)}` on its host says why"
+        f"`{SUPERVISOR.log_command(*missing.split('.', 1))}` on its host says why"
     )
 
 

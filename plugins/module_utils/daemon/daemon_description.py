@@ -14,12 +14,13 @@ from typing import TYPE_CHECKING, Any
 from ..common import daemon_types
 from ..common.managed_file import ManagedFile
 from ..nfs import host_server
+from ..systemd import systemctl
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
 RECORDS = "/var/lib/ceph-orchestrator"
-_UNITS = "/etc/systemd/system"
+_UNITS = systemctl.FOLDER
 LIMITS = {
     "memory_limit": {"type": "int", "default": 0},
     "cpu_limit": {"type": "int", "default": 0},

@@ -262,7 +262,7 @@ def _apply_unit_changes(changes: Changes) -> None:
     systemctl.run("disable", changes.disable)
     systemctl.run("reset-failed", changes.reset)
     systemctl.run("start", changes.start, "--no-block")
-    systemctl.run("restart", changes.restart, "--no-block")
+    systemctl.restart(changes.restart, wait=False)
 
 
 def _enable(units: Sequence[str]) -> None:

@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from ..common import daemon_types
 from ..common.managed_file import HostError
-from ..host import ceph_install
 from ..systemd import systemctl
+from ..systemd.supervisor import SUPERVISOR
 from . import readiness, running_version
 
 if TYPE_CHECKING:
@@ -22,9 +21,9 @@ def outdated_units(daemons: Sequence[str]) -> list[str]:
 
     `daemons` has names such as `mon.a`.
     """
-    installed = _numbers(ceph_install.version([])) if daemons else ""
+    installed = _numbers(SUPERVISOR.version([])) if daemons else ""
     return [
-        daemon_types.by_name(kind).unit(daemon_id)
+        SUPERVISOR.unit(kind, daemon_id)
         for kind, _, daemon_id in (name.partition(".") for name in daemons)
         if _numbers(running_version.ask_daemon(kind, daemon_id)) != installed
     ]
@@ -40,8 +39,7 @@ def restart(units: Sequence[str], seconds: float) -> None:
 
     The time that OSDs need to open their disks does not count towards the timeout.
     """
-    systemctl.run("reset-failed", units)  # Ceph's units allow only a few starts in 30 min
-    systemctl.run("restart", units, "--no-block")
+    systemctl.restart(units, wait=False)
     systemctl.wait_running(units, _STOP_SECONDS + seconds)
 
 

@@ -29,7 +29,7 @@ if TYPE_CHECKING:
     from . import daemon_description
 
 KEEP, ASIDE, DELETE = "keep", "aside", "delete"
-BOOT_UNITS = Path("/etc/systemd/system/multi-user.target.wants")
+BOOT_UNITS = Path(systemctl.FOLDER, "multi-user.target.wants")
 
 
 @dataclass(frozen=True)

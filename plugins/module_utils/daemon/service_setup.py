@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 KIND = "service"
 """The name prefix of the files that record a service's setup, as in `service.crash.json`."""
 
-UNITS = "/etc/systemd/system"
+UNITS = systemctl.FOLDER
 _HEAD = "# Written by ceph_orchestrator.ceph: what is changed here by hand is undone.\n"
 _FOLDER_MODE = 0o750
 
@@ -128,7 +128,7 @@ def parse(entry: Mapping[str, Any], descriptions: dict[str, Any] | None = None) 
         described=records.read(KIND, entry["name"]).description_for(
             entry["record"], descriptions or {}
         ),
-        unit=entry["unit"],
+        unit=entry["unit"] or ("" if entry["command"] else f"ceph-{entry['name']}.service"),
         command=tuple(entry["command"]),
         every=entry["every"],
         resources={name: str(value) for name, value in (entry["resources"] or {}).items()},
@@ -272,8 +272,7 @@ def apply(changes: Changes) -> None:
     for file in changes.notes:
         managed_file.write(file)
     systemctl.run("enable", changes.enable)
-    systemctl.run("reset-failed", changes.restart)
-    systemctl.run("restart", changes.restart)
+    systemctl.restart(changes.restart)
     for file in changes.records:
         managed_file.write(file)
     for path in changes.forget:

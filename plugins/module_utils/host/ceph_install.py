@@ -1,16 +1,15 @@
-"""Finds Ceph on a host: its release, its programs, and the cluster that ceph.conf names."""
+"""Finds Ceph on a host: its programs, and the cluster that ceph.conf names."""
 
 from __future__ import annotations
 
-import re
-import shutil
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ..ceph import owned
-from ..common import child, redact
+from ..common import redact
 from ..conf import ceph_conf, conf_record
 from ..nfs import host_server
+from ..systemd.supervisor import SUPERVISOR
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -21,50 +20,11 @@ PROGRAMS = (
     *("ceph", "ceph-mon", "ceph-mgr", "ceph-osd", "ceph-volume", "ceph-mds", "radosgw"),
     *("rbd-mirror", "cephfs-mirror", "ganesha.nfsd"),
 )
-MGR_MODULES = Path("/usr/share/ceph/mgr")
-_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
-_NICE = re.compile(rb'^CEPH_GIT_NICE_VER = "(\d[^"]*)"', re.MULTILINE)
-_PRINTED = re.compile(r"ceph version (\S+)")
-_HEAD = 8192
-_SECONDS = 5.0
 
 
 def programs() -> list[str]:
-    found = [name for name in PROGRAMS if shutil.which(name, path=_PATH)]
+    found = [name for name in PROGRAMS if SUPERVISOR.has_program(name)]
     return [name for name in found if name != host_server.PROGRAM or host_server.can_serve_ceph()]
-
-
-def mgr_modules() -> list[str]:
-    """List the modules that a mgr on this host could load."""
-    return sorted(path.parent.name for path in MGR_MODULES.glob("*/module.py"))
-
-
-def version(errors: list[str]) -> str:
-    """Return the version of Ceph on this host, or "" if Ceph is missing or the version unknown.
-
-    The fast way reads the version from the source of the `ceph` script. The fallback runs a daemon
-    binary with `--version`, which takes 0.1 s.
-    """
-    script = shutil.which("ceph", path=_PATH)
-    if script:
-        with Path(script).open("rb") as text:
-            found = _NICE.search(text.read(_HEAD))
-        if found:
-            return found.group(1).decode("ascii", "replace")
-    try:
-        return _version_from_binary()
-    except (OSError, child.ChildGoneError) as error:
-        errors.append(f"version of Ceph: {error}")
-        return ""
-
-
-def _version_from_binary() -> str:
-    for program in ("ceph-osd", "ceph-mon", "ceph-mgr"):
-        path = shutil.which(program, path=_PATH)
-        if path:
-            found = _PRINTED.search(child.run_with_timeout([path, "--version"], _SECONDS)[1])
-            return found.group(1) if found else ""
-    return ""
 
 
 def conf_facts(errors: list[str]) -> dict[str, Any]:

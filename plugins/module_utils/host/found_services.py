@@ -7,7 +7,8 @@ from dataclasses import asdict, dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ..common import child, keyring_record, records
+from ..common import keyring_record, records
+from ..systemd import unit_states
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -15,8 +16,6 @@ if TYPE_CHECKING:
 CRASH_KEYRING = Path("/etc/ceph/ceph.client.crash.keyring")
 UNITS = {"crash": "ceph-crash.service", "logrotate": "ceph-orchestrator-logrotate.timer"}
 _KIND = "service"
-_PROPERTIES = "Id,LoadState,ActiveState,UnitFileState"
-_SECONDS = 10.0
 
 
 @dataclass
@@ -42,19 +41,11 @@ def collect(errors: list[str]) -> list[dict[str, Any]]:
 
     If systemd does not answer, the list is empty and `errors` says why.
     """
-    command = ["systemctl", "show", "--property", _PROPERTIES, "--", *UNITS.values()]
     try:
-        code, out, said = child.run_with_timeout(command, _SECONDS)
-    except (OSError, child.ChildGoneError) as error:
-        errors.append(f"systemctl: {error}")
+        units = {unit.get("Id"): unit for unit in unit_states.properties(UNITS.values())}
+    except unit_states.UnitsError as error:
+        errors.append(str(error))
         return []
-    if code:
-        errors.append(f"systemctl show failed ({code}): {said.strip()[-500:]}")
-        return []
-    blocks = [
-        dict(line.partition("=")[::2] for line in one.splitlines()) for one in out.split("\n\n")
-    ]
-    units = {block.get("Id", ""): block for block in blocks}
     return [asdict(_service(name, units.get(unit, {}))) for name, unit in UNITS.items()]
 
 

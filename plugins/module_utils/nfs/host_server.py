@@ -63,7 +63,7 @@ def can_serve_ceph() -> bool:
 
 
 def unit_path(server_id: str) -> str:
-    return f"/etc/systemd/system/{daemon_types.by_name('nfs').unit(server_id)}"
+    return f"{systemctl.FOLDER}/{daemon_types.by_name('nfs').unit(server_id)}"
 
 
 def files(server_id: str, folder: str, settings: Mapping[str, Any]) -> tuple[ManagedFile, ...]:

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from ..common import managed_file
 from ..disk import blank, devices, lvm_list
-from ..systemd import systemctl
+from ..systemd.supervisor import SUPERVISOR
 from . import prepare_orders
 
 if TYPE_CHECKING:
@@ -29,7 +29,7 @@ def collect(
     new = {blank.resolve(path) for path in prepared_devices}
     wanted = {blank.resolve(entry["path"]): entry for entry in parameters["devices"]}
     rotating = {blank.resolve(device.path) for device in found if device.rotational}
-    units = _units([_unit(osd) for osd in listed])
+    running = SUPERVISOR.running("osd", (str(osd["id"]) for osd in listed))
     for osd in listed:
         below = [blank.resolve(path) for path in (osd["path"], *osd.pop("below"))]
         entry: Mapping[str, Any] = next((wanted[path] for path in below if path in wanted), {})
@@ -40,7 +40,7 @@ def collect(
             rotational=bool(rotating.intersection(below)),
             device_type=_disk_type(below, rotates=bool(rotating.intersection(below))),
             new=bool(new.intersection(below)),
-            running=units[_unit(osd)].running and _folder_uuid(osd) == osd["uuid"],
+            running=str(osd["id"]) in running and _folder_uuid(osd) == osd["uuid"],
         )
     return listed
 
@@ -52,16 +52,6 @@ def _disk_type(devices: Iterable[str], *, rotates: bool) -> str:
     """
     fast = "nvme" if any("nvme" in path for path in devices) else "ssd"
     return "hdd" if rotates else fast
-
-
-def _units(names: Sequence[str]) -> Mapping[str, systemctl.Unit]:
-    """Return the states of the given systemd units. Without systemd, all count as inactive."""
-    try:
-        return systemctl.show(names)
-    except managed_file.HostError:
-        if systemctl.is_systemd_running():
-            raise
-        return {name: systemctl.Unit(name) for name in names}
 
 
 def osds(
@@ -98,10 +88,6 @@ def _osd_layout(osd: lvm_list.LvmOsd | None) -> dict[str, Any]:
         "wal_device": osd.wal if osd else "",
         "encrypted": bool(osd and osd.encrypted),
     }
-
-
-def _unit(osd: Mapping[str, Any]) -> str:
-    return f"ceph-osd@{osd['id']}.service"
 
 
 def _folder_uuid(osd: Mapping[str, Any]) -> str:

@@ -258,7 +258,7 @@ def _reload_units() -> None:
     if systemctl.is_systemd_running():
         systemctl.run("daemon-reload")
         units = systemctl.show([_CRASH])
-        systemctl.run("restart", [name for name, unit in units.items() if unit.running])
+        systemctl.restart([name for name, unit in units.items() if unit.running])
 
 
 def _record_unfinished_version(unfinished: str, new_units: Sequence[str] = ()) -> None:

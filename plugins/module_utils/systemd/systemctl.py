@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import subprocess
 import time
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -14,6 +15,7 @@ from ..common.managed_file import HostError
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping, Sequence
 
+FOLDER = "/etc/systemd/system"
 _SECONDS = 60.0
 _BOOTED = Path("/run/systemd/system")
 _JOURNAL_LINES = 8
@@ -99,6 +101,17 @@ def run(verb: str, units: Iterable[str] = (), *options: str, seconds: float = _S
     names = list(units)
     if names or verb == "daemon-reload":
         program.run(["systemctl", verb, *options, *names], seconds)
+
+
+def restart(units: Sequence[str], *, wait: bool = True, seconds: float = _SECONDS) -> None:
+    """Restart the units together, or start them. Every restart on a host goes through here.
+
+    Ceph's units allow only a few starts in 30 minutes. Without the reset of that count, systemd
+    would stop a healthy daemon and then refuse to start it.
+    """
+    with suppress(HostError):  # a unit that is not loaded has no count
+        run("reset-failed", units)
+    run("restart", units, *(() if wait else ("--no-block",)), seconds=seconds)
 
 
 def wait_running(

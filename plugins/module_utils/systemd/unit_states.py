@@ -8,11 +8,12 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from ..common import child, daemon_types
+from . import systemctl
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-ETC = Path("/etc/systemd/system")
+ETC = Path(systemctl.FOLDER)
 _STARTED = "ExecMainStartTimestampMonotonic"
 _PROPERTIES = f"Id,LoadState,ActiveState,SubState,UnitFileState,{_STARTED}"
 _SECONDS = 10.0
@@ -77,8 +78,12 @@ def show(names: Iterable[str]) -> dict[str, Unit]:
 
 def active_names(patterns: Iterable[str]) -> list[str]:
     """List the running or starting units that match one of the name patterns."""
-    found = (_parse_properties(block) for block in _run_systemctl_show(patterns).split("\n\n"))
-    return [one["Id"] for one in found if one.get("ActiveState") not in (None, *_IDLE, "failed")]
+    idle = (None, *_IDLE, "failed")
+    return [unit["Id"] for unit in properties(patterns) if unit.get("ActiveState") not in idle]
+
+
+def properties(names: Iterable[str]) -> list[dict[str, str]]:
+    return [_parse_properties(block) for block in _run_systemctl_show(names).split("\n\n")]
 
 
 def _run_systemctl_show(names: Iterable[str]) -> str:

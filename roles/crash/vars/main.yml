@@ -21,7 +21,6 @@ _crash_service:
   state: "{{ crash_state }}"
   as_found: "{{ crash_as_found }}"
   record: "{{ crash_record }}"
-  unit: ceph-crash.service
   program: ceph-crash
   resources: "{{ crash_resources }}"
   folders: [/var/lib/ceph/crash, /var/lib/ceph/crash/posted]

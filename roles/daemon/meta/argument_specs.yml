@@ -8,16 +8,16 @@ argument_specs:
       ceph_descriptions:
         description: The settings behind each C(record). They are stored with it, for later plans.
         type: dict
-      daemon_supervisor:
+      daemon_supervisor: &daemon_supervisor
         description: The supervisor that runs the daemons.
         type: str
         choices: [systemd, kubernetes]
         default: systemd
-      daemon_cluster:
+      daemon_cluster: &daemon_cluster
         description: In Kubernetes, the CephCluster that the daemons belong to.
         type: dict
         default: {}
-      ceph_admin_host:
+      ceph_admin_host: &ceph_admin_host
         description: In Kubernetes, the inventory host that connects to its API server.
         type: str
       ceph_firewall:
@@ -83,18 +83,9 @@ argument_specs:
   absent:
     short_description: Remove Ceph daemons from their supervisor
     options:
-      daemon_supervisor:
-        description: The supervisor that runs the daemons.
-        type: str
-        choices: [systemd, kubernetes]
-        default: systemd
-      daemon_cluster:
-        description: In Kubernetes, the CephCluster that the daemons belong to.
-        type: dict
-        default: {}
-      ceph_admin_host:
-        description: In Kubernetes, the inventory host that connects to its API server.
-        type: str
+      daemon_supervisor: *daemon_supervisor
+      daemon_cluster: *daemon_cluster
+      ceph_admin_host: *ceph_admin_host
       daemon_fsid:
         description: The fsid of the cluster to which they must belong. If it is empty, any is accepted.
         type: str
@@ -115,19 +106,10 @@ argument_specs:
     description:
       - Registers daemon_explained. Its text has the last messages of daemons that don't run.
     options:
-      daemon_supervisor:
-        description: The supervisor that runs the daemons.
-        type: str
-        choices: [systemd, kubernetes]
-        default: systemd
-      daemon_cluster:
-        description: In Kubernetes, the CephCluster that the daemons belong to.
-        type: dict
-        default: {}
-      ceph_admin_host:
-        description: In Kubernetes, the inventory host that connects to its API server.
-        type: str
-      daemon_instances:
+      daemon_supervisor: *daemon_supervisor
+      daemon_cluster: *daemon_cluster
+      ceph_admin_host: *ceph_admin_host
+      daemon_instances: &daemon_instances
         description: The daemons, each with type and id.
         type: list
         elements: dict
@@ -135,11 +117,7 @@ argument_specs:
   new_keys:
     short_description: Store rotated keys, and restart daemons that need it
     options:
-      daemon_supervisor:
-        description: The supervisor that runs the daemons.
-        type: str
-        choices: [systemd, kubernetes]
-        default: systemd
+      daemon_supervisor: *daemon_supervisor
       daemon_new_keys:
         description: The rotated key of each user.
         type: dict
@@ -152,31 +130,35 @@ argument_specs:
   restart:
     short_description: Restart running daemons
     options:
-      daemon_supervisor:
-        description: The supervisor that runs the daemons.
-        type: str
-        choices: [systemd, kubernetes]
-        default: systemd
-      daemon_instances:
-        description: The daemons, each with type and id.
+      daemon_supervisor: *daemon_supervisor
+      daemon_instances: *daemon_instances
+  upgrade:
+    short_description: On hosts, restart daemons that do not run the installed version
+    options:
+      daemon_upgraded:
+        description: Daemons of this host, such as mon.a.
+        type: list
+        elements: str
+        required: true
+      daemon_respawning:
+        description: Mgrs that are started at once if this ends them, each with name and host.
         type: list
         elements: dict
-        default: []
+  replaced:
+    short_description: In Kubernetes, mark OSDs that are replaced
+    options:
+      daemon_cluster: *daemon_cluster
+      daemon_replaced:
+        description: The OSDs, as documented for the module ceph_kubernetes_replacement.
+        type: list
+        elements: dict
+        required: true
   services:
     short_description: Run or remove other services under the supervisor
     options:
-      daemon_supervisor:
-        description: The supervisor that runs the daemons.
-        type: str
-        choices: [systemd, kubernetes]
-        default: systemd
-      daemon_cluster:
-        description: In Kubernetes, the CephCluster that the daemons belong to.
-        type: dict
-        default: {}
-      ceph_admin_host:
-        description: In Kubernetes, the inventory host that connects to its API server.
-        type: str
+      daemon_supervisor: *daemon_supervisor
+      daemon_cluster: *daemon_cluster
+      ceph_admin_host: *ceph_admin_host
       daemon_services:
         description: The services, as documented for the module ceph_systemd_service.
         type: list
@@ -187,18 +169,9 @@ argument_specs:
     description:
       - Registers daemon_identity on each host, and daemon_admin_identity if the admin host is not one of them.
     options:
-      daemon_supervisor:
-        description: The supervisor that runs the daemons.
-        type: str
-        choices: [systemd, kubernetes]
-        default: systemd
-      daemon_cluster:
-        description: In Kubernetes, the CephCluster that the daemons belong to.
-        type: dict
-        default: {}
-      ceph_admin_host:
-        description: In Kubernetes, the inventory host that connects to its API server.
-        type: str
+      daemon_supervisor: *daemon_supervisor
+      daemon_cluster: *daemon_cluster
+      ceph_admin_host: *ceph_admin_host
       daemon_fsid:
         description: The fsid of the expected cluster. It is empty if that is not known yet.
         type: str
@@ -212,15 +185,8 @@ argument_specs:
     description:
       - Sets daemon_members, with mons and admin_host, and daemon_mgrs, with the mgrs of each host. It changes no host.
     options:
-      daemon_supervisor:
-        description: The supervisor that runs the daemons.
-        type: str
-        choices: [systemd, kubernetes]
-        default: systemd
-      daemon_cluster:
-        description: In Kubernetes, the CephCluster that the daemons belong to.
-        type: dict
-        default: {}
+      daemon_supervisor: *daemon_supervisor
+      daemon_cluster: *daemon_cluster
       ceph_admin_host:
         description: The inventory host on which cluster commands run.
         type: str
@@ -244,19 +210,10 @@ argument_specs:
     description:
       - Registers daemon_addresses if the supervisor gives the mons their addresses.
     options:
-      daemon_supervisor:
-        description: The supervisor that runs the daemons.
-        type: str
-        choices: [systemd, kubernetes]
-        default: systemd
-      daemon_cluster:
-        description: In Kubernetes, the CephCluster that the daemons belong to.
-        type: dict
-        default: {}
-      ceph_admin_host:
-        description: In Kubernetes, the inventory host that connects to its API server.
-        type: str
-      daemon_fsid:
+      daemon_supervisor: *daemon_supervisor
+      daemon_cluster: *daemon_cluster
+      ceph_admin_host: *ceph_admin_host
+      daemon_fsid: &daemon_fsid
         description: The cluster's fsid.
         type: str
         default: ""
@@ -276,18 +233,9 @@ argument_specs:
   keyrings:
     short_description: Write or remove keyrings
     options:
-      daemon_supervisor:
-        description: The supervisor that runs the daemons.
-        type: str
-        choices: [systemd, kubernetes]
-        default: systemd
-      daemon_cluster:
-        description: In Kubernetes, the CephCluster that the daemons belong to.
-        type: dict
-        default: {}
-      ceph_admin_host:
-        description: In Kubernetes, the inventory host that connects to its API server.
-        type: str
+      daemon_supervisor: *daemon_supervisor
+      daemon_cluster: *daemon_cluster
+      ceph_admin_host: *ceph_admin_host
       daemon_keyrings:
         description: The keyrings, as documented for the module ceph_keyring.
         type: list
@@ -321,18 +269,9 @@ argument_specs:
   quorum:
     short_description: Tell the supervisor that mons are in quorum
     options:
-      daemon_supervisor:
-        description: The supervisor that runs the daemons.
-        type: str
-        choices: [systemd, kubernetes]
-        default: systemd
-      daemon_cluster:
-        description: In Kubernetes, the CephCluster that the daemons belong to.
-        type: dict
-        default: {}
-      ceph_admin_host:
-        description: In Kubernetes, the inventory host that connects to its API server.
-        type: str
+      daemon_supervisor: *daemon_supervisor
+      daemon_cluster: *daemon_cluster
+      ceph_admin_host: *ceph_admin_host
       daemon_enabled:
         description: Whether the mons already start with their host. If not, they will from now on.
         type: bool
@@ -345,18 +284,9 @@ argument_specs:
   unmapped:
     short_description: Tell the supervisor that mons were removed from the monmap
     options:
-      daemon_supervisor:
-        description: The supervisor that runs the daemons.
-        type: str
-        choices: [systemd, kubernetes]
-        default: systemd
-      daemon_cluster:
-        description: In Kubernetes, the CephCluster that the daemons belong to.
-        type: dict
-        default: {}
-      ceph_admin_host:
-        description: In Kubernetes, the inventory host that connects to its API server.
-        type: str
+      daemon_supervisor: *daemon_supervisor
+      daemon_cluster: *daemon_cluster
+      ceph_admin_host: *ceph_admin_host
       daemon_mons:
         description: The removed mons, each with its name.
         type: list
@@ -365,22 +295,10 @@ argument_specs:
   cleanup:
     short_description: Remove the rest of a deleted cluster from a host
     options:
-      daemon_supervisor:
-        description: The supervisor that runs the daemons.
-        type: str
-        choices: [systemd, kubernetes]
-        default: systemd
-      daemon_cluster:
-        description: In Kubernetes, the CephCluster that the daemons belong to.
-        type: dict
-        default: {}
-      ceph_admin_host:
-        description: In Kubernetes, the inventory host that connects to its API server.
-        type: str
-      daemon_fsid:
-        description: The cluster's fsid.
-        type: str
-        default: ""
+      daemon_supervisor: *daemon_supervisor
+      daemon_cluster: *daemon_cluster
+      ceph_admin_host: *ceph_admin_host
+      daemon_fsid: *daemon_fsid
       daemon_data_removed:
         description: Whether to remove its data too.
         type: bool

@@ -2,7 +2,7 @@
 # Only now: if the creation fails, its mons must not start again after a reboot.
 - name: Enable the mons of a new cluster
   ansible.builtin.systemd_service:
-    name: "ceph-mon@{{ item.name }}.service"
+    name: "{{ 'mon' | ceph_orchestrator.ceph.unit(item.name) }}"
     enabled: true
   loop: "{{ daemon_mons | selectattr('host', 'eq', inventory_hostname) }}"
   loop_control:

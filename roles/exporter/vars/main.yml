@@ -20,6 +20,5 @@ _exporter_service:
   name: exporter
   state: "{{ exporter_state }}"
   record: "{{ exporter_record }}"
-  unit: ceph-exporter.service
   program: ceph-exporter
   resources: "{{ exporter_resources }}"

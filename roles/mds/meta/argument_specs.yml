@@ -28,7 +28,7 @@ argument_specs:
           addrs:
             description: All its addresses in Ceph's own form. By default it has both protocols with their usual ports.
             type: str
-      ceph_admin_host:
+      ceph_admin_host: &ceph_admin_host
         description: The inventory host on which cluster commands run. By default it is that of the first mon.
         type: str
       ceph_public_network:
@@ -110,9 +110,7 @@ argument_specs:
           addrs:
             description: All its addresses in Ceph's own form. By default it has both protocols with their usual ports.
             type: str
-      ceph_admin_host:
-        description: The inventory host on which cluster commands run. By default it is that of the first mon.
-        type: str
+      ceph_admin_host: *ceph_admin_host
       mds_removed:
         description: The MDS of this host to remove.
         type: list

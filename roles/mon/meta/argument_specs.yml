@@ -32,7 +32,7 @@ argument_specs:
           heard:
             description: Its present addresses, for ceph.conf, if it does not have all of addrs yet.
             type: str
-      ceph_admin_host:
+      ceph_admin_host: &ceph_admin_host
         description: The inventory host on which cluster commands run. By default it is that of the first mon.
         type: str
       ceph_public_network:
@@ -183,9 +183,7 @@ argument_specs:
           addrs:
             description: All its addresses in Ceph's own form. By default it has both protocols with their usual ports.
             type: str
-      ceph_admin_host:
-        description: The inventory host on which cluster commands run. By default it is that of the first mon.
-        type: str
+      ceph_admin_host: *ceph_admin_host
       mon_removed:
         description: The mons of this host to remove.
         type: list

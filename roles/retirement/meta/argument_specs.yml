@@ -5,10 +5,10 @@ argument_specs:
     description:
       - Asks Ceph, stops OSDs, and changes Ceph's maps, as stored requests ask.
     options:
-      ceph_fsid:
+      ceph_fsid: &ceph_fsid
         description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
         type: str
-      ceph_admin_host:
+      ceph_admin_host: &ceph_admin_host
         description: The inventory host on which cluster commands run. By default it is that of the first mon.
         type: str
       retirement_checked:
@@ -34,12 +34,8 @@ argument_specs:
   wipe:
     short_description: Wipe the devices of destroyed OSDs
     options:
-      ceph_fsid:
-        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
-        type: str
-      ceph_admin_host:
-        description: The inventory host on which cluster commands run. By default it is that of the first mon.
-        type: str
+      ceph_fsid: *ceph_fsid
+      ceph_admin_host: *ceph_admin_host
       retirement_wiped:
         description: Destroyed OSDs of this host to wipe, each with key, uuid and data.
         type: list

@@ -22,11 +22,13 @@
         osd_removed: "{{ retirement_units }}"
       when: retirement_units | length > 0
 
-    - name: Mark the Deployments of OSDs that are replaced
-      ceph_orchestrator.ceph.ceph_kubernetes_replacement:
-        cluster: "{{ daemon_cluster }}"
-        osds: "{{ retirement_deployments }}"
-      delegate_to: "{{ _cluster_admin_host }}"
+    - name: Tell the supervisor which OSDs are replaced
+      ansible.builtin.import_role:
+        name: ceph_orchestrator.ceph.daemon
+        tasks_from: replaced
+        rolespec_validate: false
+      vars:
+        daemon_replaced: "{{ retirement_deployments }}"
       when: retirement_deployments | length > 0
 
     - name: Change the requests and Ceph's maps

@@ -3,8 +3,10 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon impo
     daemon_upgrade,
     running_version,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import ceph_install
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import (
+    supervisor,
+    systemctl,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_systemd_upgrade
 
 
@@ -20,11 +22,11 @@ def calls(monkeypatch):
         new = osd == "0" or f"restart ceph-osd@{osd}.service" in found
         return "20.2.4" if new and osd != "2" else "18.2.7"
 
-    def control(verb, units, *_options):
+    def control(verb, units, *_options, **_limits):
         found.extend(f"{verb} {unit}" for unit in units)
 
     monkeypatch.setattr(running_version, "ask_daemon", version)
-    monkeypatch.setattr(ceph_install, "version", lambda _errors: "20.2.4")
+    monkeypatch.setattr(supervisor.SUPERVISOR, "version", lambda _errors: "20.2.4")
     monkeypatch.setattr(systemctl, "run", control)
     monkeypatch.setattr(systemctl, "wait_running", lambda _units, _seconds: {})
     monkeypatch.setattr(systemctl, "journal_tail", lambda _unit: "bad label")

@@ -253,7 +253,7 @@ def test_a_unit_with_an_alias_starts_with_its_host_without_enable(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     told: list[tuple[object, ...]] = []
-    monkeypatch.setattr(daemon_setup.systemctl, "run", lambda *words: told.append(words))
+    monkeypatch.setattr(daemon_setup.systemctl, "run", lambda *words, **_: told.append(words))
     gateway = "ceph-radosgw@rgw.objects.a.service"
     units = [gateway, "ceph-mgr@a.service", "ceph.target"]
     daemon_setup.apply(daemon_setup.Changes(enable=units), [], 1.0)

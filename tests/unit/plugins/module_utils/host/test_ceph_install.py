@@ -4,11 +4,12 @@ import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import owned
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import ceph_install
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import supervisor
 
 
 @pytest.fixture
 def programs(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    monkeypatch.setattr(ceph_install, "_PATH", str(tmp_path))
+    monkeypatch.setattr(supervisor, "_PATH", str(tmp_path))
     return tmp_path
 
 
@@ -23,7 +24,7 @@ def test_the_ceph_script_has_the_release(programs: Path) -> None:
         "ceph",
         '#!/usr/bin/python3\nCEPH_GIT_VER = "7f79"\nCEPH_GIT_NICE_VER = "20.2.4"\n',
     )
-    assert ceph_install.version([]) == "20.2.4"
+    assert supervisor.SUPERVISOR.version([]) == "20.2.4"
     assert ceph_install.programs() == ["ceph"]
 
 
@@ -34,11 +35,11 @@ def test_without_it_a_daemons_program_gives_the_release(
     put(programs, "ceph-mon", "")
     said = "ceph version 16.2.15 (618f) pacific (stable)\n"
     monkeypatch.setattr(child, "run_with_timeout", lambda _command, _seconds: (0, said, ""))
-    assert ceph_install.version([]) == "16.2.15"
+    assert supervisor.SUPERVISOR.version([]) == "16.2.15"
 
 
 def test_nothing_installed(programs: Path) -> None:
-    assert (ceph_install.version([]), ceph_install.programs()) == ("", [])
+    assert (supervisor.SUPERVISOR.version([]), ceph_install.programs()) == ("", [])
 
 
 def test_the_conf_names_the_cluster(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -108,5 +109,5 @@ def test_a_program_that_hangs_is_named(programs: Path, monkeypatch: pytest.Monke
     errors: list[str] = []
     put(programs, "ceph-osd", "")
     monkeypatch.setattr(child, "run_with_timeout", output)
-    assert ceph_install.version(errors) == ""
+    assert supervisor.SUPERVISOR.version(errors) == ""
     assert errors == ["version of Ceph: no answer within 5 s"]

@@ -1,0 +1,50 @@
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    managed_file,
+    program,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.modules import (
+    ceph_systemd_key,
+    ceph_systemd_restart,
+)
+
+
+@pytest.fixture
+def commands(monkeypatch):
+    """osd.0 runs, the unit of osd.1 is not loaded, and osd.2 cannot start."""
+    given = []
+
+    def systemctl(argv, _seconds):
+        if argv[1] == "show":
+            state = "active" if argv[-1] == "ceph-osd@0.service" else "inactive"
+            return f"Id={argv[-1]}\nActiveState={state}\nSubState=running"
+        given.append(" ".join(argv[1:]).replace("ceph-osd@", "").removesuffix(".service"))
+        if given[-1] in {"reset-failed 1", "restart 2"}:
+            raise managed_file.HostError(given[-1])
+        return ""
+
+    monkeypatch.setattr(program, "run", systemctl)
+    return given
+
+
+def osds(numbers):
+    return [{"type": "osd", "id": number} for number in numbers]
+
+
+def test_the_count_of_starts_is_reset_before_each_restart(run, commands):
+    assert run(ceph_systemd_restart, daemons=osds("01"))["changed"]
+    assert commands == ["reset-failed 0", "restart 0", "reset-failed 1", "restart 1"]
+
+
+def test_no_daemon_stops_after_one_has_failed(run, commands):
+    assert run(ceph_systemd_restart, daemons=osds("20"))["msg"] == commands[-1] == "restart 2"
+
+
+def test_check_mode_restarts_nothing(run, commands):
+    assert run(ceph_systemd_restart, check=True, daemons=osds("0"))["changed"]
+    assert commands == []
+
+
+def test_a_new_key_starts_no_stopped_daemon(run, commands):
+    run(ceph_systemd_key, restarts=["osd.0", "osd.1"])
+    assert commands == ["reset-failed 0", "restart 0"]
