@@ -357,36 +357,12 @@ class FilterModule:
     """Entry point for Ansible."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
-        return {
-            "absent_mons": absent_mons,
-            "absent_users": absent_users,
-            "addressed": addressed,
-            "booting": booting,
-            "classed": classed,
-            "crush_location": crush_location,
-            "daemon_descriptions": daemon_descriptions,
-            "digests": digests,
-            "filled": filled,
-            "for_users": for_users,
-            "letter": letter,
-            "lowest_rank_last": lowest_rank_last,
-            "mon_host": mon_host,
-            "mon_identity": mon_identity,
-            "mon_members": mon_members,
-            "peer_tokens": peer_tokens,
-            "placed_mgrs": placed_mgrs,
-            "placed_mons": placed_mons,
-            "present_mons": present_mons,
-            "monmap_arguments": monmap_arguments,
-            "osd_outcome": osd_outcome,
-            "osd_work": osd_work,
-            "owned_by_nobody": owned_by_nobody,
-            "restarted": restarted,
-            "secret_value": secret_value,
-            "tcp_ports": tcp_ports,
-            "unit": unit,
-            "with_addrs": with_addrs,
-            "with_keys": with_keys,
-            "with_objects": with_objects,
-            "with_secrets": with_secrets,
-        }
+        functions: list[Callable[..., Any]] = [
+            *(absent_mons, addressed, letter, lowest_rank_last, mon_host, mon_identity),
+            *(mon_members, monmap_arguments, placed_mgrs, placed_mons, present_mons, with_addrs),
+            *(booting, classed, crush_location, osd_outcome, osd_work),
+            *(daemon_descriptions, filled, owned_by_nobody, restarted, tcp_ports, unit),
+            *(absent_users, for_users, with_keys, with_objects),
+            *(digests, peer_tokens, secret_value, with_secrets),
+        ]
+        return {function.__name__: function for function in functions}

@@ -22,6 +22,7 @@ from ..host import listeners
 from ..mon import mon_reach, monmap, store_problem
 from ..osd import osd_sizes
 from ..systemd import unit_states
+from ..systemd.supervisor import SUPERVISOR
 from . import endpoints, running_version, serving
 
 if TYPE_CHECKING:
@@ -99,7 +100,7 @@ def data_dir(kind: str, daemon_id: str) -> Path:
 def collect(errors: list[str]) -> tuple[list[Daemon], dict[str, monmap.MonView]]:
     """Return all daemons of this host, and the status of each running mon by its id."""
     known = _daemons_with_data() | records.recorded_daemons()
-    names = {unit_states.name(*identity) for identity in known} | unit_states.enabled_names()
+    names = {SUPERVISOR.unit(*identity) for identity in known} | unit_states.enabled_names()
     try:
         states: Mapping[str, unit_states.Unit] | None = _show_after_start(names)
     except unit_states.UnitsError as error:
@@ -135,7 +136,7 @@ def _show_after_start(names: set[str]) -> dict[str, unit_states.Unit]:
 
 def _is_starting(name_and_unit: tuple[str, unit_states.Unit]) -> bool:
     """Return whether a systemd unit is a newly started mon that does not answer yet."""
-    kind, daemon_id = unit_states.daemon_type_and_id(name_and_unit[0]) or ("", "")
+    kind, daemon_id = daemon_types.parse_unit_name(name_and_unit[0]) or ("", "")
     if kind != "mon" or not 0 <= name_and_unit[1].running_seconds() < _STARTING_SECONDS:
         return False
     try:
@@ -157,7 +158,7 @@ def _stopped_mon_ids(
         one.id
         for one in daemons
         if one.type == "mon"
-        and (one.active in _STOPPED or unit_states.name(one.type, one.id) in pausing)
+        and (one.active in _STOPPED or SUPERVISOR.unit(one.type, one.id) in pausing)
     }
 
 
@@ -208,7 +209,7 @@ def _all_identities(
     identities: Iterable[tuple[str, str]], states: Mapping[str, unit_states.Unit] | None
 ) -> list[tuple[str, str]]:
     loaded = {
-        unit_states.daemon_type_and_id(name) for name, unit in (states or {}).items() if unit.wanted
+        daemon_types.parse_unit_name(name) for name, unit in (states or {}).items() if unit.wanted
     }
     return sorted({*identities, *(identity for identity in loaded if identity)})
 
@@ -216,7 +217,7 @@ def _all_identities(
 def _daemon(kind: str, daemon_id: str, states: Mapping[str, unit_states.Unit] | None) -> Daemon:
     folder, record = data_dir(kind, daemon_id), records.read(kind, daemon_id)
     unknown = unit_states.Unit(active=_UNKNOWN if states is None else "inactive", enabled=False)
-    unit = (states or {}).get(unit_states.name(kind, daemon_id), unknown)
+    unit = (states or {}).get(SUPERVISOR.unit(kind, daemon_id), unknown)
     daemon = _MORE.get(kind, Daemon)(
         type=kind,
         id=daemon_id,

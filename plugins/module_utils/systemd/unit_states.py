@@ -55,19 +55,10 @@ class Unit:
         return round(time.monotonic() - self.started, 1) if known else -1.0
 
 
-def name(kind: str, daemon_id: str) -> str:
-    return daemon_types.by_name(kind).unit(daemon_id)
-
-
-def daemon_type_and_id(unit: str) -> tuple[str, str] | None:
-    """Return the type and id of a systemd unit's Ceph daemon, or None for a non-Ceph unit."""
-    return daemon_types.parse_unit_name(unit)
-
-
 def enabled_names() -> set[str]:
     """List the names of all enabled Ceph units, even if systemd has not loaded them."""
     links = ETC.glob("*.wants/ceph-*@*.service")
-    return {link.name for link in links if daemon_type_and_id(link.name)}
+    return {link.name for link in links if daemon_types.parse_unit_name(link.name)}
 
 
 def show(names: Iterable[str]) -> dict[str, Unit]:
@@ -105,7 +96,7 @@ def parse(text: str) -> dict[str, Unit]:
     units = {}
     for block in text.split("\n\n"):
         values = _parse_properties(block)
-        if daemon_type_and_id(values.get("Id", "")):
+        if daemon_types.parse_unit_name(values.get("Id", "")):
             units[values["Id"]] = Unit(
                 active=values.get("ActiveState", ""),
                 enabled=values.get("UnitFileState", "").startswith("enabled"),

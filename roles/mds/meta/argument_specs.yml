@@ -8,7 +8,7 @@ argument_specs:
       ceph_fsid:
         description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
         type: str
-      ceph_mons:
+      ceph_mons: &ceph_mons
         description: All present and new mons of the cluster. By default there is one on each host of the group mons.
         type: list
         elements: dict
@@ -90,26 +90,7 @@ argument_specs:
       ceph_fsid:
         description: The cluster's fsid. A daemon of another cluster is refused.
         type: str
-      ceph_mons:
-        description: All present and new mons of the cluster.
-        type: list
-        elements: dict
-        options:
-          name:
-            description: The mon's id.
-            type: str
-            required: true
-          host:
-            description: Its inventory host. It is empty if that is unknown.
-            type: str
-            required: true
-          address:
-            description: Its IP address, without a port.
-            type: str
-            required: true
-          addrs:
-            description: All its addresses in Ceph's own form. By default it has both protocols with their usual ports.
-            type: str
+      ceph_mons: *ceph_mons
       ceph_admin_host: *ceph_admin_host
       mds_removed:
         description: The MDS of this host to remove.

@@ -1,8 +1,14 @@
 from pathlib import Path
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    child,
+    daemon_types,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import unit_states
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd.supervisor import (
+    SUPERVISOR,
+)
 
 SHOWN = """\
 Id=ceph-mon@a.service
@@ -49,13 +55,13 @@ def test_empty_output_has_no_units() -> None:
 
 
 def test_names_and_identities() -> None:
-    assert unit_states.daemon_type_and_id(unit_states.name("osd", "12")) == ("osd", "12")
-    assert unit_states.daemon_type_and_id("ceph-mon@host-a.example.service") == (
+    assert daemon_types.parse_unit_name(SUPERVISOR.unit("osd", "12")) == ("osd", "12")
+    assert daemon_types.parse_unit_name("ceph-mon@host-a.example.service") == (
         "mon",
         "host-a.example",
     )
-    assert unit_states.daemon_type_and_id("ceph-mon.target") is None
-    assert unit_states.daemon_type_and_id("ceph-crash@x.service") is None
+    assert daemon_types.parse_unit_name("ceph-mon.target") is None
+    assert daemon_types.parse_unit_name("ceph-crash@x.service") is None
 
 
 def test_enabled_units_are_found_without_systemd(
