@@ -4,7 +4,7 @@
     fsid: "{{ ceph_fsid | default('') }}"
     settings: "{{ _config_all }}"
     record: true
-  delegate_to: "{{ _cluster_quorum_host }}"
+  delegate_to: "{{ _config_admin_host }}"
   run_once: true
   when: _config_all | length > 0
   tags: config_run
@@ -18,7 +18,7 @@
         fsid: "{{ ceph_fsid | default('') }}"
         settings: "{{ config_secret_settings | ceph_orchestrator.ceph.with_secrets(ceph_secrets | default({})) }}"
         record: true
-      delegate_to: "{{ _cluster_quorum_host }}"
+      delegate_to: "{{ _config_admin_host }}"
       run_once: true
       no_log: true
       when: config_secret_settings | length > 0
@@ -27,7 +27,7 @@
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ ceph_fsid | default('') }}"
         users: "{{ _config_users }}"
-      delegate_to: "{{ _cluster_quorum_host }}"
+      delegate_to: "{{ _config_admin_host }}"
       run_once: true
       no_log: true
       when: _config_users | length > 0
@@ -41,7 +41,7 @@
     fsid: "{{ ceph_fsid | default('') }}"
     muted: "{{ config_muted }}"
     unmuted: "{{ config_unmuted }}"
-  delegate_to: "{{ _cluster_quorum_host }}"
+  delegate_to: "{{ _config_admin_host }}"
   run_once: true
   when: (config_muted + config_unmuted) | length > 0
   tags: config_run
@@ -54,7 +54,7 @@
     full: "{{ config_full_ratios.full | default(omit) }}"
     record: true
     released: "{{ config_released_ratios }}"
-  delegate_to: "{{ _cluster_quorum_host }}"
+  delegate_to: "{{ _config_admin_host }}"
   run_once: true
   when: config_full_ratios | length > 0 or config_released_ratios | length > 0
   tags: config_run
@@ -63,7 +63,7 @@
   ceph_orchestrator.ceph.ceph_osd_release:
     fsid: "{{ ceph_fsid | default('') }}"
     release: "{{ config_osd_release }}"
-  delegate_to: "{{ _cluster_quorum_host }}"
+  delegate_to: "{{ _config_admin_host }}"
   run_once: true
   when: config_osd_release | length > 0
   tags: config_run
@@ -72,7 +72,7 @@
   ceph_orchestrator.ceph.ceph_osd_device_class:
     fsid: "{{ ceph_fsid | default('') }}"
     osds: "{{ config_osd_classes }}"
-  delegate_to: "{{ _cluster_quorum_host }}"
+  delegate_to: "{{ _config_admin_host }}"
   run_once: true
   when: config_osd_classes | length > 0
   tags: config_run
@@ -81,7 +81,7 @@
   ceph_orchestrator.ceph.ceph_osd_weight:
     fsid: "{{ ceph_fsid | default('') }}"
     osds: "{{ config_osd_weights }}"
-  delegate_to: "{{ _cluster_quorum_host }}"
+  delegate_to: "{{ _config_admin_host }}"
   run_once: true
   when: config_osd_weights | length > 0
   tags: config_run
@@ -90,7 +90,7 @@
   ceph_orchestrator.ceph.ceph_mgr_module:
     fsid: "{{ ceph_fsid | default('') }}"
     modules: "{{ config_restarted_modules | ceph_orchestrator.ceph.restarted }}"
-  delegate_to: "{{ _cluster_quorum_host }}"
+  delegate_to: "{{ _config_admin_host }}"
   run_once: true
   when: config_restarted_modules | length > 0
   tags: config_run

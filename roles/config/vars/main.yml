@@ -1,4 +1,5 @@
 ---
+_config_admin_host: "{{ _cluster_quorum_host if ceph_mons is defined else _cluster_admin_host }}"
 _config_absent: {section: "{section}", name: "{name}", state: absent}
 _config_left: {section: "{section}", name: "{name}", state: released}
 _config_gone: >-
