@@ -422,7 +422,7 @@ class Host:
 
     In Kubernetes:
 
-    - `pods`: the daemons run in pods and have their own addresses
+    - `pods`: the daemons run in pods. Rules ask `platform` or the supervisor what that means.
     - `mon_services`: a new mon gets its own address, which is unknown until the mon is created
     - `free_volumes`: the storage class of each free local volume that a mon can use on this node
     - `data_dirs`: the data folders of the cluster's mons, as read from their pods
@@ -490,6 +490,10 @@ class Host:
     secrets: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
 
     @property
+    def platform(self) -> Platform:
+        return Platform.KUBERNETES if self.pods else Platform.HOSTS
+
+    @property
     def failed_in_run(self) -> bool:
         """Whether the host was reachable, but a task then failed on it.
 
@@ -503,7 +507,7 @@ class Host:
 
         A Kubernetes node is never skipped, because its tasks only talk to the Kubernetes API.
         """
-        return self.failed_in_run and not self.pods
+        return self.failed_in_run and self.platform.runs_tasks_on_hosts
 
     @property
     def removed_mons(self) -> tuple[str, ...]:

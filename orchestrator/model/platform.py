@@ -19,6 +19,34 @@ class Platform(StrEnum):
         return self is Platform.KUBERNETES
 
     @property
+    def has_inventory(self) -> bool:
+        """Whether people name, group and label the hosts. If not, each machine registers itself.
+
+        A name in an inventory may differ from those that the machine and the CRUSH map use.
+        """
+        return self is Platform.HOSTS
+
+    @property
+    def runs_tasks_on_hosts(self) -> bool:
+        """Whether a host carries out its own tasks. If not, they only talk to an API server."""
+        return self is Platform.HOSTS
+
+    @property
+    def assigns_addresses(self) -> bool:
+        """Whether daemons are given their addresses. If not, the plan picks one of the host's."""
+        return self is Platform.KUBERNETES
+
+    @property
+    def owns_all_daemons(self) -> bool:
+        """Whether each daemon in the facts is ours to manage, also before it is taken over."""
+        return self is Platform.KUBERNETES
+
+    @property
+    def has_volume_claims(self) -> bool:
+        """Whether daemons and applications can claim volumes, which CSI drivers provide."""
+        return self is Platform.KUBERNETES
+
+    @property
     def has_one_image(self) -> bool:
         """Whether all daemons get Ceph from the manifest's image, not from a host's packages."""
         return self is Platform.KUBERNETES

@@ -31,7 +31,7 @@ def notices(context: Context, facts: Facts) -> Iterator[Reason]:
         whole = adopted and as_found.is_untouched(host)
         found = [one for one in host.daemons if whole or one.type.about.kept]
         taken = [one for one in found if one.running and not one.record]
-        if taken and not host.pods and host.conf.ours != "all":
+        if taken and not host.platform.owns_all_daemons and host.conf.ours != "all":
             written = "; ".join((*_files_to_write(context, host, taken), RECORDS))
             text = (
                 f"{_format_daemons(taken)} of this host are "

@@ -198,7 +198,11 @@ def _ceph_reporting_host(step: PlainStep, facts: Facts) -> dict[HostName, dict[s
     if not (isinstance(step, ObjectStep) or (isinstance(step, OsdStep) and step.only_restarts)):
         return {}
     leading = (host for host, mon in facts.daemons(DaemonType.MON) if mon.mon_state == LEADER)
-    return {one.name: {"facts_speaks": True} for one in leading if one.reachable and not one.pods}
+    return {
+        one.name: {"facts_speaks": True}
+        for one in leading
+        if one.reachable and one.platform.runs_tasks_on_hosts
+    }
 
 
 def _mon_hosts(step: PlainStep, facts: Facts) -> tuple[HostName, ...]:

@@ -32,8 +32,8 @@ def ids_with_keys(kind: DaemonType, beginning: str, facts: Facts) -> list[str]:
 
 def unseen(keyed: Iterable[str], present: Collection[str], facts: Facts) -> tuple[str, ...]:
     """Return the ids of daemons that have a key, and may be on a host that does not answer."""
-    silent = (host.name for host in facts.hosts.values() if not host.reachable and not host.pods)
-    if all(retirement.is_drained(facts, name) for name in silent):
+    silent = (host.name for host in facts.hosts.values() if not host.reachable)
+    if facts.platform.places_daemons or all(retirement.is_drained(facts, name) for name in silent):
         return ()
     return tuple(daemon_id for daemon_id in keyed if daemon_id not in present)
 

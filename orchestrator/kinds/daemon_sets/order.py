@@ -88,7 +88,7 @@ def _awaited(
 
 def outage(host: Host, daemon: Daemon, why: str) -> Reason:
     """Tell that a daemon runs and does not serve."""
-    if host.pods:
+    if host.platform.places_daemons:
         text = (
             f"{daemon.name} does not serve: {why}: kubectl get pods -l app=rook-ceph-{daemon.type}"
         )
@@ -109,7 +109,7 @@ def other_outages(facts: Facts, told: Sequence[Reason]) -> Iterator[Reason]:
 
     In Kubernetes there are none, because daemons go with their resource.
     """
-    for host in (host for host in facts.hosts.values() if not host.pods):
+    for host in (host for host in facts.hosts.values() if not host.platform.stores_objects):
         for daemon in (daemon for daemon in host.daemons if daemon.not_serving and daemon.record):
             if (reason := outage(host, daemon, daemon.not_serving)) not in told:
                 yield reason

@@ -73,7 +73,7 @@ def settings(name: str, spec: NfsSpec, facts: Facts) -> dict[str, Any]:
 
 
 def removal(server_id: str, host: Host, reason: str) -> DaemonChange:
-    place = None if host.pods else host.name
+    place = None if host.platform.places_daemons else host.name
     subject = Subject(NFS, server_id)
     change = Change(action=Action.REMOVE, subject=subject, host=place, reason=reason)
     return DaemonChange(change=change, host=host.name, entry={"id": server_id})

@@ -136,10 +136,10 @@ class _Store:
         self.stored = pools.plan_pools(
             self.wanted_pools, facts.cluster, crush_roots.of_cluster(wanted)
         )
-        self._pods = facts.platform.places_daemons
+        self._platform = facts.platform
         self.gateways: Gateways | PodGateways = (
             PodGateways(child=child, facts=facts, site=self.site)
-            if self._pods
+            if facts.platform.places_daemons
             else Gateways(
                 store=self.name,
                 spec=self.spec,
@@ -162,7 +162,7 @@ class _Store:
         return tuple(self._blocking_reasons())
 
     def _blocking_reasons(self) -> Iterator[Reason]:
-        if unsupported := list(unbuilt.blocking_reasons(self.name, self.spec, pods=self._pods)):
+        if unsupported := list(unbuilt.blocking_reasons(self.name, self.spec, self._platform)):
             yield from unsupported  # the other remedies would lead away from this one
             return
         yield from self.stored.blocked
@@ -231,7 +231,7 @@ class _Store:
         yield from self._api_notices()
         yield from self.stored.notices
         yield from contents.unread_notices(self.name, self._facts)
-        yield from unbuilt.ignored_field_notices(self.name, self.spec, pods=self._pods)
+        yield from unbuilt.ignored_field_notices(self.name, self.spec, self._platform)
         if self.gateways.lacking < self.gateways.count:
             yield from self.gateways.shortfall()
 

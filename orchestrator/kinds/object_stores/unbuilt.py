@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from orchestrator.kinds.object_stores import options
 from orchestrator.kinds.object_stores.spec import LONGEST_NAME, ObjectStoreSpec
 from orchestrator.model.plan import Reason
+from orchestrator.model.platform import Platform
 
 _INSTEAD = {
     "sharedPools": "Move sharedPools to a CephObjectZone, which needs a CephObjectZoneGroup and a "
@@ -20,7 +21,7 @@ _INSTEAD = {
 }
 
 
-def blocking_reasons(store: str, spec: ObjectStoreSpec, *, pods: bool = False) -> Iterator[Reason]:
+def blocking_reasons(store: str, spec: ObjectStoreSpec, platform: Platform) -> Iterator[Reason]:
     """Yield the reasons not to create the store, such as unimplemented fields or a long name."""
     gateway, security = spec.gateway, spec.security
     fields = {
@@ -28,7 +29,7 @@ def blocking_reasons(store: str, spec: ObjectStoreSpec, *, pods: bool = False) -
         "gateway.externalRgwEndpoints": gateway.external_rgw_endpoints,
         "security": security
         and (security.kms.connection_details or security.s3.connection_details),
-        "gateway.port: 0": not gateway.port and not pods,
+        "gateway.port: 0": not gateway.port and not platform.has_secrets,
     }
     for field, value in fields.items():
         if value:
@@ -37,7 +38,7 @@ def blocking_reasons(store: str, spec: ObjectStoreSpec, *, pods: bool = False) -
     if len(store) > LONGEST_NAME:
         text = f"object store {store}: its name has more than {LONGEST_NAME} characters; shorten it"
         yield Reason(code="ObjectStoreNotBuilt", message=text)
-    if pods:
+    if platform.has_services:
         yield from _impossible_in_pods(store, spec)
 
 
@@ -61,7 +62,7 @@ def _impossible_in_pods(store: str, spec: ObjectStoreSpec) -> Iterator[Reason]:
 
 
 def ignored_field_notices(
-    store: str, spec: ObjectStoreSpec, *, pods: bool = False
+    store: str, spec: ObjectStoreSpec, platform: Platform
 ) -> Iterator[Reason]:
     """Report the fields of `spec` that are ignored because they are not implemented yet."""
     gateway = spec.gateway
@@ -71,7 +72,7 @@ def ignored_field_notices(
         "gateway.opsLogSidecar": gateway.ops_log_sidecar,
         "gateway.readAffinity": gateway.read_affinity,
         "gateway.rgwConfigFromSecret": gateway.rgw_config_from_secret,
-        "gateway.securePort": gateway.secure_port and not pods,
+        "gateway.securePort": gateway.secure_port and not platform.has_secrets,
     }
     named = [f"spec.{field}" for field, value in fields.items() if value]
     if named:

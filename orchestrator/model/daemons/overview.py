@@ -89,7 +89,7 @@ def with_counts(
 ) -> dict[str, Any]:
     """Count the daemons again. A type that `wanted` lacks keeps its wanted number."""
     counts = {kind: _count(roll, stamp) for kind, roll in serving(facts).items()}
-    if facts.cluster and any(host.pods for host in facts.hosts.values()):
+    if facts.cluster and facts.platform.places_daemons:
         # The facts have one Deployment for all replicas. Only Ceph counts each of them.
         versions = status.get("ceph", {}).get("versions", {})
         for kind in (DaemonType.RGW, DaemonType.RBD_MIRROR):

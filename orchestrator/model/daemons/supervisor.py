@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from orchestrator.model.daemons.daemon_types import DaemonType
 
 if TYPE_CHECKING:
-    from orchestrator.model.facts import Host
+    from orchestrator.model.facts import Daemon, Host
 
 STOP_PACKAGED_NFS = (
     "If nobody uses nfs-ganesha.service: systemctl disable --now nfs-ganesha.service"
@@ -49,6 +49,26 @@ def log_command(host: "Host", kind: DaemonType, daemon_id: str) -> str:
     if host.pods:
         return f"kubectl logs deployment/{kind.about.names.deployment(daemon_id)}"
     return f"journalctl -u {unit_name(kind, daemon_id)}"
+
+
+def runs_image(host: "Host") -> bool:
+    """Whether each daemon brings its programs. If not, a restart gives it the host's packages."""
+    return host.pods
+
+
+def shares_ceph_conf(host: "Host") -> bool:
+    """Whether the daemons read the host's ceph.conf. If not, each is told all when it starts."""
+    return not host.pods
+
+
+def restarts_osd_for_key(host: "Host") -> bool:
+    """Whether the keyring of an OSD is written only when it starts."""
+    return host.pods
+
+
+def awaits_process(host: "Host", daemon: "Daemon") -> bool:
+    """Whether it has no process, whatever its state says: a Deployment is active without a pod."""
+    return host.pods and daemon.running_seconds < 0
 
 
 def can_run(host: "Host", *programs: str) -> bool:

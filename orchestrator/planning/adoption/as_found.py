@@ -28,7 +28,7 @@ def is_untouched(host: Host) -> bool:
     """Return whether another tool has configured the host and we have not changed it yet."""
     written = host.adoption.recorded or any(one.record for one in host.daemons)
     foreign = host.conf.present and host.conf.ours == "nothing"
-    return host.reachable and foreign and not written and not host.pods
+    return host.reachable and foreign and not written and not host.platform.owns_all_daemons
 
 
 def is_adopted(facts: Facts) -> bool:

@@ -9,6 +9,7 @@ do not add `crush_location`, because it would override the admin's choice.
 
 from collections.abc import Iterator, Mapping
 
+from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.names import OsdId
 from orchestrator.model.plan import Reason
@@ -24,7 +25,7 @@ def desired_location(spec: CephClusterSpec, buckets: Buckets, host: Host) -> str
     An empty result means "leave ceph.conf as it is". In Kubernetes there is always a value,
     because each pod needs an explicit CRUSH location.
     """
-    if host.pods:
+    if not supervisor.shares_ceph_conf(host):
         return topology.location(spec, buckets, host)
     if _is_map_unknown(buckets.facts):
         return ""
@@ -118,8 +119,8 @@ def notices(buckets: Buckets) -> Iterator[Reason]:
     This happens if the OSDs of one host are in several buckets. The host's ceph.conf has
     only one `crush_location`, so all its OSDs move to the same bucket.
     """
-    for host in buckets.facts.hosts.values():
-        if host.pods or _is_map_unknown(buckets.facts) or _is_place_fixed(buckets, host):
+    for host in filter(supervisor.shares_ceph_conf, buckets.facts.hosts.values()):
+        if _is_map_unknown(buckets.facts) or _is_place_fixed(buckets, host):
             continue
         line = host.conf.crush_location or ""
         places = buckets.places(host)

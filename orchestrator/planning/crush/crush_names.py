@@ -50,7 +50,7 @@ class Buckets:
     def _new_bucket_name(self, host: Host) -> str:
         short = _short_name(host)
         alone = short not in self._owners and self._short_name_counts[short.lower()] == 1
-        fits = self._uses_short_names and alone and not host.pods
+        fits = self._uses_short_names and alone and host.platform.has_inventory
         return short if fits else crush_name(str(host.name))
 
     @cached_property
@@ -136,7 +136,7 @@ class Buckets:
             (bucket not in _possible_bucket_names(host), -count, name, bucket)
             for name, host in free.items()
             for bucket, count in self._running[name].items()
-            if bucket != NO_HOST and not host.pods
+            if bucket != NO_HOST and host.platform.has_inventory
         ]
         return [(name, bucket) for *_, name, bucket in sorted(claims, key=lambda one: one[:2])]
 
@@ -149,7 +149,7 @@ class Buckets:
         return [
             (name, bucket)
             for name, host in free.items()
-            if not host.pods
+            if host.platform.has_inventory
             for bucket, _ in sorted(
                 self._disk_bucket_counts[name].items(),
                 key=lambda one: (one[0] not in self._host_by_bucket_name, -one[1]),
@@ -223,7 +223,7 @@ class Buckets:
         for host in self.facts.hosts.values():
             if host.name in self.known:
                 continue
-            places = frozenset[str]() if host.pods else self.places(host) - {NO_HOST}
+            places = self.places(host) - {NO_HOST} if host.platform.has_inventory else ()
             place = next(iter(sorted(places)), "")
             bucket = place or self.of(host)
             owner = owners.setdefault(bucket.lower(), host.name)
@@ -248,7 +248,7 @@ def _possible_bucket_names(host: Host) -> tuple[str, ...]:
 
     In Kubernetes, only the node name is returned, because every tool uses that name.
     """
-    if host.pods:
+    if not host.platform.has_inventory:
         return (crush_name(str(host.name)),)
     machine = (host.hostname.split(".")[0], crush_name(host.fqdn), crush_name(host.hostname))
     return tuple(name for name in (crush_name(str(host.name)), _short_name(host), *machine) if name)

@@ -66,7 +66,9 @@ def needed_repair(  # noqa: PLR0913 - all that a daemon is compared with
     if found is None:
         return None
     action, reason = found
-    subject = daemon.subject if own else (CONF_SECRET if host.pods else CONF)
+    subject = (
+        daemon.subject if own else (CONF if supervisor.shares_ceph_conf(host) else CONF_SECRET)
+    )
     # A daemon that is taken over only gets files, so all of them can get them in one step.
     takes_over = action is Action.UPDATE and not daemon.record
     taken = takes_over and (host.adoption.recorded or host.conf.ours == "nothing")

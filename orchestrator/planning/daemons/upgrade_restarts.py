@@ -9,6 +9,7 @@ its full Ansible role makes both changes, so that the daemon restarts only once.
 from collections.abc import Iterator
 from dataclasses import replace
 
+from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Action, Change, MgrStep, MonStep, OsdStep, Part, Plan, Step
 from orchestrator.planning.daemons.daemon_repair import needed_repair
@@ -38,7 +39,7 @@ def _is_otherwise_intact(step: Part, change: Change, facts: Facts) -> bool:
     other_repair = needed_repair(
         host, replace(daemon, upgrade_to=""), record=record, fsid=step.fsid, mons=step.mons
     )
-    return not host.pods and other_repair is None
+    return not supervisor.runs_image(host) and other_repair is None
 
 
 def _wanted_records(step: Part) -> Iterator[tuple[str, str]]:

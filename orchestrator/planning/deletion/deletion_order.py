@@ -134,7 +134,7 @@ def _unreachable_host_reasons(facts: Facts, destroy: Sanitizing | None) -> Itera
     because Kubernetes itself removes its pods.
     """
     for host in facts.hosts.values():
-        lost = host.pods and host.refusal == LOST
+        lost = host.platform.places_daemons and host.refusal == LOST
         if not host.reachable and (destroy or not lost):
             text = (
                 f"it may still have parts of the cluster: {host.error or 'no answer'}; the "

@@ -60,7 +60,7 @@ class _Inventory:
 
     def includes(self, host: Host) -> bool:
         """Return whether a host belongs to the cluster."""
-        if host.pods or self._is_member(host):
+        if not host.platform.has_inventory or self._is_member(host):
             return True
         if host.reachable:
             return not is_localhost(host.name) or self._has_cluster_data(host)
@@ -87,7 +87,7 @@ class _Inventory:
         """
         named = is_localhost(host.hostname) or not host.hostname
         if (
-            host.pods
+            not host.platform.has_inventory
             or not host.reachable
             or not is_localhost(host.name)
             or named

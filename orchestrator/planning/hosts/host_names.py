@@ -27,7 +27,8 @@ NOT_IN = "NotIn"
 def resolve_in_spec(spec: CephClusterSpec, facts: Facts) -> CephClusterSpec:
     """Return `spec`, with the host names in node affinities replaced by inventory names."""
     hosts = tuple(facts.hosts.values())
-    if not spec.placement or any(host.pods or HOSTNAME in host.labels for host in hosts):
+    labelled = any(HOSTNAME in host.labels for host in hosts)
+    if not spec.placement or labelled or not facts.platform.has_inventory:
         return spec
     placement = {
         kind: _resolve_placement(asked, hosts, frozenset(_hosts_with_daemon(kind, hosts)))

@@ -22,7 +22,7 @@ def find_duplicates(facts: Facts) -> Doubled:
     """
     found: dict[object, list[Host]] = {}
     for host in facts.hosts.values():
-        if host.reachable and host.hostname and host.addresses and not host.pods:
+        if host.reachable and host.hostname and host.addresses and host.platform.has_inventory:
             known = (host.hostname, host.fqdn, frozenset(host.addresses), host.boot_id)
             found.setdefault(known, []).append(host)
     return tuple(hosts for hosts in found.values() if len(hosts) > 1)

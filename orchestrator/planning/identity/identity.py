@@ -239,7 +239,7 @@ def _unreachable_host_reason(host: Host) -> Reason:
 
 def _is_declared_mon_host(host: Host) -> bool:
     """Return whether the host is a node of Kubernetes, or is in the inventory's group for mons."""
-    return host.pods or GROUPS[DaemonType.MON] in host.groups
+    return not host.platform.has_inventory or GROUPS[DaemonType.MON] in host.groups
 
 
 def _secret_lost_reason(fsid: Fsid) -> Reason:

@@ -6,9 +6,11 @@ The rotation of these keys is configured in `spec.security.cephx.daemon`.
 from collections.abc import Iterator
 from dataclasses import dataclass
 
+from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
 from orchestrator.model.names import HostName
 from orchestrator.planning.daemons import deleted_claims
+from orchestrator.planning.upgrades import parts
 
 OF_RESOURCES = tuple(str(kind) for kind in DaemonType if not kind.about.kept)
 """The types of daemons that belong to a CephFilesystem or another child resource."""
@@ -79,7 +81,7 @@ def _daemons(facts: Facts, cluster: Cluster) -> Iterator[Member]:
     down = {f"osd.{one.id}" for one in cluster.osds if not one.up}
     for host in facts.hosts.values():
         for one in host.daemons if host.reachable else ():
-            if (one.record or host.pods) and one.osd_uuid == uuids.get(one.name, ""):
+            if parts.is_managed(host, one) and one.osd_uuid == uuids.get(one.name, ""):
                 endangered = one.claim and deleted_claims.endangers(facts, one)
                 obstacle = "its claim was deleted" if endangered else ""
                 yield _daemon(host, one, "it is down" if one.name in down else obstacle)
@@ -91,7 +93,7 @@ def _daemon(host: Host, daemon: Daemon, obstacle: str) -> Member:
         obstacle = LEFT_ALONE
     elif not daemon.record:
         obstacle = "it is not taken over yet"
-    elif not daemon.running or (host.pods and daemon.running_seconds < 0):
+    elif not daemon.running or supervisor.awaits_process(host, daemon):
         obstacle = "it does not run"
     elif daemon.not_serving:
         obstacle = f"it does not serve: {daemon.not_serving}"
@@ -101,9 +103,8 @@ def _daemon(host: Host, daemon: Daemon, obstacle: str) -> Member:
         hosts=(host.name,),
         has_key=daemon.type is not DaemonType.MON,
         live=live,
-        # In Kubernetes, an OSD must restart, because its keyring is written only when a new pod
-        # starts.
-        restarts=not live or (host.pods and daemon.type is DaemonType.OSD),
+        restarts=not live
+        or (supervisor.restarts_osd_for_key(host) and daemon.type is DaemonType.OSD),
         listed=daemon.type is not DaemonType.NFS,
         obstacle=obstacle,
     )

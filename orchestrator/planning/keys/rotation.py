@@ -219,7 +219,8 @@ class Rotation:
             if request.goal is retirement.HostGoal.MAINTENANCE:
                 yield f"{request.host} is in maintenance"
         too_few = len(facts.daemons(DaemonType.MGR)) < self.context.spec.mgr.count
-        if too_few and any(one.pods and not one.reachable for one in facts.hosts.values()):
+        silent = not all(host.reachable for host in facts.hosts.values())
+        if too_few and silent and facts.platform.places_daemons:
             yield "a mgr may be on a node that is not ready"
 
     @cached_property

@@ -102,7 +102,7 @@ class Places:
         """
         if host.mon_services:
             return ""
-        if host.pods:  # as in Rook, use the address that Kubernetes reports for the node
+        if host.platform.assigns_addresses:  # as in Rook, use what Kubernetes reports for the node
             found = self.networks
             return addresses.mon_address(host, found.ranges, found.family, found.shared)
         return self.networks.address(host)
@@ -114,7 +114,9 @@ class Places:
         An interrupted run may have created these mons. Until they have a quorum, they look for each
         other at these addresses.
         """
-        held = (mon for host, mon in self.facts.daemons(DaemonType.MON) if not host.pods)
+        if self.facts.platform.assigns_addresses:
+            return {}
+        held = (mon for _, mon in self.facts.daemons(DaemonType.MON))
         return {one.name: one.addr for mon in held if mon.data for one in mon.monmap if one.addr}
 
     def may_keep(self, host: Host, address: str) -> bool:
@@ -128,7 +130,9 @@ class Places:
     def networks(self) -> MonNetworks:
         """The network of the mons. It is chosen so that it suits all hosts that may get a mon."""
         rules = self.rules()
-        able = (host for host in self.candidates if _has_programs(host) and not host.pods)
+        able = filter(
+            _has_programs, () if self.facts.platform.assigns_addresses else self.candidates
+        )
         hosts = [host for host in able if not self._rules_for(host, rules).unfit(host)]
         cluster = self.facts.cluster
         return MonNetworks(
@@ -182,7 +186,8 @@ class Places:
             return None
         served = chosen[0].mon_services
         beside = [] if served else [mon.ports for mon in placed_mons if mon.address == address]
-        template = claim_templates.for_mon(self.spec, chosen[0].labels) if chosen[0].pods else None
+        may_claim = chosen[0].platform.has_volume_claims
+        template = claim_templates.for_mon(self.spec, chosen[0].labels) if may_claim else None
         mon = PlacedMon(
             name=name,
             host=chosen[0].name,

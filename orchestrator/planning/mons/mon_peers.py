@@ -101,7 +101,7 @@ def _is_out_since_map_change(facts: Facts, mon: PlacedMon, age: float) -> bool:
 
 def _min_outage_seconds(facts: Facts, mon: PlacedMon) -> float:
     host = facts.hosts.get(mon.host) if mon.host else None
-    return SURE if host is not None and host.pods else 0.0
+    return SURE if host is not None and host.platform.places_daemons else 0.0
 
 
 def network_problem_reasons(facts: Facts, members: Sequence[PlacedMon]) -> Iterator[Reason]:

@@ -8,6 +8,7 @@ running mons are restarted one at a time. So a majority is always left.
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
+from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.resources import UNLIMITED, DaemonResources
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.mons.endpoints import BOTH
@@ -195,12 +196,12 @@ def _repairs(facts: Facts, fsid: Fsid | None, mons: Mons) -> Batches:
 def _is_upgraded_last(facts: Facts, mon: PlacedMon) -> bool:
     """Return whether this mon must be upgraded after all other mons.
 
-    This is true for the leader, if it runs outside Kubernetes. Upgrading the leader changes
+    This is true for the leader, if it runs from packages. Upgrading the leader changes
     the list of mgr modules, so all mgrs restart. A mgr on the leader's host then runs the
     new Ceph release. That mgr must not connect to a mon with the old release.
     """
     return any(
-        daemon.upgrade_to and daemon.mon_state == "leader" and not host.pods
+        daemon.upgrade_to and daemon.mon_state == "leader" and not supervisor.runs_image(host)
         for host, daemon in _daemon(facts, mon)
     )
 

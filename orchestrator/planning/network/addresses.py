@@ -35,9 +35,10 @@ def permanent_addresses(host: Host) -> tuple[Interface, ...]:
     a NAT gateway. The inventory's address is added in only two cases: the host is a
     Kubernetes node, or it reports no addresses.
     """
-    texts = (host.address, *host.addresses) if host.pods or not host.addresses else host.addresses
+    assigned = host.platform.assigns_addresses
+    texts = (host.address, *host.addresses) if assigned or not host.addresses else host.addresses
     found = [one for one in map(_interface, texts) if one and is_usable(one.ip)]
-    if host.pods:
+    if assigned:
         return tuple(found)
     moving = {one.ip for one in map(_interface, host.moving_addresses) if one}
     own = [one for one in found if one.ip not in moving and not _is_virtual_ip(one, found)]

@@ -20,7 +20,7 @@ def missing_address(spec: CephClusterSpec, facts: Facts, host: Host) -> str:
 
     Return "" if the addresses are fine, or if we cannot tell.
     """
-    if host.pods or not host.addresses:
+    if host.platform.assigns_addresses or not host.addresses:
         return ""
     for name, ranges in (("public", spec.public_ranges), ("cluster", spec.cluster_ranges)):
         family = _missing_family(spec, host, ranges) if ranges else ""
@@ -68,7 +68,8 @@ def restart_notices(facts: Facts, options: Mapping[tuple[str, str], str]) -> Ite
 
 
 def _runs_osds(host: Host) -> bool:
-    return not host.pods and any(osd.running for osd in host.daemons_of(DaemonType.OSD))
+    osds = host.daemons_of(DaemonType.OSD)
+    return not host.platform.assigns_addresses and any(osd.running for osd in osds)
 
 
 def _is_outside(host: Host, ranges: str) -> bool:

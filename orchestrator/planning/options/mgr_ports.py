@@ -29,7 +29,7 @@ def mgrs_on_host_network(
     own = spec.mgr.host_network
     if own is None:
         own = spec.network.host_network or spec.network.provider == "host"
-    return {mgr: name for mgr, name in hosts_by_mgr.items() if own or not facts.hosts[name].pods}
+    return dict(hosts_by_mgr) if own or not facts.platform.assigns_addresses else {}
 
 
 def port_options(spec: CephClusterSpec, places: Places) -> dict[tuple[str, str], str]:

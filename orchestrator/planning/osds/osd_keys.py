@@ -7,7 +7,7 @@ when it starts. If the OSD is up, this restart must pass `ceph osd ok-to-stop`.
 
 from collections.abc import Mapping
 
-from orchestrator.model.daemons import key_generations
+from orchestrator.model.daemons import key_generations, supervisor
 from orchestrator.model.facts import Daemon, DaemonType, Host
 from orchestrator.model.names import OsdId
 from orchestrator.model.plan import Action, Change
@@ -40,7 +40,7 @@ def needs_ok_to_stop(context: Context, host: Host, osd: OsdId) -> bool:
 
     That is so in Kubernetes if the OSD is up, because its pod must restart.
     """
-    return host.pods and (context.known_osds or {})[osd].up
+    return supervisor.restarts_osd_for_key(host) and (context.known_osds or {})[osd].up
 
 
 def _has_outdated_key(daemon: Daemon, key: str) -> bool:
@@ -48,6 +48,8 @@ def _has_outdated_key(daemon: Daemon, key: str) -> bool:
 
 
 def change(host: Host, daemon: Daemon) -> Change:
-    holder = "its pod started with" if host.pods else "its disk remembers"
+    holder = (
+        "its pod started with" if supervisor.restarts_osd_for_key(host) else "its disk remembers"
+    )
     reason = f"its key was changed in Ceph, and {holder} the old one"
     return Change(action=Action.REPAIR, subject=daemon.subject, host=host.name, reason=reason)

@@ -128,7 +128,7 @@ def _excluded_host_notices(context: Context) -> Iterator[Reason]:
 def _unused_disk_notices(context: Context, host: Host) -> Iterator[Reason]:
     if retirement.host_refusal(context.facts, host.name):
         return
-    if host.pods and not host.devices and context.facts.cluster is None:
+    if host.platform.examines_disks_late and not host.devices and context.facts.cluster is None:
         return  # a node's disks are scanned only once the mons answer
     selector = context.survey.selector(host)
     decisions = context.survey.decisions[host.name]

@@ -80,7 +80,7 @@ class Trials:
 
 
 def _log_hint(osd: OsdId, host: Host) -> str:
-    where = "" if host.pods else f" on {host.name}"
+    where = f" on {host.name}" if host.platform.runs_tasks_on_hosts else ""
     return f"`{supervisor.log_command(host, DaemonType.OSD, str(osd))}`{where} says why"
 
 

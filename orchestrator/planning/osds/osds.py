@@ -8,6 +8,7 @@ removed from the manifest.
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.resources import UNLIMITED, DaemonResources
 from orchestrator.model.deltas import Description
 from orchestrator.model.disks.decisions import Decision, WantedDevice
@@ -219,6 +220,7 @@ def _host(context: Context, work: OsdChanges) -> OsdHost:
     location = crush_line.desired_location(spec, buckets, work.host)
     weighted = any(device.initial_weight for _, device in work.devices)
     rekeyed = osd_keys.find_outdated_keys(context, work.host)
+    by_restart = supervisor.restarts_osd_for_key(work.host)
     changed = [osd for _, osd in work.osds if osd in rekeyed]
     return OsdHost(
         host=work.host.name,
@@ -230,8 +232,8 @@ def _host(context: Context, work: OsdChanges) -> OsdHost:
         ignored=work.ignored,
         restarts=work.restarts,
         restart_on=startup_network_options(context.spec),
-        rekeyed={} if work.host.pods else {osd: rekeyed[osd] for osd in changed},
-        renewed=tuple(changed) if work.host.pods else osd_growth.among(work.host, work.restarts),
+        rekeyed={} if by_restart else {osd: rekeyed[osd] for osd in changed},
+        renewed=tuple(changed) if by_restart else osd_growth.among(work.host, work.restarts),
         classes=_classes(context, work.host),
         device_classes=context.told_classes,
     )

@@ -120,7 +120,7 @@ class Rules:
 
         The result is empty if it may stay.
         """
-        scheduled = host.pods and self.kind is not DaemonType.MON  # Kubernetes chooses its node
+        scheduled = host.platform.places_daemons and self.kind is not DaemonType.MON
         if not scheduled and retirement.is_drained(self.facts, host.name):
             return "the host is drained"
         return (
@@ -272,6 +272,6 @@ def missing_label_reasons(placement: Placement, hosts: Sequence[Host]) -> Iterat
     """Yield a Reason if the placement requires a label that no host has."""
     if labels := node_affinity.missing_labels_text(hosts, placement.node_affinity):
         text = f"no host has the label {labels}; set it with ceph_labels in the inventory, or "
-        if any(host.pods for host in hosts):
+        if not all(host.platform.has_inventory for host in hosts):
             text = f"no node has the label {labels}; set it with `kubectl label node`, or "
         yield Reason(code="HostExcluded", message=f"{text}remove spec.placement")

@@ -55,7 +55,7 @@ def _drain_lines(host: Host, request: HostRequest, cluster: Cluster) -> Iterator
     others = [one.name for one in host.daemons if one.type not in {DaemonType.MON, DaemonType.OSD}]
     if not host.reachable:
         yield "  stop waiting for it, and start its other daemons on other hosts"
-    elif others and host.pods:
+    elif others and host.platform.places_daemons:
         yield f"  leave {', '.join(others)} to `kubectl drain`"
     elif others:
         yield f"  move {', '.join(others)} to other hosts"
@@ -108,7 +108,11 @@ def _has_last_mgr(facts: Facts, cluster: Cluster, host: Host) -> bool:
         if one is host or retirement.host_refusal(facts, one.name)
     }
     running = {cluster.mgr.active, *cluster.mgr.standbys} - {""}
-    return not host.pods and bool(host.daemons_of(DaemonType.MGR)) and running <= away
+    return (
+        not host.platform.places_daemons
+        and bool(host.daemons_of(DaemonType.MGR))
+        and running <= away
+    )
 
 
 def return_to_service(facts: Facts, name: HostName) -> Proposal:

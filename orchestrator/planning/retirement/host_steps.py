@@ -128,7 +128,7 @@ def drain_steps(plan: Plan, facts: Facts, cluster: Cluster) -> Iterator[Step]:
         host = facts.hosts.get(request.host)
         if request.goal is not HostGoal.DRAIN:
             continue
-        if host and host.reachable and not host.pods:
+        if host and host.reachable and not host.platform.places_daemons:
             yield from _mds_removal(plan, host, facts, cluster)
         if not request.done and not _remaining_daemons(request, facts, cluster):
             yield from work.steps(plan, [_completion(request, facts, cluster)])
@@ -194,8 +194,8 @@ def _remaining_daemons(request: HostRequest, facts: Facts, cluster: Cluster) -> 
     host = facts.hosts.get(request.host)
     names = {f"osd.{one.id}" for one in cluster.osds if one.host and one.host == request.bucket}
     if host and host.reachable:
-        pinned = (DaemonType.MON, DaemonType.OSD)
-        names |= {one.name for one in host.daemons if not host.pods or one.type in pinned}
+        ours = (DaemonType.MON, DaemonType.OSD) if host.platform.places_daemons else DaemonType
+        names |= {daemon.name for daemon in host.daemons if daemon.type in ours}
     else:
         names |= {f"mon.{one.name}" for one in cluster.mons if one.name in request.mons}
         lost = _lost_mgrs(facts, cluster)

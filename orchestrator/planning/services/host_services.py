@@ -7,6 +7,7 @@ creates OSDs also sets them up. This saves a new cluster one Ansible run.
 from collections.abc import Iterator, Sequence
 from dataclasses import asdict, replace
 
+from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import Host, Service
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import (
@@ -106,7 +107,9 @@ def _work_by_host(
         work = tuple(
             (change, one)
             for service in host.services
-            if not (context.facts.upgrade and host.pods and service.name in OF_IMAGE)
+            if not (
+                context.facts.upgrade and supervisor.runs_image(host) and service.name in OF_IMAGE
+            )
             for here in [host.name in busy or service.name in NAMESPACED]
             for one in _wanted_state(context, service, present=here)
             for seen in [_with_lost_users(context, service, one)]
@@ -368,10 +371,10 @@ def notices(spec: CephClusterSpec, hosts: Sequence[Host]) -> Iterator[Reason]:
         yield UNSERVED
     lacking = [one for one in lacking if one[1] != MONITORS]
     for host, program in lacking:
-        if not host.pods:
+        if not supervisor.runs_image(host):
             text = f"{program} is not installed; install its package"
             yield Reason(code="MissingPackage", host=host.name, message=text)
-    for program in sorted({program for host, program in lacking if host.pods}):
+    for program in sorted({program for host, program in lacking if supervisor.runs_image(host)}):
         text = (
             f"the image of spec.cephVersion has no {program}, so it is not run; use one that has it"
         )

@@ -7,6 +7,7 @@ https://tracker.ceph.com/issues/73997
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
+from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import Cluster, Host
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
@@ -33,7 +34,7 @@ def is_unsafe(cluster: Cluster) -> bool:
 def notices(spec: CephClusterSpec, hosts: Iterable[Host]) -> Iterator[Reason]:
     """Report that `spec.csi.readAffinity` is ignored, because the image has Ceph 20.2.0."""
     if spec.csi.read_affinity.enabled and any(
-        host.pods and parse_version(host.ceph_version) in FAULT for host in hosts
+        supervisor.runs_image(host) and parse_version(host.ceph_version) in FAULT for host in hosts
     ):
         text = (
             f"spec.csi.readAffinity is left out, because {FAULT.effect} with it in Ceph "

@@ -6,6 +6,7 @@ The progress is not stored. It is computed from the versions that the daemons an
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 
+from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.upgrade import TIMES_PREFIX, Duration, Part
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host, Osd
 from orchestrator.planning.upgrades import releases
@@ -13,7 +14,7 @@ from orchestrator.planning.upgrades.releases import Version
 
 
 def is_managed(host: Host, daemon: Daemon) -> bool:
-    return host.pods or bool(daemon.record)
+    return host.platform.owns_all_daemons or bool(daemon.record)
 
 
 def is_outdated(daemon: Daemon, target_version: Version) -> bool:
@@ -22,7 +23,9 @@ def is_outdated(daemon: Daemon, target_version: Version) -> bool:
 
 def without_version(kind: DaemonType, facts: Facts) -> list[str]:
     """Return the names of our running daemons on bare hosts that did not report their version."""
-    ours = (one for host, one in facts.daemons(kind) if one.record and not host.pods)
+    ours = (
+        one for host, one in facts.daemons(kind) if one.record and not supervisor.runs_image(host)
+    )
     return [one.name for one in ours if one.running and not one.version]
 
 

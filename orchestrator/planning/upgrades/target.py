@@ -1,5 +1,6 @@
 """Finds the version of Ceph that all daemons should run."""
 
+from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import Facts
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.upgrades import host_target
@@ -23,6 +24,6 @@ def image_version(facts: Facts) -> Version | None:
 
     Return None if it is unknown, and on bare hosts.
     """
-    found = {parse_version(host.ceph_version) for host in facts.hosts.values() if host.pods}
-    known = {one for one in found if one}
+    hosts = filter(supervisor.runs_image, facts.hosts.values())
+    known = {version for host in hosts if (version := parse_version(host.ceph_version))}
     return known.pop() if len(known) == 1 else None

@@ -9,6 +9,7 @@ from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import replace
 from types import MappingProxyType
 
+from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.upgrade import ORDER, Part, Upgrade
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
 from orchestrator.model.spec import CephClusterSpec
@@ -124,7 +125,7 @@ def _mark(host: Host, daemon: Daemon, upgrade: Upgrade, wanted: Version) -> Daem
         return daemon
     if releases.parse_version(host.ceph_version) != wanted or daemon.left_alone:
         return daemon  # nothing would give it the new version
-    down = host.pods and daemon.running_seconds < 0
+    down = supervisor.awaits_process(host, daemon)
     if down and (daemon.drifted or not daemon.keyring):
         return daemon  # its repair cannot wait
     # Bad cluster health does not block the upgrade of a daemon that is already down, because the

@@ -11,7 +11,7 @@ Mounted volumes keep using the old user.
 from collections.abc import Iterable, Iterator, Sequence
 
 from orchestrator.model.daemons import key_generations
-from orchestrator.model.facts import AuthEntity, Cluster, Facts, Host
+from orchestrator.model.facts import AuthEntity, Cluster, Facts
 from orchestrator.model.formats.wording import pluralize
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
@@ -189,7 +189,7 @@ def notices(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
     """
     listed = spec.security.cephx.allowed_ciphers
     cluster = facts.cluster
-    if not listed or cluster is None or not any(map(_can_have_csi_drivers, facts.hosts.values())):
+    if not listed or cluster is None or not facts.platform.has_volume_claims:
         return
     surplus = [one for one in cluster.ciphers if one not in {*listed, key_type(spec)}]
     if surplus:
@@ -211,25 +211,13 @@ def warnings_to_mute(spec: CephClusterSpec, facts: Facts) -> tuple[str, ...]:
     earlier, the warnings stay visible.
     """
     hosts, cluster = facts.hosts.values(), facts.cluster
-    if (
-        spec.csi.skip_user_creation
-        or key_type(spec) != AES
-        or not any(map(_can_have_csi_drivers, hosts))
-    ):
+    if spec.csi.skip_user_creation or key_type(spec) != AES or not facts.platform.has_volume_claims:
         return ()
     if cluster is None:
         return WARNINGS if any(_supports_key_types(host.ceph_version) for host in hosts) else ()
     if cluster.ciphers and AES not in cluster.ciphers and AES in _ciphers(spec, cluster):
         return WARNINGS
     return tuple(code for code in WARNINGS if code in cluster.owned.mutes)
-
-
-def _can_have_csi_drivers(host: Host) -> bool:
-    """Return whether the host can have CSI drivers.
-
-    Only nodes of Kubernetes have them.
-    """
-    return host.pods
 
 
 def _supports_key_types(version: str) -> bool:

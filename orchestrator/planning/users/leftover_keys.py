@@ -13,7 +13,8 @@ from orchestrator.planning.placement import host_choice
 
 def notices(facts: Facts) -> Iterator[Reason]:
     cluster = facts.cluster
-    if cluster is None or any(host.pods or not host.reachable for host in facts.hosts.values()):
+    silent = not all(host.reachable for host in facts.hosts.values())
+    if cluster is None or silent or not facts.platform.has_inventory:
         return
     kinds = (DaemonType.MGR, DaemonType.RGW)
     in_use = {kind.about.entity(daemon.id) for kind in kinds for _, daemon in facts.daemons(kind)}
