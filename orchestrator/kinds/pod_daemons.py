@@ -94,6 +94,7 @@ def plan_change(
     repair = needed_repair(
         host,
         caps.with_lost_user(daemon, facts.cluster),
+        facts.turn(host, daemon),
         record=wanted["record"],
         fsid=facts.cluster.fsid if facts.cluster else None,
         mons=mon_members.members(facts),

@@ -26,7 +26,7 @@ from orchestrator.model.daemons.daemon_types import (
 )
 from orchestrator.model.daemons.packages import Packages, Policy
 from orchestrator.model.daemons.supervisor import Supervised
-from orchestrator.model.daemons.upgrade import Upgrade
+from orchestrator.model.daemons.upgrade import Turn, Upgrade
 from orchestrator.model.disks.volume_claims import VolumeClaim
 from orchestrator.model.names import DaemonName, Fsid, HostName, OsdId
 from orchestrator.model.platform import Platform
@@ -162,9 +162,6 @@ class Daemon(Supervised):
     - `lost_secrets`: the Secrets that should hold its keyrings, and do not
     - `left_alone`: the daemon has Rook's `do-not-reconcile` label, so we must not change it
     - `version`: the Ceph version of the process or the Deployment; empty if unknown
-    - `upgrade_to`: the Ceph version that the daemon must get now; set by planning.upgrades.turns
-    - `held`: the daemon must not restart, because a restart would upgrade it too early; also set
-      by planning.upgrades.turns
     - `claim`: the PersistentVolumeClaim with the data of a mon or an OSD
 
     For MDS, gateways, NFS servers and mirror daemons:
@@ -208,10 +205,8 @@ class Daemon(Supervised):
     left_alone: bool = False
     lost_secrets: tuple[str, ...] = ()
     version: str = ""
-    upgrade_to: str = ""
     stale: str = ""
     pod_settings: tuple[Mapping[str, Any], ...] = field(default=(), hash=False)
-    held: bool = False
     made_seconds: float = -1.0
     key_digest: str = ""
     grown: bool = False
@@ -905,7 +900,7 @@ class Facts:
 
     - `owner`: this orchestrator's id. A lock with this id is our own, so it does not stop us.
     - `restarts`: the progress of OSD restarts in this run; optional for planning
-    - `upgrade`: the unfinished upgrade of Ceph; set by planning.upgrades.turns
+    - `upgrade`, `turns`: decided by planning.upgrades.turns for one plan, and never cached
     - `outages`: how long mons have been out of quorum, by name
     - `namespace`: the cluster's Kubernetes namespace, used in pod selectors
     - `cephx_status`: the previous `status.cephx`; it shows how often Rook has rotated the keys
@@ -917,6 +912,7 @@ class Facts:
     owner: str = ""
     restarts: Restarts = NO_RESTARTS
     upgrade: Upgrade | None = None
+    turns: Mapping[tuple[HostName, DaemonName], Turn] = field(default_factory=dict)
     outages: Mapping[str, Outage] = field(default_factory=dict)
     namespace: str = "rook-ceph"
     cephx_status: Mapping[str, Any] = field(default_factory=dict)
@@ -937,6 +933,10 @@ class Facts:
         The value is None if the claims are unknown, or if the cluster uses no claims.
         """
         return next((host.claims for host in self.hosts.values() if host.claims is not None), None)
+
+    def turn(self, host: Host, daemon: Daemon) -> Turn:
+        turn = self.turns.get((host.name, daemon.name), Turn())
+        return Turn(held=turn.held) if daemon.left_alone else turn
 
     def daemons(self, kind: DaemonType) -> tuple[tuple[Host, Daemon], ...]:
         return tuple(

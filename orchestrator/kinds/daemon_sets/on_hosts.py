@@ -220,7 +220,8 @@ class HostSet:
         )
         outage = order.outage(host, daemon, why) if why else None
         member = order.Member(daemon=daemon, down=_is_down(daemon), outage=outage)
-        if not host.reachable or daemon.held or daemon.id in self._port_conflicts:
+        held = self.facts.turn(host, daemon).held
+        if not host.reachable or held or daemon.id in self._port_conflicts:
             return member
         if repair := self._repair(host, daemon):
             if self._port_conflicts and repair.restarts and not member.down:
@@ -250,7 +251,8 @@ class HostSet:
         fsid = self.facts.cluster.fsid if self.facts.cluster else None
         record, mons = self.wanted.describe(daemon.id)["record"], mon_members.members(self.facts)
         daemon = caps.with_lost_user(daemon, self.facts.cluster)
-        repair = needed_repair(host, daemon, record=record, fsid=fsid, mons=mons)
+        turn = self.facts.turn(host, daemon)
+        repair = needed_repair(host, daemon, turn, record=record, fsid=fsid, mons=mons)
         if daemon.left_alone:
             return None  # even for ceph.conf, its role would start it
         why = ""

@@ -144,11 +144,11 @@ class Daemons:
         upgrade = self.facts.upgrade
         if upgrade is None:
             return False
-        own = [one for _, one in self.present.values()]
-        versions = {one.version for one in own if one.version}
+        own = self.present.values()
+        versions = {mds.version for _, mds in own if mds.version}
         unseen = any(part.unseen for part in upgrade.parts if part.type is DaemonType.MDS)
         mixed = len(versions) > 1 or (unseen and upgrade.target in versions)
-        return mixed or any(one.upgrade_to for one in own)
+        return mixed or any(self.facts.turn(host, mds).upgrade_to for host, mds in own)
 
     def settings(self) -> Iterator[tuple[str, str, str]]:
         """Yield (section, name, value) for each Ceph option that the filesystem's MDS need."""

@@ -25,8 +25,8 @@ class PodDaemons(Daemons):
     @cached_property
     def waits(self) -> bool:
         """Whether the MDS daemons must wait for their turn in an upgrade."""
-        own = [one for _, one in self.present.values()]
-        held = any(one.held for one in own) and not any(one.upgrade_to for one in own)
+        own = [self.facts.turn(host, mds) for host, mds in self.present.values()]
+        held = any(turn.held for turn in own) and not any(turn.upgrade_to for turn in own)
         return held or turns.is_image_ahead(self.facts)
 
     @cached_property

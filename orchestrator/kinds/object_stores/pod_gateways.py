@@ -78,9 +78,9 @@ class PodGateways:
         )
         plan = in_pods.plan(wanted, self.facts, self._starting)
         # The role also writes the Deployment, which must not get a new image before its turn.
-        held = any(daemon.held for _, daemon in self.present) or turns.is_image_ahead(self.facts)
+        held = any(self.facts.turn(host, daemon).held for host, daemon in self.present)
         names = [*(name for _, name, _ in self.settings), *self._dropped_options()]
-        if plan.work or held or not names:
+        if plan.work or held or turns.is_image_ahead(self.facts) or not names:
             return plan
         reason = f"options {', '.join(names)}"
         change = Change(action=Action.UPDATE, subject=Subject(RGW, self._id), reason=reason)

@@ -97,3 +97,15 @@ class Upgrade:
     current: DaemonType
     obstacles: tuple[Obstacle, ...] = ()
     osd_release: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Turn:
+    """What an upgrade asks of one daemon.
+
+    - `upgrade_to`: the Ceph version that it must get now
+    - `held`: it must not restart, because a restart would upgrade it too early
+    """
+
+    upgrade_to: str = ""
+    held: bool = False

@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 
 from orchestrator.model import deltas
 from orchestrator.model.daemons import supervisor
+from orchestrator.model.daemons.upgrade import Turn
 from orchestrator.model.deltas import Delta
 from orchestrator.model.facts import Daemon, DaemonType, Host
 from orchestrator.model.mons import endpoints
@@ -40,6 +41,7 @@ class Repair:
 def needed_repair(  # noqa: PLR0913 - all that a daemon is compared with
     host: Host,
     daemon: Daemon,
+    turn: Turn,
     *,
     record: str,
     fsid: Fsid | None,
@@ -55,11 +57,13 @@ def needed_repair(  # noqa: PLR0913 - all that a daemon is compared with
     """
     if daemon.store:
         return None  # its store is unusable, so every repair would fail to start it
-    if daemon.held:
+    if turn.held:
         return None  # the repair might start it with the new version before its turn
-    own = None
-    if not daemon.left_alone:
-        own = _version_fault(daemon) or _unit_fault(daemon) or _file_fault(daemon, record)
+    own: tuple[Action, str] | None = None
+    if turn.upgrade_to:
+        own = Action.UPGRADE, f"from Ceph {daemon.version} to {turn.upgrade_to}"
+    elif not daemon.left_alone:
+        own = _unit_fault(daemon) or _file_fault(daemon, record)
     found = (
         own or _ceph_conf_fault(host, daemon, fsid, mons) or _crush_location_fault(host, location)
     )
@@ -74,12 +78,10 @@ def needed_repair(  # noqa: PLR0913 - all that a daemon is compared with
     taken = takes_over and (host.adoption.recorded or host.conf.ours == "nothing")
     change = Change(action=action, subject=subject, host=host.name, reason=reason)
     differs = _differences(daemon, record)[1] if action is Action.UPDATE and daemon.record else ()
+    changed = bool(daemon.drifted or turn.upgrade_to) or daemon.record != record
     return Repair(
         change=replace(change, differs=differs, takes_over=takes_over),
-        restarts=own is not None
-        and not taken
-        and daemon.running
-        and _has_config_changed(daemon, record),
+        restarts=own is not None and not taken and daemon.running and changed,
         conf_only=own is None,
     )
 
@@ -101,10 +103,6 @@ def merge_ceph_conf_changes(changes: Sequence[Change]) -> Iterator[Change]:
             yield replace(change, reason="; ".join(found))
 
 
-def _has_config_changed(daemon: Daemon, record: str) -> bool:
-    return bool(daemon.drifted or daemon.upgrade_to) or daemon.record != record
-
-
 def did_not_come_back(daemon: Daemon, record: str) -> bool:
     """Return whether `daemon` is down after we tried to start it with a new configuration.
 
@@ -118,11 +116,6 @@ def did_not_come_back(daemon: Daemon, record: str) -> bool:
     """
     tried = daemon.record == record or bool(daemon.drifted)
     return tried and bool(daemon.record) and not daemon.running and not daemon.left_alone
-
-
-def _version_fault(daemon: Daemon) -> tuple[Action, str] | None:
-    reason = f"from Ceph {daemon.version} to {daemon.upgrade_to}"
-    return (Action.UPGRADE, reason) if daemon.upgrade_to else None
 
 
 def _unit_fault(daemon: Daemon) -> tuple[Action, str] | None:

@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from orchestrator.model.daemons import supervisor
+from orchestrator.model.daemons.upgrade import Turn
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Action, Change, MgrStep, MonStep, OsdStep, Part, Plan, Step
 from orchestrator.planning.daemons.daemon_repair import needed_repair
@@ -37,7 +38,7 @@ def _is_otherwise_intact(step: Part, change: Change, facts: Facts) -> bool:
     daemon = next(one for one in host.daemons if one.subject == change.subject)
     record = dict(_wanted_records(step)).get(daemon.id, "")
     other_repair = needed_repair(
-        host, replace(daemon, upgrade_to=""), record=record, fsid=step.fsid, mons=step.mons
+        host, daemon, Turn(), record=record, fsid=step.fsid, mons=step.mons
     )
     return not supervisor.runs_image(host) and other_repair is None
 

@@ -296,13 +296,16 @@ def candidates(context: Context) -> tuple[Host, ...]:
 
 def _repairs(context: Context) -> Iterator[MgrChange]:
     for host, mgr in _existing_mgrs(context.facts):
-        if host.skipped or mgr.held:
+        turn = context.facts.turn(host, mgr)
+        if host.skipped or turn.held:
             continue
         target = _target(context, mgr.id, host.name)
         # The removal of a mgr begins with its user, which must not come back then.
         too_many = len(_existing_mgrs(context.facts)) > context.spec.mgr.count
         seen = mgr if too_many else caps.with_lost_user(mgr, context.facts.cluster)
-        need = needed_repair(host, seen, record=target.record, fsid=context.fsid, mons=context.mons)
+        need = needed_repair(
+            host, seen, turn, record=target.record, fsid=context.fsid, mons=context.mons
+        )
         if need:
             yield MgrChange(change=need.change, target=target, alone=need.restarts)
         elif change := firewall.open_ports_change(host, mgr.name, target.closed_ports):

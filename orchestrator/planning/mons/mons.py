@@ -173,9 +173,8 @@ def _repairs(facts: Facts, fsid: Fsid | None, mons: Mons) -> Batches:
     lost = any(_has_failed_restart(facts, mons, mon) for mon in mons.placed)
     for mon in sorted(mons.placed, key=lambda mon: _is_upgraded_last(facts, mon)):
         for host, daemon in _daemon(facts, mon):
-            need = needed_repair(
-                host, daemon, record=mon_record(mon, mons.limits), fsid=fsid, mons=mons.wanted
-            )
+            turn, record = facts.turn(host, daemon), mon_record(mon, mons.limits)
+            need = needed_repair(host, daemon, turn, record=record, fsid=fsid, mons=mons.wanted)
             if need is None or mon_stores.is_starting(daemon):
                 continue
             if mon_claims.forbids_new_pod(facts, mon.name):
@@ -201,8 +200,9 @@ def _is_upgraded_last(facts: Facts, mon: PlacedMon) -> bool:
     new Ceph release. That mgr must not connect to a mon with the old release.
     """
     return any(
-        daemon.upgrade_to and daemon.mon_state == "leader" and not supervisor.runs_image(host)
+        facts.turn(host, daemon).upgrade_to
         for host, daemon in _daemon(facts, mon)
+        if daemon.mon_state == "leader" and not supervisor.runs_image(host)
     )
 
 

@@ -126,17 +126,20 @@ def _activation(context: Context, wanted: Wanted) -> Iterator[Need]:
 
 
 def _repair(context: Context, wanted: Wanted, host: Host, daemon: Daemon) -> Iterator[Need]:
-    if daemon.held or daemon.left_alone or not _should_run(context, host, wanted.osd):
+    turn = context.facts.turn(host, daemon)
+    if turn.held or daemon.left_alone or not _should_run(context, host, wanted.osd):
         return
-    restarts = osd_trials.needs_restart(daemon, wanted.record)
-    if restarts and not wanted.settings and not daemon.upgrade_to:
+    restarts = osd_trials.needs_restart(daemon, turn, wanted.record)
+    if restarts and not wanted.settings and not turn.upgrade_to:
         return  # Rook made it, and its set has left the manifest: its placement is unknown
     if wanted.osd.id in osd_keys.find_outdated_keys(context, host):
         stops = restarts or osd_keys.needs_ok_to_stop(context, host, wanted.osd.id)
         change = osd_keys.change(host, daemon)
         yield Need(wanted=wanted, host=host, change=change, restarts=stops, renewed=True)
         return
-    repair = needed_repair(host, daemon, record=wanted.record, fsid=context.fsid, mons=context.mons)
+    repair = needed_repair(
+        host, daemon, turn, record=wanted.record, fsid=context.fsid, mons=context.mons
+    )
     if repair and not repair.conf_only:
         yield Need(wanted=wanted, host=host, change=repair.change, restarts=restarts)
 

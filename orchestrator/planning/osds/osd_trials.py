@@ -12,6 +12,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 
 from orchestrator.model.daemons import supervisor
+from orchestrator.model.daemons.upgrade import Turn
 from orchestrator.model.facts import Daemon, DaemonType, Host
 from orchestrator.model.formats.wording import pluralize
 from orchestrator.model.names import HostName, OsdId
@@ -29,10 +30,10 @@ def startup_options_hash(record: str) -> str:
     return record.partition(".")[2]
 
 
-def needs_restart(daemon: Daemon, expected: str) -> bool:
+def needs_restart(daemon: Daemon, turn: Turn, expected: str) -> bool:
     """Return whether the running OSD must restart, for new start options or for an upgrade."""
     known, wanted = map(startup_options_hash, (daemon.record, expected))
-    changed = bool(daemon.upgrade_to) or (bool(daemon.record) and known != wanted)
+    changed = bool(turn.upgrade_to) or (bool(daemon.record) and known != wanted)
     return daemon.running and changed and not daemon.left_alone
 
 

@@ -289,7 +289,8 @@ def _work(context: Context, host: Host, expected: _Hashes) -> HostWork:
     needs = list(_needs(context, host, present, expected))
     blocked = {present[one.osd] for one in needs if one.blocked}
     restarts = {one.osd: one.change for one in needs if one.change and one.restarts}
-    blocked |= {one.osd_uuid for one in host.daemons_of(DaemonType.OSD) if one.held}
+    daemons = host.daemons_of(DaemonType.OSD)
+    blocked |= {osd.osd_uuid for osd in daemons if context.facts.turn(host, osd).held}
     blocked |= context.survey.claimed  # a node also sees the volumes of its pods
     never = {label.uuid for label in _our_osd_labels(context, host)} - set(
         present.values()
@@ -367,24 +368,26 @@ def _needs(
             )
             yield Need(osd=osd, blocked=elsewhere) if elsewhere else _activation(context, host, osd)
             continue
-        if daemon.held:
+        turn = context.facts.turn(host, daemon)
+        if turn.held:
             continue
         expected = hashes.of(host, daemon)
         need = needed_repair(
             host,
             daemon,
+            turn,
             record=expected,
             fsid=context.fsid,
             mons=context.mons,
             location=location,
         )
-        restarts = osd_trials.needs_restart(daemon, expected) or osd_growth.is_due(daemon)
-        if restarts and not daemon.upgrade_to and context.survey.selector(host) is None:
+        restarts = osd_trials.needs_restart(daemon, turn, expected) or osd_growth.is_due(daemon)
+        if restarts and not turn.upgrade_to and context.survey.selector(host) is None:
             continue  # only an upgrade restarts an OSD that the manifest omits
         if osd in rekeyed:
             stops = restarts or osd_keys.needs_ok_to_stop(context, host, osd)
             yield Need(osd=osd, change=osd_keys.change(host, daemon), restarts=stops)
-        elif osd_growth.is_due(daemon) and not daemon.upgrade_to:
+        elif osd_growth.is_due(daemon) and not turn.upgrade_to:
             yield Need(osd=osd, change=osd_growth.change(host, daemon), restarts=True)
         elif need and not (need.conf_only and conf_named):
             conf_named = conf_named or need.conf_only

@@ -5,6 +5,7 @@ from dataclasses import dataclass, field, replace
 
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.packages import Offers, Order
+from orchestrator.model.daemons.upgrade import Turn
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Objects
@@ -46,10 +47,10 @@ class PackagePlan:
         The rest of the plan uses these facts, so it can place daemons on hosts that lack Ceph now.
         If `stops_upgrade` is true, all daemons are marked to keep their version.
         """
-        hosts = self.afterwards
         if self.stops_upgrade:
-            hosts = {name: _held(host) for name, host in {**facts.hosts, **hosts}.items()}
-        return facts.merged(hosts, facts.cluster) if hosts else facts
+            held = {name: Turn(held=True) for name, turn in facts.turns.items() if turn.upgrade_to}
+            facts = replace(facts, turns={**facts.turns, **held})
+        return facts.merged(self.afterwards, facts.cluster) if self.afterwards else facts
 
     def prepend_to(self, rest: Plan) -> Plan:
         """Return the plan `rest`, with the installation of packages as its first step.
@@ -171,13 +172,6 @@ def _too_old_for_a_mon(facts: Facts) -> dict[HostName, Host]:
         for host in hosts
         if not host.daemons_of(DaemonType.MON)
     }
-
-
-def _held(host: Host) -> Host:
-    daemons = (
-        replace(one, upgrade_to="", held=True) if one.upgrade_to else one for one in host.daemons
-    )
-    return replace(host, daemons=tuple(daemons))
 
 
 def _from_offers(found: Sequence[Demand], asked: Tag, *, begun: bool) -> PackagePlan:

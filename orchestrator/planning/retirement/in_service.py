@@ -41,7 +41,7 @@ def _without_starts(facts: Facts) -> Facts:
 
 
 def _left_alone_if_stopped(daemon: Daemon) -> Daemon:
-    return daemon if daemon.running else replace(daemon, left_alone=True, upgrade_to="")
+    return daemon if daemon.running else replace(daemon, left_alone=True)
 
 
 def _without_stopped_osds(facts: Facts) -> Facts:
@@ -78,7 +78,7 @@ def _with_maintenance(facts: Facts) -> Facts:
         if host is None:
             continue
         if not host_steps.is_back(request, facts):
-            daemons = tuple(replace(one, left_alone=True, upgrade_to="") for one in host.daemons)
+            daemons = tuple(replace(one, left_alone=True) for one in host.daemons)
             facts = facts.merged({host.name: replace(host, daemons=daemons)}, facts.cluster)
         outages = {name: one for name, one in facts.outages.items() if name not in request.mons}
         facts = replace(facts, outages=outages)

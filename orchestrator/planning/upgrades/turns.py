@@ -1,7 +1,7 @@
 """Decides which daemons may be upgraded now, and which must keep their version.
 
-An upgrade has no plan steps of its own. This module only marks the daemons in the facts.
-The planner of each daemon type then restarts the marked daemons with its usual checks: mons
+An upgrade has no plan steps of its own. This module only gives each daemon its `Turn`.
+The planner of each daemon type then restarts those that are due with its usual checks: mons
 must keep their quorum, and OSDs must pass `ceph osd ok-to-stop`.
 """
 
@@ -10,7 +10,7 @@ from dataclasses import replace
 from types import MappingProxyType
 
 from orchestrator.model.daemons import supervisor
-from orchestrator.model.daemons.upgrade import ORDER, Part, Upgrade
+from orchestrator.model.daemons.upgrade import ORDER, Part, Turn, Upgrade
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.upgrades import multisite, obstacles, parts, releases, target
@@ -25,18 +25,18 @@ def mark_daemons_for_upgrade(
     annotations: Mapping[str, str] = MappingProxyType({}),
     lenient_zones: Collection[str] = (),
 ) -> Facts:
-    """Return the facts with `Facts.upgrade`, `Daemon.upgrade_to` and `Daemon.held` filled in.
+    """Return the facts with `upgrade` and `turns` filled in.
 
     Facts that need no upgrade are returned unchanged. `lenient_zones` are the zones whose
     manifests accept the signatures of older gateways.
     """
     cluster, wanted = facts.cluster, target.desired_version(spec, facts)
     if wanted is None and facts.platform.has_one_image:
-        return _with_daemons(facts, _hold_for_unknown_image)
+        return _with_turns(facts, _hold_for_unknown_image)
     if wanted is None:
         return facts
     if cluster is None:
-        return _with_daemons(facts, lambda host, one: _hold_without_quorum(host, one, wanted))
+        return _with_turns(facts, lambda host, one: _hold_without_quorum(host, one, wanted))
     found = [parts.upgrade_progress(kind, facts, cluster, wanted) for kind in ORDER]
     if not any(_is_unfinished(part, facts, wanted) for part in found):
         return facts
@@ -56,7 +56,7 @@ def mark_daemons_for_upgrade(
         ),
         osd_release=_osd_release(cluster, wanted),
     )
-    facts = _with_daemons(facts, lambda host, daemon: _mark(host, daemon, upgrade, wanted))
+    facts = _with_turns(facts, lambda host, daemon: _turn(host, daemon, upgrade, wanted))
     return replace(facts, upgrade=upgrade)
 
 
@@ -89,51 +89,48 @@ def _is_unfinished(part: Part, facts: Facts, wanted: Version) -> bool:
     return bool(part.waiting or (part.unseen and (older or silent or unknown)))
 
 
-def _with_daemons(facts: Facts, mark: Callable[[Host, Daemon], Daemon]) -> Facts:
-    hosts = {
-        name: replace(host, daemons=tuple(mark(host, one) for one in host.daemons))
-        for name, host in facts.hosts.items()
-    }
-    return replace(facts, hosts=MappingProxyType(hosts))
+def _with_turns(facts: Facts, decide: Callable[[Host, Daemon], Turn]) -> Facts:
+    placed = ((host, daemon) for host in facts.hosts.values() for daemon in host.daemons)
+    turns = {(host.name, daemon.name): decide(host, daemon) for host, daemon in placed}
+    return replace(facts, turns=turns)
 
 
-def _hold_for_unknown_image(_host: Host, daemon: Daemon) -> Daemon:
+def _hold_for_unknown_image(_host: Host, daemon: Daemon) -> Turn:
     """Forbid the restart of an MDS or gateway while the image's Ceph version is unknown.
 
     These daemons are reconciled separately from the cluster. Without this rule, they could
     be upgraded too early, while the new image is still being pulled.
     """
-    return replace(daemon, held=bool(daemon.version) and daemon.type not in CORE)
+    return Turn(held=bool(daemon.version) and daemon.type not in CORE)
 
 
-def _hold_without_quorum(host: Host, daemon: Daemon, wanted: Version) -> Daemon:
+def _hold_without_quorum(host: Host, daemon: Daemon, wanted: Version) -> Turn:
     """Forbid the restart of a working daemon if the restart would upgrade it.
 
-    Return the daemon with `held` set accordingly. This rule applies while Ceph does not
-    answer, because the safe order of upgrades is then unknown. A broken daemon may still
-    restart, so that it can be repaired.
+    This rule applies while Ceph does not answer, because the safe order of upgrades is then
+    unknown. A broken daemon may still restart, so that it can be repaired.
     """
     works = daemon.running_seconds >= 0 and daemon.keyring and not daemon.drifted
     changes = (
         parts.is_outdated(daemon, wanted) and releases.parse_version(host.ceph_version) == wanted
     )
-    return replace(daemon, held=works and changes)
+    return Turn(held=works and changes)
 
 
-def _mark(host: Host, daemon: Daemon, upgrade: Upgrade, wanted: Version) -> Daemon:
+def _turn(host: Host, daemon: Daemon, upgrade: Upgrade, wanted: Version) -> Turn:
     if not parts.is_managed(host, daemon) or not parts.is_outdated(daemon, wanted):
-        return daemon
+        return Turn()
     if releases.parse_version(host.ceph_version) != wanted or daemon.left_alone:
-        return daemon  # nothing would give it the new version
+        return Turn()  # nothing would give it the new version
     down = supervisor.awaits_process(host, daemon)
     if down and (daemon.drifted or not daemon.keyring):
-        return daemon  # its repair cannot wait
+        return Turn()  # its repair cannot wait
     # Bad cluster health does not block the upgrade of a daemon that is already down, because the
     # new version may fix that daemon.
     stopped = any(not (down and one.transient) for one in upgrade.obstacles)
     if daemon.type is upgrade.current and not stopped:
-        return replace(daemon, upgrade_to=upgrade.target)
-    return replace(daemon, held=True)
+        return Turn(upgrade_to=upgrade.target)
+    return Turn(held=True)
 
 
 def _versions(facts: Facts) -> Iterator[Version]:

@@ -9,6 +9,7 @@ from orchestrator import status
 from orchestrator.console import documents, plans
 from orchestrator.kinds import planning
 from orchestrator.kinds.table import CHILDREN
+from orchestrator.model.daemons.upgrade import Turn
 from orchestrator.model.disks import retirement
 from orchestrator.model.facts import AuthEntity, DaemonType, Filesystem, HeldPort
 from orchestrator.model.names import ObjectKey
@@ -58,7 +59,9 @@ def running(kind, *states, pods=False):
         seen.hosts.values(), entries(planned(kind, seen)), states, strict=False
     ):
         values = {"record": entry["record"], "running_seconds": 9.0, **state}
+        turn = Turn(upgrade_to=values.pop("upgrade_to", ""))
         daemon = facts.daemon(DaemonType(kind), entry["id"], **values)
+        seen = replace(seen, turns={**seen.turns, (host.name, daemon.name): turn})
         seen = with_host(seen, host.name, daemons=(*host.daemons, daemon))
     return seen
 

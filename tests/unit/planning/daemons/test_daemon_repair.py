@@ -5,6 +5,7 @@ from dataclasses import replace
 import pytest
 
 from orchestrator import planning
+from orchestrator.model.daemons.upgrade import Turn
 from orchestrator.model.facts import Conf, DaemonType, Facts, Store
 from orchestrator.model.mons.endpoints import Ports
 from orchestrator.model.plan import Action, Change
@@ -22,7 +23,7 @@ CONF = Conf(present=True, fsid=facts.OURS, mon_host=facts.MON_HOST)
 
 def need(daemon, conf=CONF, others=()):
     host = facts.host("store-a", conf=conf, daemons=(*others, daemon))
-    return needed_repair(host, daemon, record="r", fsid=facts.OURS, mons=facts.MONS)
+    return needed_repair(host, daemon, Turn(), record="r", fsid=facts.OURS, mons=facts.MONS)
 
 
 def test_an_unchanged_daemon_needs_nothing():
@@ -190,7 +191,7 @@ def test_the_crush_location_is_checked_even_if_a_mon_has_repaired_ceph_conf(foun
     host = facts.host("store-a", conf=conf, daemons=(facts.mon("a", record="r"), daemon))
 
     need = needed_repair(
-        host, daemon, record="r", fsid=facts.OURS, mons=facts.MONS, location=LOCATION
+        host, daemon, Turn(), record="r", fsid=facts.OURS, mons=facts.MONS, location=LOCATION
     )
 
     assert (need and need.change.reason) == reason
@@ -227,7 +228,7 @@ def test_a_ceph_conf_with_the_old_messenger_is_outdated_if_mons_only_use_the_new
     mons = tuple(replace(mon, ports=Ports(v1=0)) for mon in facts.MONS)
     host = facts.host("store-a", conf=CONF, daemons=(daemon,))
 
-    need = needed_repair(host, daemon, record="r", fsid=facts.OURS, mons=mons)
+    need = needed_repair(host, daemon, Turn(), record="r", fsid=facts.OURS, mons=mons)
 
     assert need is not None
     assert need.change.reason == ("it has other ports for the mons 192.0.2.1, 192.0.2.2, 192.0.2.3")
@@ -236,7 +237,7 @@ def test_a_ceph_conf_with_the_old_messenger_is_outdated_if_mons_only_use_the_new
 def test_pods_lose_secrets_and_not_files():
     mon = facts.mon("a", record="r")
     node = facts.host("store-a", conf=Conf(), daemons=(mon,), pods=True)
-    repair = needed_repair(node, mon, record="r", fsid=facts.OURS, mons=facts.MONS)
+    repair = needed_repair(node, mon, Turn(), record="r", fsid=facts.OURS, mons=facts.MONS)
     assert repair.change.subject == "Secret rook-ceph-config"
 
     node = replace(node, daemons=(replace(mon, fsid="", lost_secrets=("rook-ceph-mon",)),))

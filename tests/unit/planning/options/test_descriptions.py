@@ -11,6 +11,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon impo
 
 from orchestrator.ansible.arguments import unsafe
 from orchestrator.model import deltas
+from orchestrator.model.daemons.upgrade import Turn
 from orchestrator.model.facts import DaemonType
 from orchestrator.planning.daemons.daemon_repair import needed_repair
 from orchestrator.planning.options import records
@@ -20,7 +21,7 @@ from tests.fakes import facts
 def reason(record, **seen):
     daemon = facts.daemon(DaemonType.MDS, "a", record="old", **seen)
     host = facts.healthy().hosts["store-a"]
-    return needed_repair(host, daemon, record=record, fsid=None, mons=()).change.reason
+    return needed_repair(host, daemon, Turn(), record=record, fsid=None, mons=()).change.reason
 
 
 @pytest.mark.parametrize(

@@ -51,7 +51,9 @@ def test_a_gateway_with_peers_waits_for_the_option(site, peers, in_mons, in_mani
     marked = upgrading.mark_daemons(Objects(cluster=clusters.cluster(), children=(store,)), seen)
 
     assert [obstacle.code for obstacle in marked.upgrade.obstacles] == obstacles
-    assert [gateway.held for _, gateway in marked.daemons(DaemonType.RGW)] == [bool(obstacles)]
+    ((host, gateway),) = marked.daemons(DaemonType.RGW)
+    assert marked.turn(host, gateway).held == bool(obstacles)
+    assert marked.hosts == seen.hosts
 
 
 def test_the_option_is_announced_before_and_recalled_afterwards(site):
