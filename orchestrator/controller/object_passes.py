@@ -205,10 +205,10 @@ class ObjectPasses:
         failures: tuple[Failure, ...] = ()
         plans, own = self._plan_and_announce(managed, valid, wanted, facts)
         step = _plan_step(cluster, plans, free, facts)
-        self._show(managed, wanted, free, facts)
+        shown = self._show(managed, wanted, facts, plans, step)
         if step:
             if self.view:
-                self.view.on_step(_whole_plan(wanted, free, facts), step)
+                self.view.on_step(shown, step)
             self._warn_of_risks(managed, step)
             self._warn_of_losses(valid, own)
             fsid, before = step.fsid or Fsid(""), facts.upgrade
@@ -218,11 +218,10 @@ class ObjectPasses:
             valid, free = self._with_fresh_context(cluster, valid, free)
             wanted = replace(wanted, children=tuple(one.child for one in valid))
             plans, own = self._plan_and_announce(managed, valid, wanted, facts)
-            self._show(managed, wanted, free, facts, (step, outcome))
+            due = _plan_step(cluster, plans, free, facts)
+            self._show(managed, wanted, facts, plans, due, ran=(step, outcome))
             upgraded = before and before != facts.upgrade
-            if not failures and (
-                upgraded or _is_new_work(_plan_step(cluster, plans, free, facts), step)
-            ):
+            if not failures and (upgraded or _is_new_work(due, step)):
                 self._release_removed(free, facts)
                 return NEXT_PART_SECONDS  # the work that is due now is new, and has not failed
         profiles = self._profiles(valid)
@@ -243,14 +242,16 @@ class ObjectPasses:
         again = min(polls, default=RESYNC_SECONDS)
         return again if phases <= {Phase.READY} and gone == [True] * deleted else None
 
-    def _show(
+    def _show(  # noqa: PLR0913 - a look, and what was planned from it
         self,
         managed: ManagedCluster,
         wanted: Objects,
-        to_remove: Sequence[Found],
         facts: Facts,
+        kind_plans: Sequence[ObjectPlan],
+        due: ObjectStep | None,
+        *,
         ran: tuple[ObjectStep, Outcome] | None = None,
-    ) -> None:
+    ) -> Plan:
         """Tell the CephCluster's status and the command line what a look has found."""
         counts, stamp = overview.wanted_by_resources(wanted), timestamp(managed.world.now())
 
@@ -259,10 +260,12 @@ class ObjectPasses:
             return old if overview.numbers(new) == overview.numbers(old) else new
 
         managed.statuses.change(managed.key, counted)
+        plan = Plan(steps=(due,) if due else ())
         if self.view:
             step, outcome = ran or (None, None)
-            plan = _whole_plan(wanted, to_remove, facts)
+            plan = replace(beside.plan(wanted, facts, Plan(), kind_plans), steps=plan.steps)
             self.view.on_result(Result(plan=plan, facts=facts, step=step, outcome=outcome))
+        return plan
 
     def _may_go(
         self, managed: ManagedCluster, cluster: CephCluster, resource: Found, facts: Facts
@@ -512,11 +515,6 @@ def _plan_step(
     known = _where_to_run(cluster, facts)
     removals = [one.kind.remove(one.child, facts) for one in to_remove if one.kind.remove]
     return beside.merge_into_step([*kind_plans, *removals], known)
-
-
-def _whole_plan(wanted: Objects, to_remove: Sequence[Found], facts: Facts) -> Plan:
-    step = _plan_step(wanted.cluster, beside.plan_each_kind(wanted, facts), to_remove, facts)
-    return replace(beside.plan(wanted, facts, Plan()), steps=(step,) if step else ())
 
 
 def _where_to_run(cluster: CephCluster, facts: Facts) -> Plan:

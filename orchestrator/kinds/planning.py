@@ -23,18 +23,20 @@ from orchestrator.planning import stretch
 Name = TypeVar("Name", bound=str)
 
 
-def plan(wanted: Objects, facts: Facts, cluster: Plan) -> Plan:
+def plan(
+    wanted: Objects, facts: Facts, cluster: Plan, kind_plans: Sequence[ObjectPlan] = ()
+) -> Plan:
     """Return the cluster's plan with an added step for CephBlockPools and other resources.
 
     The step is not added if no host can run `ceph` commands. The cluster's plan already reports
-    that problem.
+    that problem. A caller that has the result of `plan_each_kind` passes it as `kind_plans`.
     """
     if facts.cluster is None and cluster.admin_host is None:
         return cluster  # what exists is unknown, so each resource would get false advice
     if stretch.holds_resources(wanted.cluster.spec, facts):
         return cluster  # the cluster's plan reports that the resources wait
     rule = crush_roots.plan_cephs_rule(crush_roots.of_cluster(wanted), facts.cluster)
-    found = [rule, *plan_each_kind(wanted, facts)]
+    found = [rule, *(kind_plans or plan_each_kind(wanted, facts))]
     work = merge_into_step(found, cluster)
     blocked = (*cluster.blocked, *dict.fromkeys(why for one in found for why in one.blocked))
     return replace(
