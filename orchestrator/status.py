@@ -90,7 +90,6 @@ MESSAGES: Mapping[type[Step], str] = {
 """The status message for each type of step. Rook's wording is used where Rook has a message."""
 
 DELETING = "Deleting the CephCluster"
-PROCESSING = "Processing OSD"
 
 
 def running_step_condition(step: Step, *, deleting: bool = False) -> Condition:
@@ -108,7 +107,7 @@ def _step_message(step: Step) -> str:
     If the step restarts OSDs, the message lists these OSDs.
     """
     hosts = step.hosts if isinstance(step, OsdStep) else ()
-    named = [f'{PROCESSING} {osd} on node "{one.host}"' for one in hosts for osd in one.restarts]
+    named = [f'Processing OSD {osd} on node "{one.host}"' for one in hosts for osd in one.restarts]
     return ", ".join(named) or MESSAGES[type(step)]
 
 
@@ -295,19 +294,15 @@ def mark_no_active_run(previous: Mapping[str, Any], now: datetime) -> dict[str, 
     a message gets the prefix "no run is active".
     """
     message = str(previous.get("message", ""))
-    begun = message in MESSAGES.values() or message.startswith(PROCESSING)
-    if previous.get("phase") != "Progressing" or not begun:
+    up_to_date = condition_times.find_condition(previous, "UpToDate")
+    if previous.get("state") != "Creating" or up_to_date.get("reason") != Cause.CHANGES_PENDING:
         return dict(previous)
     text = f"no run is active; `orchestrator run` continues with this: {message}"
-    conditions = {entry.get("type"): entry for entry in previous.get("conditions") or ()}
-    lacking = str(conditions.get("UpToDate", {}).get("message", message))
+    lacking = str(up_to_date.get("message", message))
     idle = _error_condition(text, Cause.CHANGES_PENDING)
     if lacking != message:  # it tells more, such as a daemon that does not serve
         idle = replace(idle, lacking=lacking)
-    return {
-        **previous,
-        **condition_times.status_fields(idle, previous, now),
-    }
+    return {**previous, **condition_times.status_fields(idle, previous, now)}
 
 
 def build_status(

@@ -26,8 +26,7 @@ def hosts_to_lock(found: Variables, facts: Facts) -> tuple[HostName, ...]:
     The admin host is always included. Usually this is enough, because the lock is also saved in the
     mon store. The mon hosts are added if there is no quorum, or if the run may break the quorum.
     """
-    upgrades_mon = any(one.startswith("mon.") for one in found.extra.get("upgrade_daemons", ()))
-    mons = found.playbook in MAY_LOSE_THE_QUORUM or upgrades_mon or facts.cluster is None
+    mons = found.playbook in MAY_LOSE_THE_QUORUM or found.changes_mons or facts.cluster is None
     admin = HostName(found.extra["ceph_admin_host"])
     holding = map(HostName, found.extra.get("mon_targets", found.targets))
     return tuple(dict.fromkeys((admin, *(holding if mons else ()))))

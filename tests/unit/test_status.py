@@ -256,6 +256,12 @@ def test_the_verdicts_on_devices_are_in_the_status_and_stay_while_there_are_no_n
     assert later["storage"] == first["storage"]
 
 
+def test_a_killed_run_is_known_whatever_its_message_was():
+    dead = {**summary(None, status.running_step_condition(MON)), "message": "other words"}
+
+    assert status.mark_no_active_run(dead, NOW)["message"].endswith("with this: other words")
+
+
 def test_a_killed_run_is_not_called_progress():
     dead = status.build_status(cluster(), None, status.running_step_condition(MON), {}, NOW)
 

@@ -59,12 +59,14 @@ class Variables:
     - `targets`: the hosts that the step works on
     - `hosts`: all hosts of the playbook run, each with its host variables
     - `extra`: Ansible's extra variables
+    - `changes_mons`: the step works on mons, whatever its playbook is
     """
 
     playbook: str
     targets: tuple[HostName, ...]
     hosts: Mapping[HostName, Mapping[str, Any]]
     extra: Mapping[str, Any]
+    changes_mons: bool = False
 
 
 def for_step(step: Step, facts: Facts, fsid: Fsid) -> Variables:
@@ -91,6 +93,7 @@ def for_step(step: Step, facts: Facts, fsid: Fsid) -> Variables:
             **upgrades.variables(step, facts),
             **({"service_hosts": [str(name) for name in served]} if served else {}),
         },
+        changes_mons=isinstance(step, MonStep),
     )
 
 

@@ -238,6 +238,12 @@ def test_the_plan_shows_the_whole_path_with_the_last_times(cluster):
     assert "current: mgr" in documents.dumps(documents.plan_document(plan), "yaml")
 
 
+def test_the_upgrade_of_a_mon_is_locked_on_its_host_too(cluster):
+    seen = after(cluster, "mon.a")
+    run = variables.for_step(planned(seen).first, seen, facts.OURS)
+    assert locking.hosts_to_lock(run, seen) == ("store-a", "store-b")
+
+
 def test_a_run_gets_its_daemons_and_the_time_so_far(cluster):
     found = after(cluster, "mon.a", intents={f"upgrade/times/{NEW}/mon": {"seconds": 7}})
     extra = variables.for_step(planned(found).first, found, facts.OURS).extra
