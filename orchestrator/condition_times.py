@@ -19,6 +19,7 @@ from typing import Any
 from orchestrator.model.applications import losses, redundancy, replication
 from orchestrator.model.facts import Cluster
 from orchestrator.model.formats import wording
+from orchestrator.model.formats.times import timestamp
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.plan import Loss
 
@@ -240,8 +241,3 @@ def add_or_keep_timestamps(
         if all(one.get(name) == value for name, value in entry.items()):
             return dict(one)
     return _with_timestamps(entry, old_conditions, now)
-
-
-def timestamp(now: datetime) -> str:
-    """Format a UTC time as in RFC 3339, with whole seconds."""
-    return now.strftime("%Y-%m-%dT%H:%M:%SZ")

@@ -25,13 +25,13 @@ from orchestrator.controller.logs import log
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.manager import Manager, ManagerInputs
 from orchestrator.controller.metrics import Metrics
-from orchestrator.controller.object_changes import Raw
 from orchestrator.controller.object_passes import ObjectPasses
 from orchestrator.controller.passes import Passes
 from orchestrator.controller.server import Pages
 from orchestrator.controller.signals import Signals
 from orchestrator.controller.tokens import CanceledError, Rights
 from orchestrator.model import operator_settings
+from orchestrator.model.formats.raw import Raw
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.owner import Owner

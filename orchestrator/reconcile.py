@@ -17,12 +17,13 @@ from orchestrator.ansible.arguments import variables
 from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.ansible.results import facts as answers
 from orchestrator.ansible.results.facts import Member
-from orchestrator.condition_times import Condition, timestamp
+from orchestrator.condition_times import Condition
 from orchestrator.kinds import replicated
 from orchestrator.model.daemons import overview
 from orchestrator.model.disks import refusal
 from orchestrator.model.disks.decisions import Decision
 from orchestrator.model.facts import Facts, Lock, Restarts, StoredIdentity
+from orchestrator.model.formats.times import timestamp
 from orchestrator.model.mons import mon_outages
 from orchestrator.model.names import ClusterKey, Fsid, HostName
 from orchestrator.model.objects import Children, Objects

@@ -25,6 +25,8 @@ from orchestrator.model.daemons import key_generations, mgr_report, overview
 from orchestrator.model.disks import device_report, full_osds
 from orchestrator.model.disks.decisions import Decision, State
 from orchestrator.model.facts import Cluster, DaemonType, Facts
+from orchestrator.model.formats.raw import mapping_at
+from orchestrator.model.formats.times import timestamp
 from orchestrator.model.mons import mon_outages
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.plan import (
@@ -377,7 +379,7 @@ def after_health_check(
     known = previous.get("conditions") or ()
     if cluster:
         known = condition_times.with_redundancy(known, cluster, now)
-        previous = overview.after_health_check(previous, cluster, condition_times.timestamp(now))
+        previous = overview.after_health_check(previous, cluster, timestamp(now))
     return {**previous, "ceph": ceph, "conditions": condition_times.with_health(known, ceph, now)}
 
 
@@ -430,7 +432,7 @@ def _search(name: str, raw: Mapping[str, Any]) -> Any:  # noqa: ANN401 - whateve
 
 
 def _health(health: str, previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
-    stamp = condition_times.timestamp(now)
+    stamp = timestamp(now)
     before = previous.get("health")
     entry = {"health": health, "lastChecked": stamp}
     if before and before != health:
@@ -453,20 +455,14 @@ def _failed_check_status(text: str, previous: Mapping[str, Any], now: datetime) 
 
 
 def _health_details(checks: object) -> dict[str, dict[str, str]]:
-    if not isinstance(checks, Mapping):
-        return {}
     return {
         str(code)[:LONGEST_NAME]: {
             "severity": str(check.get("severity", ""))[:LONGEST_NAME],
-            "message": _summary_message(check.get("summary"))[:LONGEST_TEXT],
+            "message": str(mapping_at(check, "summary").get("message", ""))[:LONGEST_TEXT],
         }
-        for code, check in list(checks.items())[:MOST_CHECKS]
+        for code, check in list(mapping_at(checks).items())[:MOST_CHECKS]
         if isinstance(check, Mapping) and not check.get("muted")
     }
-
-
-def _summary_message(summary: object) -> str:
-    return str(summary.get("message", "")) if isinstance(summary, Mapping) else ""
 
 
 def _capacity(
@@ -482,7 +478,7 @@ def _capacity(
     }
     if not values.get("bytesTotal"):
         return dict(previous)
-    return {**values, "lastUpdated": condition_times.timestamp(now)}
+    return {**values, "lastUpdated": timestamp(now)}
 
 
 def _bytes(value: object) -> int | None:
@@ -497,12 +493,7 @@ def _versions(raw: object) -> dict[str, dict[str, int]]:
 
     Ceph 16 also lists types that have no daemons. These types are left out, as in Rook.
     """
-    if not isinstance(raw, Mapping):
-        return {}
-    kinds = ((name, raw.get(name)) for name in VERSION_KEYS)
-    counted = (
-        (name, _count_by_version(found)) for name, found in kinds if isinstance(found, Mapping)
-    )
+    counted = ((name, _count_by_version(mapping_at(raw, name))) for name in VERSION_KEYS)
     return {name: found for name, found in counted if found}
 
 

@@ -9,8 +9,6 @@ from orchestrator.model.formats.wording import join_limited, pluralize
 from orchestrator.planning.adoption import file_options
 from orchestrator.planning.crush.crush_names import DECIDING
 
-SHOWN = 8
-
 
 def as_markdown(
     facts: Facts,
@@ -54,22 +52,20 @@ def _crush(facts: Facts, cluster: Cluster) -> Iterator[str]:
         if above.keys() - {"root"}:
             places.setdefault(" ".join(map("=".join, above.items())), []).append(bucket)
     for place, buckets in places.items():
-        yield f"{join_limited(buckets, SHOWN)}: in {place}; a new host gets there by `ceph_labels`"
+        yield f"{join_limited(buckets)}: in {place}; a new host gets there by `ceph_labels`"
     for name in sorted(DECIDING):
         hosts = [
             one.name for one in facts.hosts.values() if file_options.values_by_section(one, name)
         ]
         if where := [*hosts, *(one.who for one in cluster.config if one.name == name)]:
-            yield f"`{name}` is set for {join_limited(where, SHOWN)}"
+            yield f"`{name}` is set for {join_limited(where)}"
     yield "weights of OSDs, CRUSH rules, erasure code profiles and numbers of placement groups"
 
 
 def _disks(facts: Facts) -> Iterator[str]:
     for host in facts.hosts.values():
         if osds := [f"osd.{one.id}" for one in host.osds_lvm if one.db or one.wal]:
-            yield (
-                f"{join_limited(osds, SHOWN)}: names and sizes of the volumes for database and WAL"
-            )
+            yield (f"{join_limited(osds)}: names and sizes of the volumes for database and WAL")
 
 
 def _options(facts: Facts, cluster: Cluster, main: Document) -> Iterator[str]:

@@ -9,7 +9,6 @@ from orchestrator.model.daemons.daemon_types import DaemonType
 from orchestrator.model.daemons.upgrade import Duration, Part, Upgrade
 from orchestrator.model.formats import wording
 
-SHOWN = 8
 MINUTE, HOUR = 60, 3600
 METHODS = {
     DaemonType.MON: "one at a time, while the others keep the quorum",
@@ -35,7 +34,7 @@ def progress_lines(upgrade: Upgrade) -> Iterator[str]:
 
 def _details(part: Part) -> Iterator[str]:
     if part.waiting:
-        yield f"left: {wording.join_limited(part.waiting, SHOWN)}"
+        yield f"left: {wording.join_limited(part.waiting)}"
     if part.last_time:
         yield _previous_duration_text(part.last_time)
 

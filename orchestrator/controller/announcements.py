@@ -4,8 +4,8 @@ import textwrap
 from collections.abc import Iterable
 from typing import Protocol
 
-from orchestrator.controller.object_changes import Raw
 from orchestrator.model.derived import grouped
+from orchestrator.model.formats.raw import Raw
 from orchestrator.model.plan import Plan, Reason
 from orchestrator.stores.kubernetes.events import LONGEST_MESSAGE, NORMAL, WARNING
 

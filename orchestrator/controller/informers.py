@@ -24,7 +24,8 @@ from kubernetes.dynamic.exceptions import DynamicApiError
 from kubernetes.informer import ADDED, DELETED, ERROR, MODIFIED, SharedInformer
 
 from orchestrator.controller.logs import log
-from orchestrator.controller.object_changes import News, Raw, SeenObjects, View, identity_text
+from orchestrator.controller.object_changes import News, SeenObjects, View, identity_text
+from orchestrator.model.formats.raw import Raw
 from orchestrator.stores.kubernetes import answers, pages
 from orchestrator.stores.kubernetes.connection import (
     CONNECT_SECONDS,

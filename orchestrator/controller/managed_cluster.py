@@ -6,8 +6,9 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from orchestrator.controller.guard import Beside
-from orchestrator.controller.object_changes import Raw, cluster_view, must_cancel_pass
+from orchestrator.controller.object_changes import cluster_view, must_cancel_pass
 from orchestrator.controller.tokens import Rights
+from orchestrator.model.formats.raw import Raw
 from orchestrator.model.names import ClusterKey
 from orchestrator.reconcile import World
 from orchestrator.stores.kubernetes.clusters import OneCluster

@@ -16,13 +16,14 @@ from orchestrator.controller.logs import log
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.metrics import Metrics
 from orchestrator.controller.monitor import Monitor
-from orchestrator.controller.object_changes import News, Raw
+from orchestrator.controller.object_changes import News
 from orchestrator.controller.object_lane import ObjectLane, ObjectPass
 from orchestrator.controller.queue import WorkQueue
 from orchestrator.controller.tokens import Token
 from orchestrator.controller.verdict import Verdict
 from orchestrator.controller.worker import Pass, Turns, Worker
 from orchestrator.kinds.table import CHILDREN
+from orchestrator.model.formats.raw import Raw
 from orchestrator.model.manifest import SpecError, parse_object
 from orchestrator.model.manifest import kind as kinds
 from orchestrator.model.names import ClusterKey

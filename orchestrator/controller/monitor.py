@@ -6,9 +6,9 @@ triggers a reconcile pass. That pass then decides what to do.
 
 import threading
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from dataclasses import dataclass, field
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import structlog
 
@@ -22,7 +22,6 @@ from orchestrator.model.facts import Cluster
 from orchestrator.model.names import ClusterKey
 from orchestrator.stores import StoreError
 
-Raw = Mapping[str, Any]
 SLACK = 0.25
 """How early a health check may run, as a fraction of its interval.
 

@@ -13,8 +13,8 @@ This module does no I/O.
 from collections.abc import Callable, Collection, Hashable, Mapping
 from dataclasses import dataclass, field
 from enum import StrEnum
-from typing import Any
 
+from orchestrator.model.formats.raw import Raw, mapping_at, text_at
 from orchestrator.model.names import ClusterKey
 
 SKIP_LABEL = "ceph.rook.io/do-not-reconcile"
@@ -25,7 +25,6 @@ CLUSTER_LABEL = "rook_cluster"
 MON_ADDRESS = "network.rook.io/mon-ip"
 """The node annotation that sets the IP address for the mons on that node."""
 
-Raw = Mapping[str, Any]
 View = Callable[[Raw], Hashable]
 
 
@@ -65,8 +64,8 @@ class SeenObjects:
 
 def identity(raw: Raw) -> tuple[str, str, str]:
     """Return an object's namespace, name and uid. The uid changes if the object is re-created."""
-    meta = _mapping(raw, "metadata")
-    return _text(meta, "namespace"), _text(meta, "name"), _text(meta, "uid")
+    meta = mapping_at(raw, "metadata")
+    return text_at(meta, "namespace"), text_at(meta, "name"), text_at(meta, "uid")
 
 
 def identity_text(raw: Raw) -> str:
@@ -93,15 +92,15 @@ def cluster_view(raw: Raw) -> ClusterView:
 
     Missing fields and fields of a wrong type count as empty.
     """
-    meta = _mapping(raw, "metadata")
-    labels = _mapping(meta, "labels")
+    meta = mapping_at(raw, "metadata")
+    labels = mapping_at(meta, "labels")
     generation = meta.get("generation")
     return ClusterView(
         generation=generation if isinstance(generation, int) else 0,
         deleting=bool(meta.get("deletionTimestamp")),
         skipped=SKIP_LABEL in labels or labels.get(OLDER_SKIP_LABEL) == "true",
         labels=_sorted_pairs(labels),
-        annotations=_sorted_pairs(_mapping(meta, "annotations")),
+        annotations=_sorted_pairs(mapping_at(meta, "annotations")),
     )
 
 
@@ -116,20 +115,22 @@ def must_cancel_pass(before: ClusterView, after: ClusterView) -> bool:
 
 def node_view(raw: Raw) -> Hashable:
     """Return the fields of a Node that affect daemon placement. Heartbeats are left out."""
-    meta, spec, status = (_mapping(raw, name) for name in ("metadata", "spec", "status"))
+    meta, spec, status = (mapping_at(raw, name) for name in ("metadata", "spec", "status"))
     ready = [
-        (_text(one, "type"), _text(one, "status"))
+        (text_at(one, "type"), text_at(one, "status"))
         for one in _items(status, "conditions")
         if one.get("type") == "Ready"
     ]
     taints = [
-        tuple(_text(one, name) for name in ("key", "value", "effect"))
+        tuple(text_at(one, name) for name in ("key", "value", "effect"))
         for one in _items(spec, "taints")
     ]
-    addresses = [(_text(one, "type"), _text(one, "address")) for one in _items(status, "addresses")]
+    addresses = [
+        (text_at(one, "type"), text_at(one, "address")) for one in _items(status, "addresses")
+    ]
     return (
-        _sorted_pairs(_mapping(meta, "labels")),
-        _text(_mapping(meta, "annotations"), MON_ADDRESS),
+        _sorted_pairs(mapping_at(meta, "labels")),
+        text_at(meta, "annotations", MON_ADDRESS),
         bool(spec.get("unschedulable")),
         tuple(sorted(taints)),
         tuple(ready),
@@ -144,41 +145,31 @@ def owned_view(raw: Raw) -> Hashable:
     spec changes this number. Secrets, ConfigMaps and Services do not have it, so we use their
     `resourceVersion`.
     """
-    meta = _mapping(raw, "metadata")
+    meta = mapping_at(raw, "metadata")
     generation = meta.get("generation")
-    version = generation if isinstance(generation, int) else _text(meta, "resourceVersion")
-    return (version, bool(meta.get("deletionTimestamp")), _sorted_pairs(_mapping(meta, "labels")))
+    version = generation if isinstance(generation, int) else text_at(meta, "resourceVersion")
+    return (version, bool(meta.get("deletionTimestamp")), _sorted_pairs(mapping_at(meta, "labels")))
 
 
 def owner_of(raw: Raw) -> ClusterKey | None:
     """Return the CephCluster that owns an object, or None."""
-    meta = _mapping(raw, "metadata")
+    meta = mapping_at(raw, "metadata")
     for one in _items(meta, "ownerReferences"):
         if one.get("kind") == "CephCluster":
-            return ClusterKey(_text(meta, "namespace"), _text(one, "name"))
+            return ClusterKey(text_at(meta, "namespace"), text_at(one, "name"))
     return None
 
 
 def is_owned_by(raw: Raw, kinds: Collection[str]) -> bool:
     """Return whether the object has an owner of one of the given kinds, such as CephFilesystem."""
-    owners = _items(_mapping(raw, "metadata"), "ownerReferences")
+    owners = _items(mapping_at(raw, "metadata"), "ownerReferences")
     return any(one.get("kind") in kinds for one in owners)
-
-
-def _mapping(raw: Raw, name: str) -> Raw:
-    found = raw.get(name)
-    return found if isinstance(found, Mapping) else {}
 
 
 def _items(raw: Raw, name: str) -> list[Raw]:
     """Return the objects in a list field. A `null` field counts as an empty list."""
     found = raw.get(name)
     return [one for one in found if isinstance(one, Mapping)] if isinstance(found, list) else []
-
-
-def _text(raw: Raw, name: str) -> str:
-    found = raw.get(name)
-    return found if isinstance(found, str) else ""
 
 
 def _sorted_pairs(raw: Raw) -> tuple[tuple[str, str], ...]:

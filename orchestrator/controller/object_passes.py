@@ -10,7 +10,6 @@ from typing import Any
 
 from orchestrator import planning
 from orchestrator.ansible.arguments import variables
-from orchestrator.condition_times import timestamp
 from orchestrator.console.progress import ProgressView
 from orchestrator.controller.announcements import Tell, announce
 from orchestrator.controller.logs import log
@@ -25,6 +24,7 @@ from orchestrator.model.applications.replication import Replication
 from orchestrator.model.daemons import key_generations, overview
 from orchestrator.model.derived import grouped
 from orchestrator.model.facts import Facts
+from orchestrator.model.formats.times import timestamp
 from orchestrator.model.manifest import SpecError, parse_object
 from orchestrator.model.names import Fsid, ObjectKey
 from orchestrator.model.objects import Objects

@@ -7,12 +7,10 @@ So our operator does the check itself. It saves the first valid value of each fi
 In this module, `raw` is an object as it comes from the API server.
 """
 
-from collections.abc import Iterator, Mapping
-from typing import Any
+from collections.abc import Iterator
 
+from orchestrator.model.formats.raw import Raw
 from orchestrator.model.manifest.kind import Kind
-
-Raw = Mapping[str, Any]
 
 
 def values_to_store(kind: Kind, raw: Raw, *, valid: bool) -> dict[str, str]:

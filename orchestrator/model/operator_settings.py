@@ -8,6 +8,8 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
+from orchestrator.model.formats.raw import Raw
+
 LOOPS = "ROOK_CEPH_ALLOW_LOOP_DEVICES"
 SECONDS = "ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS"
 HOST_NETWORK = "ROOK_ENFORCE_HOST_NETWORK"
@@ -28,8 +30,6 @@ OWN_NETWORKS = (
     ("monitoring", "exporter", "hostNetwork"),
 )
 """The spec fields, other than `network.provider`, that put pods on the host network."""
-
-Raw = Mapping[str, Any]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -8,13 +8,13 @@ This module does no I/O.
 
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any
 
 from orchestrator import planning
 from orchestrator.ansible.kubernetes import disk_selection, jobs, nodes
 from orchestrator.ansible.kubernetes.discovery import Discovered
 from orchestrator.ansible.results import facts as answers
 from orchestrator.model.facts import DaemonType, Host
+from orchestrator.model.formats.raw import Raw
 from orchestrator.model.manifest import parse_object
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Outcome
@@ -22,8 +22,6 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.kube import Toleration
 from orchestrator.model.spec.lifecycle import DESTROY
 from orchestrator.planning.placement import tolerations
-
-Raw = Mapping[str, Any]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

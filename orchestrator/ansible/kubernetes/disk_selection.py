@@ -6,9 +6,9 @@ weight are left out, because changing them needs no access to the disk.
 This module does no I/O.
 """
 
-from collections.abc import Mapping
 from typing import Any
 
+from orchestrator.model.formats.raw import Raw
 from orchestrator.model.names import HostName
 
 SELECTION = ("useAllDevices", "deviceFilter", "devicePathFilter")
@@ -19,8 +19,6 @@ This list leaves out `devices` and `config`, because separate code handles these
 
 OF_CEPH = frozenset({"crushRoot", "deviceClass", "initialWeight", "primaryAffinity"})
 """The keys of the storage `config` that only change settings in Ceph, not the disk itself."""
-
-Raw = Mapping[str, Any]
 
 
 def fields_for_node(spec: Raw, node: HostName) -> dict[str, Any]:

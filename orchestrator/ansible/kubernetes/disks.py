@@ -13,6 +13,7 @@ from orchestrator.ansible.kubernetes.disk_notes import Basis, Note
 from orchestrator.ansible.kubernetes.jobs import Purpose
 from orchestrator.model import ownership
 from orchestrator.model.formats import kube_names
+from orchestrator.model.formats.raw import Raw
 from orchestrator.model.names import HostName
 from orchestrator.model.operator_settings import OperatorSettings
 from orchestrator.stores import StoreError
@@ -30,8 +31,6 @@ REUSE_SECONDS = 10.0
 """How long a pod may take to start its main container, after it has searched for mon data."""
 
 PAUSE_SECONDS = 0.3
-
-Raw = Mapping[str, Any]
 
 
 def disk_fields(report: Raw) -> dict[str, Any]:

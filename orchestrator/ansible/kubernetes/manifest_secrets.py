@@ -7,12 +7,12 @@ only hashes of the values.
 import base64
 import binascii
 import hashlib
-from collections.abc import Callable, Iterable, Mapping
-from typing import Any
+from collections.abc import Callable, Iterable
+
+from orchestrator.model.formats.raw import Raw
 
 DASHBOARD = "rook-ceph-dashboard-password"
 
-Raw = Mapping[str, Any]
 Values = dict[str, dict[str, str]]
 
 

@@ -11,9 +11,9 @@ import base64
 import binascii
 import hashlib
 import re
-from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Any
+
+from orchestrator.model.formats.raw import Raw
 
 STEP = "look-for-mons"
 PLACE = "/rook-data"
@@ -44,8 +44,6 @@ done
 echo done
 """
 _LINE = re.compile(r"([a-z]+) (-|[0-9a-f-]{36}) ([0-9a-f]{64})\b.*")
-
-Raw = Mapping[str, Any]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -5,18 +5,17 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any
 
 from orchestrator.ansible.kubernetes import disk_notes, jobs, mon_folders, reports
 from orchestrator.ansible.kubernetes.api import Api
 from orchestrator.ansible.kubernetes.disks import Disks
 from orchestrator.ansible.kubernetes.nodes import Node
 from orchestrator.model import consent
+from orchestrator.model.formats.raw import Raw
 from orchestrator.model.mons import mon_objects
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Outcome
 
-Raw = Mapping[str, Any]
 MonData = Mapping[HostName, tuple[mon_folders.Folder, ...]]
 
 

@@ -16,15 +16,14 @@ from typing import Any
 
 from orchestrator.ansible.results.facts import Member
 from orchestrator.model.facts import Taint
+from orchestrator.model.formats import quantities
+from orchestrator.model.formats.raw import Raw
 from orchestrator.model.names import HostName
 from orchestrator.model.operator_settings import OperatorSettings
 from orchestrator.model.outcome import Failure
 
 USUAL = OperatorSettings()
 NODE_CLASS = "osd.rook.io/device-class"
-_UNITS = {"Ki": 1024, "Mi": 1024**2, "Gi": 1024**3}
-
-Raw = Mapping[str, Any]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -63,7 +62,7 @@ def _node(raw: Raw, settings: OperatorSettings) -> Node:
         ),
         object_name=str(metadata["name"]),
         trouble=_not_ready_reason(status),
-        memory_bytes=_quantity_to_bytes(str((status.get("capacity") or {}).get("memory") or "0")),
+        memory_bytes=quantities.whole(str((status.get("capacity") or {}).get("memory") or "0")),
         boot=f"{metadata.get('uid', '')} {info.get('bootID', '')}",
     )
 
@@ -91,13 +90,6 @@ def _not_ready_reason(status: Raw) -> str:
         return ""
     why = ready[0].get("message") or ready[0].get("reason") or "no reason was given"
     return f"the node is not ready: {why}"
-
-
-def _quantity_to_bytes(quantity: str) -> int:
-    number, unit = quantity[:-2], quantity[-2:]
-    if unit in _UNITS and number.isdigit():
-        return int(number) * _UNITS[unit]
-    return int(quantity) if quantity.isdigit() else 0
 
 
 def not_ready_failures(nodes: Iterable[Node]) -> tuple[Failure, ...]:

@@ -10,6 +10,7 @@ from typing import Any
 from orchestrator.ansible.kubernetes import nodes
 from orchestrator.ansible.kubernetes.disk_notes import NO_NOTE, Note
 from orchestrator.ansible.kubernetes.disks import disk_fields
+from orchestrator.model.formats.raw import Raw
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Failure, Outcome
 
@@ -21,8 +22,6 @@ An Outcome gets this name even if the facts were gathered without Ansible.
 
 REACHING = "Reach the disks of the node"
 """The task name that is shown for a failure that happened before the first task."""
-
-Raw = Mapping[str, Any]
 
 
 def ready_nodes(found: Sequence[nodes.Node]) -> list[nodes.Node]:

@@ -42,6 +42,7 @@ from orchestrator.ansible.run import (
     silent_callbacks,
 )
 from orchestrator.model.facts import NO_RESTARTS, Restarts
+from orchestrator.model.formats.raw import Raw
 from orchestrator.model.mons import mon_objects
 from orchestrator.model.names import HostName
 from orchestrator.model.operator_settings import OperatorSettings
@@ -50,8 +51,6 @@ from orchestrator.model.thorough import is_thorough
 from orchestrator.planning.services import read_affinity
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes.connection import Connection
-
-Raw = Mapping[str, Any]
 
 LASTING_SECONDS = 20.0
 """The time after which a disk scan counts as slow.

@@ -5,12 +5,12 @@ An unsupported image is never deployed, because Ceph can't go back to an older v
 
 import re
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Any
 
 from orchestrator.ansible.kubernetes.api import Api, Object
 from orchestrator.model import ownership
+from orchestrator.model.formats.raw import Raw
 from orchestrator.planning.upgrades.known_versions import NEWEST, OLDEST_IN_PODS
 
 NAME = "rook-ceph-detect-version"
@@ -25,8 +25,6 @@ _ASK = (
     "exec >/dev/termination-log 2>&1; ceph --version; "
     f"for one in {' '.join(PROGRAMS)}; do command -v $one >/dev/null && echo program $one; done; :"
 )
-
-Raw = Mapping[str, Any]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -12,7 +12,8 @@ from dataclasses import dataclass, field
 
 from orchestrator.kinds.buckets import names
 from orchestrator.kinds.object_stores import contents
-from orchestrator.model.manifest.surroundings import Raw, Surroundings, text_at, texts_at, value_at
+from orchestrator.model.formats.raw import Raw, text_at, texts_at, value_at
+from orchestrator.model.manifest.surroundings import Surroundings
 from orchestrator.model.operator_settings import OperatorSettings
 from orchestrator.model.platform import Platform
 

@@ -11,9 +11,10 @@ from orchestrator.kinds.notifications import (
 )
 from orchestrator.kinds.notifications.spec import NotificationSpec, NotificationStatus
 from orchestrator.kinds.notifications.topic_spec import TopicSpec, TopicStatus
+from orchestrator.model.formats.raw import Raw, text_at, value_at
 from orchestrator.model.manifest.kind import AGE, PHASE, RECONCILE_PHASES, Kind
 from orchestrator.model.manifest.support import FieldEffects
-from orchestrator.model.manifest.surroundings import Raw, Surroundings, text_at, value_at
+from orchestrator.model.manifest.surroundings import Surroundings
 
 _USUAL_CLUSTER = "rook-ceph"
 _OF_ENDPOINTS = {

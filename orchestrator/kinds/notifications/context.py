@@ -4,7 +4,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from orchestrator.kinds.notifications import logins, topic_names
-from orchestrator.model.manifest.surroundings import Raw, Surroundings, text_at, texts_at
+from orchestrator.model.formats.raw import Raw, text_at, texts_at
+from orchestrator.model.manifest.surroundings import Surroundings
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -11,7 +11,8 @@ from orchestrator.kinds.notifications.topic_spec import TopicSpec
 from orchestrator.kinds.object_stores import contents
 from orchestrator.kinds.object_stores.spec import SecretValue
 from orchestrator.model.facts import Facts
-from orchestrator.model.manifest.surroundings import Raw, Surroundings, text_at
+from orchestrator.model.formats.raw import Raw, text_at
+from orchestrator.model.manifest.surroundings import Surroundings
 from orchestrator.model.objects import Child
 
 _PARTS = ("user", "password")

@@ -7,6 +7,7 @@ from orchestrator.kinds.object_stores import options
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model.daemons import key_generations
 from orchestrator.model.facts import Facts
+from orchestrator.model.mons.endpoints import bracket_ipv6
 from orchestrator.model.objects import Child
 
 
@@ -34,7 +35,7 @@ def endpoints(child: Child[ObjectStoreSpec]) -> tuple[list[str], list[str]]:
     """
     gateway = child.spec.gateway
     others = [one.hostname or one.ip for one in gateway.external_rgw_endpoints]
-    names = [_bracket_ipv6(one) for one in others] or [options.service_dns_name(child.key)]
+    names = [bracket_ipv6(one) for one in others] or [options.service_dns_name(child.key)]
     plain = [f"http://{name}:{gateway.port}" for name in names if gateway.port]
     secure = [f"https://{name}:{gateway.secure_port}" for name in names if gateway.secure_port]
     told = child.spec.hosting and child.spec.hosting.advertise_endpoint
@@ -43,10 +44,6 @@ def endpoints(child: Child[ObjectStoreSpec]) -> tuple[list[str], list[str]]:
     if told:
         return [f"http://{told.dns_name}:{told.port}", *plain], secure
     return plain, secure
-
-
-def _bracket_ipv6(address: str) -> str:
-    return f"[{address}]" if ":" in address else address
 
 
 def is_external(spec: ObjectStoreSpec) -> bool:

@@ -16,10 +16,10 @@ from orchestrator.model import deltas
 from orchestrator.model.applications import losses
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.formats import quantities
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 from orchestrator.model.subjects import Noun, Subject
-from orchestrator.planning.options import quantities
 from orchestrator.planning.options.records import config_hash
 
 KIND = "CephObjectStoreUser"

@@ -7,21 +7,21 @@ from typing import Annotated, Literal
 
 from pydantic import AfterValidator, Field, WithJsonSchema
 
-from orchestrator.model.spec.base import Int32, Int64, Section, StringMap, matching, refuse
+from orchestrator.model.spec.base import (
+    Int32,
+    Int64,
+    Section,
+    StringMap,
+    matching,
+    refuse,
+    zero_means,
+)
 from orchestrator.model.spec.health import DaemonCheck
 
 HOST = "host"
 STRIPE_UNITS = ("4Ki", "16Ki", "64Ki", "256Ki", "1Mi")
 COMPRESSION = ("none", "passive", "aggressive", "force")
 _INTERVAL = re.compile("0*[1-9][0-9]*[dhm]?")
-
-
-def _empty_means(default: str) -> AfterValidator:
-    """Return a validator that replaces an empty string with `default`.
-
-    Rook does the same, because Go cannot distinguish an empty string from a missing field.
-    """
-    return AfterValidator(lambda value: value or default)
 
 
 def _check_stripe_unit(value: str) -> str:
@@ -92,7 +92,7 @@ class Replicated(Section):
     hybrid_storage: HybridStorage | None = None
     replicas_per_failure_domain: Annotated[int, Field(ge=1)] | None = None
     require_safe_replica_size: bool = False
-    sub_failure_domain: Annotated[str, _empty_means(HOST)] = HOST
+    sub_failure_domain: Annotated[str, zero_means(HOST)] = HOST
     target_size_ratio: Annotated[float, Field(ge=0)] = 0.0
 
 
@@ -170,7 +170,7 @@ class PoolSpec(Section):
     enable_crush_updates: bool = False
     enable_rbd_stats: bool = Field(default=False, alias="enableRBDStats")
     erasure_coded: ErasureCoded = ErasureCoded(coding_chunks=0, data_chunks=0)
-    failure_domain: Annotated[str, _empty_means(HOST)] = HOST
+    failure_domain: Annotated[str, zero_means(HOST)] = HOST
     mirroring: Mirroring = Mirroring()
     parameters: StringMap = Field(default_factory=dict)
     quotas: Quotas = Quotas()

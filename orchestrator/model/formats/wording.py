@@ -5,10 +5,10 @@ from collections.abc import Sequence
 UNITS = ("B", "KiB", "MiB", "GiB", "TiB", "PiB")
 
 
-def join_limited(names: Sequence[str], limit: int) -> str:
+def join_limited(names: Sequence[str], limit: int = 8, separator: str = ", ") -> str:
     """Join names up to a maximum number, and count the rest: `a, b and 3 more`."""
     more = f" and {len(names) - limit} more" if len(names) > limit else ""
-    return ", ".join(names[:limit]) + more
+    return separator.join(names[:limit]) + more
 
 
 def pluralize(number: int, noun: str, plural: str = "") -> str:

@@ -10,13 +10,14 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from orchestrator.model import names
+from orchestrator.model.formats.raw import Raw, mapping_at, text_at
 from orchestrator.model.manifest import frame, metadata, support, validation
 from orchestrator.model.manifest.checks import limits, rule
 from orchestrator.model.manifest.documents import Document
 from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.manifest.mistakes.place import Place
 from orchestrator.model.manifest.mistakes.problems import Finding, Problem
-from orchestrator.model.manifest.surroundings import Raw, Surroundings, text_at
+from orchestrator.model.manifest.surroundings import Surroundings
 from orchestrator.model.manifest.text import nodes, texts
 from orchestrator.model.objects import Child, Children
 from orchestrator.model.platform import Platform
@@ -90,11 +91,9 @@ def from_api_object(
     The resource has no line numbers, so messages contain its name instead.
     """
     cleaned = nodes.without_nulls(raw)
-    meta = cleaned.get("metadata")
-    named = meta if isinstance(meta, Mapping) else {}
+    named = mapping_at(cleaned, "metadata")
     source = f"{kind.name} {named.get('namespace')}/{named.get('name')}"
-    status = cleaned.get("status")
-    cephx = status.get("cephx", {}) if isinstance(status, Mapping) else {}
+    cephx = mapping_at(cleaned, "status").get("cephx", {})
     context = _context(kind, cleaned, around or Surroundings())
     return Object(
         kind=kind, raw=cleaned, place=Place(source=source), cephx_status=cephx, context=context
@@ -214,7 +213,7 @@ def _parse_resource(
     strange = (*frame.find_unknown_fields(raw, kind.name, kind.spec), *spec.unknown)
     warnings = (
         *(replace(one, message=f"{one.message}: ignored") for one in strange),
-        *_prefix_with_spec(rule.apply(kind.warnings, spec.model, _invalid_paths(spec))),
+        *rule.apply(kind.warnings, spec.model, spec.refused),
     )
     return child, tuple(errors), warnings
 
@@ -240,19 +239,10 @@ def _cross_field_errors(
 
     If the resource's spec is valid, also check that it is compatible with the CephCluster.
     """
-    found = rule.apply(kind.refusals, spec.model, _invalid_paths(spec))
-    yield from _prefix_with_spec(found)
+    found = rule.apply(kind.refusals, spec.model, spec.refused)
+    yield from found
     if not found and not spec.refused:
-        yield from _prefix_with_spec(kind.fits(spec.model, cluster.spec))
-
-
-def _invalid_paths(spec: validation.Checked[Section]) -> tuple[tuple[str | int, ...], ...]:
-    return tuple(finding.path[1:] for finding in spec.refused)
-
-
-def _prefix_with_spec(findings: Iterable[Finding]) -> Iterator[Finding]:
-    for finding in findings:
-        yield replace(finding, path=("spec", *finding.path))
+        yield from rule.in_spec(kind.fits(spec.model, cluster.spec))
 
 
 def _duplicate_name_error(key: names.ObjectKey, first: str) -> Finding:

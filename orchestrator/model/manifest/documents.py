@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
 from orchestrator.model import names
+from orchestrator.model.formats.raw import mapping_at, text_at
 from orchestrator.model.manifest import metadata
 from orchestrator.model.manifest.mistakes.place import Place, for_yaml_document
 from orchestrator.model.manifest.mistakes.problems import ABSENT, Finding, Path, Problem
@@ -33,7 +34,7 @@ class Document:
 
     @property
     def api_version(self) -> str:
-        return _string_or_empty(self.raw.get("apiVersion"))
+        return text_at(self.raw, "apiVersion")
 
     @property
     def group(self) -> str:
@@ -41,7 +42,7 @@ class Document:
 
     @property
     def kind(self) -> str:
-        return _string_or_empty(self.raw.get("kind"))
+        return text_at(self.raw, "kind")
 
     @property
     def is_cluster(self) -> bool:
@@ -49,16 +50,14 @@ class Document:
 
     @property
     def key(self) -> names.ClusterKey:
-        found = self.raw.get("metadata")
-        values = found if isinstance(found, Mapping) else {}
-        namespace = _string_or_empty(values.get("namespace")) or metadata.DEFAULT_NAMESPACE
-        return names.ClusterKey(namespace, _string_or_empty(values.get("name")))
+        values = mapping_at(self.raw, "metadata")
+        namespace = text_at(values, "namespace") or metadata.DEFAULT_NAMESPACE
+        return names.ClusterKey(namespace, text_at(values, "name"))
 
     @property
     def with_namespace(self) -> Mapping[str, object]:
         """The object with `metadata.namespace` filled in, as an API server would store it."""
-        found = self.raw.get("metadata")
-        values = found if isinstance(found, Mapping) else {}
+        values = mapping_at(self.raw, "metadata")
         return {**self.raw, "metadata": {**values, "namespace": self.key.namespace}}
 
     def answers_to(self, name: str) -> bool:
@@ -71,7 +70,7 @@ class Document:
 
     def field_problem(self, name: str, message: str, remedy: str) -> Problem:
         """Return a problem of a text at the top level, such as `kind`."""
-        value = _string_or_empty(self.raw.get(name)) or ABSENT
+        value = text_at(self.raw.get(name)) or ABSENT
         return self.place.problems([Finding((name,), message, remedy, value)])[0]
 
 
@@ -140,7 +139,3 @@ def _not_an_object_error(node: nodes.Node, raw: object, source: str) -> Problem:
     message, remedy = trace or _NO_OBJECT
     line, column = node.line, node.column
     return Problem(source=source, line=line, column=column, message=message, remedy=remedy)
-
-
-def _string_or_empty(value: object) -> str:
-    return value if isinstance(value, str) else ""

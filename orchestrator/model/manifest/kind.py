@@ -8,10 +8,11 @@ from orchestrator.model.applications.access import Granting
 from orchestrator.model.applications.client_profiles import ClientProfile
 from orchestrator.model.applications.replication import Replication
 from orchestrator.model.facts import Facts
+from orchestrator.model.formats.raw import Raw
 from orchestrator.model.manifest.checks.rule import Rule
 from orchestrator.model.manifest.mistakes.problems import Finding
 from orchestrator.model.manifest.support import FieldEffects
-from orchestrator.model.manifest.surroundings import Raw, Surroundings
+from orchestrator.model.manifest.surroundings import Surroundings
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import ObjectPlan
 from orchestrator.model.spec import CephClusterSpec

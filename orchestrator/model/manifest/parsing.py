@@ -198,9 +198,7 @@ def _spec_errors(
 ) -> Iterable[Finding]:
     yield from spec.refused
     yield from (finding for finding in unknown_fields if misplaced.seems_to_limit_osds(finding))
-    yield from _prefix_with_spec(
-        rule.apply(rules.REFUSALS[platform], spec.model, _invalid_paths(spec))
-    )
+    yield from rule.apply(rules.REFUSALS[platform], spec.model, spec.refused)
 
 
 def _warnings(
@@ -214,16 +212,7 @@ def _warnings(
     for finding in unknown_fields:
         if not misplaced.seems_to_limit_osds(finding):
             yield replace(finding, message=f"{finding.message}: ignored", ignored=True)
-    yield from _prefix_with_spec(rule.apply(rules.WARNINGS, spec.model, ()))
-
-
-def _invalid_paths(spec: validation.Checked[CephClusterSpec]) -> tuple[Path, ...]:
-    return tuple(finding.path[1:] for finding in spec.refused)
-
-
-def _prefix_with_spec(findings: Iterable[Finding]) -> Iterable[Finding]:
-    for finding in findings:
-        yield replace(finding, path=("spec", *finding.path))
+    yield from rule.apply(rules.WARNINGS, spec.model, ())
 
 
 def _cluster(meta: metadata.Metadata, spec: CephClusterSpec) -> CephCluster:

@@ -16,6 +16,7 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from orchestrator.model.facts import Cluster, Outage
+from orchestrator.model.formats.times import parse_time, timestamp
 
 MOMENT = timedelta(seconds=60)
 """The longest time between two quorum checks in which we assume that an outage went on.
@@ -50,9 +51,9 @@ def build_mon_status(outages: Mapping[str, Outage], now: datetime) -> dict[str, 
     if not outages:
         return {}
     entries = [
-        {"name": name, "since": _format_time(one.since)} for name, one in sorted(outages.items())
+        {"name": name, "since": timestamp(one.since)} for name, one in sorted(outages.items())
     ]
-    return {"outOfQuorum": entries, "lastChecked": _format_time(now)}
+    return {"outOfQuorum": entries, "lastChecked": timestamp(now)}
 
 
 def _outage(since: datetime, now: datetime) -> Outage:
@@ -76,7 +77,7 @@ def _quorum_start_time(cluster: Cluster, now: datetime) -> datetime:
 def _is_same_outage(
     quorum_start: datetime, stored_status: Mapping[str, Any], now: datetime
 ) -> bool:
-    looked = _parse_time(stored_status.get("lastChecked"))
+    looked = parse_time(stored_status.get("lastChecked"))
     return looked is not None and (quorum_start <= looked or now - looked <= MOMENT)
 
 
@@ -87,20 +88,8 @@ def _stored_outage_starts(stored_status: Mapping[str, Any]) -> dict[str, datetim
     """
     entries = stored_status.get("outOfQuorum")
     found = {
-        str(one.get("name")): _parse_time(one.get("since"))
+        str(one.get("name")): parse_time(one.get("since"))
         for one in (entries if isinstance(entries, list) else ())
         if isinstance(one, Mapping)
     }
     return {name: since for name, since in found.items() if since is not None}
-
-
-def _format_time(time: datetime) -> str:
-    return time.strftime("%Y-%m-%dT%H:%M:%SZ")
-
-
-def _parse_time(text: object) -> datetime | None:
-    try:
-        found = datetime.fromisoformat(str(text))
-    except ValueError:
-        return None
-    return found if found.tzinfo else None

@@ -73,10 +73,10 @@ def check_unquoted_values(check: Callable[[str], object]) -> Callable[[object], 
     return judged
 
 
-def zero_means(default: int) -> AfterValidator:
-    """Return a validator that replaces 0 with the given default.
+def zero_means(default: int | str) -> AfterValidator:
+    """Return a validator that replaces 0 or "" with the given default.
 
-    Rook does the same, because Go cannot distinguish 0 from a missing value.
+    Rook does the same, because Go cannot distinguish them from a missing value.
     """
     return AfterValidator(lambda value: value or default)
 

@@ -6,8 +6,6 @@ from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.plan import Reason
 
-SHOWN = 8
-
 
 def missing_daemons(facts: Facts, cluster: Cluster) -> Iterator[Reason]:
     """Report daemons that Ceph lists, but that were not found on any host.
@@ -24,7 +22,7 @@ def missing_daemons(facts: Facts, cluster: Cluster) -> Iterator[Reason]:
     )
     if missing := [name for name in known if name not in seen]:
         text = (
-            f"{join_limited(missing, SHOWN)}: part of the cluster, "
+            f"{join_limited(missing)}: part of the cluster, "
             "but on no host that answers; add the "
             "hosts to the inventory, or remove the daemons from Ceph"
         )

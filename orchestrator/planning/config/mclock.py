@@ -8,6 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from orchestrator.model.disks import mclock
 from orchestrator.model.facts import Cluster
+from orchestrator.model.formats.raw import mapping_at
 from orchestrator.model.plan import ConfigSetting, Reason
 from orchestrator.planning.upgrades.releases import parse_version
 
@@ -55,6 +56,6 @@ def notices(settings: Sequence[ConfigSetting]) -> Iterator[Reason]:
 
 
 def _all_osds_have_mclock(cluster: Cluster | None) -> bool:
-    running = cluster.versions.get("osd") if cluster else None
-    found = [parse_version(str(one)) for one in running] if isinstance(running, Mapping) else []
+    running = mapping_at(cluster.versions, "osd") if cluster else {}
+    found = [parse_version(str(one)) for one in running]
     return bool(found) and all(one is not None and one[0] >= SINCE for one in found)

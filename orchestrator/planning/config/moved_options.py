@@ -20,7 +20,6 @@ from orchestrator.planning.context import Context
 from orchestrator.planning.options import option_values
 from orchestrator.planning.options.option_names import option_key
 
-SHOWN = 8
 ORIGINS = {
     "file": "a line that ceph.conf had at the start",
     "cmdline": "the command line",
@@ -71,7 +70,7 @@ def unapplied(context: Context, *sources: str) -> Iterator[Reason]:
                 found.setdefault((one.name, one.running, one.wanted), []).append(one.daemon)
     for (name, running, wanted), daemons in found.items():
         text = (
-            f"{join_limited(daemons, SHOWN)}: "
+            f"{join_limited(daemons)}: "
             f"{name} is {option_values.display_value(name, running.value)} instead "
             f"of the manifest's {option_values.display_value(name, wanted)}. The value comes from "
             f"{ORIGINS[running.source]}; once it is gone there, restart the daemons one at a time"

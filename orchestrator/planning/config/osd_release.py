@@ -5,9 +5,10 @@ cannot use the features of the new release, and Ceph shows the warning OSD_UPGRA
 """
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 
 from orchestrator.model.facts import Cluster
+from orchestrator.model.formats.raw import mapping_at
 from orchestrator.model.plan import Action, Change
 from orchestrator.model.subjects import Noun, Subject
 
@@ -49,7 +50,5 @@ def _releases(cluster: Cluster, kind: str) -> set[str]:
 
     If a version has no release name, its whole text is used.
     """
-    listed = cluster.versions.get(kind)
-    texts = [str(text) for text in listed] if isinstance(listed, Mapping) else []
-    matches = ((text, _RELEASE.match(text)) for text in texts)
+    matches = ((text, _RELEASE.match(text)) for text in mapping_at(cluster.versions, kind))
     return {found[1] if found else text for text, found in matches}

@@ -8,14 +8,12 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from orchestrator.model.facts import Host
+from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import ConfigSetting, Reason
 from orchestrator.planning.adoption import file_options
 from orchestrator.planning.context import Context
 from orchestrator.planning.options import option_values
-
-SHOWN = 8
-"""How many hosts one message lists."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -119,7 +117,7 @@ def reasons(found: Lines) -> Iterator[Reason]:
             value = option_values.display_value(name, line.value)
             wanted = option_values.display_value(name, line.setting.value)
             text = (
-                f"ceph.conf on {_format_hosts(hosts)} sets "
+                f"ceph.conf on {join_limited(hosts)} sets "
                 f"{name} = {value} in [{line.section}], which "
                 f"wins over the manifest's {wanted}; remove it there, and start the daemons again"
             )
@@ -133,10 +131,5 @@ def override_note(setting: ConfigSetting, overrides: Lines) -> str:
         if line.setting == setting:
             value = option_values.display_value(setting.name, line.value)
             fate = "already" if line.agrees else "which wins"
-            parts.append(f"; ceph.conf on {_format_hosts(hosts)} has {value}, {fate}")
+            parts.append(f"; ceph.conf on {join_limited(hosts)} has {value}, {fate}")
     return "".join(parts)
-
-
-def _format_hosts(hosts: Sequence[HostName]) -> str:
-    more = f" and {len(hosts) - SHOWN} more" if len(hosts) > SHOWN else ""
-    return ", ".join(map(str, hosts[:SHOWN])) + more

@@ -11,14 +11,12 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from orchestrator.model.facts import Host
+from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.mons import endpoints
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec, Node
 from orchestrator.planning.disks.selectors import Selector, selector
-
-SHOWN = 8
-"""How many names one message lists. An inventory can have hundreds."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -102,7 +100,6 @@ def _refusal(message: str) -> Reason:
 
 
 def _unknown_node_reason(node: Node, hosts: Sequence[Host]) -> Reason:
-    known = ", ".join(str(host.name) for host in hosts[:SHOWN])
-    more = f" and {len(hosts) - SHOWN} more" if len(hosts) > SHOWN else ""
+    known = join_limited([host.name for host in hosts])
     text = f"storage.nodes names {node.name}, and the inventory has no such host for OSDs"
-    return Reason(code="NodeNotFound", message=f"{text}; it has {known}{more}")
+    return Reason(code="NodeNotFound", message=f"{text}; it has {known}")

@@ -4,6 +4,7 @@ from collections.abc import Collection, Iterator, Sequence
 
 from orchestrator.model.disks.decisions import Decision, State
 from orchestrator.model.facts import Host
+from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import patterns
 from orchestrator.planning.disks.selectors import Selector
@@ -70,15 +71,10 @@ def _missing_device_reasons(host: Host, unmet: Sequence[str]) -> Iterator[Reason
     message explains that.
     """
     if unmet:
-        text = f"no device of this host is named {_format_names(unmet)}"
+        text = f"no device of this host is named {join_limited(unmet)}"
         if any(patterns.looks_like_regex(name) for name in unmet):
             text += "; a name is taken literally, deviceFilter is the field for a pattern"
         yield Reason(code="DeviceNotFound", host=host.name, message=text)
-
-
-def _format_names(names: Sequence[str]) -> str:
-    more = f" and {len(names) - SHOWN} more" if len(names) > SHOWN else ""
-    return f"{', '.join(names[:SHOWN])}{more}"
 
 
 def unlisted_osd_notices(
@@ -95,7 +91,7 @@ def unlisted_osd_notices(
     if names:
         text = (
             "the manifest does not ask for the devices of "
-            f"{_format_names(names)}; they keep running, "
+            f"{join_limited(names)}; they keep running, "
         )
         text += "for an OSD is never removed because it is not mentioned"
         text += f". No new one is made here: {excluded}" if excluded else ""

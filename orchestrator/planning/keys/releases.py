@@ -1,17 +1,14 @@
 """Knows which releases of Ceph can rotate keys safely."""
 
-from collections.abc import Mapping
-
 from orchestrator.model.facts import Cluster
+from orchestrator.model.formats.raw import mapping_at
 from orchestrator.planning.upgrades.releases import Version, format_version, parse_version
 
 SINCE: Version = (18, 2, 0)
 
 
 def running_versions(cluster: Cluster) -> set[Version]:
-    listed = cluster.versions.get("overall")
-    found = map(parse_version, listed) if isinstance(listed, Mapping) else ()
-    return {one for one in found if one}
+    return set(filter(None, map(parse_version, mapping_at(cluster.versions, "overall"))))
 
 
 def why_too_old(cluster: Cluster) -> str:

@@ -4,6 +4,7 @@ from collections.abc import Collection, Iterator, Mapping
 from urllib.parse import urlsplit
 
 from orchestrator.model.facts import Cluster, DaemonType, Facts, MgrModules
+from orchestrator.model.formats.raw import mapping_at, text_at
 from orchestrator.model.plan import Action, Change, ModuleSetting, Reason, Service
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.subjects import Noun, Subject
@@ -199,12 +200,6 @@ def health_error_text(cluster: Cluster) -> str:
 
     The result is empty if there are none.
     """
-    health = cluster.status.get("health")
-    checks = health.get("checks") if isinstance(health, Mapping) else None
-    found = checks if isinstance(checks, Mapping) else {}
-    return "; ".join(_summary(found[code]) or code for code in FAULTS if code in found)
-
-
-def _summary(check: object) -> str:
-    summary = check.get("summary") if isinstance(check, Mapping) else None
-    return str(summary.get("message", "")) if isinstance(summary, Mapping) else ""
+    checks = mapping_at(cluster.status, "health", "checks")
+    failing = (code for code in FAULTS if code in checks)
+    return "; ".join(text_at(checks, code, "summary", "message") or code for code in failing)

@@ -1,6 +1,6 @@
 """Messages about OSDs and disks: problems that block work, and notices."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping
 
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.disks import retirement
@@ -15,18 +15,10 @@ from orchestrator.planning.placement import host_rules, placing
 
 PROGRAMS = frozenset({"ceph-osd", "ceph-volume"})
 
-SHOWN = 8
-"""How many hosts one message lists."""
-
 
 def hosts_ready_for_osds(hosts: Iterable[Host]) -> tuple[Host, ...]:
     """Return the hosts that are reachable and have `ceph-osd` and `ceph-volume` installed."""
     return tuple(host for host in hosts if host.reachable and supervisor.can_run(host, *PROGRAMS))
-
-
-def format_names(names: Sequence[str]) -> str:
-    more = f" and {len(names) - SHOWN} more" if len(names) > SHOWN else ""
-    return ", ".join(names[:SHOWN]) + more
 
 
 def has_uuid(osd: Osd | None, uuid: str) -> bool:

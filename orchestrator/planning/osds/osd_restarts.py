@@ -9,13 +9,11 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from orchestrator.model.facts import NO_RESTARTS, Restarts
+from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.names import OsdId
 from orchestrator.model.plan import Reason
 from orchestrator.planning.context import Context
 from orchestrator.planning.osds import osd_trials, stop_consent
-
-SHOWN = 8
-"""How many OSDs one message lists."""
 
 REGARDLESS = (
     "wait, or set spec.continueUpgradeAfterChecksEvenIfNotHealthy to restart them one at a time; "
@@ -102,9 +100,8 @@ def _progress_reason(
     policy: stop_consent.Consent,
 ) -> Reason:
     """Report how many OSDs have restarted, and why the remaining OSDs must wait."""
-    said = list(_wait_messages(batch, rest))
-    more = f" and {len(said) - SHOWN} more" if len(said) > SHOWN else ""
-    text = f"OSDs restarted so far: {restarts.progress}; {'; '.join(said[:SHOWN])}{more}"
+    said = join_limited(list(_wait_messages(batch, rest)), separator="; ")
+    text = f"OSDs restarted so far: {restarts.progress}; {said}"
     if batch.osds:
         return Reason(code="RestartsFollow", message=text)
     if batch.unanswered:
@@ -134,5 +131,4 @@ def _wait_messages(batch: stop_consent.Batch, rest: Sequence[OsdId]) -> Iterator
 
 
 def format_osd_names(osds: Sequence[OsdId]) -> str:
-    more = f" and {len(osds) - SHOWN} more" if len(osds) > SHOWN else ""
-    return ", ".join(f"osd.{osd}" for osd in osds[:SHOWN]) + more
+    return join_limited([f"osd.{osd}" for osd in osds])

@@ -14,12 +14,12 @@ from functools import cached_property
 from orchestrator.model.disks import claim_templates
 from orchestrator.model.disks.decisions import Decision
 from orchestrator.model.facts import DaemonType, GrownOsd, Host, Osd
+from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.subjects import Subject
 from orchestrator.planning.context import Context
 from orchestrator.planning.osds import claim_groups
-from orchestrator.planning.osds.osd_reasons import format_names
 
 CERTAIN = frozenset({"ExistingOsd", "PartlyPrepared"})
 """The disk check results which mean that the OSD ids on the disk are reliable.
@@ -108,7 +108,7 @@ class Updates:
             found.setdefault((one.wanted, one.current), []).append(f"osd.{one.osd}")
         for (wanted, current), osds in sorted(found.items()):
             text = (
-                f"the manifest gives {format_names(osds)} the device class {wanted}, and Ceph has "
+                f"the manifest gives {join_limited(osds)} the device class {wanted}, and Ceph has "
                 f"{current or 'none'}; it is not changed, because that may move data. Set "
                 "spec.storage.allowDeviceClassUpdate to true to change it"
             )

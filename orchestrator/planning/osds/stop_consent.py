@@ -11,6 +11,7 @@ from types import MappingProxyType
 from typing import Any
 
 from orchestrator.model.facts import Cluster, StopAnswer
+from orchestrator.model.formats.raw import mapping_at
 from orchestrator.model.names import OsdId
 from orchestrator.model.spec import CephClusterSpec, patterns
 
@@ -34,8 +35,7 @@ def pgmap(cluster: Cluster | None) -> Mapping[str, Any]:
 
     The result is empty if that is unknown.
     """
-    found = cluster.status.get("pgmap") if cluster else None
-    return found if isinstance(found, Mapping) else {}
+    return mapping_at(cluster.status, "pgmap") if cluster else {}
 
 
 def are_pgs_healthy(pgmap: Mapping[str, Any], pattern: str = "") -> bool:

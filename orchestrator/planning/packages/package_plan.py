@@ -213,7 +213,7 @@ def _order(demand: Demand, asked: Tag, version: Version | None) -> Order:
         names=needs.packages(demand.host, demand.programs),
         others=needs.other_packages(demand.host, demand.programs),
         release=_release(tag),
-        tag=_dotted(tag),
+        tag=releases.format_version(tag),
     )
     if version is None:
         return order
@@ -226,13 +226,9 @@ def _release(tag: Tag) -> str:
 
     Ceph has a repository for each exact version, and one with the newest version of each release.
     """
-    if releases.parse_version(_dotted(tag)):
-        return _dotted(tag)
+    if releases.parse_version(releases.format_version(tag)):
+        return releases.format_version(tag)
     return releases.NAMES.get(tag[0] if tag else known_versions.NEWEST, "")
-
-
-def _dotted(tag: Tag) -> str:
-    return ".".join(map(str, tag))
 
 
 def _offers(host: Host) -> Offers:
@@ -292,7 +288,7 @@ def _unavailable(demand: Demand, order: Order, asked: Tag) -> Reason:
             f"solve that on the host, or name another version in spec.cephVersion.image{hint}"
         )
         return Reason(code="PackageConflict", host=host.name, message=text)
-    version = order.version or _dotted(asked if demand.upgrades else demand.tag)
+    version = order.version or releases.format_version(asked if demand.upgrades else demand.tag)
     names = f"{', '.join(_not_offered(host, order))} of " if version in offers.versions else ""
     error = f"; {offers.error}" if offers.error else ""
     text = (

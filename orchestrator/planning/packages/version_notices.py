@@ -8,8 +8,6 @@ from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.upgrades import host_target, releases
 
-SHOWN = 8
-
 
 def notices(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
     yield from _image_not_followed(spec, facts)
@@ -33,7 +31,7 @@ def _image_not_followed(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]
     elif differing:
         text = (
             f"spec.cephVersion.image is {image}, "
-            f"but {wording.join_limited(differing, SHOWN)}; these "
+            f"but {wording.join_limited(differing)}; these "
             "packages stay as they are unless the inventory says ceph_packages: managed"
         )
         yield Reason(code="ImageNotFollowed", message=text)
@@ -50,7 +48,7 @@ def _not_restarted(facts: Facts) -> Iterator[Reason]:
         if installed and others:
             text = (
                 f"Ceph {host.ceph_version} is installed, "
-                f"but {wording.join_limited(others, SHOWN)}, so any "
+                f"but {wording.join_limited(others)}, so any "
                 "restart changes the version; for an upgrade in Ceph's order, name that version "
                 "in spec.cephVersion.image"
             )

@@ -9,6 +9,7 @@ from dataclasses import asdict, replace
 
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import Host, Service
+from orchestrator.model.formats import quantities
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import (
     AbsentStep,
@@ -27,7 +28,7 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons.daemon_repair import missing_keyring
-from orchestrator.planning.options import quantities, records, resources
+from orchestrator.planning.options import records, resources
 from orchestrator.planning.options.records import config_hash, describe
 from orchestrator.planning.osds import drains
 from orchestrator.planning.users import caps, csi_users

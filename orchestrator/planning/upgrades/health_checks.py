@@ -5,10 +5,10 @@ checks that make the next restart dangerous, such as MON_DOWN. It ignores other 
 They may come from the mix of old and new daemons, and disappear when the upgrade ends.
 """
 
-from collections.abc import Iterator, Mapping
-from typing import Any
+from collections.abc import Iterator
 
 from orchestrator.model.facts import Cluster, DaemonType
+from orchestrator.model.formats.raw import mapping_at, value_at
 from orchestrator.model.spec import CephClusterSpec
 
 OF_CLUSTER = frozenset(
@@ -28,7 +28,7 @@ def reason_not_to_start(spec: CephClusterSpec, cluster: Cluster) -> str:
 
     The message lists each unmuted health check with the severity HEALTH_ERR.
     """
-    status = _health(cluster).get("status")
+    status = value_at(cluster.status, "health", "status")
     if spec.skip_upgrade_checks or status in {"HEALTH_OK", "HEALTH_WARN"}:
         return ""
     errors = [text for _, severity, text in _unmuted(cluster) if severity == "HEALTH_ERR"]
@@ -42,7 +42,7 @@ def checks_blocking_restart(spec: CephClusterSpec, cluster: Cluster, kind: Daemo
     """
     if are_accepted(spec):
         return []
-    if not _health(cluster):
+    if not mapping_at(cluster.status, "health"):
         return ["nothing about its health"]
     codes = OF_CLUSTER | OF_FILESYSTEMS if kind is DaemonType.MDS else OF_CLUSTER
     return [text for code, _, text in _unmuted(cluster) if code in codes]
@@ -66,18 +66,9 @@ def error_codes(cluster: Cluster) -> set[str]:
 
 def _unmuted(cluster: Cluster) -> Iterator[tuple[str, str, str]]:
     """Yield the code, the severity and a description of each check that is not muted."""
-    checks = _section(_health(cluster), "checks")
+    checks = mapping_at(cluster.status, "health", "checks")
     for code in sorted(checks):
-        check = _section(checks, code)
-        summary = _section(check, "summary").get("message")
+        check = mapping_at(checks, code)
+        summary = value_at(check, "summary", "message")
         if not check.get("muted"):
             yield code, str(check.get("severity")), f"{code} ({summary})" if summary else code
-
-
-def _health(cluster: Cluster) -> Mapping[str, Any]:
-    return _section(cluster.status, "health")
-
-
-def _section(document: Mapping[str, Any], name: str) -> Mapping[str, Any]:
-    found = document.get(name)
-    return found if isinstance(found, Mapping) else {}

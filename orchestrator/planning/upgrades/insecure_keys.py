@@ -16,7 +16,6 @@ from orchestrator.planning.upgrades import health_checks, known_versions, releas
 
 KEYS, TICKETS = "AUTH_INSECURE_SERVICE_KEY_TYPE", "AUTH_INSECURE_SERVICE_TICKETS"
 SECURE = "aes256k"
-SHOWN = 8
 
 
 def notices(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
@@ -56,7 +55,7 @@ def _rotation_step(spec: CephClusterSpec, facts: Facts, old_keys: list[str]) -> 
     all_seen = all(host.reachable for host in facts.hosts.values())
     if old_keys and all_seen and not {"mon.", *ours} & set(old_keys):
         return (
-            f"replace the keys of {wording.join_limited(old_keys, SHOWN)} yourself, as no host has "
+            f"replace the keys of {wording.join_limited(old_keys)} yourself, as no host has "
             "these daemons; if they are gone for good, remove the keys with `ceph auth rm`"
         )
     policy = spec.security.cephx.daemon

@@ -2,9 +2,9 @@
 
 import re
 from collections import Counter
-from collections.abc import Mapping
 
 from orchestrator.model.facts import Cluster, DaemonType
+from orchestrator.model.formats.raw import mapping_at
 
 Version = tuple[int, int, int]
 
@@ -32,7 +32,7 @@ def parse_version(text: str) -> Version | None:
     return (int(found[1]), int(found[2]), int(found[3])) if found else None
 
 
-def format_version(version: Version) -> str:
+def format_version(version: tuple[int, ...]) -> str:
     return ".".join(map(str, version))
 
 
@@ -55,9 +55,9 @@ def count_daemons_by_version(cluster: Cluster | None, section: str) -> Counter[V
     `section` is a daemon type, or a key in the output of `ceph versions` such as `overall`.
     """
     name = (section.about.service or section) if isinstance(section, DaemonType) else section
-    listed = cluster.versions.get(name) if cluster else None
+    listed = mapping_at(cluster.versions, name) if cluster else {}
     counts: Counter[Version] = Counter()
-    for text, count in listed.items() if isinstance(listed, Mapping) else ():
+    for text, count in listed.items():
         if (found := parse_version(str(text))) and isinstance(count, int):
             counts[found] += count
     return counts

@@ -16,8 +16,6 @@ from orchestrator.planning.upgrades import (
     version_warnings,
 )
 
-SHOWN = 8
-
 
 def add_to_plan(spec: CephClusterSpec, plan: Plan, facts: Facts) -> Plan:
     """Return the plan with the upgrade's progress, its obstacles, and notices about versions."""
@@ -46,7 +44,7 @@ def block_if_upgrade_unfinished(plan: Plan, facts: Facts) -> Plan:
         return plan
     if plan.restarts and plan.restarts.waiting:
         return plan  # it has Ceph's reason for each OSD
-    causes = wording.join_limited(list(_causes(upgrade, facts)), SHOWN)
+    causes = wording.join_limited(list(_causes(upgrade, facts)))
     text = f"the upgrade to Ceph {upgrade.target} waits for {causes}"
     reason = Reason(code="UpgradeWaits", message=text, transient=True)
     return replace(plan, blocked=(*plan.blocked, reason))

@@ -4,6 +4,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
+from orchestrator.model.formats.raw import mapping_at
 from orchestrator.model.manifest import parse_object
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.spec import CephCluster
@@ -32,8 +33,7 @@ def uid_of(raw: Mapping[str, Any]) -> str:
 
 
 def metadata(raw: Mapping[str, Any]) -> Mapping[str, Any]:
-    found = raw.get("metadata")
-    return found if isinstance(found, Mapping) else {}
+    return mapping_at(raw, "metadata")
 
 
 def is_being_deleted(raw: Mapping[str, Any]) -> bool:

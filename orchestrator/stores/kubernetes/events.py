@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any
 
-from orchestrator.condition_times import timestamp
+from orchestrator.model.formats.times import timestamp
 from orchestrator.stores.kubernetes.clusters import key_of, reference
 from orchestrator.stores.kubernetes.connection import EVENT, Connection
 

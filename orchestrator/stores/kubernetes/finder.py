@@ -7,9 +7,10 @@ from orchestrator.kinds import immutable
 from orchestrator.kinds.buckets import context
 from orchestrator.kinds.buckets import names as bucket_names
 from orchestrator.kinds.table import KINDS
+from orchestrator.model.formats.raw import Raw, text_at
 from orchestrator.model.manifest import children
 from orchestrator.model.manifest.kind import Kind as TableKind
-from orchestrator.model.manifest.surroundings import Raw, Surroundings, text_at
+from orchestrator.model.manifest.surroundings import Surroundings
 from orchestrator.model.operator_settings import OperatorSettings
 from orchestrator.stores.kubernetes import claims
 from orchestrator.stores.kubernetes.clusters import key_of

@@ -16,6 +16,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from orchestrator.model.facts import StoredIdentity
+from orchestrator.model.formats.raw import value_at
 from orchestrator.model.mons import mon_objects
 from orchestrator.model.names import ClusterKey, Fsid
 from orchestrator.stores import StoreError
@@ -123,12 +124,8 @@ def _owners(raw: Mapping[str, Any]) -> list[str]:
     return [str(one.get("uid") or "") for one in references if isinstance(one, Mapping)]
 
 
-def _data(raw: Mapping[str, Any] | None) -> Mapping[str, Any]:
-    return (raw or {}).get("data") or {}
-
-
 def _fsid(secret: Mapping[str, Any], key: ClusterKey) -> Fsid | None:
-    encoded = str(_data(secret).get("fsid") or "")
+    encoded = str(value_at(secret, "data", "fsid") or "")
     try:
         text = base64.b64decode(encoded, validate=True).decode()
         return Fsid(str(uuid.UUID(text.strip()))) if text else None

@@ -8,7 +8,8 @@ from typing import Any
 
 import pytest
 
-from orchestrator.condition_times import find_condition, timestamp
+from orchestrator.condition_times import find_condition
+from orchestrator.model.formats.times import timestamp
 from tests.applications.mirroring import (
     DISK,
     FILESYSTEM,

@@ -7,11 +7,11 @@ from datetime import UTC, datetime, timedelta
 from rich.console import Console
 
 from orchestrator import status
-from orchestrator.condition_times import timestamp
 from orchestrator.console.statuses import status_table
 from orchestrator.model.daemons import overview
 from orchestrator.model.disks.retirement import HostGoal, HostRequest, OsdGoal, with_requests
 from orchestrator.model.facts import DaemonType
+from orchestrator.model.formats.times import timestamp
 from orchestrator.model.plan import Plan, Reason
 from tests.fakes import facts, retirement
 from tests.fakes.clusters import cluster

@@ -7,6 +7,7 @@ ceph.conf. The warning lists the ignored options and says where to put them in `
 import configparser
 from collections.abc import Iterator, Mapping
 
+from orchestrator.model.formats.raw import mapping_at
 from orchestrator.model.manifest.documents import Document
 from orchestrator.model.manifest.mistakes.problems import Path, Problem, path_text
 from orchestrator.model.spec import CephClusterSpec
@@ -64,8 +65,7 @@ def _options_by_section(document: Document) -> Mapping[str, Mapping[str, str]]:
 
     If the text in the ConfigMap is invalid, it is ignored, as in Rook.
     """
-    data = document.raw.get("data")
-    text = str(data.get("config", "")) if isinstance(data, Mapping) else ""
+    text = str(mapping_at(document.raw, "data").get("config", ""))
     lines = (line.strip() for line in text.splitlines())
     reader = configparser.RawConfigParser(
         delimiters=("=",),

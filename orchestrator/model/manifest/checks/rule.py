@@ -4,8 +4,8 @@ Rules are needed because a schema checks each field alone. Every kind of manifes
 rules.
 """
 
-from collections.abc import Callable, Iterator
-from dataclasses import dataclass
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass, replace
 from typing import Generic, TypeVar
 
 from orchestrator.model.manifest.mistakes.problems import Finding, Path
@@ -30,16 +30,15 @@ class Rule(Generic[Spec]):
         )
 
 
-def apply(
-    rules: tuple[Rule[Spec], ...], spec: Spec, invalid_paths: tuple[Path, ...]
-) -> tuple[Finding, ...]:
-    """Run the validation rules on a spec, and return their findings.
+def apply(rules: Iterable[Rule[Spec]], spec: Spec, refused: Iterable[Finding]) -> list[Finding]:
+    """Return the findings of the rules. A rule is skipped if it reads a field that was refused."""
+    invalid_paths = tuple(finding.path[1:] for finding in refused)
+    readable = (rule for rule in rules if rule.readable(invalid_paths))
+    return in_spec(finding for rule in readable for finding in rule.check(spec))
 
-    A rule is skipped if it reads an invalid field. The argument `invalid_paths` lists those fields.
-    """
-    return tuple(
-        found for rule in rules if rule.readable(invalid_paths) for found in rule.check(spec)
-    )
+
+def in_spec(findings: Iterable[Finding]) -> list[Finding]:
+    return [replace(finding, path=("spec", *finding.path)) for finding in findings]
 
 
 def _affects_field(pattern: str, path: Path) -> bool:

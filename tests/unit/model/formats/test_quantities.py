@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from orchestrator.planning.options import quantities
+from orchestrator.model.formats import quantities
 
 
 @pytest.mark.parametrize(

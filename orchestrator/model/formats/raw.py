@@ -1,0 +1,34 @@
+"""Reads nested values that have not been validated. A value of a wrong type counts as missing."""
+
+from collections.abc import Mapping
+from typing import Any
+
+Raw = Mapping[str, Any]
+"""A Kubernetes object or an answer of Ceph, or a part of one."""
+
+
+def value_at(raw: object, *path: str) -> object:
+    """Return the value at a path in nested mappings, or None if the path does not exist.
+
+    For example, the path `"spec", "store"` reads `spec.store`.
+    """
+    for name in path:
+        raw = raw.get(name) if isinstance(raw, Mapping) else None
+    return raw
+
+
+def text_at(raw: object, *path: str) -> str:
+    """Return the string at a path in nested mappings, or "" if there is no string."""
+    found = value_at(raw, *path)
+    return found if isinstance(found, str) else ""
+
+
+def texts_at(raw: object, *path: str) -> dict[str, str]:
+    """Return the mapping at a path, such as the labels, with only its string values."""
+    pairs = mapping_at(raw, *path).items()
+    return {str(name): text for name, text in pairs if isinstance(text, str)}
+
+
+def mapping_at(raw: object, *path: str) -> Raw:
+    value = value_at(raw, *path)
+    return value if isinstance(value, Mapping) else {}
