@@ -5,7 +5,7 @@ manifest validation rejects it earlier, as Kubernetes would.
 """
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 
 from orchestrator.model.spec.kube import LabelSelector, NodeSelectorTerm, Requirement
 
@@ -93,7 +93,3 @@ def format_requirement(requirement: Requirement) -> str:
     """Return a requirement as text, such as `zone In [a, b]`."""
     values = f" [{', '.join(requirement.values)}]" if requirement.values else ""
     return f"{requirement.key} {requirement.operator}{values}"
-
-
-def format_requirements(requirements: Sequence[Requirement]) -> str:
-    return " and ".join(format_requirement(one) for one in requirements)
