@@ -1,24 +1,30 @@
 """Builds the step that removes daemons of any type."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 
-from orchestrator.model.plan import AbsentStep, Change, RemovedDaemon
-from orchestrator.planning.context import Context
+from orchestrator.model.facts import Daemon, Host
+from orchestrator.model.names import Fsid, HostName
+from orchestrator.model.plan import AbsentStep, Action, Change, PlacedMon, Remains, RemovedDaemon
+
+Removal = tuple[Host, Daemon, str]
+"""A daemon, the host that reports it, and why it goes."""
 
 
-def steps(
-    context: Context, removals: Sequence[tuple[Change, RemovedDaemon]], users: Sequence[str] = ()
-) -> Iterator[AbsentStep]:
-    """Yield one step that removes the given daemons and the keys of the given Ceph users.
+def step(
+    removals: Sequence[Removal],
+    data: Remains,
+    fsid: Fsid | None,
+    mons: tuple[PlacedMon, ...],
+    admin_host: HostName,
+) -> AbsentStep:
+    changes = tuple(_change(*removal) for removal in removals)
+    daemons = tuple(
+        RemovedDaemon(type=daemon.type, id=daemon.id, host=host.name, data=data)
+        for host, daemon, _ in removals
+    )
+    return AbsentStep(changes=changes, fsid=fsid, mons=mons, admin_host=admin_host, daemons=daemons)
 
-    There is no step if there are no daemons to remove.
-    """
-    if removals:
-        yield AbsentStep(
-            changes=tuple(change for change, _ in removals),
-            fsid=context.fsid,
-            mons=context.mons,
-            admin_host=context.admin_host,
-            daemons=tuple(daemon for _, daemon in removals),
-            users=tuple(users),
-        )
+
+def _change(host: Host, daemon: Daemon, why: str) -> Change:
+    place = None if daemon in host.stranded else host.name
+    return Change(action=Action.REMOVE, subject=daemon.subject, host=place, reason=why)

@@ -12,7 +12,7 @@ parts. Other clusters are not touched.
 from collections.abc import Iterator, Mapping, Sequence
 
 from orchestrator.model.disks import volume_claims
-from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
+from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.formats import wording
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import (
@@ -23,13 +23,14 @@ from orchestrator.model.plan import (
     CleanupStep,
     Plan,
     Reason,
-    RemovedDaemon,
+    Remains,
     Sanitizing,
     Step,
 )
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.lifecycle import DESTROY
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.planning.daemons import daemon_removal
 from orchestrator.planning.deletion import claims, cluster_parts, volumes
 from orchestrator.planning.deletion.cluster_parts import ClusterParts
 from orchestrator.planning.identity.identity import fsid_conflict
@@ -154,20 +155,8 @@ def _stop_steps(
     """
     pairs = cluster_parts.installed_daemons(parts, *kinds)
     if pairs:
-        yield AbsentStep(
-            changes=tuple(_removal(host, daemon) for host, daemon in pairs),
-            fsid=fsid,
-            mons=(),
-            admin_host=pairs[0][0].name,
-            daemons=tuple(
-                RemovedDaemon(type=daemon.type, id=daemon.id, host=host.name)
-                for host, daemon in pairs
-            ),
-        )
-
-
-def _removal(host: Host, daemon: Daemon) -> Change:
-    return Change(action=Action.REMOVE, subject=daemon.subject, host=host.name, reason=DELETED)
+        gone = [(host, daemon, DELETED) for host, daemon in pairs]
+        yield daemon_removal.step(gone, Remains.KEEP, fsid, mons=(), admin_host=pairs[0][0].name)
 
 
 def _cleanup_steps(

@@ -1,9 +1,10 @@
 """Chooses and removes the extra mgrs if there are more than the manifest asks for."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 
-from orchestrator.model.facts import Daemon, Host
-from orchestrator.model.plan import AbsentStep, Action, Change, Remains, RemovedDaemon
+from orchestrator.model.facts import Daemon
+from orchestrator.model.plan import AbsentStep, Remains
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import daemon_removal
 from orchestrator.planning.mgrs import mgrs
@@ -23,14 +24,13 @@ def mgr_steps(context: Context) -> Iterator[AbsentStep]:
     found = sorted(mgrs.existing(context), key=lambda one: _keep_priority(context, one[1]))
     gone = [(host, mgr) for host, mgr in found[count:] if not host.skipped]
     staying = {mgr.name for host, mgr in found if (host, mgr) not in gone}
-    yield from daemon_removal.steps(
-        context,
-        [
-            (_change(context, host, mgr, len(found)), _daemon_to_remove(host, mgr))
-            for host, mgr in gone
-        ],
-        users=[mgr.name for _, mgr in gone if mgr.name not in staying],
-    )
+    if gone:
+        evictions = {mgr_id: why for mgr_id, (_, why) in mgrs.evicted_mgrs(context).items()}
+        too_many = f"{len(found)} exist, {count} wanted"
+        removals = [(host, mgr, evictions.get(mgr.id) or too_many) for host, mgr in gone]
+        data = Remains.DELETE  # it is only the mgr's key, which is deleted from Ceph too
+        step = daemon_removal.step(removals, data, context.fsid, context.mons, context.admin_host)
+        yield replace(step, users=tuple(mgr.name for _, mgr in gone if mgr.name not in staying))
 
 
 def _keep_priority(context: Context, mgr: Daemon) -> tuple[bool, bool, bool, int, str]:
@@ -46,17 +46,3 @@ def _keep_priority(context: Context, mgr: Daemon) -> tuple[bool, bool, bool, int
         len(mgr.id),
         mgr.id,
     )
-
-
-def _change(context: Context, host: Host, mgr: Daemon, existing: int) -> Change:
-    _, why = mgrs.evicted_mgrs(context).get(mgr.id, ("", ""))
-    reason = why or f"{existing} exist, {context.spec.mgr.count} wanted"
-    return Change(action=Action.REMOVE, subject=mgr.subject, host=host.name, reason=reason)
-
-
-def _daemon_to_remove(host: Host, mgr: Daemon) -> RemovedDaemon:
-    """Describe the removal of a mgr and its data.
-
-    Nothing of value is lost: the data is only the mgr's key, which is deleted from Ceph too.
-    """
-    return RemovedDaemon(type=mgr.type, id=mgr.id, host=host.name, data=Remains.DELETE)

@@ -8,18 +8,13 @@ recovery if all other mons are lost. A new mon never gets the old folder or the 
 """
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.names import Fsid, HostName
-from orchestrator.model.plan import (
-    AbsentStep,
-    Action,
-    Change,
-    PlacedMon,
-    Remains,
-    RemovedDaemon,
-)
+from orchestrator.model.plan import AbsentStep, Action, Change, Remains
 from orchestrator.model.subjects import Subject
+from orchestrator.planning.daemons import daemon_removal
 from orchestrator.planning.mons.mon_places import Mons
 from orchestrator.planning.mons.monmap_order import Remove
 
@@ -31,21 +26,15 @@ def step(
 
     The daemon is stopped only if its host answers.
     """
-    mon = move.mon
-    host = facts.hosts.get(mon.host) if mon.host else None
-    here = host is not None and host.reachable and _has_mon(host, mon)
-    return AbsentStep(
-        changes=(_change(mon.name, mon.host, move.reason),),
-        fsid=fsid,
-        mons=mons.wanted,
-        admin_host=admin_host,
-        daemons=(_removal_keeping_data(mon.name, host.name),) if host and here else (),
-        unmapped=(mon.name,),
-    )
-
-
-def _has_mon(host: Host, mon: PlacedMon) -> bool:
-    return any(one.id == mon.name for one in host.daemons_of(DaemonType.MON))
+    mon, subject = move.mon, Subject(DaemonType.MON, move.mon.name)
+    gone = [
+        (host, daemon, move.reason)
+        for host, daemon in facts.daemons(DaemonType.MON)
+        if host.name == mon.host and daemon.id == mon.name and host.reachable
+    ]
+    removal = daemon_removal.step(gone, Remains.ASIDE, fsid, mons.wanted, admin_host)
+    change = Change(action=Action.REMOVE, subject=subject, host=mon.host, reason=move.reason)
+    return replace(removal, changes=(change,), unmapped=(mon.name,))
 
 
 def leftover_removal_steps(
@@ -65,16 +54,9 @@ def leftover_removal_steps(
         if host.reachable and _is_leftover(mons, host, mon, fsid)
     ]
     if found:
-        yield AbsentStep(
-            changes=tuple(
-                _change(mon.id, host.name, "the monmap has no such mon here") for host, mon in found
-            ),
-            fsid=fsid,
-            mons=mons.wanted,
-            admin_host=admin_host,
-            daemons=tuple(_removal_keeping_data(mon.id, host.name) for host, mon in found),
-            unmapped=tuple(mon.id for _, mon in found if mon.id not in members),
-        )
+        gone = [(host, mon, "the monmap has no such mon here") for host, mon in found]
+        removal = daemon_removal.step(gone, Remains.ASIDE, fsid, mons.wanted, admin_host)
+        yield replace(removal, unmapped=tuple(mon.id for _, mon in found if mon.id not in members))
 
 
 def _is_leftover(mons: Mons, host: Host, mon: Daemon, fsid: Fsid | None) -> bool:
@@ -87,12 +69,3 @@ def _is_leftover(mons: Mons, host: Host, mon: Daemon, fsid: Fsid | None) -> bool
     if any(one.name == mon.id and one.host in (host.name, None) for one in known):
         return False
     return not mon.fsid or mon.fsid == fsid
-
-
-def _removal_keeping_data(name: str, host: HostName) -> RemovedDaemon:
-    return RemovedDaemon(type=DaemonType.MON, id=name, host=host, data=Remains.ASIDE)
-
-
-def _change(name: str, host: HostName | None, reason: str) -> Change:
-    subject = Subject(DaemonType.MON, name)
-    return Change(action=Action.REMOVE, subject=subject, host=host, reason=reason)

@@ -15,12 +15,10 @@ from orchestrator.model.facts import Daemon, DaemonType, Facts, Store
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import (
     AbsentStep,
-    Action,
-    Change,
     Reason,
     Remains,
-    RemovedDaemon,
 )
+from orchestrator.planning.daemons import daemon_removal
 from orchestrator.planning.mons.mon_places import Mons
 
 STARTING_SECONDS = 30.0
@@ -88,24 +86,8 @@ def steps(
         (host, mon) for host, mon in facts.daemons(DaemonType.MON) if _needs_recreation(facts, mon)
     ]
     if found:
-        yield AbsentStep(
-            changes=tuple(
-                Change(
-                    action=Action.REMOVE,
-                    subject=mon.subject,
-                    host=host.name,
-                    reason=f"its data is put aside: {_cause(mon)}",
-                )
-                for host, mon in found
-            ),
-            fsid=fsid,
-            mons=mons.wanted,
-            admin_host=admin_host,
-            daemons=tuple(
-                RemovedDaemon(type=mon.type, id=mon.id, host=host.name, data=Remains.ASIDE)
-                for host, mon in found
-            ),
-        )
+        gone = [(host, mon, f"its data is put aside: {_cause(mon)}") for host, mon in found]
+        yield daemon_removal.step(gone, Remains.ASIDE, fsid, mons.wanted, admin_host)
 
 
 def store_problem_reasons(facts: Facts) -> Iterator[Reason]:

@@ -10,17 +10,23 @@ directory can be recreated from the label.
 from collections.abc import Iterator
 
 from orchestrator.model.facts import Osd
-from orchestrator.model.plan import AbsentStep, Action, Change, Remains, RemovedDaemon
+from orchestrator.model.plan import AbsentStep, Remains
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import daemon_removal
 from orchestrator.planning.disks import osd_places
 
 
 def steps(context: Context) -> Iterator[AbsentStep]:
-    gone = [one for one in context.survey.moved if is_obsolete(context, one)]
-    yield from daemon_removal.steps(
-        context, [(_change(one), _daemon_to_remove(one)) for one in gone]
-    )
+    hosts = context.facts.hosts
+    gone = [
+        (hosts[moved.old], moved.daemon, f"its disk is {moved.new.path} on {moved.new.host} now")
+        for moved in context.survey.moved
+        if is_obsolete(context, moved)
+    ]
+    if gone:
+        yield daemon_removal.step(
+            gone, Remains.ASIDE, context.fsid, context.mons, context.admin_host
+        )
 
 
 def is_obsolete(context: Context, moved_osd: osd_places.Moved) -> bool:
@@ -47,17 +53,3 @@ def _runs_on_new_host(context: Context, moved_osd: osd_places.Moved) -> bool:
 def _osd_map_entry(context: Context, moved_osd: osd_places.Moved) -> Osd | None:
     known = context.known_osds or {}
     return next((osd for osd in known.values() if str(osd.id) == moved_osd.daemon.id), None)
-
-
-def _change(moved_osd: osd_places.Moved) -> Change:
-    reason = f"its disk is {moved_osd.new.path} on {moved_osd.new.host} now"
-    return Change(
-        action=Action.REMOVE, subject=moved_osd.daemon.subject, host=moved_osd.old, reason=reason
-    )
-
-
-def _daemon_to_remove(moved_osd: osd_places.Moved) -> RemovedDaemon:
-    data = Remains.ASIDE
-    return RemovedDaemon(
-        type=moved_osd.daemon.type, id=moved_osd.daemon.id, host=moved_osd.old, data=data
-    )

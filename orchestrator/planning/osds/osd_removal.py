@@ -8,12 +8,11 @@ The manifest turns this on with `removeOSDsIfOutAndSafeToRemove`. The rules are 
 """
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
 
 from orchestrator.model.disks.retirement import OsdGoal
 from orchestrator.model.facts import Daemon, DaemonType, Host, Osd
 from orchestrator.model.names import OsdId
-from orchestrator.model.plan import AbsentStep, Action, Change, Reason, RemovedDaemon
+from orchestrator.model.plan import AbsentStep, Reason, Remains
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import daemon_removal
 
@@ -21,18 +20,6 @@ GRACE_SECONDS = 3600.0
 """A Deployment is only removed if it is older than this, as in Rook."""
 
 FIELD = "spec.removeOSDsIfOutAndSafeToRemove"
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class _Spare:
-    """An OSD that the cluster no longer needs, and whose Deployment is removed.
-
-    `stranded` is true if the node of the OSD does not answer.
-    """
-
-    host: Host
-    daemon: Daemon
-    stranded: bool
 
 
 def unneeded_osds(context: Context) -> Mapping[OsdId, Osd]:
@@ -108,9 +95,10 @@ def steps(context: Context) -> Iterator[AbsentStep]:
 
     Only Deployments that are older than an hour are removed.
     """
-    yield from daemon_removal.steps(
-        context, [(_change(one), _daemon_to_remove(one)) for one in _osds_to_remove(context)]
-    )
+    if gone := list(_osds_to_remove(context)):
+        yield daemon_removal.step(
+            gone, Remains.KEEP, context.fsid, context.mons, context.admin_host
+        )
 
 
 def notices(context: Context) -> Iterator[Reason]:
@@ -127,15 +115,14 @@ def notices(context: Context) -> Iterator[Reason]:
             yield Reason(code="SpareOsd", message=text)
 
 
-def _osds_to_remove(context: Context) -> Iterator[_Spare]:
-    found = unneeded_osds(context)
+def _osds_to_remove(context: Context) -> Iterator[daemon_removal.Removal]:
+    unneeded = unneeded_osds(context)
     for host in context.facts.hosts.values():
-        for daemon in host.daemons_of(DaemonType.OSD):
-            if _is_removable(daemon, found):
-                yield _Spare(host=host, daemon=daemon, stranded=False)
-        for daemon in host.stranded:
-            if _is_removable(daemon, found):
-                yield _Spare(host=host, daemon=daemon, stranded=True)
+        for daemon in (*host.daemons_of(DaemonType.OSD), *host.stranded):
+            if _is_removable(daemon, unneeded):
+                away = ", and its node does not answer" if daemon in host.stranded else ""
+                why = f"it is down, out and safe to destroy{away}"
+                yield host, daemon, f"{why}; Ceph keeps its number and its key"
 
 
 def _is_removable(daemon: Daemon, unneeded: Mapping[OsdId, Osd]) -> bool:
@@ -147,17 +134,3 @@ def _is_removable(daemon: Daemon, unneeded: Mapping[OsdId, Osd]) -> bool:
     known = next((osd for osd in unneeded.values() if str(osd.id) == daemon.id), None)
     same = known is not None and known.uuid == daemon.osd_uuid
     return same and daemon.made_seconds >= GRACE_SECONDS and not daemon.left_alone
-
-
-def _change(osd: _Spare) -> Change:
-    where = ", and its node does not answer" if osd.stranded else ""
-    return Change(
-        action=Action.REMOVE,
-        subject=osd.daemon.subject,
-        host=None if osd.stranded else osd.host.name,
-        reason=f"it is down, out and safe to destroy{where}; Ceph keeps its number and its key",
-    )
-
-
-def _daemon_to_remove(osd: _Spare) -> RemovedDaemon:
-    return RemovedDaemon(type=osd.daemon.type, id=osd.daemon.id, host=osd.host.name)

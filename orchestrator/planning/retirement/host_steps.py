@@ -14,15 +14,14 @@ from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host, R
 from orchestrator.model.plan import (
     AbsentStep,
     Action,
-    Change,
     OsdStep,
     Plan,
     Reason,
     Remains,
-    RemovedDaemon,
     Step,
 )
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.planning.daemons import daemon_removal
 from orchestrator.planning.disks import retired_disks
 from orchestrator.planning.retirement import work
 from orchestrator.planning.retirement.work import RetirementChange
@@ -148,16 +147,8 @@ def _mds_removal(plan: Plan, host: Host, facts: Facts, cluster: Cluster) -> Iter
         if supervisor.can_run(one, "ceph-mds") and not retirement.host_refusal(facts, one.name)
     ]
     if mds and others and plan.admin_host:
-        why = "the host is drained"
-        yield AbsentStep(
-            changes=(
-                Change(action=Action.REMOVE, subject=mds.subject, host=host.name, reason=why),
-            ),
-            fsid=plan.fsid,
-            mons=plan.mons,
-            admin_host=plan.admin_host,
-            daemons=(RemovedDaemon(type=mds.type, id=mds.id, host=host.name, data=Remains.DELETE),),
-        )
+        gone = [(host, mds, "the host is drained")]
+        yield daemon_removal.step(gone, Remains.DELETE, plan.fsid, plan.mons, plan.admin_host)
 
 
 def _is_spare(mds: Daemon, facts: Facts, cluster: Cluster) -> bool:
