@@ -130,7 +130,7 @@ def _repeat_passes(key: ClusterKey, world: World, patience: Patience) -> Result:
         world.on_result(result)
         if result.failed:
             return result
-        if result.step is None and not _is_waiting(result):
+        if result.step is None and not any(reason.transient for reason in result.plan.blocked):
             return result
         if result.step is None:
             if waited >= patience.seconds:
@@ -150,10 +150,6 @@ def _repeat_passes(key: ClusterKey, world: World, patience: Patience) -> Result:
             looked_again = False
             if any(change.action is Action.UPGRADE for change in result.step.changes):
                 waited = 0.0  # each daemon gets the whole time to come back
-
-
-def _is_waiting(result: Result) -> bool:
-    return any(reason.transient for reason in result.plan.blocked)
 
 
 def _is_same_work(next_step: Step | None, done: Step) -> bool:

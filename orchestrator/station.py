@@ -143,7 +143,9 @@ class Station(Workstation):
                     else ()
                 )
             except CanceledError:
-                return Result(plan=Plan(), outcome=_canceled_outcome())
+                return Result(
+                    plan=Plan(), outcome=Outcome(ok=False, run="", playbook="", canceled=True)
+                )
             result = _verdict_to_result(found, self.cluster.key)
             blocked = (*result.plan.blocked, *unready)
             return self.recorder.end(replace(result, plan=replace(result.plan, blocked=blocked)))
@@ -291,10 +293,6 @@ def _verdict_to_result(verdict: Verdict, key: ClusterKey) -> Result:
         return Result(plan=Plan())
     text = verdict.text or f"{key} is {verdict.ending}"
     return Result(plan=Plan(blocked=(Reason(code="NotReconciled", message=text),)))
-
-
-def _canceled_outcome() -> Outcome:
-    return Outcome(ok=False, run="", playbook="", canceled=True)
 
 
 def _ignore_outcome(key: ClusterKey, outcome: Outcome) -> None:

@@ -22,6 +22,7 @@ from orchestrator import condition_times
 from orchestrator.condition_times import LONGEST_TEXT, Cause, Condition
 from orchestrator.model.applications import losses
 from orchestrator.model.daemons import key_generations, mgr_report, overview
+from orchestrator.model.derived import grouped
 from orchestrator.model.disks import device_report, full_osds
 from orchestrator.model.disks.decisions import Decision, State
 from orchestrator.model.facts import Cluster, DaemonType, Facts
@@ -215,10 +216,7 @@ def _unused_disk_messages(decisions: Iterable[Decision]) -> Iterator[str]:
     One used disk is enough to avoid the message. It is normal that some selected disks stay
     unused, because a device filter can match more disks than the user wanted.
     """
-    by_host: dict[str, list[Decision]] = {}
-    for one in decisions:
-        by_host.setdefault(one.host, []).append(one)
-    for host, found in by_host.items():
+    for host, found in grouped(decisions, lambda decision: decision.host).items():
         missed = [one for one in found if one.missed]
         if missed and all(one.state is State.SKIPPED for one in found):
             first = missed[0]
@@ -399,7 +397,7 @@ def _ceph_status(
     cluster: Cluster | None, previous: Mapping[str, Any], now: datetime
 ) -> dict[str, Any]:
     if cluster is None:
-        return _no_answer_status(previous, now) if previous else {}
+        return _failed_check_status("no mon in quorum answered", previous, now) if previous else {}
     raw = {"status": cluster.status, "versions": cluster.versions, "df": cluster.df}
     found = {name: _search(name, raw) for name in _COMPILED}
     readable = {
@@ -439,10 +437,6 @@ def _health(health: str, previous: Mapping[str, Any], now: datetime) -> dict[str
         return {**entry, "previousHealth": before, "lastChanged": stamp}
     kept = ("previousHealth", "lastChanged")
     return {**entry, **{name: previous[name] for name in kept if name in previous}}
-
-
-def _no_answer_status(previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
-    return _failed_check_status("no mon in quorum answered", previous, now)
 
 
 def _failed_check_status(text: str, previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:

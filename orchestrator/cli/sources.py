@@ -65,7 +65,8 @@ class Sources:
             if os.path.realpath(entry) in of_ansible:
                 continue
             if not entry.is_dir():
-                yield from [entry] if _is_manifest(entry) else []
+                if _is_manifest(entry):
+                    yield entry
             elif self.recursive and not entry.is_symlink():  # a link can lead in a circle
                 yield from self._files_in(entry)
 

@@ -8,6 +8,7 @@ are only counted. This module does no I/O.
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from orchestrator.model.derived import grouped
 from orchestrator.model.formats import wording
 from orchestrator.report.tasks import TaskResult, TaskState
 
@@ -83,7 +84,7 @@ def timeline(spans: Sequence[Span], results: Sequence[TaskResult]) -> Timeline:
     """Build the timeline chart, from the start of the first playbook to the end of the last."""
     begin = min((span.start for span in spans), default=0.0)
     seconds = max(max((span.end for span in spans), default=0.0) - begin, 0.001)
-    hosts = _group_by_host(results)
+    hosts = grouped(results, lambda result: result.host)
     chosen = set(
         sorted(hosts, key=lambda name: _host_priority(hosts[name]), reverse=True)[:MOST_LANES]
     )
@@ -96,13 +97,6 @@ def timeline(spans: Sequence[Span], results: Sequence[TaskResult]) -> Timeline:
         ticks=ticks(seconds),
         omitted=len(hosts) - len(chosen),
     )
-
-
-def _group_by_host(results: Sequence[TaskResult]) -> dict[str, list[TaskResult]]:
-    found: dict[str, list[TaskResult]] = {}
-    for result in results:
-        found.setdefault(result.host, []).append(result)
-    return found
 
 
 def _host_priority(results: Sequence[TaskResult]) -> tuple[bool, float]:

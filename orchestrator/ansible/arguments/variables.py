@@ -77,7 +77,7 @@ def for_step(step: Step, facts: Facts, fsid: Fsid) -> Variables:
     if isinstance(step, CreationStep):
         return _creation_variables(step, facts, fsid)
     targets = _targets(step)
-    served = _services_by_host(step)
+    served = {one.host: _service_variables(one.services) for one in step.services}
     speaker = _ceph_reporting_host(step, facts)
     reported = (*targets, *served, *(speaker or _mon_hosts(step, facts)))
     own = _merge_host_variables(
@@ -122,11 +122,6 @@ def _creation_variables(step: CreationStep, facts: Facts, fsid: Fsid) -> Variabl
         hosts=hosts,
         extra={**extra, **targets},
     )
-
-
-def _services_by_host(step: PlainStep) -> dict[HostName, dict[str, Any]]:
-    """Return the hosts whose services must be changed, with the variables for these services."""
-    return {one.host: _service_variables(one.services) for one in step.services}
 
 
 def _service_variables(services: Sequence[WantedService]) -> dict[str, Any]:
@@ -265,7 +260,10 @@ def _step_variables(step: PlainStep) -> dict[str, Any]:  # noqa: PLR0911 - one f
         case CleanupStep():
             return _cleanup_variables(step)
         case ObjectStep():
-            return {"object_roles": list(step.roles), **_role_variables(step), **_losses(step)}
+            of_roles = {
+                name: value for given in step.roles.values() for name, value in given.items()
+            }
+            return {"object_roles": list(step.roles), **of_roles, **_losses(step)}
         case _:
             assert_never(step)
 
@@ -273,10 +271,6 @@ def _step_variables(step: PlainStep) -> dict[str, Any]:  # noqa: PLR0911 - one f
 def _losses(step: ObjectStep) -> dict[str, Any]:
     records = losses.records(step.changes)
     return {"objects_lost": {"records": records, "days": losses.DAYS}} if records else {}
-
-
-def _role_variables(step: ObjectStep) -> dict[str, Any]:
-    return {name: value for given in step.roles.values() for name, value in given.items()}
 
 
 def _restart_consent_variables(step: OsdStep) -> dict[str, Any]:

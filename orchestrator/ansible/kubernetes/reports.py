@@ -40,7 +40,7 @@ def build_outcome(
         HostName(name): {
             "host": {
                 **host,
-                **_cached_disk_fields(notes.get(HostName(name), NO_NOTE)),
+                **disk_fields(notes.get(HostName(name), NO_NOTE).report),
                 "secrets": answer["digests"],
             },
             "cluster": answer["cluster"] if name == up[0].member.name else None,
@@ -49,10 +49,6 @@ def build_outcome(
     }
     failures = nodes.not_ready_failures(found)
     return Outcome(ok=not failures, run="", playbook=LOOK, reports=reports, failures=failures)
-
-
-def _cached_disk_fields(note: Note) -> dict[str, Any]:
-    return disk_fields(note.report)
 
 
 def missing_report_failures(names: Sequence[HostName], outcome: Outcome) -> tuple[Failure, ...]:

@@ -93,12 +93,8 @@ def _updated_host(old: Host, outcome: Outcome, offers: Offers | None) -> Host:
     The facts include the packages that are available in the host's repositories. If the outcome
     lacks this information, the argument `offers` is used instead.
     """
-    host = _host_from_outcome(_member(old), outcome)
+    host = _host_from_outcome(Member(name=old.name, **_inventory_fields(old)), outcome)
     return replace(host, packages=replace(host.packages, offers=host.packages.offers or offers))
-
-
-def _member(host: Host) -> Member:
-    return Member(name=host.name, **_inventory_fields(host))
 
 
 def _host_from_outcome(member: Member, outcome: Outcome) -> Host:

@@ -296,7 +296,8 @@ class _Judged:
         yield from self.stored.notices
         yield from self.renamed.notices
         yield from self.mds.notices()
-        yield from () if self.held else self.ranks.notices()
+        if not self.held:
+            yield from self.ranks.notices()
         yield from _metadata_pool_notices(self.name, self.pools, self.found)
 
 

@@ -170,14 +170,13 @@ def _cleanup_steps(
             mons=(),
             admin_host=work[0].host.name,
             hosts=tuple(
-                _clean_host(one) if destroy else _services_only_cleanup(one) for one in work
+                _clean_host(one)
+                if destroy
+                else CleanHost(host=one.host.name, services=one.services)
+                for one in work
             ),
             destroy=destroy,
         )
-
-
-def _services_only_cleanup(parts: ClusterParts) -> CleanHost:
-    return CleanHost(host=parts.host.name, services=parts.services)
 
 
 def _clean_host(parts: ClusterParts) -> CleanHost:

@@ -176,7 +176,7 @@ def _new_mgrs(context: Context) -> Iterator[MgrChange]:
     existing = _existing_mgrs(context.facts)
     places = host_choice.choose(
         _missing_count(context),
-        _hosts_with_mgr_package(context),
+        tuple(host for host in candidates(context) if supervisor.can_run(host, "ceph-mgr")),
         load=lambda host: sum(map(_exists, host.daemons_of(DaemonType.MGR))),
         per_host=_limit(context),
         rules=rules(context),
@@ -217,10 +217,6 @@ def evicted_mgrs(context: Context) -> dict[str, tuple[HostName, str]]:
     return {mgr.id: (host.name, why) for host, mgr, why in existing if why and host.reachable}
 
 
-def _hosts_with_mgr_package(context: Context) -> tuple[Host, ...]:
-    return tuple(host for host in candidates(context) if supervisor.can_run(host, "ceph-mgr"))
-
-
 def _existing_ids(facts: Facts) -> set[str]:
     return {mgr.id for _, mgr in _existing_mgrs(facts)}
 
@@ -259,7 +255,7 @@ def _ids_known_to_ceph(facts: Facts) -> set[str]:
 
 def _ids_with_key(facts: Facts) -> set[str]:
     users = facts.cluster.auth if facts.cluster else ()
-    return {one.entity.removeprefix("mgr.") for one in users if _is_mgr(one.entity)}
+    return {one.entity.removeprefix("mgr.") for one in users if one.entity.startswith("mgr.")}
 
 
 def _ids_in_use(facts: Facts) -> set[str]:
@@ -276,10 +272,6 @@ def _ids_in_use(facts: Facts) -> set[str]:
     seen = {mgr.id for _, mgr in facts.daemons(DaemonType.MGR)}
     remains = set() if _has_unreachable_host(facts) else seen - _existing_ids(facts)
     return _existing_ids(facts) | (_ids_with_key(facts) or _ids_in_mgr_map(facts)) - remains
-
-
-def _is_mgr(entity: str) -> bool:
-    return entity.startswith("mgr.")
 
 
 def _limit(context: Context) -> int | None:

@@ -17,7 +17,6 @@ from orchestrator.model.spec.kube import (
     NodeSelector,
     NodeSelectorTerm,
     Placement,
-    Toleration,
 )
 
 T = TypeVar("T")
@@ -69,7 +68,7 @@ def merge_placements(base: Placement, own: Placement) -> Placement:
         node_affinity=_own_or_base(own.node_affinity, base.node_affinity),
         pod_affinity=_own_or_base(own.pod_affinity, base.pod_affinity),
         pod_anti_affinity=_own_or_base(own.pod_anti_affinity, base.pod_anti_affinity),
-        tolerations=_tolerations(base, own),
+        tolerations=tuple(dict.fromkeys((*own.tolerations, *base.tolerations))),
         topology_spread_constraints=own.topology_spread_constraints
         or base.topology_spread_constraints,
     )
@@ -118,7 +117,3 @@ def _merge_required_terms(
         match_fields=(*theirs.match_fields, *mine.match_fields),
     )
     return NodeSelector(node_selector_terms=(first, *own.node_selector_terms[1:]))
-
-
-def _tolerations(base: Placement, own: Placement) -> tuple[Toleration, ...]:
-    return tuple(dict.fromkeys((*own.tolerations, *base.tolerations)))
