@@ -5,7 +5,7 @@ from orchestrator.kinds.buckets.spec import ClaimSpec, ClaimStatus, ObjectBucket
 from orchestrator.model.manifest.kind import AGE, PHASE, Column, Kind
 from orchestrator.model.manifest.support import FieldEffects
 
-_CLASS = Column(name="StorageClass", type="string", path=".spec.storageClassName")
+_CLASS = Column("StorageClass", ".spec.storageClassName")
 
 OBJECT_BUCKET = Kind(
     name="ObjectBucket",
@@ -17,9 +17,9 @@ OBJECT_BUCKET = Kind(
     spec=ObjectBucketSpec,
     columns=(
         _CLASS,
-        Column(name="ClaimNamespace", type="string", path=".spec.claimRef.namespace"),
-        Column(name="ClaimName", type="string", path=".spec.claimRef.name"),
-        Column(name="ReclaimPolicy", type="string", path=".spec.reclaimPolicy"),
+        Column("ClaimNamespace", ".spec.claimRef.namespace"),
+        Column("ClaimName", ".spec.claimRef.name"),
+        Column("ReclaimPolicy", ".spec.reclaimPolicy"),
         PHASE,
         AGE,
     ),

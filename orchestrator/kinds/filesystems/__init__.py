@@ -25,10 +25,10 @@ FILESYSTEM = Kind(
     status=FilesystemStatus,
     columns=(
         Column(
-            name="ActiveMDS",
+            "ActiveMDS",
+            ".spec.metadataServer.activeCount",
+            "How many MDS are wanted that are active",
             type="integer",
-            path=".spec.metadataServer.activeCount",
-            description="How many MDS are wanted that are active",
         ),
         AGE,
         PHASE,
@@ -62,14 +62,9 @@ SUB_VOLUME_GROUP = Kind(
     status=group_spec.GroupStatus,
     columns=(
         PHASE,
-        Column(
-            name="Filesystem",
-            type="string",
-            path=".spec.filesystemName",
-            description="The name of the CephFilesystem",
-        ),
-        Column(name="Quota", type="string", path=".spec.quota"),
-        Column(name="Pinning", type="string", path=".status.info.pinning", wide=True),
+        Column("Filesystem", ".spec.filesystemName", "The name of the CephFilesystem"),
+        Column("Quota", ".spec.quota"),
+        Column("Pinning", ".status.info.pinning", wide=True),
         AGE,
     ),
     refusals=group_spec.REFUSALS,

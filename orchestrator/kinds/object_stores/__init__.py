@@ -42,8 +42,8 @@ OBJECT_STORE = Kind(
     status=ObjectStoreStatus,
     columns=(
         PHASE,
-        Column(name="Endpoint", type="string", path=".status.info.endpoint"),
-        Column(name="SecureEndpoint", type="string", path=".status.info.secureEndpoint"),
+        Column("Endpoint", ".status.info.endpoint"),
+        Column("SecureEndpoint", ".status.info.secureEndpoint"),
         AGE,
     ),
     opened=frozenset(

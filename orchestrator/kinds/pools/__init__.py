@@ -17,18 +17,11 @@ BLOCK_POOL = Kind(
     status=BlockPoolStatus,
     columns=(
         PHASE,
-        Column(name="Type", type="string", path=".status.info.type"),
-        Column(name="FailureDomain", type="string", path=".status.info.failureDomain"),
-        Column(name="Replication", type="integer", path=".spec.replicated.size", wide=True),
-        Column(
-            name="EC-CodingChunks",
-            type="integer",
-            path=".spec.erasureCoded.codingChunks",
-            wide=True,
-        ),
-        Column(
-            name="EC-DataChunks", type="integer", path=".spec.erasureCoded.dataChunks", wide=True
-        ),
+        Column("Type", ".status.info.type"),
+        Column("FailureDomain", ".status.info.failureDomain"),
+        Column("Replication", ".spec.replicated.size", type="integer", wide=True),
+        Column("EC-CodingChunks", ".spec.erasureCoded.codingChunks", type="integer", wide=True),
+        Column("EC-DataChunks", ".spec.erasureCoded.dataChunks", type="integer", wide=True),
         AGE,
     ),
     opened=frozenset({"parameters", "statusCheck"}),
@@ -63,12 +56,7 @@ RADOS_NAMESPACE = Kind(
     status=namespace_spec.NamespaceStatus,
     columns=(
         PHASE,
-        Column(
-            name="BlockPool",
-            type="string",
-            path=".spec.blockPoolName",
-            description="The name of the CephBlockPool",
-        ),
+        Column("BlockPool", ".spec.blockPoolName", "The name of the CephBlockPool"),
         AGE,
     ),
     refusals=namespace_spec.REFUSALS,

@@ -1,7 +1,7 @@
 """Defines the resource kind CephCluster. Its planner is in `orchestrator.planning`."""
 
 from orchestrator.model.crd.status import Status
-from orchestrator.model.manifest.kind import Column, Kind
+from orchestrator.model.manifest.kind import AGE, PHASE, Column, Kind
 from orchestrator.model.spec import KIND, CephClusterSpec
 
 CEPH_CLUSTER = Kind(
@@ -14,33 +14,14 @@ CEPH_CLUSTER = Kind(
     # `kubectl get` shows the same columns as with Rook, in the same order, because scripts read
     # them.
     columns=(
-        Column(
-            name="DataDirHostPath",
-            type="string",
-            path=".spec.dataDirHostPath",
-            description="Directory used on the nodes",
-        ),
-        Column(
-            name="MonCount", type="string", path=".spec.mon.count", description="Number of mons"
-        ),
-        Column(name="Age", type="date", path=".metadata.creationTimestamp"),
-        Column(name="Phase", type="string", path=".status.phase"),
-        Column(
-            name="Message",
-            type="string",
-            path=".status.message",
-            description="What happens, or what keeps it from happening",
-        ),
-        Column(
-            name="Health", type="string", path=".status.ceph.health", description="Ceph's health"
-        ),
-        Column(name="External", type="boolean", path=".spec.external.enable"),
-        Column(
-            name="FSID",
-            type="string",
-            path=".status.ceph.fsid",
-            description="Ceph's id of the cluster",
-        ),
+        Column("DataDirHostPath", ".spec.dataDirHostPath", "Directory used on the nodes"),
+        Column("MonCount", ".spec.mon.count", "Number of mons"),
+        AGE,
+        PHASE,
+        Column("Message", ".status.message", "What happens, or what keeps it from happening"),
+        Column("Health", ".status.ceph.health", "Ceph's health"),
+        Column("External", ".spec.external.enable", type="boolean"),
+        Column("FSID", ".status.ceph.fsid", "Ceph's id of the cluster"),
     ),
     opened=frozenset(
         {

@@ -41,19 +41,19 @@ def _field_of_spec(child: Child[Any], name: str) -> object:
     return child.spec.model_dump(by_alias=True)[name]
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True)
 class Column:
     """A column of `kubectl get`. A wide column is only shown with `-o wide`."""
 
     name: str
-    type: str
     path: str
     description: str = ""
+    type: str = "string"
     wide: bool = False
 
 
-PHASE = Column(name="Phase", type="string", path=".status.phase")
-AGE = Column(name="Age", type="date", path=".metadata.creationTimestamp")
+PHASE = Column("Phase", ".status.phase")
+AGE = Column("Age", ".metadata.creationTimestamp", type="date")
 
 RECONCILE_PHASES: Mapping[str, str] = {"Progressing": "Reconciling", "Failure": "ReconcileFailed"}
 """The phase names that Rook uses for most resource kinds related to object stores."""
