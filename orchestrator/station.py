@@ -143,9 +143,8 @@ class Station(Workstation):
                     else ()
                 )
             except CanceledError:
-                return Result(
-                    plan=Plan(), outcome=Outcome(ok=False, run="", playbook="", canceled=True)
-                )
+                outcome = Outcome(ok=False, run="", playbook="", canceled=True)
+                return Result(plan=Plan(), outcome=outcome)
             result = _verdict_to_result(found, self.cluster.key)
             blocked = (*result.plan.blocked, *unready)
             return self.recorder.end(replace(result, plan=replace(result.plan, blocked=blocked)))

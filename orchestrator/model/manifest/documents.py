@@ -70,7 +70,7 @@ class Document:
 
     def field_problem(self, name: str, message: str, remedy: str) -> Problem:
         """Return a problem of a text at the top level, such as `kind`."""
-        value = text_at(self.raw.get(name)) or ABSENT
+        value = text_at(self.raw, name) or ABSENT
         return self.place.problems([Finding((name,), message, remedy, value)])[0]
 
 
