@@ -29,7 +29,9 @@ def foreign_lock_reasons(facts: Facts) -> tuple[Reason, ...]:
     longest: dict[str, Lock] = {}
     for lock in _locks(facts):
         if lock.id != facts.owner and lock.seconds_left > 0:
-            longest[lock.id] = max(lock, longest.get(lock.id, lock), key=_seconds)
+            longest[lock.id] = max(
+                lock, longest.get(lock.id, lock), key=lambda lock: lock.seconds_left
+            )
     return tuple(locked_reason(lock) for lock in longest.values())
 
 
@@ -54,10 +56,6 @@ def locked_reason(lock: Lock) -> Reason:
         f"{lock.seconds_left:.0f} s unless it is renewed",
         transient=True,
     )
-
-
-def _seconds(lock: Lock) -> float:
-    return lock.seconds_left
 
 
 def _locks(facts: Facts) -> Iterator[Lock]:

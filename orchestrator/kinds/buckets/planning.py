@@ -20,7 +20,7 @@ from orchestrator.kinds.object_stores.reported import is_external
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model.applications import losses
 from orchestrator.model.facts import Facts
-from orchestrator.model.names import HostName, ObjectKey
+from orchestrator.model.names import HostName
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 
@@ -67,17 +67,6 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         ),
         notices=tuple(notice for one in claims for notice in about(one.key, _notices(one, facts))),
     )
-
-
-def expected(wanted: Objects, facts: Facts) -> dict[ObjectKey, Binding]:
-    """Predict which bucket and S3 user each claim will have after this run.
-
-    Claims that get no bucket are left out. The prediction can be wrong for a new claim:
-    the claim fails during the run if its bucket belongs to somebody else.
-    """
-    found = {one.key: bindings.bound(one, facts) for one in wanted.of(names.KIND)}
-    planned = {one.claim.key: one.binding for one in _plan_claims(wanted, facts) if one.binding}
-    return {**planned, **{key: one for key, one in found.items() if one}}
 
 
 def _plan_claims(wanted: Objects, facts: Facts) -> list[_ClaimPlan]:

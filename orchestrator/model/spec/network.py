@@ -49,6 +49,11 @@ class Connections(Section):
     encryption: Encryption = Encryption()
     require_msgr2: bool = False
 
+    @property
+    def only_msgr2(self) -> bool:
+        """Whether the mons must use only messenger v2. Encryption and compression need v2."""
+        return self.require_msgr2 or self.encryption.enabled or self.compression.enabled
+
 
 class MultiClusterService(Section):
     cluster_id: str = Field(default="", alias="clusterID")

@@ -14,7 +14,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from orchestrator.model.disks import volume_claims
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.formats import wording
-from orchestrator.model.names import Fsid, HostName
+from orchestrator.model.names import Fsid
 from orchestrator.model.plan import (
     AbsentStep,
     Action,
@@ -169,17 +169,14 @@ def _cleanup_steps(
             fsid=fsid,
             mons=(),
             admin_host=work[0].host.name,
-            hosts=tuple(
-                _clean_host(one)
-                if destroy
-                else CleanHost(host=one.host.name, services=one.services)
-                for one in work
-            ),
+            hosts=tuple(_clean_host(host_parts, destroy) for host_parts in work),
             destroy=destroy,
         )
 
 
-def _clean_host(parts: ClusterParts) -> CleanHost:
+def _clean_host(parts: ClusterParts, destroy: Sanitizing | None) -> CleanHost:
+    if not destroy:
+        return CleanHost(host=parts.host.name, services=parts.services)
     return CleanHost(
         host=parts.host.name,
         services=parts.services,
@@ -194,41 +191,30 @@ def _cleanup_changes(parts: ClusterParts, destroy: Sanitizing | None) -> Iterato
     if destroy:
         how = f"{CONFIRMED}, {_describe_wipe(destroy)}"
         for path, osd in parts.disks:
-            yield _change(
-                Action.DESTROY,
-                Subject(DaemonType.OSD, osd, Subject(Noun.DEVICE, path), "on"),
-                name,
-                how,
-            )
-        for daemon in parts.with_data:
-            yield _change(Action.DESTROY, daemon.subject.part("data"), name, CONFIRMED)
-        for left in parts.old_data:
-            yield _change(
-                Action.DESTROY,
-                Subject(Noun.PART, f"data of {left.type}.{left.id} that was put aside"),
-                name,
-                CONFIRMED,
-            )
-        if parts.keys:
-            yield _change(
-                Action.DESTROY, Subject(Noun.PART, "keys of the cluster"), name, CONFIRMED
-            )
-        if parts.crashes:
-            yield _change(
-                Action.DESTROY,
-                Subject(Noun.PART, f"{parts.crashes} dump(s) of crashes"),
-                name,
-                CONFIRMED,
-            )
+            subject = Subject(DaemonType.OSD, osd, Subject(Noun.DEVICE, path), "on")
+            yield Change(action=Action.DESTROY, subject=subject, host=name, reason=how)
+        for subject in _destroyed_files(parts):
+            yield Change(action=Action.DESTROY, subject=subject, host=name, reason=CONFIRMED)
     for service in parts.host.services:
         if service.name in parts.services:
             why = f"{DELETED}{host_services.kept_items_note(service)}"
-            yield _change(Action.REMOVE, Subject(Noun.PART, f"service {service.name}"), name, why)
+            subject = Subject(Noun.PART, f"service {service.name}")
+            yield Change(action=Action.REMOVE, subject=subject, host=name, reason=why)
     if parts.conf:
         some = parts.host.conf.ours == "lines"
         subject = CONF.part("lines") if some else CONF
         why = f"{DELETED}; what others wrote into it stays" if some else DELETED
-        yield _change(Action.REMOVE, subject, name, why)
+        yield Change(action=Action.REMOVE, subject=subject, host=name, reason=why)
+
+
+def _destroyed_files(parts: ClusterParts) -> Iterator[Subject]:
+    yield from (daemon.subject.part("data") for daemon in parts.with_data)
+    for left in parts.old_data:
+        yield Subject(Noun.PART, f"data of {left.type}.{left.id} that was put aside")
+    if parts.keys:
+        yield Subject(Noun.PART, "keys of the cluster")
+    if parts.crashes:
+        yield Subject(Noun.PART, f"{parts.crashes} dump(s) of crashes")
 
 
 def _describe_wipe(destroy: Sanitizing) -> str:
@@ -236,7 +222,3 @@ def _describe_wipe(destroy: Sanitizing) -> str:
         return "labels and signatures are cleared"
     times = "once" if destroy.iteration <= 1 else f"{destroy.iteration} times"
     return f"all of it is overwritten with {destroy.data_source} {times}"
-
-
-def _change(action: Action, subject: Subject, host: HostName, reason: str) -> Change:
-    return Change(action=action, subject=subject, host=host, reason=reason)

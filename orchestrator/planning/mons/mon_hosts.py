@@ -13,7 +13,7 @@ from orchestrator.model.plan import PlacedMon, Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.mons import mon_spreading
 from orchestrator.planning.mons.mon_networks import MonNetworks
-from orchestrator.planning.network import addresses, network_options
+from orchestrator.planning.network import addresses
 from orchestrator.planning.placement import host_choice, host_rules
 from orchestrator.planning.placement.host_rules import Rules
 
@@ -226,7 +226,7 @@ class Places:
         """
         v2 = {ports.v2 for ports in used} | {ports.v1 - MSGR1_PORT + MSGR2_PORT for ports in used}
         step = next(step for step in range(2 * MOST_MONS + 1) if MSGR2_PORT + step not in v2)
-        old = 0 if network_options.requires_msgr2(self.spec) else MSGR1_PORT + step
+        old = 0 if self.spec.network.connections.only_msgr2 else MSGR1_PORT + step
         return Ports(v2=MSGR2_PORT + step, v1=old)
 
     def _unfit_reason(self, host: Host) -> Reason | None:

@@ -32,7 +32,7 @@ from orchestrator.planning.mons.monmap_order import (
     out_of_quorum_reason,
     transitions,
 )
-from orchestrator.planning.network import addresses, network_options
+from orchestrator.planning.network import addresses
 from orchestrator.planning.options import resources
 from orchestrator.planning.placement import host_choice
 
@@ -250,7 +250,7 @@ def _with_wanted_ports(spec: CephClusterSpec, mon: PlacedMon) -> PlacedMon:
     stay the same.
     """
     step = (mon.ports.v2 or MSGR2_PORT) - MSGR2_PORT
-    old = 0 if network_options.requires_msgr2(spec) else mon.ports.v1 or MSGR1_PORT + step
+    old = 0 if spec.network.connections.only_msgr2 else mon.ports.v1 or MSGR1_PORT + step
     return replace(mon, ports=Ports(v2=MSGR2_PORT + step, v1=old))
 
 

@@ -44,15 +44,6 @@ def _mgr_family(spec: CephClusterSpec, mons: Iterable[PlacedMon]) -> dict[tuple[
     return {("mgr", "ms_bind_ipv6"): "false"} if only_ipv4 else {}
 
 
-def requires_msgr2(spec: CephClusterSpec) -> bool:
-    """Return whether the mons must use only messenger v2.
-
-    Encryption and compression need v2.
-    """
-    asked = spec.network.connections
-    return asked.require_msgr2 or asked.encryption.enabled or asked.compression.enabled
-
-
 def range_options(spec: CephClusterSpec) -> dict[str, str]:
     ranges = {"public_network": spec.public_ranges, "cluster_network": spec.cluster_ranges}
     return {name: ",".join(found) for name, found in ranges.items() if found}
@@ -87,6 +78,6 @@ def _connections(spec: CephClusterSpec) -> dict[str, str]:
     if asked.encryption.enabled:
         modes = ("ms_client_mode", "ms_cluster_mode", "ms_service_mode")
         found = dict.fromkeys(modes, "secure") | {MAP_OPTIONS: "ms_mode=secure"}
-    elif requires_msgr2(spec):
+    elif spec.network.connections.only_msgr2:
         found = {MAP_OPTIONS: "ms_mode=prefer-crc"}
     return found | ({"ms_osd_compress_mode": "force"} if asked.compression.enabled else {})

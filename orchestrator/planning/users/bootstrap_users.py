@@ -31,14 +31,17 @@ def steps(context: Context, osd_steps: Sequence[OsdStep]) -> Iterator[ConfigStep
     users = {one.entity for one in cluster.auth}
     if OURS not in users:
         return
-    left = tuple(user for user in SHORT_LIVED if user in users)
-    yield ConfigStep(
-        changes=tuple(_change(user, cluster.owned) for user in left),
+    yield removal(context, [_change(user, cluster.owned) for user in SHORT_LIVED if user in users])
+
+
+def removal(context: Context, changes: Sequence[Change]) -> ConfigStep:
+    return ConfigStep(
+        changes=tuple(changes),
         fsid=context.fsid,
         mons=context.mons,
         admin_host=context.admin_host,
         settings=(),
-        removed_users=left,
+        removed_users=tuple(change.subject.name for change in changes),
     )
 
 

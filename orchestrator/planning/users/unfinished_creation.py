@@ -11,6 +11,7 @@ from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.plan import Action, Change, ConfigStep
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.context import Context
+from orchestrator.planning.users import bootstrap_users
 
 BOOTSTRAP_USERS = tuple(
     f"client.bootstrap-{name}" for name in ("mds", "mgr", "osd", "rbd", "rbd-mirror", "rgw")
@@ -40,14 +41,6 @@ def steps(context: Context) -> Iterator[ConfigStep]:
         return
     if left := tuple(one.entity for one in cluster.auth if one.entity in BOOTSTRAP_USERS):
         reason = "an interrupted creation of the cluster has left it"
-        yield ConfigStep(
-            changes=tuple(
-                Change(action=Action.REMOVE, subject=Subject(Noun.USER, user), reason=reason)
-                for user in left
-            ),
-            fsid=context.fsid,
-            mons=context.mons,
-            admin_host=context.admin_host,
-            settings=(),
-            removed_users=left,
-        )
+        users = (Subject(Noun.USER, user) for user in left)
+        changes = [Change(action=Action.REMOVE, subject=user, reason=reason) for user in users]
+        yield bootstrap_users.removal(context, changes)

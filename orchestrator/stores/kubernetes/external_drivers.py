@@ -39,11 +39,8 @@ def _mon_addresses(ceph_state: Cluster, *, new: bool) -> Iterator[str]:
 
 def _requires_msgr2(spec: CephClusterSpec, ceph_state: Cluster) -> bool:
     """Return whether clients must use the protocol msgr2."""
-    asked = spec.network.connections
-    wanted = asked.require_msgr2 or asked.encryption.enabled or asked.compression.enabled
-    return wanted or not any(
-        endpoints.parse_ip_and_ports(mon.addrs)[1].v1 for mon in ceph_state.mons
-    )
+    has_msgr1 = any(endpoints.parse_ip_and_ports(mon.addrs)[1].v1 for mon in ceph_state.mons)
+    return spec.network.connections.only_msgr2 or not has_msgr1
 
 
 def client_profile_spec(cluster: CephCluster, ceph_state: Cluster) -> dict[str, Any]:

@@ -45,7 +45,7 @@ def test_connections_set_what_rook_sets(connections, expected, msgr2):
     spec = facts.spec(network={"connections": connections})
 
     assert settings(connections=connections) == expected
-    assert network_options.requires_msgr2(spec) == msgr2
+    assert spec.network.connections.only_msgr2 == msgr2
 
 
 @pytest.mark.parametrize(
