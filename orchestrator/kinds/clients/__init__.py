@@ -4,7 +4,7 @@ from orchestrator.kinds import field_effects
 from orchestrator.kinds.clients import access, planning, removal, rules, secrets
 from orchestrator.kinds.clients.spec import ClientSpec
 from orchestrator.kinds.clients.status import ClientStatus
-from orchestrator.model.manifest.kind import AGE, PHASE, Kind
+from orchestrator.model.manifest.kind import Kind
 
 CLIENT = Kind(
     name="CephClient",
@@ -12,7 +12,6 @@ CLIENT = Kind(
     about="A user of Ceph for an application: its rights, and a key of its own.",
     spec=ClientSpec,
     status=ClientStatus,
-    columns=(PHASE, AGE),
     opened=frozenset({"caps"}),
     refusals=rules.REFUSALS,
     effects=field_effects.CLIENT,

@@ -5,7 +5,7 @@ from orchestrator.kinds.cosi import planning
 from orchestrator.kinds.cosi.spec import CosiDriverSpec, CosiDriverStatus
 from orchestrator.model.manifest.checks import resource_rules
 from orchestrator.model.manifest.checks.rule import Rule
-from orchestrator.model.manifest.kind import AGE, PHASE, Kind
+from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.manifest.support import FieldEffects
 
 _FIELDS = ("deploymentStrategy", "image", "objectProvisionerImage", "placement", "resources")
@@ -17,7 +17,6 @@ COSI_DRIVER = Kind(
     about="Ceph's driver for COSI, the interface with which pods in Kubernetes ask for buckets.",
     spec=CosiDriverSpec,
     status=CosiDriverStatus,
-    columns=(PHASE, AGE),
     refusals=(
         Rule(
             lambda spec: resource_rules.check_limits(("resources",), spec.resources),

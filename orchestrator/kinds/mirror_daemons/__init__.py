@@ -10,7 +10,7 @@ from orchestrator.model.daemons import key_generations
 from orchestrator.model.daemons.daemon_types import DaemonType
 from orchestrator.model.manifest.checks import resource_rules
 from orchestrator.model.manifest.checks.rule import Rule
-from orchestrator.model.manifest.kind import AGE, PHASE, Kind
+from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.manifest.support import FieldEffects
 
 _EFFECTS = FieldEffects(
@@ -24,7 +24,6 @@ def _kind(daemons: DaemonType) -> Kind:
         name=planning.KINDS[daemons],
         spec=MirrorSpec,
         status=MirrorStatus,
-        columns=(PHASE, AGE),
         opened=frozenset({"annotations", "labels", "placement", "resources"}),
         refusals=(Rule(lambda spec: check_resources(spec.resources), ("resources.**",)),),
         effects=_EFFECTS,

@@ -4,7 +4,7 @@ from orchestrator.kinds.nfs import effects, planning, removal, rules
 from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.kinds.nfs.status import NfsStatus
 from orchestrator.model.daemons import key_generations
-from orchestrator.model.manifest.kind import AGE, PHASE, Kind
+from orchestrator.model.manifest.kind import Kind
 
 NFS = Kind(
     name="CephNFS",
@@ -14,7 +14,6 @@ NFS = Kind(
     "and the directories that they export.",
     spec=NfsSpec,
     status=NfsStatus,
-    columns=(PHASE, AGE),
     opened=frozenset(
         {
             "security.kerberos.configFiles.volumeSource",

@@ -12,7 +12,7 @@ from orchestrator.kinds.notifications import (
 from orchestrator.kinds.notifications.spec import NotificationSpec, NotificationStatus
 from orchestrator.kinds.notifications.topic_spec import TopicSpec, TopicStatus
 from orchestrator.model.formats.raw import Raw, text_at, value_at
-from orchestrator.model.manifest.kind import AGE, PHASE, RECONCILE_PHASES, Kind
+from orchestrator.model.manifest.kind import RECONCILE_PHASES, Kind
 from orchestrator.model.manifest.support import FieldEffects
 from orchestrator.model.manifest.surroundings import Surroundings
 
@@ -47,7 +47,6 @@ TOPIC = Kind(
     "Kafka.",
     spec=TopicSpec,
     status=TopicStatus,
-    columns=(PHASE, AGE),
     refusals=rules.TOPIC_REFUSALS,
     effects=FieldEffects(
         everywhere=(
@@ -77,7 +76,6 @@ NOTIFICATION = Kind(
     about="Says which events of buckets go to a topic. An ObjectBucketClaim joins with a label.",
     spec=NotificationSpec,
     status=NotificationStatus,
-    columns=(PHASE, AGE),
     refusals=rules.REFUSALS,
     warnings=rules.WARNINGS,
     effects=FieldEffects(

@@ -3,7 +3,7 @@
 from orchestrator.kinds import workloads
 from orchestrator.kinds.nvmeof import planning, rules
 from orchestrator.kinds.nvmeof.spec import NvmeofGatewaySpec, NvmeofGatewayStatus
-from orchestrator.model.manifest.kind import AGE, PHASE, Kind
+from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.manifest.support import FieldEffects
 
 _FIELDS = (
@@ -20,7 +20,6 @@ NVMEOF_GATEWAY = Kind(
     about="Gateways that serve block devices (RBD images) with the protocol NVMe over TCP.",
     spec=NvmeofGatewaySpec,
     status=NvmeofGatewayStatus,
-    columns=(PHASE, AGE),
     refusals=rules.REFUSALS,
     warnings=rules.WARNINGS,
     effects=FieldEffects(in_pods=_FIELDS, in_plan=_FIELDS),

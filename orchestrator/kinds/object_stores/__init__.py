@@ -90,7 +90,6 @@ OBJECT_STORE_USER = Kind(
     about="A user of an object store: what the user may do, and how much the user may store.",
     spec=ObjectStoreUserSpec,
     status=ObjectStoreUserStatus,
-    columns=(PHASE, AGE),
     effects=field_effects.OBJECT_STORE_USER,
     phases=RECONCILE_PHASES,
     plan=users.plan,
@@ -109,7 +108,6 @@ OBJECT_STORE_ACCOUNT = Kind(
     "user manages them with the IAM API.",
     spec=AccountSpec,
     status=AccountStatus,
-    columns=(PHASE, AGE),
     effects=FieldEffects(
         everywhere=("accountID", "name", "rootUser.displayName", "rootUser.skipCreate", "store")
     ),

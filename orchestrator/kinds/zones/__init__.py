@@ -5,7 +5,7 @@ from orchestrator.kinds.object_stores import rules as store_rules
 from orchestrator.kinds.object_stores import zone_obstacles
 from orchestrator.kinds.zones import planning, realms, removal, replication, rules
 from orchestrator.kinds.zones.spec import RealmSpec, SiteStatus, ZoneGroupSpec, ZoneSpec
-from orchestrator.model.manifest.kind import AGE, PHASE, RECONCILE_PHASES, Kind
+from orchestrator.model.manifest.kind import RECONCILE_PHASES, Kind
 from orchestrator.model.manifest.support import FieldEffects
 
 REALM = Kind(
@@ -15,7 +15,6 @@ REALM = Kind(
     spec=RealmSpec,
     needs_spec=False,
     status=SiteStatus,
-    columns=(PHASE, AGE),
     refusals=rules.REALM_REFUSALS,
     effects=FieldEffects(everywhere=("defaultRealm", "pull.endpoint")),
     phases=RECONCILE_PHASES,
@@ -34,7 +33,6 @@ ZONE_GROUP = Kind(
     about="The zones of a realm that copy their objects to each other.",
     spec=ZoneGroupSpec,
     status=SiteStatus,
-    columns=(PHASE, AGE),
     refusals=rules.GROUP_REFUSALS,
     effects=FieldEffects(everywhere=("realm",)),
     phases=RECONCILE_PHASES,
@@ -52,7 +50,6 @@ ZONE = Kind(
     "which other zones reach it.",
     spec=ZoneSpec,
     status=SiteStatus,
-    columns=(PHASE, AGE),
     opened=frozenset(
         f"{pool}.{field}"
         for pool in ("dataPool", "metadataPool")

@@ -1,6 +1,6 @@
 """Plans the work for CephObjectRealms and CephObjectZoneGroups."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -115,8 +115,9 @@ def join(plans: Sequence[ObjectPlan]) -> ObjectPlan:
     roles: dict[str, dict[str, list[Any]]] = {pools.ROLE: {}, ROLE: {}}
     changes = tuple(change for one in plans for change in one.changes)
     for role, variables in (pair for one in plans for pair in one.roles.items()):
-        for name, entries in _with_entries(variables):
-            roles[role].setdefault(name, []).extend(entries)
+        for name, entries in variables.items():
+            if entries:
+                roles[role].setdefault(name, []).extend(entries)
     return ObjectPlan(
         changes=changes,
         roles={role: own for role, own in roles.items() if own or (roles[ROLE] and changes)},
@@ -124,10 +125,6 @@ def join(plans: Sequence[ObjectPlan]) -> ObjectPlan:
         notices=tuple(reason for one in plans for reason in one.notices),
         placement_groups=sum(one.placement_groups for one in plans),
     )
-
-
-def _with_entries(variables: Mapping[str, Any]) -> Iterator[tuple[str, Any]]:
-    return ((name, entries) for name, entries in variables.items() if entries)
 
 
 def access(realm: Child[RealmSpec], _wanted: Objects, facts: Facts) -> Access:

@@ -126,7 +126,7 @@ class Kind:
     about: str = ""
     spec: type[Section] | None = None
     status: type[Section] | None = None
-    columns: tuple[Column, ...] = ()
+    columns: tuple[Column, ...] = (PHASE, AGE)
     opened: frozenset[str] = frozenset()
     opened_status: frozenset[str] = frozenset({""})
     refusals: tuple[Rule[Any], ...] = ()

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterator, Mapping
 
+from orchestrator.model.derived import grouped
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Reason
 
@@ -34,10 +35,8 @@ def blocking_reasons(facts: Facts, module: str, work: str) -> tuple[Reason, ...]
 
 def notices(facts: Facts, wanted: Collection[str]) -> Iterator[Reason]:
     """Name the `wanted` modules that cannot load, in one notice for each cause."""
-    by_error: dict[str, list[str]] = {}
-    for module in sorted(errors(facts).keys() & set(wanted)):
-        by_error.setdefault(errors(facts)[module], []).append(module)
-    for error, modules in by_error.items():
+    failing = sorted(errors(facts).keys() & set(wanted))
+    for error, modules in grouped(failing, errors(facts).get).items():
         missing = ", ".join(PROVIDES[module] for module in modules if module in PROVIDES)
         text = f"the mgr cannot load {', '.join(modules)} ({error}). "
         text += f"So the cluster lacks: {missing}. " if missing else ""

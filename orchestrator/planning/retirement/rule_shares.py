@@ -8,6 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from math import prod
 
+from orchestrator.model.derived import grouped
 from orchestrator.model.facts import CrushRule
 from orchestrator.model.names import OsdId
 
@@ -84,12 +85,8 @@ def _parts(rule: CrushRule) -> Iterator[tuple[str, str, Levels]]:
                 yield root, device_class, levels
 
 
-def _buckets(osds: Sequence[Leaf], kind: str) -> dict[str, list[Leaf]]:
-    buckets: dict[str, list[Leaf]] = {}
-    for osd in osds:
-        if kind in osd.location:
-            buckets.setdefault(osd.location[kind], []).append(osd)
-    return buckets
+def _buckets(osds: Sequence[Leaf], kind: str) -> Mapping[str, Sequence[Leaf]]:
+    return grouped((osd for osd in osds if kind in osd.location), lambda osd: osd.location[kind])
 
 
 def _places(osds: Sequence[Leaf], levels: Levels) -> int:
