@@ -65,7 +65,7 @@ def test_pools_in_a_stretch_cluster_have_four_copies():
     zones = [{"name": name, "arbiter": name == "a"} for name in "abc"]
     stretched = cluster(mon={"count": 5, "stretchCluster": {"zones": tuple(zones)}}).spec
     spec = filesystems.FILESYSTEM.spec.model_validate_json(json.dumps(SPEC))
-    found = [one.path[1:] for one in filesystems.FILESYSTEM.fits(spec, stretched)]
+    found = [one.path for one in filesystems.FILESYSTEM.fits(spec, stretched)]
     assert found == [("metadataPool", "replicated", "size"), ("dataPools", 0, "replicated", "size")]
 
 
