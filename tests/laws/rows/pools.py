@@ -117,9 +117,9 @@ ROWS = [
         },
         mistakes={
             "misspelt cap": Mistake(spec={"caps": {"osd": "allow rw pol=law-shared"}}, says="pol="),
-            "Secret of another": Mistake(
+            "other Secret": Mistake(
                 spec={"secretName": "rook-csi-rbd-node"},
-                says="rook-csi-rbd-node",
+                says="is immutable",
                 only="kubernetes",
             ),
         },
