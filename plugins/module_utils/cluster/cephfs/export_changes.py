@@ -6,6 +6,7 @@ import errno
 import json
 import time
 import uuid
+from contextlib import suppress
 from functools import partial
 from operator import methodcaller
 from typing import TYPE_CHECKING, Any, NamedTuple
@@ -118,6 +119,10 @@ class Exports:
         if former:
             self._delete(document["pseudo"])
             self._has_replaced = True
+        if not self._in_pool.get(document["pseudo"], {}).get("has_caps", True):
+            with suppress(CephError):  # the mgr takes the mon's "updated caps" for an error
+                self._apply(document)
+                return
         try:
             self._apply(document)
         except CephError as error:
