@@ -10,6 +10,8 @@ ROWS = [
             "laws",
             cephConfig={"osd": {"osd_max_scrubs": "2"}},
             storage={"backfillFullRatio": 0.91},
+            # A pod restarts for a new key, and the pools here have a single copy.
+            skipUpgradeChecks=True,
         ),
         needs=[SHARED],
         fill="printf kept | rados --pool law-shared put note -",
