@@ -83,6 +83,7 @@ class CephClient:
         }
         self._timeout = timeout
         self._child: child.Child | None = None
+        self._awaits_late_answer = False
 
     def __enter__(self) -> CephClient:  # noqa: PYI034 - Self is younger than the targets' Python
         settings = self._settings
@@ -111,6 +112,7 @@ class CephClient:
         self.__enter__()
 
     def close(self) -> None:
+        self._awaits_late_answer = False
         if self._child:
             self._child.stop()
             self._child = None
@@ -162,6 +164,8 @@ class CephClient:
             raise CephError(errno.EPIPE, f"librados failed: {error}") from error
 
     def _send_batch(self, commands: Sequence[tuple[str, Mapping[str, Any]]]) -> Iterator[Any]:
+        if self._awaits_late_answer:  # librados crashes when the mgr's answer arrives after all
+            self.reconnect()
         if not self._child:
             raise CephError(errno.ENOTCONN, "not connected to the cluster")
         names = ", ".join(dict.fromkeys(prefix for prefix, _ in commands))
@@ -178,6 +182,8 @@ class CephClient:
             if not isinstance(answer, CephError):
                 yield decode_output(answer)
             else:
+                if answer.errno == errno.ETIMEDOUT and given.get("target") == "mgr":
+                    self._awaits_late_answer = True
                 yield "" if self._is_done(prefix, given, answer) else _prefix_error(prefix, answer)
 
     def _is_done(self, prefix: str, given: Mapping[str, Any], error: CephError) -> bool:

@@ -60,6 +60,11 @@ class Rados:
         return -errno.ETIMEDOUT, b"", ""
 
     def mgr_command(self, text: str, inbuf: bytes) -> tuple[int, bytes, str]:
+        if self.behaviour == "crashes":
+            sys.exit(11)
+        if "slow" in text:
+            self.behaviour = "crashes"
+            return errno.ETIMEDOUT, b"", ""
         return 0, b'"from the mgr"', ""
 
     def osd_command(self, osd: int, text: str, inbuf: bytes) -> tuple[int, bytes, str]:
@@ -98,6 +103,13 @@ def test_text_and_the_answers_of_other_daemons(conf: str) -> None:
         assert client.command("plain") == "just text"
         assert client.command("any", target="mgr") == "from the mgr"
         assert client.command("any", target="osd.0") == "from OSD 0"
+
+
+def test_one_late_answer_of_the_mgr_does_not_fail_the_next_commands(conf: str) -> None:
+    with ceph_client.CephClient(conf=conf) as client:
+        with pytest.raises(ceph_client.CephError, match="timed out"):
+            client.command("slow", target="mgr")
+        assert client.command("any", target="mgr") == "from the mgr"
 
 
 def test_commands_are_sent_together_and_each_has_its_own_answer(
