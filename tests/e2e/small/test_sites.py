@@ -370,7 +370,8 @@ def test_a_secondary_zone_is_deleted_and_then_the_master(
     assert len(kept) == 7
     remove_pools(paris.cluster, *kept)
     for zone in (paris, berlin):
-        left = zone.cluster.ssh("ceph config-key ls; ceph auth ls; systemctl list-units")
+        keys = "ceph config-key ls | grep -v config-history/"  # Ceph's own log of options
+        left = zone.cluster.ssh(f"{keys}; ceph auth ls; systemctl list-units")
         assert re.findall("world|europe|paris|berlin", left) == []
 
 
