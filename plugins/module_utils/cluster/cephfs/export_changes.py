@@ -123,6 +123,7 @@ class Exports:
             with suppress(CephError):  # the mgr takes the mon's "updated caps" for an error
                 self._apply(document)
                 return
+            self._in_pool = self._read_pool()  # other exports may share the user
         try:
             self._apply(document)
         except CephError as error:
