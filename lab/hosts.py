@@ -101,6 +101,7 @@ def create_command(lab: Lab, host: str, image: str, address: str) -> list[str]:
         *("--tmpfs", "/run/lock", "--tmpfs", "/tmp"),  # noqa: S108
         *("--env", "container=podman", "--env", f"LAB_CGROUP={cgroups.name(lab.id, host)}"),
         *podman.limits(),
+        "--pids-limit=8192",  # for each new NFS export, the mgr keeps dozens of threads a while
         *("--network", lab.id, "--ip", address, *_address6(lab, host)),
         *("--mac-address", settings.mac_address(lab.id, host)),
         *("--no-hosts", "--volume", f"{lab.dir}/hosts.txt:/etc/hosts:ro"),

@@ -39,8 +39,7 @@ def limits() -> list[str]:
     given = {
         name: LIMIT if n == resource.RLIM_INFINITY else min(n, LIMIT) for name, n in hard.items()
     }
-    threads = "--pids-limit=8192"  # for each new NFS export, the mgr keeps dozens for a minute
-    return [threads, *(f"--ulimit={name}={limit}:{limit}" for name, limit in given.items())]
+    return [f"--ulimit={name}={limit}:{limit}" for name, limit in given.items()]
 
 
 def _environment() -> dict[str, str]:
