@@ -295,7 +295,8 @@ def mark_no_active_run(previous: Mapping[str, Any], now: datetime) -> dict[str, 
     """
     message = str(previous.get("message", ""))
     up_to_date = condition_times.find_condition(previous, "UpToDate")
-    if previous.get("state") != "Creating" or up_to_date.get("reason") != Cause.CHANGES_PENDING:
+    cause = up_to_date.get("reason", Cause.CHANGES_PENDING)
+    if previous.get("state") != "Creating" or cause != Cause.CHANGES_PENDING:
         return dict(previous)
     text = f"no run is active; `orchestrator run` continues with this: {message}"
     lacking = str(up_to_date.get("message", message))
