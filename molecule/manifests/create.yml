@@ -16,5 +16,16 @@
         - {key: CEPH_MANIFESTS, value: "{{ manifests_wanted }}"}
         - {key: CEPH_MANIFESTS_BEFORE, value: "{{ manifests_before or '.' }}"}
 
+    # Without an inventory, `status` only reads the manifests. Exit code 2 says that they are invalid.
+    - name: See that the manifests are valid
+      ansible.builtin.command:
+        argv: >-
+          {{ [manifests_program, 'status', '--filename', [manifests_project, manifests_wanted] | path_join]
+             + manifests_options | default([]) }}
+      environment: "{{ manifests_environment }}"
+      register: manifests_read
+      changed_when: false
+      failed_when: manifests_read.rc == 2
+
 - name: Make the hosts
   ansible.builtin.import_playbook: ../shared/create.yml

@@ -169,6 +169,13 @@ def test_no_host_is_made_for_missing_manifests(storage: Path) -> None:
     assert not (storage / ".lab-molecule-site").exists()
 
 
+@pytest.mark.long
+def test_no_host_is_made_for_invalid_manifests(storage: Path) -> None:
+    (storage / "manifests/broken.yaml").write_text("kind: [")
+    assert "broken.yaml" in molecule(*SITE, "create", "-s", "site", cwd=storage, fails=True)
+    assert not (storage / ".lab-molecule-site").exists()
+
+
 def test_a_host_that_the_scenario_has_not_made_is_refused(storage: Path) -> None:
     with (storage / "molecule/site/molecule.yml").open("a") as file:
         file.write("        ansible_ssh_executable: /bin/false\n")  # in case the guard fails
