@@ -36,15 +36,17 @@ def discarding(claim: VolumeClaim) -> ClaimChanges:
     return (change,), {"action": "discard", "name": claim.name}
 
 
-def describe_unbound(claims: Sequence[VolumeClaim]) -> str:
+def describe_unbound(claims: Sequence[VolumeClaim], namespace: str) -> str:
     """Say which volumes these claims wait for, and what helps."""
     names: dict[str, list[str]] = {}
     for claim in claims:
         size, source = wording.format_bytes(claim.requested), claim.storage_class or "(none)"
         names.setdefault(f"{size} from the storage class {source}", []).append(claim.name)
-    asked = ", ".join(f"{' '.join(same)} ({request})" for request, same in names.items())
+    asked = " and ".join(f"{', '.join(same)} ({request})" for request, same in names.items())
     stay = " ".join(claim.name for claim in claims if claim.template is None)
+    anew = f" and run `kubectl -n {namespace} delete pvc {stay}`" if stay else ""
     return (
         f"no volume is bound to the claim {asked}. Check that the class exists and has such a "
-        f"volume, or correct the template{f' and run `kubectl delete pvc {stay}`' if stay else ''}"
+        "volume; one that is Released stays reserved until you remove its spec.claimRef. "
+        f"Or correct the count or the template{anew}"
     )

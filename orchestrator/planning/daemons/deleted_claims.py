@@ -48,12 +48,14 @@ def notices(facts: Facts) -> Iterator[Reason]:
         remedy = (
             f"move its data away with `orchestrator osd remove {daemon.id}`"
             if daemon.type is DaemonType.OSD
-            else "delete the pod if the other mons have a quorum without it: it gets a new claim"
+            else "delete the pod, if the other mons have a quorum without it and its node has a "
+            "free volume for a new claim"
         )
         for name in (name for name in _used_by(facts, daemon) if name in deleted):
             text = (
-                f"the claim {name} of {daemon.name} was deleted, and goes when the pod ends. Set "
-                f"the reclaim policy of the volume {deleted[name].volume} to Retain. Then {remedy}"
+                f"the claim {name} of {daemon.name} was deleted, and goes when the pod ends. The "
+                f"volume {deleted[name].volume} needs the reclaim policy Retain. Then bind it "
+                f"again as docs/claims.md says, or {remedy}"
             )
             yield Reason(code="ClaimDeleted", message=text)
 

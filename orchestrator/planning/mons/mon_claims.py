@@ -57,7 +57,8 @@ def blocking_reasons(context: Context, *, forming: bool) -> Iterator[Reason]:
     facts = context.facts
     claims = (_claim_of(facts, mon.name) for mon in context.mons)
     if unbound := [claim for claim in claims if claim and claim.unbound]:
-        yield Reason(code="ClaimPreparing", message=claim_orders.describe_unbound(unbound))
+        text = claim_orders.describe_unbound(unbound, facts.namespace)
+        yield Reason(code="ClaimPreparing", message=text)
     if facts.cluster or forming:
         return
     for name in sorted(without_store(context.spec, facts)):

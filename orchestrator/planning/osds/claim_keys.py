@@ -80,7 +80,7 @@ def notices(context: Context, groups: Sequence[Group]) -> Iterator[Reason]:
         if rotation and rotation.failed_job:
             text = (
                 f"the last rotation of the key of osd.{osd.id} has failed. The stored key still "
-                f"works; see `kubectl logs job/{rotation.failed_job}`"
+                f"works; see `kubectl -n {context.facts.namespace} logs job/{rotation.failed_job}`"
             )
             yield Reason(code="DiskKeyNotRotated", message=text)
         if osd.key_store["provider"] != key_stores.provider(context.spec):

@@ -25,7 +25,7 @@ A Job waits, for example, if no volume is free.
 
 def blocking_reasons(context: Context, groups: Sequence[Group]) -> Iterator[Reason]:
     needed = [group for group in groups if not group.surplus]
-    yield from _volume_reasons(list(filter(_lacks_volume, needed)))
+    yield from _volume_reasons(context.facts.namespace, list(filter(_lacks_volume, needed)))
     for group in (group for group in needed if not _lacks_volume(group)):
         if group.foreign and group.wanted:
             text = (
@@ -47,12 +47,13 @@ def _lacks_volume(group: Group) -> bool:
     return waits and bool(group.unbound) and not (group.taken or group.deleting)
 
 
-def _volume_reasons(groups: Sequence[Group]) -> Iterator[Reason]:
+def _volume_reasons(namespace: str, groups: Sequence[Group]) -> Iterator[Reason]:
     """Yield one reason for each set, because the scheduler says the same of all its Jobs."""
     for name in dict.fromkeys(group.device_set for group in groups):
         of_set = [group for group in groups if group.device_set == name]
         oldest = max((group.job for group in of_set if group.job), key=lambda job: job.seconds)
-        text = claim_orders.describe_unbound([claim for group in of_set for claim in group.unbound])
+        unbound = [claim for group in of_set for claim in group.unbound]
+        text = claim_orders.describe_unbound(unbound, namespace)
         yield Reason(
             code="ClaimPreparing",
             message=f"{text}. The Job {oldest.name} waits: {oldest.message}",
@@ -101,8 +102,9 @@ def notices(context: Context, groups: Sequence[Group]) -> Iterator[Reason]:
 
 
 def _unused(context: Context, groups: Sequence[Group]) -> Iterator[str]:
+    delete = f"kubectl -n {context.facts.namespace} delete pvc"
     for group in groups:
-        command = f"`kubectl delete pvc {group.names}`"
+        command = f"`{delete} {group.names}`"
         if group.osd and claim_groups.is_purged(context, group.osd):
             yield (
                 f"Ceph no longer has osd.{group.osd.id}, but its claims stay and count for "
@@ -123,7 +125,7 @@ def _unused(context: Context, groups: Sequence[Group]) -> Iterator[str]:
     mons = {mon.name for mon in context.mons}
     for claim in context.facts.claims or ():
         if claim.mon and claim.mon not in mons:
-            yield f"mon.{claim.mon} is gone; `kubectl delete pvc {claim.name}` removes its store"
+            yield f"mon.{claim.mon} is gone; `{delete} {claim.name}` removes its store"
 
 
 def _differences(context: Context, groups: Sequence[Group]) -> Iterator[str]:

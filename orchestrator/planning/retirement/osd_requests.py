@@ -89,7 +89,8 @@ def _require_possible(osd: RetiringOsd, goal: OsdGoal) -> RetiringOsd:
     if goal in {OsdGoal.DRAIN, OsdGoal.KEEP} and osd.unit and osd.unit.daemon.replace_request:
         raise RefusedError(
             f"an annotation asks to replace {request.name}; remove it with "
-            f"`kubectl annotate deployment rook-ceph-osd-{request.id} {ANNOTATION}-`"
+            f"`kubectl -n {osd.facts.namespace} annotate deployment "
+            f"rook-ceph-osd-{request.id} {ANNOTATION}-`"
         )
     if goal is OsdGoal.REPLACE and osd.host is None:
         raise RefusedError(

@@ -76,7 +76,8 @@ def why_no_volume(api: Api, name: str) -> str:
     return (
         f"no volume is bound to the claim {name} ({spec['resources']['requests']['storage']} from "
         f"the storage class {spec.get('storageClassName') or '(none)'}). Check that the class "
-        "exists and has such a volume for this node, or correct the template"
+        "exists and has such a volume for this node; one that is Released stays reserved until "
+        "you remove its spec.claimRef. Or correct the template"
     )
 
 

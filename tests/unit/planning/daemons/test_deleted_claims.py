@@ -58,8 +58,9 @@ def test_a_deleted_claim_of_a_database_is_a_warning_too():
     database = replace(USED, name="db", role="metadata", osd=None, volume="pv-7", deleting=True)
 
     assert told(with_osd(data, database).notices, "ClaimDeleted") == (
-        "the claim db of osd.3 was deleted, and goes when the pod ends. Set the reclaim policy of "
-        "the volume pv-7 to Retain. Then move its data away with `orchestrator osd remove 3`"
+        "the claim db of osd.3 was deleted, and goes when the pod ends. The volume pv-7 needs the "
+        "reclaim policy Retain. Then bind it again as docs/claims.md says, or move its data away "
+        "with `orchestrator osd remove 3`"
     )
 
 

@@ -93,4 +93,4 @@ def test_the_deletion_of_the_cluster_ends_the_rotation():
 
 def test_a_failed_rotation_is_named():
     (message,) = messages(planned(running(Rotation(name="cron", failed_job="cron-1")), ROTATED))
-    assert message.endswith("The stored key still works; see `kubectl logs job/cron-1`")
+    assert message.endswith("key still works; see `kubectl -n rook-ceph logs job/cron-1`")

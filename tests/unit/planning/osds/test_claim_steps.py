@@ -237,9 +237,10 @@ def test_a_lower_count_does_not_end_a_job_that_writes():
 def test_claims_without_a_volume_are_named_once_with_class_and_size():
     (reason,) = planned(cluster(waiting(0), waiting(1, template=None)), storage(count=2)).blocked
     assert reason.message == (
-        "no volume is bound to the claim claim-0 claim-1 (10.0 GiB from the storage class nosuch). "
-        "Check that the class exists and has such a volume, or correct the template and run "
-        "`kubectl delete pvc claim-1`. The Job job-0 waits: no node fits"
+        "no volume is bound to the claim claim-0, claim-1 (10.0 GiB from the storage class "
+        "nosuch). Check that the class exists and has such a volume; one that is Released stays "
+        "reserved until you remove its spec.claimRef. Or correct the count or the template and run "
+        "`kubectl -n rook-ceph delete pvc claim-1`. The Job job-0 waits: no node fits"
     )
 
 
