@@ -100,6 +100,7 @@ def start(cluster: Cluster, node: str) -> None:
     known(cluster, node)
     nodes.boot(cluster.lab, [node], images.ensure_recipe(images.node_recipe()), cluster.subnet())
     _wait_ready(cluster, [node])
+    volumes.restore(cluster.lab, node)
 
 
 def known(cluster: Cluster, node: str) -> None:

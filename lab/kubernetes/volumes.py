@@ -35,6 +35,12 @@ def add_block(lab: Lab, kubeconfig: Path, node: str, name: str, storage_class: s
     return file
 
 
+def restore(lab: Lab, node: str) -> None:
+    """Show a node its block volumes again. A boot gives it a new /dev."""
+    if any(lab.disks.glob(f"{_full_name(lab, node, '*')}.img")):
+        podman.run("exec", lab.container(node), "sh", "-ec", _ALLOW_LOOP_DEVICES)
+
+
 def add_folder(
     lab: Lab, kubeconfig: Path, node: str, name: str, storage_class: str = CLASS
 ) -> None:
