@@ -11,12 +11,26 @@
   tasks:
     - name: See that the plan is empty
       ansible.builtin.command:
-        argv: "{{ [manifests_program, 'plan'] + manifests_arguments }}"
+        argv: "{{ [manifests_program, 'plan', '--output=json'] + manifests_arguments }}"
       register: verify_plan
       changed_when: false
       until: verify_plan.rc != 3  # a daemon that still starts blocks the plan
       retries: "{{ verify_retries | default(30) }}"
       delay: 2
+
+    - name: Show the warnings about the manifests
+      ansible.builtin.debug:
+        var: verify_plan.stderr_lines
+      when: verify_plan.stderr_lines | length > 0
+
+    - name: Show the plan's notes, and see that no named host or disk is missing
+      ansible.builtin.assert:
+        that: item.code not in manifests_missing | difference(manifests_allowed_warnings | default([]))
+        fail_msg: "Correct the name, or add {{ item.code }} to manifests_allowed_warnings"
+        quiet: true
+      loop: "{{ (verify_plan.stdout | from_json).notices }}"
+      loop_control:
+        label: "{{ item.code }}: {{ item.message }}"
 
     - name: See that the cluster is ready and healthy
       ansible.builtin.command:

@@ -151,6 +151,11 @@ def test_a_users_change_of_manifests_is_tried(storage: Path) -> None:
     (storage / "manifests/more.yaml").write_text(POOL.replace("images", "backups"))
     assert "backups" in molecule(*SITE, "verify", "-s", "site", cwd=storage, fails=True)
 
+    (storage / "manifests/more.yaml").unlink()
+    cluster = storage / "manifests/cluster.yaml"
+    cluster.write_text(cluster.read_text().replace("/dev/sdb", "/dev/sdbb"))
+    assert "add DeviceNotFound" in molecule(*SITE, "verify", "-s", "site", cwd=storage, fails=True)
+
     molecule(*SITE, "destroy", "-s", "site", cwd=storage)
     assert not (storage / ".lab-molecule-site").exists()
 

@@ -15,3 +15,6 @@ manifests_environment:
 
 # These warnings come from the machine that all hosts share, and from Debian's mgr.
 manifests_lab_warnings: [MON_DISK_LOW, BLUESTORE_SLOW_OP_ALERT, RECENT_MGR_MODULE_CRASH]
+
+# A real cluster may get a host or disk later, so these are only notes. Here they mean a wrong name.
+manifests_missing: [NodeNotFound, DeviceNotFound, MetadataDeviceMissing]
