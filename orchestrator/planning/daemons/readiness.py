@@ -7,7 +7,9 @@ still starting. The reconcile loop then waits for these mgrs and OSDs.
 
 from collections.abc import Iterator
 
-from orchestrator.model.facts import Cluster, DaemonType, Facts
+from orchestrator.model.daemons import supervisor
+from orchestrator.model.derived import grouped
+from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
 from orchestrator.model.plan import Reason
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import deleted_claims
@@ -18,24 +20,31 @@ def starting_daemon_reasons(context: Context) -> Iterator[Reason]:
     cluster = context.facts.cluster
     if cluster is None:
         return
-    mgrs = () if "mgr" in cluster.unanswered else sorted(_starting_mgrs(context.facts, cluster))
-    if mgrs:
-        text = f"running, but Ceph does not list them as active or standby yet: {', '.join(mgrs)}"
-        yield Reason(code="MgrStarting", message=text, transient=True)
-    osds = () if "osds" in cluster.unanswered else sorted(_starting_osds(context.facts, cluster))
-    if osds:
-        text = f"running, but Ceph does not list them as up yet: {', '.join(osds)}"
-        yield Reason(code="OsdStarting", message=text, transient=True)
+    if "mgr" not in cluster.unanswered:
+        for text in _messages("active or standby", _starting_mgrs(context.facts, cluster)):
+            yield Reason(code="MgrStarting", message=text, transient=True)
+    if "osds" not in cluster.unanswered:
+        for text in _messages("up", _starting_osds(context.facts, cluster)):
+            yield Reason(code="OsdStarting", message=text, transient=True)
 
 
-def _starting_mgrs(facts: Facts, cluster: Cluster) -> Iterator[str]:
+def _messages(state: str, daemons: Iterator[tuple[Host, Daemon]]) -> Iterator[str]:
+    for waits, same in grouped(daemons, lambda pair: supervisor.awaits_process(*pair)).items():
+        names = ", ".join(sorted(f"{daemon.name} on {host.name}" for host, daemon in same))
+        text = f"running, but Ceph does not list them as {state} yet"
+        if waits:
+            text = "their pods do not run yet, and `kubectl describe pod` says why"
+        yield f"{text}: {names}"
+
+
+def _starting_mgrs(facts: Facts, cluster: Cluster) -> Iterator[tuple[Host, Daemon]]:
     listed = {cluster.mgr.active if cluster.mgr.available else "", *cluster.mgr.standbys}
     for host, mgr in facts.daemons(DaemonType.MGR):
         if mgr.running and mgr.id not in listed:
-            yield f"{mgr.name} on {host.name}"
+            yield host, mgr
 
 
-def _starting_osds(facts: Facts, cluster: Cluster) -> Iterator[str]:
+def _starting_osds(facts: Facts, cluster: Cluster) -> Iterator[tuple[Host, Daemon]]:
     down = {(str(osd.id), osd.uuid) for osd in cluster.osds if not osd.up}
     for host, osd in facts.daemons(DaemonType.OSD) if down else ():
         if (
@@ -43,4 +52,4 @@ def _starting_osds(facts: Facts, cluster: Cluster) -> Iterator[str]:
             and (osd.id, osd.osd_uuid) in down
             and not deleted_claims.lost_by(facts, osd)
         ):
-            yield f"{osd.name} on {host.name}"
+            yield host, osd

@@ -64,6 +64,10 @@ def test_a_deleted_claim_of_a_database_is_a_warning_too():
     )
 
 
+def test_an_osd_whose_pod_cannot_start_is_not_called_running():
+    assert told(with_osd(USED).blocked, "OsdStarting").startswith("their pods do not run yet")
+
+
 def test_an_osd_without_its_claim_is_not_called_running():
     blocked = with_osd().blocked
     assert f"osd.3 cannot start: its claim {NAME} is gone" in told(blocked, "ClaimLost")
