@@ -40,7 +40,12 @@ def are_used(cluster: Cluster, deployments: Sequence[Object], pods: Sequence[Obj
 
 
 def report(api: Api, snapshot: kubernetes_daemons.Known) -> list[dict[str, Any]]:
-    claims = [one for one in api.list(kubernetes_volume_claims.KIND) if _owner(one)]
+    mons = {
+        kubernetes_daemons.claim_of(deployment): kubernetes_daemons.id_of(deployment)
+        for deployment in snapshot.daemons
+        if kubernetes_daemons.kind_of(deployment) == "mon"
+    }
+    claims = [one for one in api.list(kubernetes_volume_claims.KIND) if _owner(one, mons)]
     roles = {one["metadata"]["name"]: kubernetes_volume_claims.role_of(one) for one in claims}
     jobs = {
         one["metadata"]["name"]: one for one in api.list("Job", kubernetes_volume_claims.OF_OSD)
@@ -56,6 +61,7 @@ def report(api: Api, snapshot: kubernetes_daemons.Known) -> list[dict[str, Any]]
     }
     return [
         {
+            **_owner(one, mons),
             **_claim(one),
             "osd": osds.get(name) or _parse(_notes(one).get(kubernetes_volume_claims.OSD)) or None,
             "rotation": kubernetes_key_rotation.report(rotations[name], list(jobs.values()))
@@ -69,14 +75,16 @@ def report(api: Api, snapshot: kubernetes_daemons.Known) -> list[dict[str, Any]]
     ]
 
 
-def _owner(claim: Object) -> dict[str, Any]:
+def _owner(claim: Object, mons_by_claim: dict[str, str]) -> dict[str, Any]:
     """Return the device set or the mon that a PVC belongs to, or {} for any other PVC."""
     labels = claim["metadata"].get("labels") or {}
     index = str(labels.get(kubernetes_volume_claims.INDEX))
     if labels.get(kubernetes_volume_claims.SET) and index.isdecimal():
         return {"device_set": labels[kubernetes_volume_claims.SET], "index": int(index)}
     is_of_mon = labels.get("app") == kubernetes_cluster.app("mon") and labels.get("mon")
-    return {"mon": labels["mon"]} if is_of_mon else {}
+    # A claim that was made again by hand may lack the labels.
+    mon = labels["mon"] if is_of_mon else mons_by_claim.get(claim["metadata"]["name"])
+    return {"mon": mon} if mon else {}
 
 
 def _claim(claim: Object) -> dict[str, Any]:
@@ -84,7 +92,6 @@ def _claim(claim: Object) -> dict[str, Any]:
     template = _notes(claim).get(kubernetes_volume_claims.TEMPLATE)
     unbound = kubernetes_volume_claims.is_unbound(claim)
     return {
-        **_owner(claim),
         "name": metadata["name"],
         "uid": metadata["uid"],
         "role": kubernetes_volume_claims.role_of(claim),
