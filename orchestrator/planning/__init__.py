@@ -8,6 +8,7 @@ are planned, in the order in which Ceph needs them.
 from collections.abc import Collection, Iterator
 from dataclasses import replace
 
+from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import Plan, Reason, Step
@@ -343,7 +344,7 @@ def unanswered_query_reasons(facts: Facts) -> Iterator[Reason]:
 
 def _no_quorum(facts: Facts) -> Reason:
     states = ", ".join(
-        f"mon.{mon.id} on {host.name} is {mon.mon_state or mon.state_text('unknown')}"
+        f"mon.{mon.id} on {host.name} is {mon.mon_state or supervisor.state_of(host, mon)}"
         for host, mon in facts.daemons(DaemonType.MON)
     )
     return Reason(

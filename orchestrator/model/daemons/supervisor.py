@@ -71,6 +71,11 @@ def awaits_process(host: "Host", daemon: "Daemon") -> bool:
     return host.pods and daemon.running_seconds < 0
 
 
+def state_of(host: "Host", daemon: "Daemon") -> str:
+    waits = daemon.running and awaits_process(host, daemon)
+    return "without a running pod" if waits else daemon.state_text("unknown")
+
+
 def can_run(host: "Host", *programs: str) -> bool:
     return all(program in host.binaries for program in programs)
 

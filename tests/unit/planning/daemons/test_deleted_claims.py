@@ -68,6 +68,11 @@ def test_an_osd_whose_pod_cannot_start_is_not_called_running():
     assert told(with_osd(USED).blocked, "OsdStarting").startswith("their pods do not run yet")
 
 
+def test_a_mon_whose_pod_cannot_start_is_not_called_active():
+    plan = planning.plan(SPEC, replace(with_mon(OF_MON, mon_state=""), cluster=None))
+    assert "mon.c on store-c is without a running pod" in told(plan.blocked, "NoQuorum")
+
+
 def test_an_osd_without_its_claim_is_not_called_running():
     blocked = with_osd().blocked
     assert f"osd.3 cannot start: its claim {NAME} is gone" in told(blocked, "ClaimLost")
