@@ -217,7 +217,11 @@ def blocked(osds: Sequence[RetiringOsd]) -> Iterator[Reason]:
     for one in osds:
         if one.old and one.request.destroys and not one.is_moving and one.stop_obstacle:
             text = f"{one.request.name} is empty, and cannot be stopped: {one.stop_obstacle}"
-            yield Reason(code="OsdNotStopped", host=one.request.host, message=text)
+            if one.is_ending:
+                text = f"{one.request.name} is empty, and its pod has not ended yet"
+            yield Reason(
+                code="OsdNotStopped", host=one.request.host, message=text, transient=one.is_ending
+            )
 
 
 def _movement_reason(moving: Sequence[RetiringOsd]) -> Reason:

@@ -123,6 +123,12 @@ class RetiringOsd:
         return needed and self.unit.daemon.stopped
 
     @property
+    def is_ending(self) -> bool:
+        """Whether its Deployment is gone, and Ceph has not yet seen the end of its pod."""
+        is_gone = self.facts.platform.places_daemons and self.host and not self.unit
+        return bool(is_gone and self.old and self.old.up)
+
+    @property
     def stop_obstacle(self) -> str:
         if self.unit and self.unit.daemon.left_alone:
             return "its Deployment has the label ceph.rook.io/do-not-reconcile; remove the label"

@@ -1,5 +1,7 @@
 """Test the next step in the removal of an OSD, for every state that a run can find."""
 
+from dataclasses import replace
+
 import pytest
 
 from orchestrator.model.facts import DaemonType
@@ -86,6 +88,17 @@ def test_an_osd_on_a_silent_host_is_destroyed_only_when_it_is_down():
     found = facts.changed(out(asked("remove")), facts.silent("store-c"))
     assert (changes(found), "OsdNotStopped" in reasons(found)) == ([], True)
     assert changes(with_osd(found, up=False)) == ["destroy osd.2"]
+
+
+def test_a_pod_that_is_ending_is_waited_for():
+    found = out(asked("remove"))
+    found = facts.changed(found, *(replace(host, pods=True) for host in found.hosts.values()))
+    found = facts.changed(found, replace(found.hosts["store-c"], daemons=()))
+    (reason,) = (reason for reason in plan(found).blocked if reason.code == "OsdNotStopped")
+    assert (reason.message, reason.transient) == (
+        "osd.2 is empty, and its pod has not ended yet",
+        True,
+    )
 
 
 def test_only_zap_wipes_the_data():
