@@ -70,8 +70,8 @@ test: ## run all checks except test-long: linters, unit tests and real clusters
 	@$(MAKE) packages PACKAGES='$(PACKAGES) $(TEST_PACKAGES) $(KUBERNETES_PACKAGES)'
 	@# Downloads wait for the network, so more jobs than processors are of use.
 	@$(MAKE) --jobs=4 --output-sync=target venv $(IMAGES) $(QUICK_LINTERS) kubernetes
-	@# The labs go first, as they often wait. What only computes then fills the processors up to the end.
-	@$(MAKE) --jobs=2 --output-sync=none test-hosts test-kubernetes test-without-hosts lint-ansible test-packaging
+	@# The labs of hosts often wait, so the other jobs run beside them, one after the other.
+	@$(MAKE) --jobs=2 --output-sync=none test-hosts test-without-hosts lint-ansible test-packaging test-kubernetes
 
 test-fast: venv ## run the quick linters, and the tests that need no hosts, except tests/integration
 	@$(TOGETHER) --keep-going $(QUICK_LINTERS)
