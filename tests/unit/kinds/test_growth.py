@@ -3,6 +3,7 @@
 The tests count the lines of Python that run, so the load of the machine does not matter.
 """
 
+import gc
 import json
 import sys
 from collections import Counter
@@ -78,11 +79,14 @@ def lines_run(work):
         counts[frame.f_code.co_filename, frame.f_code.co_qualname, frame.f_lineno] += 1
         return count
 
+    # The collector would run the finalizers of earlier tests, and their lines would count.
+    gc.disable()
     sys.settrace(count)
     try:
         work()
     finally:
         sys.settrace(earlier)
+        gc.enable()
     return counts
 
 
