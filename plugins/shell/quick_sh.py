@@ -9,21 +9,35 @@ version_added: 0.1.0
 description:
   - Ansible sends each module as a zip file, and Python compiles every file in a zip twice. That
     takes most of the time of a short task. With this shell, Python compiles each file once.
-  - It needs pipelining, and it stores nothing on the host. In all else it is the shell C(sh).
+  - A host that this collection has set up keeps the code in C(/run/ceph-orchestrator-code).
+  - It needs pipelining. In all else it is the shell C(sh).
 extends_documentation_fragment: [ansible.builtin.shell_common]
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 
-from ansible.plugins.shell import sh  # noqa: E402 - Ansible wants the documentation first
+import json  # noqa: E402 - Ansible wants the documentation first
 
-# One line, because the login shell of a host may be csh.
-_READ_AND_RUN = (
-    "import sys;"
-    "sys.path[:]=filter(None,sys.path);"  # root must not import from the working directory
-    "import functools,zipimport as z;"
-    'z._compile_source=functools.lru_cache(1)(getattr(z,"_compile_source",id));'
-    'exec(compile(sys.stdin.buffer.read(),"<stdin>","exec"))'
-)
+from ansible.plugins.shell import sh  # noqa: E402
+
+# The empty entry leaves the path, because root must not import from the working directory.
+READ_AND_RUN = """import sys
+sys.path[:] = filter(None, sys.path)
+import contextlib, functools, gc, hashlib, marshal, os, zipimport
+def kept(name, source, plain=getattr(zipimport, "_compile_source", None)):
+ folder = "/run/ceph-orchestrator-code/"
+ path = folder + hashlib.sha256(sys.version.encode() + source).hexdigest()
+ with contextlib.suppress(Exception), open(path, "rb") as file:
+  return marshal.loads(file.read())
+ code = plain(name, source)
+ with contextlib.suppress(OSError):
+  os.stat("/var/lib/ceph-orchestrator")
+  os.makedirs(folder, 0o700, True)
+  with open(path + ".new", "xb") as file: file.write(marshal.dumps(code))
+  os.rename(file.name, path)
+ return code
+zipimport._compile_source = functools.lru_cache(1)(kept)
+gc.set_threshold(100000)
+exec(compile(sys.stdin.buffer.read(), "<stdin>", "exec"))"""
 
 
 class ShellModule(sh.ShellModule):  # type: ignore[misc]
@@ -32,4 +46,5 @@ class ShellModule(sh.ShellModule):  # type: ignore[misc]
     ) -> str:
         command: str = super().build_module_command(env_string, shebang, cmd, arg_path)
         is_piped_to_python = not cmd and "python" in (shebang or "")
-        return f"{command} -c {self.quote(_READ_AND_RUN)}" if is_piped_to_python else command
+        line = f"exec({json.dumps(READ_AND_RUN)})"  # the login shell of a host may be csh
+        return f"{command} -c {self.quote(line)}" if is_piped_to_python else command

@@ -1,8 +1,13 @@
 """The shell plugin `quick_sh`, in a real run of Ansible."""
 
 import json
+import subprocess
 import sys
 import threading
+import zipfile
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.shell import quick_sh
 
 from orchestrator.ansible import content
 from orchestrator.ansible.run import Order
@@ -38,3 +43,50 @@ def test_a_module_is_compiled_once(tmp_path, monkeypatch):
 
     assert outcome.ok, outcome.failures
     assert json.loads(told.read_text())["saved"] > 10
+
+
+def imported(root, source):
+    """Import a zipped source as a host does. Return its output, and "compiled" if it was."""
+    with zipfile.ZipFile(root / "payload.zip", "w") as payload:
+        payload.writestr("zipped.py", source)
+    program = quick_sh.READ_AND_RUN
+    for folder in ("/run/", "/var/lib/"):
+        program = program.replace(folder, f"{root}{folder}")
+    piped = (
+        f"sys.path.append({payload.filename!r})\n"
+        "sys.addaudithook(lambda event, _: event == 'compile' and print('compiled'))\n"
+        "import zipped"
+    )
+    return subprocess.check_output([sys.executable, "-c", program], input=piped, text=True).split()
+
+
+@pytest.fixture
+def ours(tmp_path):
+    (tmp_path / "var/lib/ceph-orchestrator").mkdir(parents=True)
+    return tmp_path
+
+
+def test_a_host_that_is_not_ours_keeps_nothing(tmp_path):
+    assert imported(tmp_path, "print(1)") == ["compiled", "1"]
+    assert not (tmp_path / "run").exists()
+
+
+def test_our_host_compiles_only_a_source_that_is_new(ours):
+    said = [imported(ours, f"print({number})") for number in (1, 1, 2)]
+
+    assert said == [["compiled", "1"], ["1"], ["compiled", "2"]]
+    assert (ours / "run/ceph-orchestrator-code").stat().st_mode & 0o777 == 0o700
+
+
+def test_damaged_code_is_replaced(ours):
+    imported(ours, "print(1)")
+    (kept,) = ours.glob("run/*/*")
+    kept.write_bytes(kept.read_bytes()[:20])
+
+    assert [imported(ours, "print(1)") for _ in range(2)] == [["compiled", "1"], ["1"]]
+
+
+def test_modules_run_where_nothing_can_be_kept(ours):
+    (ours / "run").touch()
+
+    assert imported(ours, "print(1)") == ["compiled", "1"]
