@@ -1,3 +1,3 @@
 """Creates and manages Ceph clusters from one Rook-style CephCluster manifest."""
 
-__version__ = "0.1.0"
+__version__ = "0.2.0"
