@@ -17,7 +17,7 @@ class Patches(Flag):
     """Packed modules and routes are kept between runs, plugins and templates between workers."""
 
     WORKERS = auto()
-    """We decide when a worker starts, and a worker looks at several hosts."""
+    """We decide when a worker starts."""
 
 
 TESTED = {

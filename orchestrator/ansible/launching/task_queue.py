@@ -7,8 +7,6 @@ patches.py says which releases get them.
 # ruff: noqa: SLF001 - docs/decisions/0029 lists the private names
 
 import os
-from collections.abc import Iterator
-from contextlib import contextmanager
 from functools import cache
 from typing import Any
 
@@ -24,9 +22,7 @@ def install(allowed: Patches) -> None:
     constants.DEFAULT_INTERNAL_POLL_INTERVAL = workers.POLL_SECONDS  # no variable can set it
     if Patches.WORKERS in allowed:
         slow_after = float(os.environ.get(workers.SLOW_AFTER, "inf"))
-        places = workers.Places(forks=constants.DEFAULT_FORKS, slow_after=slow_after)
-        _wait_for_places(places)
-        _share_workers(places)
+        _wait_for_places(workers.Places(forks=constants.DEFAULT_FORKS, slow_after=slow_after))
     _preload()
 
 
@@ -50,43 +46,11 @@ def _wait_for_places(places: workers.Places) -> None:
 
     def queue_task(self: Any, *given: Any, **named: Any) -> Any:  # noqa: ANN401
         if listed := getattr(self, "_workers", None):
-            with _as_ansible_error():
+            try:
                 places.wait_for_one(listed)
+            except workers.WorkerDiedError as error:
+                raise AnsibleError(str(error)) from None
             constants.DEFAULT_INTERNAL_POLL_INTERVAL = workers.poll_seconds(len(listed))
         return usual(self, *given, **named)
 
     StrategyBase._queue_task = queue_task
-
-
-def _share_workers(places: workers.Places) -> None:
-    """Patch Ansible to gather the facts of many hosts with a pool of reusable workers.
-
-    The pool starts its work when Ansible begins to wait for the task's results.
-    """
-    from orchestrator.ansible.launching import worker_pool  # noqa: PLC0415 - it needs a known release
-
-    pool = worker_pool.Pool(places)
-    usual_queue, usual_wait = StrategyBase._queue_task, StrategyBase._wait_on_pending_results
-
-    def queue_task(self: Any, *given: Any, **named: Any) -> None:  # noqa: ANN401
-        if pool.takes(job := worker_pool.Job(*given, **named)):
-            pool.add(self, job)
-        else:
-            usual_queue(self, *given, **named)
-
-    def wait_on_pending_results(self: Any, iterator: Any) -> list[Any]:  # noqa: ANN401
-        results: list[Any] = []
-        with _as_ansible_error():
-            pool.run(self, lambda: results.extend(self._process_pending_results(iterator)))
-        return [*results, *usual_wait(self, iterator)]
-
-    StrategyBase._queue_task = queue_task
-    StrategyBase._wait_on_pending_results = wait_on_pending_results
-
-
-@contextmanager
-def _as_ansible_error() -> Iterator[None]:
-    try:
-        yield
-    except workers.WorkerDiedError as error:
-        raise AnsibleError(str(error)) from None

@@ -100,7 +100,7 @@ class Places:
             places.append(None)
 
     def has_room(self, running: Sequence[Hashable]) -> bool:
-        """Return whether a further job may start beside the running jobs."""
+        """Return whether a further worker may start beside the running ones."""
         now = self.clock()
         self._started = {one: self._started.get(one, now) for one in running}
         # On an overloaded machine all hosts seem slow, and more workers would make that worse.
