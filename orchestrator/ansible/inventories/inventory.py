@@ -13,7 +13,7 @@ from orchestrator.ansible.arguments import packages
 from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.ansible.inventories.host_labels import LabelError, labels, taints
 from orchestrator.ansible.results.facts import Member
-from orchestrator.model.daemons.inventory_groups import GROUPS
+from orchestrator.model.daemons.inventory_groups import GROUPS, alias
 from orchestrator.model.names import HostName
 
 T = TypeVar("T")
@@ -96,16 +96,9 @@ def _groups_of(
     then return this group twice: as "monitors", and as "monitors (ceph-ansible's mon_group_name)".
     """
     own = sorted(group for group, hosts in groups.items() if name in hosts)
-    renamed = {f"{kind}_group_name": usual for kind, usual in GROUPS.items()}
-    given = {variable: str(variables.get(variable, usual)) for variable, usual in renamed.items()}
-    return (
-        *own,
-        *(
-            f"{group} (ceph-ansible's {variable})"
-            for variable, group in given.items()
-            if group in own and group != renamed[variable]
-        ),
-    )
+    given = {kind: str(variables.get(f"{kind}_group_name", GROUPS[kind])) for kind in GROUPS}
+    renamed = (kind for kind, group in given.items() if group in own and group != GROUPS[kind])
+    return (*own, *(alias(kind, given[kind]) for kind in renamed))
 
 
 def _hosts(listing: Mapping[str, Any], group: str, seen: set[str]) -> set[str]:

@@ -19,6 +19,11 @@ _WORDS = re.compile(r"[a-z]+")
 _OTHERS = frozenset({"no", "non", "not", "without", "client", "clients"})
 
 
+def alias(kind: DaemonType, group: str) -> str:
+    """Return the second name of a group that ceph-ansible's variable chooses for this type."""
+    return f"{group} (ceph-ansible's {kind}_group_name)"
+
+
 def group_names(hosts: Iterable[Host]) -> frozenset[str]:
     """Return the inventory groups to which at least one of the hosts belongs."""
     return frozenset(group for host in hosts for group in host.groups)
@@ -31,7 +36,9 @@ def similar_groups(kind: DaemonType, groups: Collection[str]) -> tuple[str, ...]
     """
     if GROUPS[kind] in groups:
         return ()
-    return tuple(sorted(group for group in groups if _is_group_for(kind, group, groups)))
+    chosen = {alias(other, group): other for group in groups for other in DaemonType}
+    plain = (name for name in groups if name not in chosen and _is_group_for(kind, name, groups))
+    return tuple(sorted([*plain, *(name for name in groups if chosen.get(name) is kind)]))
 
 
 def allowed_groups(kind: DaemonType, groups: Collection[str]) -> tuple[str, ...]:

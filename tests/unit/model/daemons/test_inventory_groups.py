@@ -31,3 +31,11 @@ MON, MGR, OSD = DaemonType.MON, DaemonType.MGR, DaemonType.OSD
 )
 def test_a_group_with_another_name_counts_if_there_is_none_with_our_name(kind, groups, expected):
     assert inventory_groups.similar_groups(kind, groups) == expected
+
+
+@pytest.mark.parametrize("name", ["non_ssd", "clients_and_disks", "beside_mon"])
+def test_a_group_that_a_variable_chooses_counts_whatever_its_words_say(name):
+    groups = (name, inventory_groups.alias(DaemonType.OSD, name))
+
+    assert inventory_groups.allowed_groups(DaemonType.OSD, groups) == groups[1:]
+    assert inventory_groups.allowed_groups(DaemonType.MON, groups) == ()
