@@ -41,6 +41,8 @@ provisioner:
       all:
         # Lab disks are loop devices, which ceph-volume takes only when told so.
         ceph_allow_loop_devices: true
+        # The shell that the orchestrator uses. It starts modules faster.
+        ansible_shell_type: ceph_orchestrator.ceph.quick_sh
 verifier:
   name: ansible
 scenario:
