@@ -54,10 +54,10 @@ class Cluster:
         return ControlPlane(where=where, programs=WHOLE)
 
 
-def up(cluster: Cluster, count: int | None, options: Options) -> list[str]:
+def up(cluster: Cluster, count: int | None, options: Options, *pod_images: str) -> list[str]:
     """Start the parts of the cluster that are not running, and wait until all are ready.
 
-    Return the nodes that were started.
+    Return the nodes that were started. The nodes of a new cluster get `pod_images`.
     """
     if os.geteuid() != 0:
         raise LabError("run this as root: nodes need their own disks and network")
@@ -72,6 +72,13 @@ def up(cluster: Cluster, count: int | None, options: Options) -> list[str]:
     for node in names:
         disks.ensure(lab, node, options.disks, options.disk_size)
     nodes.write(lab, names, net, plane)
+    if pod_images and not (lab.dir / "state").exists():
+        first, *others = names
+        nodes.boot(lab, [first], image, net)
+        pods.load(lab, [first], *pod_images)
+        hosts.kill(lab, first)
+        for node in others:
+            pods.share(lab, first, node)
     booted = nodes.boot(lab, names, image, net)
     nodes.route(names, net)
     plane.up()  # after the nodes: its address is on the bridge that their containers create

@@ -37,8 +37,9 @@ def prepare(made: Cluster, nodes: int | None = None) -> Path:
     if path:
         _apply_operator(path, DEPLOY)
         return path
-    cluster.up(made, nodes, made.lab.options() or Options())
-    new = pods.load(made.lab, made.nodes, *operator_image.ensure())
+    images = operator_image.ensure()
+    cluster.up(made, nodes, made.lab.options() or Options(), *images)
+    new = pods.load(made.lab, made.nodes, *images)
     _apply_operator(made.kubeconfig, ON_NODES)
     if new:  # the image has changed but not its name, so pods must be restarted
         again = ("rollout", "restart", OPERATOR, DISCOVERY)

@@ -124,5 +124,6 @@ def _python_of(image: str) -> str:
 
 
 def _kubectl() -> str:
+    binaries.ensure()
     image = f"{KUBECTL}:{binaries.version()}"
     return scratch.ensure(image, {"bin/kubectl": binaries.path("kubectl")})

@@ -1,12 +1,13 @@
 """Copies images from podman to the nodes, because there is no registry."""
 
 import json
+import shutil
 import tempfile
 from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from lab import podman
+from lab import podman, proc
 from lab.kubernetes import binaries, nodes, scratch
 from lab.settings import Lab
 
@@ -30,6 +31,20 @@ def load(lab: Lab, names: Sequence[str], *images: str) -> list[str]:
     return lacking
 
 
+def share(lab: Lab, source: str, node: str) -> None:
+    """Give a new node the images of `source`, which is off and has never run a pod.
+
+    Layers never change, so hard links do. That saves gigabytes of writes for each node.
+    """
+    ours, theirs = (_record(lab, name).with_name("containerd") for name in (node, source))
+    ours.parent.mkdir()
+    proc.run(["cp", "--archive", "--link", str(theirs), str(ours)])
+    for database in list(ours.glob("*/*.db")):
+        database.unlink()
+        shutil.copy(theirs / database.relative_to(ours), database)
+    shutil.copy(_record(lab, source), _record(lab, node))
+
+
 def ensure_pause() -> str:
     """Return the name of the `pause` image, which every pod needs. Make it if it is missing."""
     return scratch.ensure(PAUSE, {"pause": binaries.path("pause")}, 'ENTRYPOINT ["/pause"]')
@@ -42,10 +57,6 @@ def loaded(lab: Lab, node: str) -> dict[str, str]:
     except FileNotFoundError:
         return {}
     return given
-
-
-def _id(image: str) -> str:
-    return podman.run("image", "inspect", "--format", "{{.Id}}", image).strip()
 
 
 def _record(lab: Lab, node: str) -> Path:

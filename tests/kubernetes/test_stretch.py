@@ -9,7 +9,7 @@ from functools import partial
 import pytest
 
 from lab import hosts
-from lab.kubernetes import cluster, demo
+from lab.kubernetes import cluster, demo, operator_image
 from lab.settings import Options
 from tests import rook_examples
 from tests.applications import witness
@@ -35,7 +35,7 @@ def five() -> Iterator[Site]:
     made = cluster.Cluster(ROOT / ".lab-stretch")
     cluster.down(made)
     try:
-        cluster.up(made, len(ZONES), Options(disks=1))
+        cluster.up(made, len(ZONES), Options(disks=1), *operator_image.ensure())
         yield Site(demo.prepare(made), made)
     finally:
         cluster.down(made)

@@ -55,3 +55,19 @@ def test_a_rebuilt_image_goes_to_all_nodes(lab, monkeypatch):
     pods.load(lab, ["node-1", "node-2"], "one")
     monkeypatch.setattr(pods.podman, "run", lambda *_words, **_settings: "another id")
     assert pods.load(lab, ["node-1", "node-2"], "one") == ["node-1", "node-2"]
+
+
+def test_nodes_share_layers_but_no_database(tmp_path):
+    lab, state = Lab(tmp_path), tmp_path / "state"
+    first, second = (state / node / "containerd/overlayfs" for node in ("node-1", "node-2"))
+    first.mkdir(parents=True)
+    for name in ("layer", "metadata.db"):
+        (first / name).write_text(name)
+    (state / "node-1/images.json").write_text('{"one": "1"}')
+
+    pods.share(lab, "node-1", "node-2")
+    (first / "metadata.db").write_text("changed")
+
+    assert (second / "layer").samefile(first / "layer")
+    assert (second / "metadata.db").read_text() == "metadata.db"
+    assert pods.loaded(lab, "node-2") == {"one": "1"}
