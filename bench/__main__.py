@@ -43,25 +43,32 @@ CLUSTER = Path(__file__).with_name("cluster.yaml")
 @click.option("--keep", is_flag=True, help="Leave the hosts and the last cluster up.")
 def main(folder: str, ceph: str, rounds: int, keep: bool) -> None:  # noqa: FBT001
     """Measure, print a table and write .bench/latest.json. Fail if something is too slow."""
+    others: dict[str, float] = {}
+
+    def keep_and_show(numbers: dict[str, float]) -> None:
+        """Print the numbers at once, so that a later failure does not lose them."""
+        others.update(numbers)
+        print(report.table(numbers), flush=True)
+
     try:
         with _lab(folder, int(ceph), keep=keep) as hosts:
             turns, in_pods = [], []
             for number in range(1, rounds + 1):
                 turns.append(_round(hosts, number))
                 in_pods.append(nodes.measure())
-            beside = replacement.measure(hosts) | objects.measure(hosts)
+            keep_and_show(pairs.medians(in_pods) | replacement.measure(hosts))
+            keep_and_show(objects.measure(hosts))
             hosts.wipe()
-            beside |= objects.measure_users_and_exports(hosts)
-        others = {**beside, **planning.measure(), **operators.measure(), **pairs.medians(in_pods)}
-        others |= orchestrator.measure_help()
-        others |= fleet.measure(f"{folder}-fleet")
-        others |= pairs.medians([upgrades.measure(f"{folder}-upgrade") for _ in range(rounds)])
-        others |= mon_failover.measure(int(ceph))
+            keep_and_show(objects.measure_users_and_exports(hosts))
+        keep_and_show(planning.measure() | operators.measure() | orchestrator.measure_help())
+        keep_and_show(fleet.measure(f"{folder}-fleet"))
+        keep_and_show(pairs.medians([upgrades.measure(f"{folder}-upgrade") for _ in range(rounds)]))
+        keep_and_show(mon_failover.measure(int(ceph)))
     except LabError as error:
         raise click.ClickException(str(error)) from None
     numbers = report.summary(turns, others)
     _write({**numbers, "ceph": int(ceph), "rounds": [dataclasses.asdict(turn) for turn in turns]})
-    print(report.table(numbers))
+    print(f"\nAll numbers:\n{report.table(numbers)}")
     if slow := report.too_slow(numbers):
         raise click.ClickException(f"over its limit: {', '.join(slow)}")
 
