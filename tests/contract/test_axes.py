@@ -45,10 +45,14 @@ def test_some_rule_asks_each_question(question):
         r"\.active (==|!=|in|not in|or) [\"'{(]|\b(daemon|service|mon|osd)\.active\b",
         r"\"(inactive|activating|deactivating)\"",
         r"ceph[\w-]+@|\.units?\(|names\.(units|template|target)\b",
-        r"\b(systemctl|journalctl)\b|kubectl logs deployment",
+        r"\b(systemctl|journalctl)\b| logs deployment| get pods -l ",
     ],
 )
 def test_one_file_knows_units_and_installed_programs(knowledge):
     hosts_table, our_own_unit = "model/daemons/daemon_names.py", "watching/systemd.py"
 
     assert files_with(knowledge) - {hosts_table, our_own_unit} == {"model/daemons/supervisor.py"}
+
+
+def test_commands_for_pods_name_their_namespace():
+    assert files_with(r"kubectl (logs|get pods) ") == set()

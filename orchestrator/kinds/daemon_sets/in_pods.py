@@ -16,7 +16,7 @@ def plan(wanted: DaemonSet, facts: Facts, starting: Reason | None = None) -> Set
         for change in pod_daemons.plan_change(wanted.type, entry, facts, wanted.reason)
     }
     members = [
-        _member(wanted, host, daemon, due.get(daemon.id), starting)
+        _member(wanted, facts, (host, daemon), due.get(daemon.id), starting)
         for host, daemon in wanted.present
         if daemon.id in wanted.ids
     ]
@@ -36,14 +36,15 @@ def plan(wanted: DaemonSet, facts: Facts, starting: Reason | None = None) -> Set
 
 def _member(
     wanted: DaemonSet,
-    host: Host,
-    daemon: Daemon,
+    facts: Facts,
+    placed: tuple[Host, Daemon],
     work: DaemonChange | None,
     starting: Reason | None,
 ) -> order.Member:
+    host, daemon = placed
     down = daemon.running_seconds < 0
     why = daemon.not_serving or ("no pod runs" if down else wanted.objection(daemon))
-    outage = order.outage(host, daemon, why) if why else None
+    outage = order.outage(host, daemon, why, facts.namespace) if why else None
     if down:  # if it needs a change, the failure of that change tells more
         outage = None if work else starting or outage
     # A Deployment without a record is Rook's, and its takeover only writes annotations.

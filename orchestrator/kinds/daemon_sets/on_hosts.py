@@ -218,7 +218,7 @@ class HostSet:
             if daemon.running and daemon.record
             else ""
         )
-        outage = order.outage(host, daemon, why) if why else None
+        outage = order.outage(host, daemon, why, self.facts.namespace) if why else None
         member = order.Member(daemon=daemon, down=_is_down(daemon), outage=outage)
         held = self.facts.turn(host, daemon).held
         if not host.reachable or held or daemon.id in self._port_conflicts:

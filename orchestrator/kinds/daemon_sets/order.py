@@ -86,14 +86,13 @@ def _awaited(
     return failed if covered else [*(daemon.name for daemon in idle), *unseen]
 
 
-def outage(host: Host, daemon: Daemon, why: str) -> Reason:
+def outage(host: Host, daemon: Daemon, why: str, namespace: str) -> Reason:
     """Tell that a daemon runs and does not serve."""
     if host.platform.places_daemons:
-        text = (
-            f"{daemon.name} does not serve: {why}: kubectl get pods -l app=rook-ceph-{daemon.type}"
-        )
+        pods = supervisor.pods_command(namespace, f"app=rook-ceph-{daemon.type}")
+        text = f"{daemon.name} does not serve: {why}: {pods}"
         return Reason(code="NotServing", subject=daemon.subject, message=text, transient=True)
-    log = supervisor.log_command(host, daemon.type, daemon.id)
+    log = supervisor.log_command(host, daemon.type, daemon.id, namespace)
     text = f"{daemon.name} runs and does not serve: {why}: {log}"
     return Reason(
         code="NotServing",
@@ -111,5 +110,5 @@ def other_outages(facts: Facts, told: Sequence[Reason]) -> Iterator[Reason]:
     """
     for host in (host for host in facts.hosts.values() if not host.platform.stores_objects):
         for daemon in (daemon for daemon in host.daemons if daemon.not_serving and daemon.record):
-            if (reason := outage(host, daemon, daemon.not_serving)) not in told:
+            if (reason := outage(host, daemon, daemon.not_serving, facts.namespace)) not in told:
                 yield reason

@@ -15,6 +15,7 @@ from orchestrator.kinds.daemon_sets.on_hosts import HostSet
 from orchestrator.kinds.daemon_sets.wanted import DaemonSet, SetPlan
 from orchestrator.kinds.mirror_daemons.spec import MirrorSpec
 from orchestrator.model import names
+from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.formats.wording import pluralize
 from orchestrator.model.objects import Child
@@ -86,7 +87,8 @@ def plan_pods(kind: DaemonType, child: Child[MirrorSpec], facts: Facts) -> SetPl
         reason=f"{child.spec.daemons} wanted",
         objection=partial(_objection, facts),
     )
-    text = f"no pod of {kind.about.program} runs yet: kubectl get pods -l app=rook-ceph-{kind}"
+    text = f"no pod of {kind.about.program} runs yet: "
+    text += supervisor.pods_command(facts.namespace, f"app=rook-ceph-{kind}")
     return in_pods.plan(wanted, facts, Reason(code="MirrorStarts", message=text, transient=True))
 
 

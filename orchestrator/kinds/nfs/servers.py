@@ -15,6 +15,7 @@ from orchestrator.kinds.daemon_sets.on_hosts import HostSet
 from orchestrator.kinds.daemon_sets.wanted import DaemonChange, DaemonSet, SetPlan, by_resource
 from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.model import names
+from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import Daemon, DaemonType, Facts, HeldPort, Host
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, Reason
@@ -128,7 +129,8 @@ def plan_pods(child: Child[NfsSpec], facts: Facts) -> SetPlan:
         reason=f"{active} wanted for {KIND} {name}",
     )
     down = ", ".join(server.id for _, server in wanted.present if server.running_seconds < 0)
-    text = f"{KIND} {name} waits for {down}: kubectl get pods -l ceph_nfs={name}"
+    text = f"{KIND} {name} waits for {down}: "
+    text += supervisor.pods_command(facts.namespace, f"ceph_nfs={name}")
     return in_pods.plan(wanted, facts, Reason(code="NfsServersStart", message=text, transient=True))
 
 

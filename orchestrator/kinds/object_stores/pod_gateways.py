@@ -15,6 +15,7 @@ from orchestrator.kinds.daemon_sets.wanted import DaemonChange, DaemonSet, Place
 from orchestrator.kinds.object_stores import options
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.sites import Site
+from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, Reason
@@ -141,7 +142,7 @@ class PodGateways:
     @property
     def _starting(self) -> Reason:
         text = f"object store {self.child.key.name} waits for its first gateway: "
-        text += f"kubectl get pods -l rgw={self.child.key.name}"
+        text += supervisor.pods_command(self.facts.namespace, f"rgw={self.child.key.name}")
         return Reason(code="GatewaysStart", message=text, transient=True)
 
     def shortfall(self) -> Iterator[Reason]:

@@ -45,10 +45,14 @@ def unit_name(kind: DaemonType, daemon_id: str) -> str:
     return kind.about.names.unit(daemon_id).removesuffix(".service")
 
 
-def log_command(host: "Host", kind: DaemonType, daemon_id: str) -> str:
+def log_command(host: "Host", kind: DaemonType, daemon_id: str, namespace: str) -> str:
     if host.pods:
-        return f"kubectl logs deployment/{kind.about.names.deployment(daemon_id)}"
+        return f"kubectl -n {namespace} logs deployment/{kind.about.names.deployment(daemon_id)}"
     return f"journalctl -u {unit_name(kind, daemon_id)}"
+
+
+def pods_command(namespace: str, selector: str) -> str:
+    return f"kubectl -n {namespace} get pods -l {selector}"
 
 
 def runs_image(host: "Host") -> bool:

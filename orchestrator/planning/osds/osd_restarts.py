@@ -55,7 +55,9 @@ def plan_round(
     how = stop_consent.restart_policy(context.spec, osds)
     order = stop_consent.sort_for_ok_to_stop(waiting, answers, context.facts.restarts.waiting)
     restarts = _restarts(context, order, how.most)
-    obstacle = trials.obstacle(waiting) or _pg_wait_reason(context, waiting)
+    obstacle = trials.obstacle(waiting, context.facts.namespace) or _pg_wait_reason(
+        context, waiting
+    )
     if obstacle:
         return Round(restarts=restarts, blocked=(obstacle,))
     batch = stop_consent.next_batch(order, answers, how, restarts.refused_seconds)

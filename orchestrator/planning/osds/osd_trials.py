@@ -60,7 +60,7 @@ class Trials:
         known = tuple(osd for osd in batch if self.wanted.get(osd) in self.proven)
         return known if known and known[0] == batch[0] else tuple(batch[:1])
 
-    def obstacle(self, waiting: Sequence[OsdId]) -> Reason | None:
+    def obstacle(self, waiting: Sequence[OsdId], namespace: str) -> Reason | None:
         """Check whether all restarted OSDs are up again.
 
         If one is still down, return the reason why further restarts must wait.
@@ -73,16 +73,13 @@ class Trials:
             if len(self.lost) > 1
             else ""
         )
+        log = supervisor.log_command(host, DaemonType.OSD, str(osd), namespace)
+        where = f" on {host.name}" if host.platform.runs_tasks_on_hosts else ""
         text = (
             f"osd.{osd} was started with its new description and is not up{more}; "
-            f"{len(waiting)} running OSDs are not restarted until it is. {_log_hint(osd, host)}"
+            f"{len(waiting)} running OSDs are not restarted until it is. `{log}`{where} says why"
         )
         return Reason(code="OsdNotBack", host=host.name, message=text, transient=True)
-
-
-def _log_hint(osd: OsdId, host: Host) -> str:
-    where = f" on {host.name}" if host.platform.runs_tasks_on_hosts else ""
-    return f"`{supervisor.log_command(host, DaemonType.OSD, str(osd))}`{where} says why"
 
 
 def evaluate_canaries(context: Context, expected: Callable[[Host, Daemon], str]) -> Trials:

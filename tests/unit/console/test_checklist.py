@@ -87,7 +87,7 @@ def test_an_mds_that_runs_is_not_done_while_the_mons_do_not_list_it():
     host = facts.host("store-d", daemons=(mds,))
     lines, seen = run(change(Action.CREATE, mds.type, mds.id)), facts.changed(HEALTHY, host)
 
-    assert look(lines, seen, blocked=(order.outage(host, mds, "not listed"),)) == []
+    assert look(lines, seen, blocked=(order.outage(host, mds, "not listed", "ceph"),)) == []
     assert look(lines, seen) == ["[1/1] mds.files-a: serves, 4 s"]
 
 
