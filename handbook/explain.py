@@ -22,7 +22,7 @@ def texts(kind: Kind) -> dict[str, str]:
     status = fields_and_sections(kind.status, "status") if kind.status else ()
     return {
         "spec": f"The desired state of the {kind.name}.",
-        **dict(_spec_texts(kind, kind.spec) if kind.spec else ()),
+        **dict(_spec_texts(kind, kind.spec)),
         "status": f"The state of the {kind.name} that the operator last observed.",
         **{one.path.removesuffix("[]"): one.description for one in status if one.description},
     }

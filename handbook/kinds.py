@@ -37,7 +37,7 @@ def _page(kind: Kind) -> str:
         kind=kind,
         namespace=ANY_NAMESPACE if kind.cluster_namespace else OWN_NAMESPACE,
         blocks=BLOCKS if kind.blocks_deletion else "",
-        rows="".join(_row(kind, one) for one in fields(kind.spec)) if kind.spec else "",
+        rows="".join(_row(kind, one) for one in fields(kind.spec)),
     )
 
 

@@ -6,7 +6,7 @@ from itertools import groupby
 from pathlib import Path
 
 from handbook import explain
-from orchestrator.kinds.table import CHILDREN, READ
+from orchestrator.kinds.table import CHILDREN, KINDS
 from orchestrator.model import crd
 from orchestrator.model.crd import validations
 from orchestrator.model.manifest.kind import Kind
@@ -15,7 +15,7 @@ from orchestrator.model.spec import KIND
 DEPLOY = Path(__file__).resolve().parents[1] / "deploy"
 LISTED = re.compile(r"(?:  - crds/.*\n)+(?:  - rbac/tenants.yaml\n)?")
 BEGIN, END = (f"  # Made by `make crds`: {word}.\n" for word in ("begin", "end"))
-DEFINED = tuple(one for kind in READ for one in (kind, *kind.companions))
+DEFINED = tuple(one for kind in KINDS for one in (kind, *kind.companions))
 """The kinds that have a CustomResourceDefinition."""
 
 

@@ -47,8 +47,5 @@ KINDS = (
     notifications.NOTIFICATION,
 )
 
-READ = tuple(kind for kind in KINDS if kind.spec)
-"""The supported kinds: we read and validate their manifests."""
-
-CHILDREN = tuple(kind for kind in READ if kind is not CEPH_CLUSTER)
-"""The supported kinds except CephCluster. Their resources belong to a CephCluster."""
+CHILDREN = tuple(kind for kind in KINDS if kind is not CEPH_CLUSTER)
+"""All kinds except CephCluster. Their resources belong to a CephCluster."""

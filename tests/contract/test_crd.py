@@ -9,7 +9,7 @@ import pytest
 import yaml
 
 from handbook import objects
-from orchestrator.kinds.table import READ
+from orchestrator.kinds.table import KINDS
 from orchestrator.model.crd import crd, structural
 from orchestrator.model.crd.cluster import CEPH_CLUSTER
 from orchestrator.model.crd.status import Status
@@ -19,7 +19,7 @@ from orchestrator.model.mons import mon_outages
 from tests import rook_fields
 from tests.contract.paths import ROOT
 
-each_kind = pytest.mark.parametrize("kind", READ, ids=lambda kind: kind.name)
+each_kind = pytest.mark.parametrize("kind", KINDS, ids=lambda kind: kind.name)
 GOLDEN = sorted((ROOT / "tests" / "golden").glob("*/status.yaml"))
 OPEN = "x-kubernetes-preserve-unknown-fields"
 TYPE = ("type", "x-kubernetes-int-or-string")

@@ -8,7 +8,7 @@ import pytest
 from handbook import descriptions, explain, manifest
 from handbook.fields import fields_and_sections
 from orchestrator.kinds.pools import BLOCK_POOL
-from orchestrator.kinds.table import READ
+from orchestrator.kinds.table import KINDS
 from orchestrator.model.crd.cluster import CEPH_CLUSTER
 
 ONLY_ROOK_WRITES = (
@@ -18,7 +18,7 @@ ONLY_ROOK_WRITES = (
 )
 
 
-@pytest.mark.parametrize("kind", READ, ids=lambda kind: kind.name)
+@pytest.mark.parametrize("kind", KINDS, ids=lambda kind: kind.name)
 def test_every_field_is_described_in_sentences(kind):
     found = (*fields_and_sections(kind.spec, "spec"), *fields_and_sections(kind.status, "status"))
     lacking = [

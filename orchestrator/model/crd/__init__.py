@@ -117,11 +117,10 @@ def _schema(kind: Kind) -> dict[str, Any]:
         "apiVersion": {"type": "string"},
         "kind": {"type": "string"},
         "metadata": {"type": "object"},
+        "spec": structural.schema(kind.spec, kind.opened),
     }
-    if kind.spec:
-        properties["spec"] = structural.schema(kind.spec, kind.opened)
-        if not kind.needs_spec:
-            properties["spec"]["nullable"] = True
+    if not kind.needs_spec:
+        properties["spec"]["nullable"] = True
     properties["status"] = (
         structural.schema(kind.status, kind.opened_status) if kind.status else {**ANY_OBJECT}
     )

@@ -56,7 +56,7 @@ def kind_of(document: Document, kinds: Iterable[Kind]) -> Kind | None:
     """
     name, group = document.kind, document.group
     for kind in kinds:
-        if kind.spec and name == kind.name and group in {"", kind.group}:
+        if name == kind.name and group in {"", kind.group}:
             return kind
     return None
 
@@ -191,8 +191,6 @@ def _parse_resource(
     kind = one.kind
     most_values = limits.VALUES_OF_TENANT if kind.cluster_namespace else limits.VALUES_OF_CHILD
     raw, oversized = limits.cut(one.raw, most_values)
-    if kind.spec is None:
-        raise AssertionError(f"{kind.name} has no model to read it with")
     meta = validation.check(metadata.Metadata, raw.get("metadata", {}), ("metadata",))
     spec = validation.check(kind.spec, raw.get("spec", {}), ("spec",), kind.name)
     child = _child(one, meta.model, spec.model)

@@ -65,7 +65,7 @@ class Kind:
 
     Parsing and validation:
 
-    - `spec`: the model that parses the spec. If it is None, the kind is not supported.
+    - `spec`: the model that parses the spec
     - `needs_spec`: False if an object may omit its `spec`
     - `opened`, `opened_status`: paths in the spec and in the status where the API server keeps
       unknown fields
@@ -124,7 +124,7 @@ class Kind:
     blocks_deletion: bool = True
     short_names: tuple[str, ...] = ()
     about: str = ""
-    spec: type[Section] | None = None
+    spec: type[Section]
     status: type[Section] | None = None
     columns: tuple[Column, ...] = (PHASE, AGE)
     opened: frozenset[str] = frozenset()

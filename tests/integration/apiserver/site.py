@@ -12,7 +12,7 @@ from orchestrator import operator
 from orchestrator.controller.lease import Lease, Times
 from orchestrator.controller.manager import Manager
 from orchestrator.controller.metrics import Metrics
-from orchestrator.kinds.table import READ
+from orchestrator.kinds.table import KINDS
 from orchestrator.stores import files
 from orchestrator.stores.kubernetes.connection import (
     CEPH_CLUSTER,
@@ -41,7 +41,7 @@ def with_crd(connection: Connection) -> None:
     """Install the CustomResourceDefinitions and wait until all are served."""
     for path in (ROOT / "deploy" / "crds").iterdir():
         made(connection, CRD, yaml.safe_load(path.read_text()))
-    wanted = {Kind(kind.api_version, kind.name) for kind in READ}
+    wanted = {Kind(kind.api_version, kind.name) for kind in KINDS}
     eventually(lambda: all(one in connection.served(one.api_version) for one in wanted))
 
 

@@ -11,4 +11,6 @@ def test_no_blocking_kind_is_left_to_rook():
 
 
 def test_each_kind_that_is_read_is_planned():
-    assert [kind.name for kind in CHILDREN if kind.plan is Kind(name="Idle").plan] == []
+    assert [
+        kind.name for kind in CHILDREN if kind.plan is Kind(name="Idle", spec=kind.spec).plan
+    ] == []
