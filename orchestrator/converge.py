@@ -5,8 +5,8 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 
 from orchestrator.model.names import ClusterKey, HostName
-from orchestrator.model.outcome import Failure, Outcome
-from orchestrator.model.plan import Action, ConfigStep, ObjectStep, Step
+from orchestrator.model.outcome import Failure, Outcome, causes_of
+from orchestrator.model.plan import Action, Change, ConfigStep, ObjectStep, Step
 from orchestrator.planning import skipped_steps
 from orchestrator.reconcile import Result, World, reconcile, release_lock
 
@@ -101,15 +101,22 @@ def _skip_failed_changes(result: Result, world: World, earlier_failures: Sequenc
         not _only_tasks_failed(outcome) or skipped_steps.changes_mons(step)
     ):
         return False
-    why = "its run succeeded, and it is needed again"
-    if not result.without_effect:
-        why = "; ".join(dict.fromkeys(failure.message for failure in outcome.failures))
     tried = (result.plan.first if result.without_effect else None) or step
-    found = dict.fromkeys(skipped_steps.change_keys(tried), why)
+    again = "its run succeeded, and it is needed again"
+    found = {
+        key: again if result.without_effect else _error_of(change, outcome.failures)
+        for key, change in zip(skipped_steps.change_keys(tried), tried.changes, strict=True)
+    }
     if found.keys() <= world.memory.given_up.keys():
         return False
     world.memory.given_up.update(found)
     return True
+
+
+def _error_of(change: Change, failures: Sequence[Failure]) -> str:
+    """Return the errors of this change's object. If no error names it, any may be the cause."""
+    own = [cause.message for cause in causes_of(failures) if cause.object in change.subject.lineage]
+    return "; ".join(dict.fromkeys(own or (failure.message for failure in failures)))
 
 
 def _only_tasks_failed(outcome: Outcome) -> bool:

@@ -74,6 +74,12 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+failures:
+  description: What has failed, each with C(object), C(code) and C(message).
+  returned: if Ceph has refused options
+  type: list
+  elements: dict
+  sample: [{object: config osd/osd_max_scrubs, code: Failed, message: not a number}]
 set:
   description: Settings that were made. A secret is shown as its digest.
   returned: always
@@ -97,6 +103,7 @@ from ..module_utils.ceph import config_dump, config_value, owned
 from ..module_utils.ceph.ceph_client import CephClient, CephError
 from ..module_utils.cluster import cluster
 from ..module_utils.common import redact
+from ..module_utils.common.failure import Failure
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence
@@ -325,8 +332,9 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         else:
             forgotten, failures = False, apply(client, changes)
     if failures:
+        causes = [vars(Failure(f"config {'/'.join(key)}", why)) for key, why in failures.items()]
         errors = list(failures.values())
-        raise CephError(errors[0].errno, "; ".join(error.message for error in errors))
+        module.fail_json(msg="; ".join(map(str, errors)), errno=errors[0].errno, failures=causes)
     return result(current, changes, forgotten=forgotten)
 
 

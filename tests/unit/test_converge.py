@@ -8,7 +8,7 @@ import pytest
 from orchestrator.converge import Patience, converge
 from orchestrator.model.facts import Lock
 from orchestrator.model.names import ClusterKey
-from orchestrator.model.outcome import Failure, Outcome
+from orchestrator.model.outcome import Cause, Failure, Outcome
 from orchestrator.model.plan import Action, Change, CreationStep, Plan, Reason
 from orchestrator.reconcile import Result
 from tests.fakes.clusters import cluster, room
@@ -217,14 +217,16 @@ def test_an_option_that_osds_take_back_keeps_no_disk_unused(the_world, machines,
     ]
 
 
-def failing(monkeypatch, machines, *playbooks, message="EINVAL: unrecognized option"):
+def failing(monkeypatch, machines, *playbooks, message="EINVAL: unrecognized option", causes=()):
     real = type(machines).apply
 
     def apply(self, found, *, check=False):
         if found.playbook not in playbooks:
             return real(self, found, check=check)
         self.runs.append(found.playbook)
-        failure = Failure(host="store-2", task="Keep the cluster's settings", message=message)
+        failure = Failure(
+            host="store-2", task="Keep the cluster's settings", message=message, causes=causes
+        )
         return Outcome(ok=False, run="9", playbook=found.playbook, failures=(failure,))
 
     monkeypatch.setattr(type(machines), "apply", apply)
@@ -394,3 +396,14 @@ def test_a_mon_that_leads_on_a_host_that_left_moves_as_any_other():
     assert converge(KEY, the_world, Naps().patience).plan.converged
     assert sorted(machines.members_in_map) == ["b", "c", "d"]
     assert len(machines.quorum()) == 3
+
+
+def test_each_failed_change_gets_only_its_own_error(the_world, machines, monkeypatch):
+    with_a_new_disk(the_world, machines, osd_max_scrubs="2", debug_osd="5")
+    errors = {"config osd/osd_max_scrubs": "too many", "config osd/debug_osd": "too loud"}
+    causes = tuple(Cause(subject, "", text) for subject, text in errors.items())
+    failing(monkeypatch, machines, "config.yml", causes=causes)
+
+    blocked = converge(KEY, the_world, Naps().patience).plan.blocked
+
+    assert {reason.subject: reason.message.split(": ")[1] for reason in blocked} == errors

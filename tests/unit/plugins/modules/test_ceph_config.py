@@ -70,6 +70,7 @@ def test_a_refused_setting_is_named(run, ceph) -> None:
     ceph.answers["config set"] = CephError(errno.EINVAL, "unrecognized config option 'x'")
     result = run(ceph_config, settings=settings(("mon", "x", "1")))
     assert result["msg"] == "x of mon: unrecognized config option 'x'"
+    assert (result["errno"], result["failures"][0]["object"]) == (errno.EINVAL, "config mon/x")
 
 
 def test_a_value_is_required(run, ceph) -> None:
