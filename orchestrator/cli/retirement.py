@@ -71,6 +71,8 @@ def store_only(call: Invocation, propose: Propose, last_words: str) -> NoReturn:
     _print_reasons(warnings)
     if call.check:
         sys.exit(ending.PENDING)
+    if call.target.inventories:  # in Kubernetes the operator writes the status
+        session.station.refresh(wait_seconds=0)
     session.print_result(Result(plan=warnings))
     _exit(ending.CONVERGED, last_words)
 

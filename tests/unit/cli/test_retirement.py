@@ -26,7 +26,7 @@ class Script:
 
     def __init__(self):
         self.states, self.stored, self.now = [cluster()], [], 0.0
-        self.failure, self.busy = "", False
+        self.failure, self.busy, self.in_status = "", False, []
 
     def plan(self, station):
         station.world.cache.facts[KEY] = self.states[0]
@@ -48,6 +48,9 @@ class Script:
             raise BusyError("another run is at work")
         return reconcile.Result(plan=self.plan(station)[0], facts=self.states[0])
 
+    def refresh(self, _station, **_limits):
+        self.in_status = list(self.stored)
+
     def monotonic(self):
         return self.now
 
@@ -58,7 +61,7 @@ class Script:
 @pytest.fixture
 def script(monkeypatch):
     found = Script()
-    for name in ("plan", "request", "run"):
+    for name in ("plan", "request", "run", "refresh"):
         method = getattr(found, name)
         monkeypatch.setattr(app.Workstation, name, lambda *a, call=method, **k: call(*a, **k))
     monkeypatch.setattr(retirement, "time", found)
@@ -176,3 +179,8 @@ def test_repeated_runs_do_not_wrap_the_stores_again(built, monkeypatch):
     monkeypatch.setattr(app.Workstation, "run", run_twice)
     assert built("run", "-f", "F", "-i", "I").exit_code == 0
     assert stores[0] is stores[1]
+
+
+def test_the_stored_status_knows_a_maintenance_at_once(ask, script):
+    assert ask("host maintenance store-c").exit_code == 0
+    assert script.in_status == script.stored != []
