@@ -192,7 +192,8 @@ def _pass_condition(plan: Plan, outcome: Outcome | None, *, deleting: bool) -> C
     if plan.steps:
         return running_step_condition(plan.steps[0])
     if plan.blocked:
-        text = "; ".join(format_reason(reason) for reason in plan.blocked)
+        worst_first = sorted(plan.blocked, key=lambda reason: reason.code != "NoQuorum")
+        text = "; ".join(map(format_reason, worst_first))
         passing = all(reason.transient for reason in plan.blocked)
         if passing:
             return _progressing_condition(text[:LONGEST_TEXT], Cause.WAITING)

@@ -72,6 +72,7 @@ def _daemons(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[tup
             release = f"Ceph {_version_number(*seen)}" if len(seen) == 1 else text
             text = f"{count.get('running', '?')}{wanted} {_AT_WORK.get(kind, 'serving')}"
             text += f", {release}" if release and count.get("running") else ""
+        text = f"was {text}" if _is_silent(ceph) and "running" in count else text
         age = _as_of(count.get("lastChecked", ""), outdated=_is_silent(ceph))
         yield kind, "; ".join((text, *_missing(kind, count.get("down", ()), status))) + age
 

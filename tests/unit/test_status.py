@@ -390,3 +390,9 @@ def test_a_full_osd_is_named_with_its_host_and_the_ways_out():
         "1 full osd(s): no room is left in osd.1 on store-b, so the pools there take no writes. "
         "Add disks, delete data, or raise spec.storage.fullRatio a little to gain time"
     )
+
+
+def test_a_lost_quorum_is_said_before_the_errors_of_hosts():
+    plan = Plan(blocked=(SILENT, Reason(code="NoQuorum", message="no quorum")))
+
+    assert status.end_of_pass_condition(plan, None).message.startswith("no quorum; store-c")

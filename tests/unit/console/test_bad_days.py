@@ -41,7 +41,7 @@ def test_without_a_quorum_old_numbers_have_their_age_and_the_reason_stands_once(
     lines = shown(look(lost, look(HEALTHY, hours_ago=3), blocked=(reason,)))
 
     assert lines[2].endswith("Progressing unknown")
-    assert "mon 3 of 3 in quorum (3h00m ago)" in lines
+    assert "mon was 3 of 3 in quorum (3h00m ago)" in lines
     assert "no answer store-b, store-c" in lines
     assert sum("because" in line for line in lines) == 6
     assert not any("Ready" in line for line in lines)
