@@ -21,7 +21,7 @@ from orchestrator.model.plan import (
     RetirementStep,
     Step,
 )
-from orchestrator.model.subjects import Subject
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.reconcile import Result
 
 _STARTS = {Action.CREATE, Action.START, Action.PREPARE, Action.ACTIVATE}
@@ -75,6 +75,7 @@ class Checklist:
         self._count(plan)
         due = {_key(change) for change in (*plan.changes, *plan.later)}
         queued = {name for names in _queues(plan).values() for name in names}
+        self.time_left = self.time_left if queued else ""
         held = {reason.subject for reason in plan.blocked if reason.subject}
         unfinished = {*held, *(change.subject for change in (*plan.changes, *plan.later))}
         touched = {whole for subject in unfinished for whole in subject.lineage}
@@ -136,7 +137,8 @@ class Checklist:
 
 
 def label(change: Change) -> str:
-    return f"{change.subject} on {change.host}" if change.host else change.subject
+    placed = change.host and change.subject != Subject(Noun.HOST, change.host)
+    return f"{change.subject} on {change.host}" if placed else change.subject
 
 
 def _key(change: Change) -> tuple[str, Action]:

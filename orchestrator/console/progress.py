@@ -99,7 +99,7 @@ class Plain:
         self._failures.clear()
         lines = self._checklist = Checklist(self._clock)
         yield
-        if names := wording.join_limited(lines.awaited, MOST_NAMES):
+        if names := ", ".join(lines.awaited):
             self._say(f"{lines.done} of {lines.total} done; not confirmed: {names}", "yellow")
 
 

@@ -1,5 +1,6 @@
 """Shows a run on a terminal: the lines of a log, and below them a live line."""
 
+import textwrap
 from collections.abc import Iterator
 from contextlib import contextmanager
 
@@ -46,6 +47,7 @@ class Terminal(Plain):
         state = f"{lines.done} of {lines.total} done" if lines.total else "looking at the hosts"
         names = wording.join_limited(lines.awaited or tuple(self._busy_hosts), MOST_NAMES)
         awaited = f"waiting: {reason_text(reason)}" if reason else names and f"waiting for {names}"
+        awaited = textwrap.shorten(awaited, 120, placeholder=" …")  # the end of a run has it whole
         elapsed = duration_text(self._clock() - self._began)
         return "; ".join(filter(None, (f"{state}, {elapsed}", lines.time_left, awaited)))
 

@@ -132,3 +132,15 @@ def test_a_rolling_restart_counts_all_osds_and_learns_its_pace():
         clock.now += 20
 
     assert estimates == [(10, ""), (10, "about 3 min left for the osd daemons")]
+
+
+def test_a_host_is_named_once():
+    lines = run(change(Action.RELEASE, Noun.HOST, "store-a", host="store-a"))
+    assert look(lines) == ["[1/1] host store-a: released"]
+
+
+def test_no_time_is_left_after_the_last_restart():
+    lines = run(POOL)
+    lines.time_left = "about 26 s left for the osd daemons"
+    look(lines)
+    assert not lines.time_left
