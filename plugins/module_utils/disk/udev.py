@@ -58,7 +58,7 @@ def links_by_target(udev_links: Iterable[str]) -> dict[str, tuple[str, ...]]:
     found: dict[str, set[str]] = {}
     for link in {*_disk_links(), *udev_links}:
         target = os.path.realpath(link)
-        if _is_printable(link) and target != link:
+        if link.isprintable() and target != link:
             found.setdefault(target, set()).add(link)
     return {target: tuple(sorted(links)) for target, links in found.items()}
 
@@ -70,10 +70,6 @@ def _disk_links() -> Iterator[str]:
         except OSError:
             continue
         yield from (str(folder / name) for name in names)
-
-
-def _is_printable(link: str) -> bool:
-    return link.isprintable()
 
 
 def ambiguous_links(records: Iterable[UdevEntry]) -> frozenset[str]:

@@ -144,7 +144,7 @@ def deployment(
                     *arguments,
                     "--foreground",
                     *_address_arguments(cluster, daemon, address),
-                    _setuser_match_argument(data),
+                    f"--setuser-match-path={data}/store.db",
                 ],
                 "ports": _ports(cluster),
                 "resources": kubernetes_pod.resources(cluster, "mon"),
@@ -212,10 +212,6 @@ def _is_msgr2_only(cluster: Cluster, daemon: Mapping[str, Any]) -> bool:
     """
     known = str((daemon.get("settings") or {}).get("public_addrv") or "")
     return cluster.msgr2_only and "v1:" not in known
-
-
-def _setuser_match_argument(data: str) -> str:
-    return f"--setuser-match-path={data}/store.db"
 
 
 def _ports(cluster: Cluster) -> list[Object]:
