@@ -19,6 +19,7 @@ _REASON = re.compile(
 _ORIGIN = re.compile(r"^Origin: (?P<path>[^<>\n]+):(?P<line>\d+):\d+$", re.MULTILINE)
 _SKIPPED = re.compile(r"Skipping\s+unexpected\s+key\s+\((.{1,255}?)\)\s+in\s+group\s+\(([^()]+)\)")
 _MARK = re.compile(r"^(?:\[ERROR\]: |ERROR! )")
+_PADDING = re.compile(r"(?i)^(Task failed: )?Data could not be sent .{1,400} over ssh: (?=\S)")
 _VAULT = re.compile(r"\bvault\b", re.IGNORECASE)
 _YAML = (".yml", ".yaml", ".json")
 _NO_PLUGIN = "no root 'plugin' key"
@@ -42,7 +43,7 @@ Lines = Callable[[str], list[str]]
 def with_remedy(text: str) -> str:
     """Return the message of a failed task, with advice on how to fix it if we have any."""
     found = next((remedy for words, remedy in _REMEDIES.items() if words in text), "")
-    return f"{text.rstrip('.')}; remedy: {found}" if found else text
+    return f"{text.rstrip('.')}; remedy: {found}" if found else _PADDING.sub("", text)
 
 
 def inventory_error_message(stderr: str, lines_of: Lines = lambda _: []) -> str:

@@ -125,3 +125,13 @@ def test_an_ending_in_upper_case_is_named_as_the_cause():
         "/i/hosts.YML: Ansible reads a file as YAML only if its ending is in lower case; "
         "remedy: let its name end in .yml"
     )
+
+
+def test_an_unreachable_host_is_told_in_the_words_of_ssh():
+    ssh = "ssh: connect to host 192.0.2.1 port 22: No route to host"
+    padding = (
+        'Task failed: Data could not be sent to remote host "192.0.2.1". '
+        "Make sure this host can be reached over ssh: "
+    )
+
+    assert error_messages.with_remedy(padding + ssh) == ssh
