@@ -104,7 +104,7 @@ class Checklist:
         name, words = label(change), [_participle(change.action)]
         if change.differs:
             words[0] += f" ({deltas.text(change.differs)})"
-        elif change.action is Action.REPAIR and not daemons:
+        elif change.action in {Action.REPAIR, Action.SET} and not daemons:
             words[0] += f" ({change.reason})"
         if daemons:
             state = _SERVES.get(DaemonType(daemons[0].noun), "serves")
@@ -150,7 +150,7 @@ def _participle(action: Action) -> str:
 
 
 def _queues(plan: Plan) -> dict[DaemonType, set[str]]:
-    """Return the daemons that await a rolling restart. A plan has lines only for the next batch."""
+    """Return the daemons that await a rolling restart. A plan may lack lines for some of them."""
     queues = {part.type: set(part.waiting) for part in plan.upgrade.parts} if plan.upgrade else {}
     for osd in plan.restarts.waiting if plan.restarts else ():
         queues.setdefault(DaemonType.OSD, set()).add(Subject(DaemonType.OSD, osd))

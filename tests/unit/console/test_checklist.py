@@ -144,3 +144,8 @@ def test_no_time_is_left_after_the_last_restart():
     lines.time_left = "about 26 s left for the osd daemons"
     look(lines)
     assert not lines.time_left
+
+
+def test_a_setting_is_ticked_off_with_its_value():
+    lines = run(replace(POOL, action=Action.SET, reason="off instead of on"))
+    assert look(lines) == ["[1/1] pool images: set (off instead of on)"]
