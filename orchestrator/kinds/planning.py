@@ -42,7 +42,7 @@ def plan(
     return replace(
         cluster,
         steps=_insert_step(work, cluster.steps) if work else cluster.steps,
-        later=tuple(change for kind_plan in found for change in kind_plan.later),
+        later=(*cluster.later, *(change for part in found for change in part.later)),
         blocked=blocked,
         notices=(
             *cluster.notices,

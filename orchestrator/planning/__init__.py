@@ -300,6 +300,7 @@ def _add_remaining_steps(mon_plan: Plan, context: Context, facts: Facts) -> Plan
         mons=mon_plan.mons,
         admin_host=mon_plan.admin_host,
         devices=later.survey.devices,
+        later=disks.later,
         restarts=disks.restarts,
         asks=disks.asks,
         again=host_services.budget_recheck_seconds(context),

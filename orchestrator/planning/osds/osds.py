@@ -55,6 +55,7 @@ class Part:
 
     claims: tuple[ClaimStep, ...] = ()
     steps: tuple[OsdStep, ...] = ()
+    later: tuple[Change, ...] = ()
     blocked: tuple[Reason, ...] = ()
     notices: tuple[Reason, ...] = ()
     restarts: Restarts = NO_RESTARTS
@@ -132,8 +133,9 @@ def plan_osds(context: Context) -> Part:
     groups = claim_groups.find(context)
     claimed = claim_osds.wanted_osds(context, groups, startup_network_options(context.spec))
     needs = list(claim_osds.needs(context, claimed))
-    on_claims = (one.wanted.osd.id for one in needs if one.restarts)
-    waiting = sorted((*on_claims, *(osd for work in works for osd in work.restarts)))
+    due = {one.wanted.osd.id: one.change for one in needs if one.restarts}
+    due |= {osd: change for work in works for osd, change in work.restarts.items()}
+    waiting = sorted(due)
     trials = osd_trials.evaluate_canaries(
         context,
         lambda host, daemon: (
@@ -146,6 +148,7 @@ def plan_osds(context: Context) -> Part:
     return Part(
         claims=(*claim_steps.steps(context, groups), *claim_keys.steps(context, groups)),
         steps=tuple(_steps(context, works, needs, found)),
+        later=tuple(due[osd] for osd in waiting if osd not in found.batch.osds),
         blocked=(
             *osd_reasons.blocking_reasons(context),
             *(reason for work in works for reason in work.blocked),

@@ -277,3 +277,11 @@ def test_stopped_osds_start_whatever_the_placement_groups_are():
 
     assert lines(found) == [["start osd.0 on store-a: ceph-osd@0 is failed"]]
     assert blocked(found) == []
+
+
+def test_the_plan_has_a_line_for_each_osd_that_waits():
+    seen = outdated("store-a", "store-b", "store-c", ok_to_stop=(stoppable(0),))
+
+    later = osds.plan_osds(facts.context(seen)).later
+
+    assert [change.subject for change in later] == ["osd.1", "osd.2"]
