@@ -83,6 +83,13 @@ def write(file: ManagedFile) -> None:
         raise
 
 
+def remove(path: Path) -> None:
+    """Remove a file, and also its folder if the folder is empty then."""
+    path.unlink(missing_ok=True)
+    with contextlib.suppress(OSError):
+        path.parent.rmdir()
+
+
 def _link_target(path: Path) -> Path:
     """Follow symlinks from `path`, and return the final path.
 

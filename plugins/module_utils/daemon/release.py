@@ -76,19 +76,13 @@ def apply(found: Changes) -> None:
         managed_file.write(file)
     systemctl.run("disable", found.stop, "--now")
     for path in found.remove:
-        _remove(path)
+        managed_file.remove(path)
     if found.actions():
         systemctl.run("daemon-reload")
     for path in found.forget:
-        _remove(path)
+        managed_file.remove(path)
     with contextlib.suppress(OSError):
         records.FOLDER.rmdir()
-
-
-def _remove(path: Path) -> None:
-    path.unlink(missing_ok=True)
-    with contextlib.suppress(OSError):
-        path.parent.rmdir()  # this fails if anything is left in it
 
 
 def _conf(

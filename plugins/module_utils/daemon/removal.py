@@ -6,7 +6,6 @@ next run finds this file and continues.
 
 from __future__ import annotations
 
-import contextlib
 import os
 import shutil
 from dataclasses import dataclass, field
@@ -184,7 +183,7 @@ def apply(changes: Changes, seconds: float, fsid: str = "") -> None:
     systemctl.run("disable", changes.disable)
     systemctl.run("reset-failed", changes.reset)
     for path in changes.files:
-        _remove(Path(path))
+        managed_file.remove(Path(path))
     if changes.files:
         systemctl.run("daemon-reload")
     for file in changes.conf:
@@ -207,13 +206,6 @@ def _verify_stopped(units: Sequence[str]) -> None:
     systemctl.run(
         "reset-failed", [name for name, unit in states.items() if unit.active == "failed"]
     )
-
-
-def _remove(path: Path) -> None:
-    """Remove a file, and also its folder if the folder is empty then."""
-    path.unlink(missing_ok=True)
-    with contextlib.suppress(OSError):
-        path.parent.rmdir()
 
 
 def _rename_data_folder(path: Path, fsid: str) -> None:
