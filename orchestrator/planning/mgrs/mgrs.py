@@ -269,6 +269,8 @@ def _ids_in_use(facts: Facts) -> set[str]:
     """
     if unfinished_creation.has_only_run_mons(facts):
         return _existing_ids(facts)  # no mgr has used any of the keys
+    if facts.platform.places_daemons and not _has_unreachable_host(facts):
+        return _existing_ids(facts)  # a mgr whose Deployment was deleted cannot come back itself
     seen = {mgr.id for _, mgr in facts.daemons(DaemonType.MGR)}
     remains = set() if _has_unreachable_host(facts) else seen - _existing_ids(facts)
     return _existing_ids(facts) | (_ids_with_key(facts) or _ids_in_mgr_map(facts)) - remains

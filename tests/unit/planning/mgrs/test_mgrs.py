@@ -351,3 +351,15 @@ def test_no_mgr_is_restarted_while_another_did_not_come_back_from_it(left):
     assert [(one.code, one.host, one.message) for one in mgrs.delayed_restarts(context)] == [
         ("MgrNotBack", "store-a", text)
     ]
+
+
+def test_a_deleted_deployment_comes_back_under_its_name():
+    nodes = [
+        replace(host, pods=True, daemons=tuple(d for d in host.daemons if d.name != "mgr.b"))
+        for host in facts.healthy().hosts.values()
+    ]
+    view = facts.view(mgr=Mgr(available=True, active="a", standbys=("b",)), auth=KEYS)
+
+    ((line,),) = lines(facts.changed(facts.healthy(), *nodes, cluster=view))
+
+    assert line.startswith("create mgr.b ")
