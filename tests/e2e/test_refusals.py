@@ -6,7 +6,7 @@ import pytest
 
 from tests.e2e.site import BIN, ROOT, call
 
-NOBODY = "all: {hosts: {nobody: {ansible_host: 192.0.2.1}}}\n"
+NOBODY = "all: {hosts: {nobody: {ansible_host: 127.0.0.1, ansible_port: 1}}}\n"
 CLUSTER = """\
 apiVersion: ceph.rook.io/v1
 kind: CephCluster

@@ -96,7 +96,7 @@ def test_edited_objects_are_restored(built: Site) -> None:
     patch(built, f"service/{mon}", spec={"selector": wrong})
     patch(built, "service/rook-ceph-mgr", spec={"selector": wrong})
     patch(built, "pdb/rook-ceph-osd", spec={"maxUnavailable": 3})
-    patch(built, CONFIG, stringData={"mon_host": "[v2:192.0.2.1:3300]"})
+    patch(built, CONFIG, stringData={"mon_host": "[v2:127.0.0.1:1]"})
     for name, spec in was.items():
         until(lambda n=name, s=spec: built.get(n)["spec"] == s, SECONDS, name)  # type: ignore[misc]
     until(lambda: built.get(CONFIG)["data"]["mon_host"] == hosts, SECONDS, CONFIG)
