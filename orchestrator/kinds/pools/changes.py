@@ -214,16 +214,8 @@ def unapplied_setting_notices(
     name: str, spec: PoolSpec, found: Pool, cluster: Cluster
 ) -> Iterator[Reason]:
     """Report the settings of the manifest that will not be applied to the existing pool."""
-    if spec.is_erasure_coded != found.erasure_coded:
-        now = "erasure coded" if found.erasure_coded else "replicated"
-        yield _difference_notice(
-            name, f"it is {now}, and Ceph cannot convert a pool. Create a new one and copy the data"
-        )
-    chunks = spec.erasure_coded.data_chunks + spec.erasure_coded.coding_chunks
-    if spec.is_erasure_coded and found.erasure_coded and chunks != found.size:
-        yield _difference_notice(
-            name, f"it has {found.size} chunks, and their number never changes"
-        )
+    if why := why_never_like(spec, found):
+        yield _difference_notice(name, why)
     rule, can_move = _rule_of(found, cluster), not found.erasure_coded
     if rule and not _rule_matches_spec(spec, rule) and not (can_move and spec.enable_crush_updates):
         disks = f", class {rule.device_class}" if rule.device_class else ""
@@ -233,6 +225,15 @@ def unapplied_setting_notices(
             f"its {'copies' if can_move else 'chunks'} stay where they are (root {rule.root}, "
             f"failure domain {rule.failure_domain}{disks}){remedy}",
         )
+
+
+def why_never_like(spec: PoolSpec, found: Pool) -> str:
+    if spec.is_erasure_coded != found.erasure_coded:
+        now = "erasure coded" if found.erasure_coded else "replicated"
+        return f"it is {now}, and Ceph cannot convert a pool. Create a new one and copy the data"
+    chunks = spec.erasure_coded.data_chunks + spec.erasure_coded.coding_chunks
+    differs = found.erasure_coded and chunks != found.size
+    return f"it has {found.size} chunks, and their number never changes" if differs else ""
 
 
 def _difference_notice(name: str, why: str) -> Reason:

@@ -174,6 +174,8 @@ class _Judged:
             changes.pool_changes(name, wanted.application, spec, existing, cluster)
         )
         self.blocked, late = feasible.check_pool(name, spec, cluster) if cluster else ((), ())
+        if existing and changes.why_never_like(spec, existing):
+            self.blocked = late = ()  # they would be about a pool that will not exist
         is_block_pool = wanted.owner.startswith(f"{KIND}=")
         self.notices = (
             *late,

@@ -173,7 +173,7 @@ def test_an_erasure_coded_pool_keeps_its_chunks_and_their_places():
     (notice,) = plan.notices
     assert notice.message.endswith("chunks stay where they are (root default, failure domain host)")
     more = {"erasureCoded": {"dataChunks": 4, "codingChunks": 2}, "failureDomain": "host"}
-    (notice, *_) = planned({**CODED, **more}, room(there, hosts="abcdef")).notices
+    (notice,) = planned({**CODED, **more}, room(there)).notices
     assert "it has 3 chunks, and their number never changes" in notice.message
 
 
