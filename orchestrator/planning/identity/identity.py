@@ -168,15 +168,14 @@ def _unreadable_mon_reasons(facts: Facts) -> Iterator[Reason]:
             if mon_objects.SECRET in mon.lost_secrets:
                 yield _IDENTITY_LOST
                 return
-            cause = mon.problem.removeprefix(f"{mon.name}: ")
             yield Reason(
                 code="ClusterStateUnknown",
                 host=host.name,
-                message=f"{mon.name} does not tell its cluster: {cause}"
-                if cause
+                message=f"{mon.name} does not tell its cluster: {mon.problem}"
+                if mon.problem
                 else f"{mon.name} has data whose fsid cannot be read; "
                 f"look at /var/lib/ceph/mon/ceph-{mon.id}",
-                transient=bool(cause) and not mon.store,
+                transient=bool(mon.problem) and not mon.store,
             )
 
 

@@ -86,7 +86,7 @@ def steps(
         (host, mon) for host, mon in facts.daemons(DaemonType.MON) if _needs_recreation(facts, mon)
     ]
     if found:
-        gone = [(host, mon, f"its data is put aside: {_cause(mon)}") for host, mon in found]
+        gone = [(host, mon, f"its data is put aside: {mon.problem}") for host, mon in found]
         yield daemon_removal.step(gone, Remains.ASIDE, fsid, mons.wanted, admin_host)
 
 
@@ -97,12 +97,8 @@ def store_problem_reasons(facts: Facts) -> Iterator[Reason]:
         if not mon.problem or mon.id in quorum or _needs_recreation(facts, mon):
             continue
         if mon.store:
-            text = f"{mon.name} cannot start: {_cause(mon)}. All other work continues"
+            text = f"{mon.name} cannot start: {mon.problem}. All other work continues"
             yield Reason(code="MonStoreUnusable", host=host.name, message=text)
         else:
-            text = f"{mon.name} does not answer yet: {_cause(mon)}"
+            text = f"{mon.name} does not answer yet: {mon.problem}"
             yield Reason(code="MonSilent", host=host.name, message=text, transient=True)
-
-
-def _cause(mon: Daemon) -> str:
-    return mon.problem.removeprefix(f"{mon.name}: ")

@@ -255,7 +255,7 @@ def _fill_mon_status(mon: Mon, stopped_mon_ids: set[str], errors: list[str]) -> 
     try:
         view = _read_mon_view(mon, stopped_mon_ids)
     except CephError as error:
-        errors.append(error.message)
+        errors.append(f"mon.{mon.id}: {error.message}")
         mon.problem, mon.store = error.message, store_problem.classify_errno(error.errno)
         return monmap.MonView()
     mon.fsid, mon.mon_state, mon.monmap_epoch = view.fsid, view.state, view.epoch

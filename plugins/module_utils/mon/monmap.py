@@ -109,7 +109,7 @@ def read_from_socket(mon_id: str) -> MonView:
         return parse_status(status)
     except (AttributeError, TypeError, ValueError) as error:
         shown = f"{status!s:.200}"
-        raise CephError(errno.EPROTO, f"mon.{mon_id}: odd mon_status: {shown}") from error
+        raise CephError(errno.EPROTO, f"odd mon_status: {shown}") from error
 
 
 def parse_status(status: dict[str, Any]) -> MonView:
@@ -154,13 +154,13 @@ def read_from_store(mon_id: str) -> MonView:
     try:
         user, group = pwd.getpwnam(_USER), grp.getgrnam(_USER)
     except KeyError as error:
-        raise CephError(errno.ENOENT, f"mon.{mon_id}: no user {_USER} on this host") from error
+        raise CephError(errno.ENOENT, f"no user {_USER} on this host") from error
     folder = Path(tempfile.mkdtemp(prefix="ceph-monmap-"))
     try:
         shutil.chown(folder, user.pw_uid, group.gr_gid)
         _extract(mon_id, folder / "monmap")
         return parse_monmaptool_output(
-            _tool_output(["monmaptool", "--print", str(folder / "monmap")], mon_id)
+            _tool_output(["monmaptool", "--print", str(folder / "monmap")])
         )
     finally:
         shutil.rmtree(folder, ignore_errors=True)
@@ -172,26 +172,26 @@ def _extract(mon_id: str, target: Path) -> None:
     # Without this option, ceph-mon may exit on a busy host before it has printed its error.
     flush = "--log-flush-on-exit=true"
     command = ["ceph-mon", *who, *quiet, flush, "--extract-monmap", str(target)]
-    code, out, errors = _run_tool(command, mon_id)
+    code, out, errors = _run_tool(command)
     if code:
         number, cause = store_problem.explain_failure(
             errors or out or f"exit code {code}", f"{DATA}/ceph-{mon_id}"
         )
-        raise CephError(number, f"mon.{mon_id}: {cause}")
+        raise CephError(number, cause)
 
 
-def _run_tool(command: list[str], mon_id: str) -> tuple[int, str, str]:
+def _run_tool(command: list[str]) -> tuple[int, str, str]:
     try:
         return child.run_with_timeout(command, _EXTRACT_SECONDS)
     except (OSError, child.ChildGoneError) as error:
-        raise CephError(errno.EIO, f"mon.{mon_id}: {command[0]}: {error}") from error
+        raise CephError(errno.EIO, f"{command[0]}: {error}") from error
 
 
-def _tool_output(command: list[str], mon_id: str) -> str:
-    code, out, errors = _run_tool(command, mon_id)
+def _tool_output(command: list[str]) -> str:
+    code, out, errors = _run_tool(command)
     if code:
         reason = (errors or out).strip()[-500:]
-        raise CephError(errno.EIO, f"mon.{mon_id}: {command[0]} failed ({code}): {reason}")
+        raise CephError(errno.EIO, f"{command[0]} failed ({code}): {reason}")
     return out
 
 

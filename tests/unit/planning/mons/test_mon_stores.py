@@ -19,14 +19,14 @@ DAMAGED = {
     "monmap_epoch": -1,
     "active": "failed",
     "store": Store.BROKEN,
-    "problem": "mon.c: its store cannot be opened: Corruption: CURRENT file corrupted",
+    "problem": "its store cannot be opened: Corruption: CURRENT file corrupted",
 }
 FULL = {
     **DAMAGED,
     "store": Store.REFUSED,
-    "problem": "mon.c: no space left on /var/lib/ceph/mon/ceph-c (0 of 400 MB are free)",
+    "problem": "no space left on /var/lib/ceph/mon/ceph-c (0 of 400 MB are free)",
 }
-STARTING = {**DAMAGED, "active": "activating", "store": Store.USUAL, "problem": "mon.c: refused"}
+STARTING = {**DAMAGED, "active": "activating", "store": Store.USUAL, "problem": "refused"}
 WITHOUT_C = facts.view(quorum_names=("a", "b"))
 
 
@@ -102,7 +102,7 @@ def test_a_silent_mon_is_not_repaired_in_its_first_seconds(cluster, seconds, rep
 
 
 def test_a_busy_mon_in_quorum_is_not_reported():
-    busy = {**STARTING, "active": "active", "problem": "mon.c: no answer within 10 s"}
+    busy = {**STARTING, "active": "active", "problem": "no answer within 10 s"}
 
     plan = planning.plan(SPEC, seen(busy, facts.view()))
 
@@ -129,7 +129,7 @@ def test_if_no_other_mon_knows_the_cluster_the_cause_is_named(mon, transient):
     (reason,) = planning.plan(SPEC, facts.changed(facts.empty("store-a"), host)).blocked
 
     assert (reason.code, reason.transient) == ("ClusterStateUnknown", transient)
-    cause = str(mon["problem"]).removeprefix("mon.c: ")
+    cause = str(mon["problem"])
     assert reason.message == f"mon.c does not tell its cluster: {cause}"
 
 

@@ -140,12 +140,12 @@ def test_a_stopped_mons_store_names_its_cluster(host: Host) -> None:
 
 def test_an_unreadable_store_is_reported(host: Host) -> None:
     host.put("mon/ceph-a/store.db/CURRENT")
-    host.stopped["a"] = CephError(errno.EIO, "mon.a: ceph-mon failed (1): corrupt")
+    host.stopped["a"] = CephError(errno.EIO, "ceph-mon failed (1): corrupt")
     found, _views, errors = host.collect()
     assert (found["mon.a"]["fsid"], found["mon.a"]["monmap_epoch"]) == ("", -1)
     assert found["mon.a"]["data"]
     assert errors == ["mon.a: ceph-mon failed (1): corrupt"]
-    assert (found["mon.a"]["problem"], found["mon.a"]["store"]) == (errors[0], "")
+    assert ("mon.a: " + found["mon.a"]["problem"], found["mon.a"]["store"]) == (errors[0], "")
 
 
 @pytest.mark.parametrize(
@@ -195,7 +195,7 @@ def test_the_store_of_a_mon_that_may_run_is_not_opened(host: Host, active: str) 
     host.stopped["a"] = monmap.MonView(fsid=OTHER)
     found, _views, errors = host.collect()
     assert found["mon.a"]["fsid"] == ""
-    assert errors == ["a: nobody there"]
+    assert errors == ["mon.a: a: nobody there"]
 
 
 def test_a_hanging_mon_does_not_count_as_stopped(host: Host) -> None:
@@ -204,7 +204,7 @@ def test_a_hanging_mon_does_not_count_as_stopped(host: Host) -> None:
     host.stopped["a"] = monmap.MonView(fsid=OTHER)
     found, _views, errors = host.collect()
     assert found["mon.a"]["fsid"] == ""
-    assert errors == ["no answer within 2 s"]
+    assert errors == ["mon.a: no answer within 2 s"]
 
 
 def test_without_systemd_states_are_unknown(host: Host) -> None:

@@ -126,7 +126,7 @@ def test_bare_addresses(address: str, expected: str) -> None:
 )
 def test_an_unreadable_answer_is_an_error(monkeypatch: pytest.MonkeyPatch, answer: Any) -> None:
     monkeypatch.setattr(admin_socket, "send_command", lambda *_args: answer)
-    with pytest.raises(CephError, match=r"mon\.a: odd mon_status"):
+    with pytest.raises(CephError, match=r"odd mon_status"):
         monmap.read_from_socket("a")
 
 
@@ -146,7 +146,7 @@ def test_a_busy_mon_has_time_to_answer(
 
 def test_an_error_has_the_tools_own_words(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(child, "run_with_timeout", lambda *_args: (1, "", "store is locked\n"))
-    with pytest.raises(CephError, match=r"mon\.a: ceph-mon failed \(1\): store is locked"):
+    with pytest.raises(CephError, match=r"ceph-mon failed \(1\): store is locked"):
         monmap._tool_output(["ceph-mon"], "a")
 
 
