@@ -7,6 +7,7 @@ the request in the mons and reconciles the cluster.
 import sys
 import time
 from collections.abc import Callable
+from contextlib import suppress
 from typing import NoReturn
 
 import click
@@ -23,7 +24,7 @@ from orchestrator.planning.hosts import cluster_hosts
 from orchestrator.planning.retirement import succession
 from orchestrator.planning.retirement.proposal import NotFoundError, Proposal, RefusedError
 from orchestrator.reconcile import Result
-from orchestrator.stores import BusyError
+from orchestrator.stores import BusyError, StoreError
 
 Propose = Callable[[Facts], Proposal]
 
@@ -72,7 +73,8 @@ def store_only(call: Invocation, propose: Propose, last_words: str) -> NoReturn:
     if call.check:
         sys.exit(ending.PENDING)
     if call.target.inventories:  # in Kubernetes the operator writes the status
-        session.station.refresh(wait_seconds=0)
+        with suppress(StoreError):  # the request stands, also if the workstation's disk is full
+            session.station.refresh(wait_seconds=0)
     session.print_result(Result(plan=warnings))
     _exit(ending.CONVERGED, last_words)
 
