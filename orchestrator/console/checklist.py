@@ -7,6 +7,7 @@ has it. If it sets up a daemon, that look must also show that the daemon serves.
 from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import dataclass
 
+from orchestrator.console.plans import verb
 from orchestrator.console.upgrades import duration_text
 from orchestrator.model import deltas
 from orchestrator.model.daemons import overview
@@ -17,6 +18,7 @@ from orchestrator.model.plan import (
     Change,
     ConfigStep,
     ObjectStep,
+    OsdStep,
     Plan,
     RetirementStep,
     Step,
@@ -26,6 +28,7 @@ from orchestrator.reconcile import Result
 
 _STARTS = {Action.CREATE, Action.START, Action.PREPARE, Action.ACTIVATE}
 _RENEWS = {Action.REPAIR, Action.UPDATE, Action.UPGRADE, Action.RESTART}
+_ONE_HOST = {"HostUnreachable", "HostFailed"}
 _SERVES = {DaemonType.MON: "in quorum", DaemonType.MGR: "up", DaemonType.OSD: "up"}
 
 
@@ -36,6 +39,7 @@ class _Line:
     change: Change
     step: Step
     began: float
+    verb: Action
     applied: bool = False
 
 
@@ -54,7 +58,8 @@ class Checklist:
         return [name for name, _ in tuple(self._open)]  # a copy, as another thread may tick
 
     def begin(self, plan: Plan, step: Step) -> None:
-        self._open |= {_key(change): _Line(change, step, self._clock()) for change in step.changes}
+        for change in step.changes:
+            self._open[_key(change)] = _Line(change, step, self._clock(), verb(change, plan))
         self._count(plan)
         self.time_left = self._estimate(plan, step)
 
@@ -79,7 +84,6 @@ class Checklist:
         held = {reason.subject for reason in plan.blocked if reason.subject}
         unfinished = {*held, *(change.subject for change in (*plan.changes, *plan.later))}
         touched = {whole for subject in unfinished for whole in subject.lineage}
-        all_compared = bool(rolls) and all(reason.code == "StepFailed" for reason in plan.blocked)
         osds = {(device.host, device.disk.stable_path): device.osds for device in plan.devices}
         for key, line in tuple(self._open.items()):
             subject, daemons = line.change.subject, _daemons(line, osds)
@@ -87,11 +91,8 @@ class Checklist:
                 continue
             if subject in queued and line.change.action in {Action.RESTART, Action.UPGRADE}:
                 continue
-            # A playbook that failed may have done a part. But a line also leaves a blocked plan.
             proven = (daemons and line.change.action in _STARTS) or (
-                all_compared
-                and type(line.step) in {ObjectStep, ConfigStep}
-                and touched.isdisjoint(subject.lineage)
+                rolls and touched.isdisjoint(subject.lineage) and _was_compared(line, plan)
             )
             serve = (rolls.get(DaemonType(d.noun), {}).get(d.name) for d in daemons)
             if (line.applied or proven) and all(serve):
@@ -101,10 +102,10 @@ class Checklist:
         change = line.change
         del self._open[_key(change)]
         self.done += 1
-        name, words = label(change), [_participle(change.action)]
+        name, words = label(change), [_participle(line.verb)]
         if change.differs:
             words[0] += f" ({deltas.text(change.differs)})"
-        elif change.action in {Action.REPAIR, Action.SET} and not daemons:
+        elif change.action in {Action.REPAIR, Action.SET, Action.RELEASE} and not daemons:
             words[0] += f" ({change.reason})"
         if daemons:
             state = _SERVES.get(DaemonType(daemons[0].noun), "serves")
@@ -139,6 +140,17 @@ class Checklist:
 def label(change: Change) -> str:
     placed = change.host and change.subject != Subject(Noun.HOST, change.host)
     return f"{change.subject} on {change.host}" if placed else change.subject
+
+
+def _was_compared(line: _Line, plan: Plan) -> bool:
+    """A playbook that failed may have done a part. But a line also leaves a blocked plan."""
+    change, kind = line.change, type(line.step)
+    causes = [reason for reason in plan.blocked if reason.code != "StepFailed"]
+    if kind is OsdStep and plan.restarts is not None and not plan.upgrade:
+        return all(why.code in _ONE_HOST and why.host != change.host for why in causes)
+    if change.object and change.object.kind in {"CephBlockPool", "CephClient"}:  # need no daemon
+        return all(why.code in {"NotServing", "RestartWaits"} for why in causes)
+    return kind in {ObjectStep, ConfigStep} and not causes
 
 
 def _key(change: Change) -> tuple[str, Action]:

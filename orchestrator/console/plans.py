@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator
 
 from orchestrator.console import links, upgrades
 from orchestrator.console.documents import playbook
+from orchestrator.model.daemons.daemon_types import DaemonType
 from orchestrator.model.formats import wording
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.plan import Action, Change, Plan, Reason
@@ -28,7 +29,7 @@ def _headline(key: ClusterKey, plan: Plan) -> str:
     if plan.steps:
         changes = wording.pluralize(len(plan.changes), "change")
         runs = wording.pluralize(len(plan.steps), "run")
-        later = f", then {len(plan.later)} more" if plan.later else ""
+        later = f", then {wording.pluralize(len(plan.later), 'more change')}" if plan.later else ""
         return f"{key}: {changes} in {runs}{later}"
     if plan.blocked:
         return f"{key}: nothing can be done now"
@@ -42,10 +43,10 @@ def _step_lines(plan: Plan) -> Iterator[str]:
         yield ""
         yield f"run {number}: {playbook(step)}"
         for change in changes:
-            yield _change_line(change, widths)
+            yield _change_line(change, plan, widths)
     if plan.later:
         yield from ("", "then, each when the daemon before it serves:")
-        yield from (_change_line(change, widths) for change in plan.later)
+        yield from (_change_line(change, plan, widths) for change in plan.later)
 
 
 def _summarize_takeovers(changes: tuple[Change, ...], plan: Plan) -> tuple[Change, ...]:
@@ -67,12 +68,16 @@ def _column_widths(changes: tuple[Change, ...]) -> tuple[int, int]:
     return subjects, hosts
 
 
-def _change_line(change: Change, widths: tuple[int, int]) -> str:
-    subject, host = widths
-    place = change.host or ""
-    return (
-        f"  {change.action:<8} {change.subject:<{subject}}  {place:<{host}}  {change.reason}"
-    ).rstrip()
+def verb(change: Change, plan: Plan) -> Action:
+    """Return the action for people: an update for which an OSD must stop is a restart."""
+    is_osd = change.action is Action.UPDATE and change.subject.noun is DaemonType.OSD
+    stops = is_osd and plan.restarts and int(change.subject.name) in plan.restarts.waiting
+    return Action.RESTART if stops else change.action
+
+
+def _change_line(change: Change, plan: Plan, widths: tuple[int, int]) -> str:
+    subject, host = change.subject.ljust(widths[0]), (change.host or "").ljust(widths[1])
+    return f"  {verb(change, plan):<8} {subject}  {host}  {change.reason}".rstrip()
 
 
 def warning_lines(changes: Iterable[Change]) -> list[str]:

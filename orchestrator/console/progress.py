@@ -8,7 +8,7 @@ from typing import Protocol
 from orchestrator.ansible.results.events import Progress
 from orchestrator.console.checklist import Checklist, label
 from orchestrator.console.documents import event_line, playbook
-from orchestrator.console.plans import reason_text, warning_lines
+from orchestrator.console.plans import reason_text, verb, warning_lines
 from orchestrator.model.formats import wording
 from orchestrator.model.plan import Plan, Reason, Step
 from orchestrator.reconcile import Result
@@ -82,7 +82,7 @@ class Plain:
         run = progress.playbook.removesuffix(".yml") + (" (check)" if self._check else "")
         if progress.message:
             failure = f"{run}: {progress.host}: {progress.kind}: {_headline(progress)}"
-            if failure not in self._failures:  # a playbook repeats at its end what it has rescued
+            if not failure.startswith(tuple(self._failures)):  # a playbook ends with their list
                 self._say(failure, "red")
             self._failures.add(failure)
         elif self._verbose and progress.kind == "task":
@@ -99,7 +99,7 @@ class Plain:
         self._failures.clear()
         lines = self._checklist = Checklist(self._clock)
         yield
-        if names := ", ".join(lines.awaited):
+        if names := wording.join_limited(lines.awaited, 5 * MOST_NAMES):
             self._say(f"{lines.done} of {lines.total} done; not confirmed: {names}", "yellow")
 
 
@@ -134,7 +134,7 @@ def step_line(plan: Plan, step: Step, *, check: bool = False) -> str:
 
     For example: `run mon: create mon.a on ceph-1, …; 2 more runs planned`.
     """
-    changes = tuple(f"{change.action} {label(change)}" for change in step.changes)
+    changes = tuple(f"{verb(change, plan)} {label(change)}" for change in step.changes)
     left = len(plan.steps) - 1
     after = f"; {wording.pluralize(left, 'more run')} planned" if left else ""
     start = f"check {playbook(step)}, changing nothing" if check else f"run {playbook(step)}"

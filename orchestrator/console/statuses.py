@@ -1,6 +1,6 @@
 """Prints the cluster's status as a table, with kubectl's columns and more details from Ceph."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from datetime import UTC, datetime
 from typing import Any
 
@@ -74,10 +74,14 @@ def _daemons(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[tup
             text += f", {release}" if release and count.get("running") else ""
         text = f"was {text}" if _is_silent(ceph) and "running" in count else text
         age = _as_of(count.get("lastChecked", ""), outdated=_is_silent(ceph))
-        yield kind, "; ".join((text, *_missing(kind, count.get("down", ()), status))) + age
+        yield kind, "; ".join((text, *_missing(kind, count, status))) + age
 
 
-def _missing(kind: str, down: Sequence[str], status: Mapping[str, Any]) -> Iterator[str]:
+def _missing(kind: str, count: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[str]:
+    down, silent = count.get("down", ()), (status.get(overview.FIELD) or {}).get("silentHosts")
+    unseen = count.get("wanted", 0) - count.get("running", 0) - len(down)
+    if silent and unseen > 0 and "running" in count:
+        yield f"{unseen} not seen, perhaps on {wording.join_limited(silent, _MOST_NAMES)}"
     if kind == "mon" and (mons := (status.get("mon") or {}).get("outOfQuorum")):
         for mon in mons:
             yield f"mon.{mon.get('name')} is out of quorum{_age_suffix(str(mon.get('since')))}"

@@ -37,8 +37,8 @@ class Failure:
     causes: tuple[Cause, ...] = ()
 
     def __str__(self) -> str:
-        where = f'{self.host}: task "{self.task}"' if self.task else str(self.host)
-        return f"{where}: {self.message}"
+        task = f'task "{self.task}": ' if self.task and not self.causes else ""
+        return f"{self.host}: {task}{self.message}"
 
 
 def causes_of(failures: Iterable[Failure]) -> tuple[Cause, ...]:

@@ -78,3 +78,9 @@ def test_the_operators_health_check_counts_again():
     checked = status.after_health_check(two, look(HEALTHY, hours_ago=3), datetime.now(UTC))
 
     assert "mon 2 of 3 in quorum; down: mon.c" in shown(checked)
+
+
+def test_daemons_that_no_host_reports_may_be_on_a_silent_one():
+    seen = facts.changed(HEALTHY, facts.silent("store-d"))
+
+    assert "rgw 0 of 1 serving; 1 not seen, perhaps on store-d" in shown(look(seen, gateways=1))

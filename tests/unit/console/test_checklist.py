@@ -10,8 +10,9 @@ from orchestrator.console.checklist import Checklist
 from orchestrator.kinds.daemon_sets import order
 from orchestrator.model.deltas import Delta
 from orchestrator.model.facts import DaemonType, Restarts
+from orchestrator.model.names import ObjectKey
 from orchestrator.model.outcome import Outcome
-from orchestrator.model.plan import Action, Change, ObjectStep, Plan, Reason
+from orchestrator.model.plan import Action, Change, ObjectStep, OsdStep, Plan, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.reconcile import Result
 from tests.fakes import facts, retirement
@@ -135,8 +136,9 @@ def test_a_rolling_restart_counts_all_osds_and_learns_its_pace():
 
 
 def test_a_host_is_named_once():
-    lines = run(change(Action.RELEASE, Noun.HOST, "store-a", host="store-a"))
-    assert look(lines) == ["[1/1] host store-a: released"]
+    back = change(Action.RELEASE, Noun.HOST, "store-a", host="store-a")
+    lines = run(replace(back, reason="it is back from maintenance"))
+    assert look(lines) == ["[1/1] host store-a: released (it is back from maintenance)"]
 
 
 def test_no_time_is_left_after_the_last_restart():
@@ -149,3 +151,28 @@ def test_no_time_is_left_after_the_last_restart():
 def test_a_setting_is_ticked_off_with_its_value():
     lines = run(replace(POOL, action=Action.SET, reason="off instead of on"))
     assert look(lines) == ["[1/1] pool images: set (off instead of on)"]
+
+
+@pytest.mark.parametrize(
+    ("code", "host", "expected"),
+    [
+        ("HostUnreachable", "store-c", ["[1/1] osd.0 on store-a: restarted, up, 0 s"]),
+        ("HostFailed", "store-a", []),
+        ("Locked", None, []),
+    ],
+)
+def test_an_osd_is_done_although_its_step_failed_on_another_host(code, host, expected):
+    update = change(Action.UPDATE, DaemonType.OSD, 0, host="store-a")
+    ran = OsdStep(changes=(update,), hosts=(), fsid=None, mons=(), admin_host="store-a")
+    lines = Checklist(lambda: 0)
+    lines.begin(Plan(steps=(ran,), restarts=Restarts(waiting=(0,))), ran)
+
+    blocked = (Reason(code=code, message="", host=host),)
+    assert look(lines, restarts=Restarts(), blocked=blocked) == expected
+
+
+@pytest.mark.parametrize(("kind", "ticks"), [("CephBlockPool", 1), ("CephObjectStore", 0)])
+def test_a_gateway_that_failed_does_not_hold_up_the_line_of_a_block_pool(kind, ticks):
+    lines = run(replace(POOL, object=ObjectKey(kind=kind, namespace="ceph", name="x")), ok=False)
+
+    assert len(look(lines, blocked=(Reason(code="NotServing", message=""),))) == ticks
