@@ -1,7 +1,4 @@
-"""Documents the check mode of modules that change something.
-
-The diff mode is not documented here, because it differs between these modules.
-"""
+"""Documents the check mode of modules that change something, and their usual diff modes."""
 
 from __future__ import annotations
 
@@ -13,3 +10,6 @@ attributes:
     description: Shows what would change, and changes nothing.
     support: full
 """
+    _WITH_DIFF = DOCUMENTATION + "  diff_mode:\n    description: {}\n    support: {}\n"
+    COMMANDS = _WITH_DIFF.format("It shows the commands.", "full")
+    KEYS = _WITH_DIFF.format("There is no diff, because it would show keys.", "none")

@@ -10,17 +10,14 @@ description:
   - Removes the owner tags of pools, and the records below C(ceph-orchestrator/) in the mons'
     config-key store. Pools, options and data stay.
   - The lock stays. So does the dashboard's password, because it may be the only copy.
-extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
+extends_documentation_fragment:
+  [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing.commands]
 options:
   users:
     description: Users of Ceph that are removed too.
     type: list
     elements: str
     default: []
-attributes:
-  diff_mode:
-    description: It shows the commands.
-    support: full
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 

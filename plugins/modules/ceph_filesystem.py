@@ -13,7 +13,8 @@ description:
   - Deletes those in O(removed), if they have no subvolumes.
   - If one filesystem fails, the others are still made. The module then fails and names each that is
     not.
-extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
+extends_documentation_fragment:
+  [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing.commands]
 options:
   filesystems:
     description: The filesystems that the cluster must have.
@@ -81,10 +82,6 @@ options:
     description: Seconds to wait until the MDS serve all filesystems that changed.
     type: int
     default: 60
-attributes:
-  diff_mode:
-    description: It shows the commands.
-    support: full
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 

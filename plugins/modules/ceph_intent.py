@@ -9,7 +9,8 @@ version_added: 0.2.0
 description:
   - Stores records in the mons' config-key store, so that the next run can continue the work.
   - Records that are not named stay as they are. A record must not contain a secret.
-extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
+extends_documentation_fragment:
+  [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing.commands]
 options:
   intents:
     description: Maps the name of each record to its content, which is a dictionary.
@@ -26,10 +27,6 @@ options:
       - The time begins again with each call. Such a call also removes records whose time is over.
     type: int
     default: 0
-attributes:
-  diff_mode:
-    description: It shows the commands.
-    support: full
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 

@@ -15,7 +15,8 @@ description:
   - V(told) only gives the daemons in O(live) the keys that Ceph has for them.
   - All can be repeated after an interruption. They need Ceph 18 or later.
   - The result of V(begun) holds keys. Use it with C(no_log).
-extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
+extends_documentation_fragment:
+  [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing.keys]
 options:
   state:
     description: How far the rotation must get.
@@ -76,10 +77,6 @@ options:
     description: Seconds to wait for O(restarted).
     type: float
     default: 300.0
-attributes:
-  diff_mode:
-    description: There is no diff, because it would show keys.
-    support: none
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 

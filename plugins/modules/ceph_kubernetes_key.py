@@ -6,7 +6,8 @@ DOCUMENTATION = r"""
 module: ceph_kubernetes_key
 short_description: Replace rotated keys in the Secrets of a cluster
 version_added: 0.2.0
-extends_documentation_fragment: [ceph_orchestrator.ceph.kubernetes, ceph_orchestrator.ceph.changing]
+extends_documentation_fragment:
+  [ceph_orchestrator.ceph.kubernetes, ceph_orchestrator.ceph.changing.keys]
 description:
   - Replaces the keys of daemons, services, C(mon.) and C(client.admin) in Rook's Secrets.
   - Replaces the pods of a Deployment one after the other. The Deployment stays as it is.
@@ -24,10 +25,6 @@ options:
     description: Seconds to wait for a new pod before the next one of its Deployment is replaced.
     type: float
     default: 300.0
-attributes:
-  diff_mode:
-    description: There is no diff, because it would show keys.
-    support: none
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 

@@ -6,7 +6,8 @@ DOCUMENTATION = r"""
 module: ceph_kubernetes_keyring
 short_description: Store Ceph keyrings as Secrets
 version_added: 0.1.0
-extends_documentation_fragment: [ceph_orchestrator.ceph.kubernetes, ceph_orchestrator.ceph.changing]
+extends_documentation_fragment:
+  [ceph_orchestrator.ceph.kubernetes, ceph_orchestrator.ceph.changing.keys]
 description:
   - Writes a Secret with Rook's name for each entity's keyring. The Secret of a CSI driver's user
     has the user's name and key instead of a keyring.
@@ -46,10 +47,6 @@ options:
         type: str
         choices: [present, absent]
         default: present
-attributes:
-  diff_mode:
-    description: There is no diff, because it would show keys.
-    support: none
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 
@@ -115,7 +112,7 @@ class Keyrings:
         if (
             kubernetes_csi.secret_has_user(held, entity, key)
             if drivers
-            else _has_key(held, entity, key)
+            else keyring.key_of(held.get("keyring", ""), entity) == key
         ):
             return False
         if keyring.outdates_daemon(held.get("keyring", ""), entity, key):
@@ -144,19 +141,15 @@ class Keyrings:
         return not uids if not self._cluster.uid else self._cluster.uid in uids
 
 
-def _has_key(secret_data: dict[str, str], entity: str, key: str) -> bool:
-    return keyring.key_of(secret_data.get("keyring", ""), entity) == key
-
-
 def _reconcile(parameters: dict[str, Any], *, check: bool) -> dict[str, Any]:
     cluster = kubernetes_cluster.parse(parameters["cluster"])
     secrets = Keyrings(cluster, check=check)
     names = {
         one["entity"]: kubernetes_identity.keyring_name(one["entity"])
-        for one in _keyring_entries(parameters)
+        for one in parameters["keyrings"]
     }
-    present = [one for one in _keyring_entries(parameters) if one["state"] == "present"]
-    absent = [one for one in _keyring_entries(parameters) if one["state"] == "absent"]
+    present = [one for one in parameters["keyrings"] if one["state"] == "present"]
+    absent = [one for one in parameters["keyrings"] if one["state"] == "absent"]
     written = [names[one["entity"]] for one in present if secrets.written(one)]
     removed = [names[one["entity"]] for one in absent if secrets.removed(one)]
     return {
@@ -165,10 +158,6 @@ def _reconcile(parameters: dict[str, Any], *, check: bool) -> dict[str, Any]:
         "rekeyed": secrets.rekeyed,
         "removed": removed,
     }
-
-
-def _keyring_entries(parameters: dict[str, Any]) -> list[dict[str, Any]]:
-    return list(parameters["keyrings"])
 
 
 def main() -> None:
@@ -193,7 +182,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    entries = _keyring_entries(module.params)
+    entries = module.params["keyrings"]
     empty = [one["entity"] for one in entries if one["state"] == "present" and not one["key"]]
     if empty and not module.check_mode:
         module.fail_json(msg=f"no key given for {', '.join(empty)}")

@@ -6,7 +6,8 @@ DOCUMENTATION = r"""
 module: ceph_kubernetes_secret
 short_description: Give applications the keys of their users as Secrets
 version_added: 0.2.0
-extends_documentation_fragment: [ceph_orchestrator.ceph.kubernetes, ceph_orchestrator.ceph.changing]
+extends_documentation_fragment:
+  [ceph_orchestrator.ceph.kubernetes, ceph_orchestrator.ceph.changing.keys]
 description:
   - Writes a Secret for each user of an application. It belongs to the object that describes the
     user, such as a CephClient, and Kubernetes deletes it with that object.
@@ -44,10 +45,6 @@ options:
         type: str
         choices: [present, absent]
         default: present
-attributes:
-  diff_mode:
-    description: There is no diff, because it would show keys.
-    support: none
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 

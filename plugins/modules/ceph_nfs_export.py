@@ -14,7 +14,8 @@ description:
   - If one export fails, the others are still made. The module then fails and names that export.
     An export whose change fails stays as it was. If a new one fails, none is removed.
   - For an export below another one, it creates the directory in which the export appears.
-extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
+extends_documentation_fragment:
+  [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing.commands]
 options:
   exports:
     description: The exports.
@@ -82,10 +83,6 @@ options:
         type: str
         choices: [present, absent]
         default: present
-attributes:
-  diff_mode:
-    description: It shows the commands.
-    support: full
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 

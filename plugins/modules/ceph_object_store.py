@@ -11,7 +11,8 @@ description:
   - The store's pools must be there.
   - With O(removed), it removes stores that have no buckets. In check mode it looks for buckets.
   - If one store fails, the others are still made. The module then fails and names each that is not.
-extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
+extends_documentation_fragment:
+  [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing.commands]
 options:
   stores:
     description: The object stores that the cluster must have.
@@ -86,10 +87,6 @@ options:
     type: list
     elements: str
     default: []
-attributes:
-  diff_mode:
-    description: It shows the commands.
-    support: full
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 

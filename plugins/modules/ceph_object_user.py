@@ -11,7 +11,8 @@ description:
   - In a zone that is not the master of its realm, the master zone makes the changes.
   - The result has no keys. Only users in O(removed) are deleted.
   - If one user fails, the others are still made. The module then fails and names that user.
-extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
+extends_documentation_fragment:
+  [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing.commands]
 options:
   users:
     description: The users that the object stores must have.
@@ -133,10 +134,6 @@ options:
       zone: *zone
       id: *id
       root_user: *root_user
-attributes:
-  diff_mode:
-    description: It shows the commands.
-    support: full
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 

@@ -13,7 +13,8 @@ description:
     never changes which one is the master.
   - No key is in the result, or in the arguments of a program.
   - If one thing fails, the others are still made. The module then fails and names each that is not.
-extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
+extends_documentation_fragment:
+  [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing.commands]
 options:
   realms:
     description: The realms that the cluster must have.
@@ -158,10 +159,6 @@ options:
     description: Keys of realms. Each entry has C(access-key) and C(secret-key).
     type: dict
     default: {}
-attributes:
-  diff_mode:
-    description: It shows the commands.
-    support: full
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 

@@ -10,7 +10,8 @@ description:
   - Creates pools with their CRUSH rule or erasure code profile, and changes what differs.
   - Pools that are not named stay as they are. Only those in I(removed) are deleted.
   - If one pool fails, the others are still made. The module then fails and names each that is not.
-extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
+extends_documentation_fragment:
+  [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing.commands]
 options:
   removed:
     description:
@@ -131,10 +132,6 @@ options:
       max_objects:
         description: The most objects that it may hold. 0 takes the limit away, no value leaves it.
         type: int
-attributes:
-  diff_mode:
-    description: It shows the commands.
-    support: full
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 

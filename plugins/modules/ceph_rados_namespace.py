@@ -11,7 +11,8 @@ description:
   - Namespaces that are not named stay as they are. Only those in O(removed) are deleted.
   - If one namespace fails, the others are still made. The module then fails and names each that is
     not.
-extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
+extends_documentation_fragment:
+  [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing.commands]
 options:
   namespaces:
     description: The namespaces that the pools must have.
@@ -47,10 +48,6 @@ options:
             Until then the module fails, and says that the namespace is not empty.
         type: bool
         default: false
-attributes:
-  diff_mode:
-    description: It shows the commands.
-    support: full
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 

@@ -13,7 +13,8 @@ description:
   - Stores the requests of C(orchestrator osd) and C(orchestrator host), and changes Ceph's maps
     for them. It stops no daemon and writes no disk.
   - An OSD is changed only if it has the id and the uuid that its stored request names.
-extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
+extends_documentation_fragment:
+  [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing.commands]
 options:
   orders:
     description: What to do, in this order.
@@ -49,10 +50,6 @@ options:
         description: Users of Ceph to delete, for V(drained).
         type: list
         elements: str
-attributes:
-  diff_mode:
-    description: It shows the commands.
-    support: full
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 

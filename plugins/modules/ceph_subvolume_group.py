@@ -10,7 +10,8 @@ description:
   - Creates groups in filesystems that are there, and sets their quota and how they are spread.
   - Groups that are not named stay as they are. Only those in O(removed) are deleted.
   - If one group fails, the others are still made. The module then fails and names each that is not.
-extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
+extends_documentation_fragment:
+  [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing.commands]
 options:
   groups:
     description: The groups that the filesystems must have.
@@ -79,10 +80,6 @@ options:
         description: A text that is added to the message if the group has subvolumes.
         type: str
         default: ""
-attributes:
-  diff_mode:
-    description: It shows the commands.
-    support: full
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 

@@ -6,7 +6,7 @@ DOCUMENTATION = r"""
 module: ceph_systemd_key
 short_description: Replace rotated keys in the keyrings of a host
 version_added: 0.2.0
-extends_documentation_fragment: [ceph_orchestrator.ceph.changing]
+extends_documentation_fragment: [ceph_orchestrator.ceph.changing.keys]
 description:
   - Replaces the keys of daemons, C(mon.), C(client.admin) and C(client.crash) in their keyrings.
     The files keep their other lines, their owner and their mode.
@@ -21,10 +21,6 @@ options:
     type: list
     elements: str
     default: []
-attributes:
-  diff_mode:
-    description: There is no diff, because it would show keys.
-    support: none
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 

@@ -247,7 +247,7 @@ def collect(parameters: Mapping[str, Any]) -> Object:
         deleted_nodes=objects.deleted_nodes(parameters.get("nodes") or ()),
         hostnames=objects.hostnames if has_claims else {},
     )
-    config = _config(api)
+    config = kubernetes_identity.secret_values(api.get("Secret", kubernetes_identity.CONFIG))
     nodes = parameters.get("nodes") or {}
     once = {"user_secrets": kubernetes_user_secrets.report_secrets(objects.secrets)}
     once["workloads"] = kubernetes_workloads.report(api, objects.deployments, objects.pods)
@@ -301,10 +301,6 @@ def _query_cluster(
     hidden = [one for keys in digests for one in keys.values()]
     seconds = float(parameters.get("timeout") or 10.0)
     return identity, found, query_ceph(identity.user, seconds, waiting, hidden)
-
-
-def _config(api: kubernetes_api.Api) -> Mapping[str, str]:
-    return kubernetes_identity.secret_values(api.get("Secret", kubernetes_identity.CONFIG))
 
 
 def node_facts(
