@@ -147,7 +147,7 @@ def test_a_busy_mon_has_time_to_answer(
 def test_an_error_has_the_tools_own_words(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(child, "run_with_timeout", lambda *_args: (1, "", "store is locked\n"))
     with pytest.raises(CephError, match=r"ceph-mon failed \(1\): store is locked"):
-        monmap._tool_output(["ceph-mon"], "a")
+        monmap._tool_output(["ceph-mon"])
 
 
 def test_a_hanging_tool_is_an_error(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -156,13 +156,13 @@ def test_a_hanging_tool_is_an_error(monkeypatch: pytest.MonkeyPatch) -> None:
 
     monkeypatch.setattr(child, "run_with_timeout", output)
     with pytest.raises(CephError, match="no answer within 5 s"):
-        monmap._tool_output(["ceph-mon"], "a")
+        monmap._tool_output(["ceph-mon"])
 
 
 def test_the_store_is_opened_as_cephs_own_user(monkeypatch: pytest.MonkeyPatch) -> None:
     ran: list[list[str]] = []
     monkeypatch.setattr(
-        monmap, "_run_tool", lambda command, _mon: ran.append(command) or (0, "", "")
+        monmap, "_run_tool", lambda command: ran.append(command) or (0, "", "")
     )
     monkeypatch.setattr(monmap.pwd, "getpwnam", lambda _name: type("P", (), {"pw_uid": 0}))
     monkeypatch.setattr(monmap.grp, "getgrnam", lambda _name: type("G", (), {"gr_gid": 0}))
