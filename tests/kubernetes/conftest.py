@@ -29,6 +29,8 @@ def site() -> Iterator[Site]:
     kept = os.environ.get("LAB_KUBERNETES_FOLDER", "")
     made = cluster.Cluster((ROOT / (kept or ".lab-kubernetes")).absolute())
     theirs = demo.given()
+    if not (theirs or kept):
+        cluster.down(made)  # an interrupted run may have left half a lab
     try:
         found = Site(demo.prepare(made), None if theirs else made)
         yield found
