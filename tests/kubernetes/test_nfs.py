@@ -70,6 +70,9 @@ def test_a_client_writes_and_reads_a_file_through_the_service(served: Site) -> N
 
     assert served.toolbox("nfs-cat", file) == "hello"
     assert objects(served, "shares-a") == list(KINDS)
+    (pod,) = served.get("pods", "--selector", "ceph_nfs=shares")["items"]
+    log = served.kubectl("logs", pod["metadata"]["name"], "--container=nfs-ganesha")
+    assert "Reread exports complete" in log
     served.toolbox("ceph", "nfs", "export", "create", "cephfs", "shares", "/by-hand", "files")
     assert sorted(served.ceph("nfs", "export", "ls", "shares")) == ["/by-hand", "/files"]
 

@@ -29,7 +29,8 @@ def removed(name: str, pools: Sequence[str], cluster: Cluster | None) -> Iterato
         text = (
             f"Ceph has no filesystem {name}, but the pool {metadata.name} still has metadata. If "
             f"it had one active MDS, `ceph fs new {name} {pools[0]} {pools[1]} --force --recover` "
-            f"and `ceph fs set {name} joinable true` bring its files back. Without --recover they "
+            f"and `ceph fs set {name} joinable true` bring its files back; then restart its "
+            "NFS servers. Without --recover they "
             "are lost. For a new and empty filesystem, delete its pools"
         )
         yield Reason(code="FilesystemRemoved", message=text)

@@ -159,6 +159,7 @@ def test_an_export_that_failed_to_load_is_not_served(served: SmallCluster) -> No
     user = served.ceph("nfs", "export", "info", "shares", "/files")["fsal"]["user_id"]
     served.ssh(f"""
         set -e; systemctl stop {UNIT}; key=$(ceph auth get client.{user})
+        ceph tell mds.files:0 client evict auth_name={user}  # as its timeout of 5 minutes would
         ceph auth rm client.{user}; systemctl start {UNIT}
         timeout 90 sh -c 'until nfs-ls "nfs://{served.address}/?version=4"; do sleep 1; done'
         echo "$key" | ceph auth import -i -""")
@@ -181,7 +182,8 @@ def test_the_exports_come_back_after_a_power_cut(served: SmallCluster) -> None:
 
 
 def test_one_run_repairs_a_server_that_does_not_try_again(served: SmallCluster) -> None:
-    """Pods do not, nor do the units that an earlier release has written."""
+    """The units that an earlier release has written do not."""
+    served.ssh("ceph nfs export rm shares /by-hand")  # only the first mount is refused
     drop_in = f"/etc/systemd/system/{UNIT.removesuffix('.service')}.service.d/earlier.conf"
     served.ssh(f"printf '[Service]\\nExecStartPost=\\n' > {drop_in}; sync")
     hosts.vanish(Lab.at(served.site.folder), served.host)
@@ -193,6 +195,7 @@ def test_one_run_repairs_a_server_that_does_not_try_again(served: SmallCluster) 
     served.run([FILESYSTEM, SMALLEST])
 
     wait_for_greeting(served)
+    served.ssh("ceph nfs export create cephfs shares /by-hand files")
 
 
 def test_the_advice_for_a_removed_filesystem_brings_its_files_back(served: SmallCluster) -> None:
@@ -200,6 +203,8 @@ def test_the_advice_for_a_removed_filesystem_brings_its_files_back(served: Small
 
     plan = served.orchestrator("plan", documents=[FILESYSTEM, SMALLEST]).text
     served.ssh(" && ".join(re.findall(r"`(ceph fs [^`]+)`", " ".join(plan.split()))))
+    assert "restart its NFS servers" in " ".join(plan.split())
+    served.ssh(f"systemctl restart {UNIT}")
     served.run([FILESYSTEM, SMALLEST])
 
     wait_for_greeting(served)

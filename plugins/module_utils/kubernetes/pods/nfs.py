@@ -109,13 +109,20 @@ def _container(cluster: Cluster, server: Mapping[str, Any], name: str, *mounts: 
 def _ganesha(cluster: Cluster, server: Mapping[str, Any]) -> Object:
     name, port = kubernetes_cluster.container_name("nfs"), int(server["port"])
     pid = f"{_RUN['mountPath']}/ganesha.pid"
+    # After a power cut, an MDS refuses the first mount. The signal makes the server try again.
+    started = {"command": ["bash", "-c", f": </dev/tcp/127.0.0.1/{port} && kill -HUP $(<{pid})"]}
     return {
         **_container(cluster, server, name, _CEPH, _KEYRING, _CONFIG, _DBUS, _RUN),
         "command": ["ganesha.nfsd"],
         "args": ["-F", "-L", "STDERR", "-p", pid, "-N", str(server["log_level"])],
         # With host networking, this makes the scheduler avoid nodes where the port is in use.
         "ports": [{"name": "nfs", "containerPort": port}],
-        "startupProbe": {"tcpSocket": {"port": port}, "periodSeconds": 2, "failureThreshold": 300},
+        "startupProbe": {
+            "exec": started,
+            "periodSeconds": 2,
+            "timeoutSeconds": 5,
+            "failureThreshold": 300,
+        },
         **_liveness_probe(cluster, port),
     }
 
