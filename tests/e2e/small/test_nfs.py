@@ -244,4 +244,4 @@ def test_missing_packages_are_installed_and_their_own_server_stays_off(
 
     states = "systemctl show --value -p ActiveState,UnitFileState nfs-ganesha rpcbind.socket"
     assert set(served.ssh(states).split()) == {"inactive", "disabled"}
-    assert Client(served).wait_for("/files/greeting", "hello") == "hello"
+    wait_for_greeting(served)
