@@ -161,9 +161,7 @@ def test_a_hanging_tool_is_an_error(monkeypatch: pytest.MonkeyPatch) -> None:
 
 def test_the_store_is_opened_as_cephs_own_user(monkeypatch: pytest.MonkeyPatch) -> None:
     ran: list[list[str]] = []
-    monkeypatch.setattr(
-        monmap, "_run_tool", lambda command: ran.append(command) or (0, "", "")
-    )
+    monkeypatch.setattr(monmap, "_run_tool", lambda command: ran.append(command) or (0, "", ""))
     monkeypatch.setattr(monmap.pwd, "getpwnam", lambda _name: type("P", (), {"pw_uid": 0}))
     monkeypatch.setattr(monmap.grp, "getgrnam", lambda _name: type("G", (), {"gr_gid": 0}))
     monkeypatch.setattr(monmap.shutil, "chown", lambda *_args: None)
