@@ -74,10 +74,8 @@ def test_a_disk_that_is_plugged_in_becomes_an_osd(built: Site, lab: Cluster, awa
 
 
 def noted(site: Site, made: Cluster) -> dict[str, str]:
-    """Return the resourceVersion of each node's disk list. Each disk scan changes it."""
-    return {
-        node: site.get(NOTED.format(node))["metadata"]["resourceVersion"] for node in made.nodes
-    }
+    """Return the result of each node's last disk scan."""
+    return {node: site.get(NOTED.format(node))["data"]["report"] for node in made.nodes}
 
 
 def daemons(site: Site) -> dict[str, str]:
@@ -89,11 +87,18 @@ def test_a_disk_that_is_now_in_use_causes_no_new_look(built: Site, lab: Cluster,
     del awaited
     letter = disks.letters(lab.lab, NODE)[-1]
     until(lambda: not empty(built, letter), 60, "the discovery tells that the disk is in use")
-    before, passes = noted(built, lab), built.passes()
+    before, passes = scans(built), built.passes()
     built.kubectl("label", "node", NODE, "orchestrator-test=look", "--overwrite")
     until(lambda: built.passes() > passes, 60, "another pass was made")
-    assert noted(built, lab) == before
+    assert before
+    assert scans(built) <= before
     built.kubectl("label", "node", NODE, "orchestrator-test-")
+
+
+def scans(site: Site) -> set[str]:
+    """Return the uids of recent Jobs. Their Events outlive them."""
+    events = site.get("events", "--field-selector", "involvedObject.kind=Job")["items"]
+    return {event["involvedObject"]["uid"] for event in events}
 
 
 def empty(site: Site, letter: str) -> bool:

@@ -256,6 +256,13 @@ class Disks:
             }
         )
 
+    def follow_discovery(self, now: Mapping[HostName, Basis]) -> None:
+        """Note disks that were filled or pulled. Or their wipe or return would be no news."""
+        for node, note in self.notes().items():
+            basis = now.get(node, note.basis)
+            if basis != note.basis and not note.basis.stale(basis):
+                self.note(node, basis, note.report)
+
     def forget(self, names: Iterable[HostName]) -> None:
         """Delete the cached disk scans of the given nodes, to force a new scan."""
         for node in names:

@@ -421,11 +421,11 @@ class ClusterRunner:
         hosts = disk_notes.possible_osd_nodes(
             self._cluster_object(), all_nodes, outcome, asked=asked, scanned=self._disks.notes
         )
-        return (
-            disk_notes.hosts_to_rescan(hosts, self._node_states(all_nodes), self._disks.notes())
-            if hosts
-            else []
-        )
+        if not hosts:
+            return []
+        now = self._node_states(all_nodes)
+        self._disks.follow_discovery(now)
+        return disk_notes.hosts_to_rescan(hosts, now, self._disks.notes())
 
     def _scan_disks(
         self, names: list[HostName], callbacks: Callbacks | None = None

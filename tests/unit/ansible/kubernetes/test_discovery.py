@@ -98,6 +98,20 @@ def test_a_note_is_read_back_with_its_basis():
     assert found.report == {"devices": ["d"], "osds_lvm": [], "unfinished": []}
 
 
+@pytest.mark.parametrize("between", [rook(sda=False), rook()], ids=["filled", "pulled"])
+def test_a_disk_that_is_empty_again_as_at_the_last_scan_is_news(between):
+    server, node, empty = Server(), HostName("node-1"), Basis(discovered=rook(sda=True))
+    disks = Disks(lambda: server, lambda: CLUSTER, lambda: False)
+    disks.note(node, empty, {"devices": ["d"]})
+
+    for basis in (Basis(discovered=between), Basis(discovered=between), empty):
+        disks.follow_discovery({node: basis})
+
+    assert disks.notes()[node].basis.stale(empty)
+    assert disks.notes()[node].report["devices"] == ["d"]
+    assert len(server.maps) == 2
+
+
 @pytest.mark.parametrize(("operators", "asked"), [("rook-ceph", "rook-ceph"), ("", "storage")])
 def test_disks_are_reported_in_the_operators_namespace(monkeypatch, tmp_path, operators, asked):
     """Disk reports are read from the operator's namespace, where the discovery daemon runs.
