@@ -58,7 +58,7 @@ def subnet6(lab: Lab) -> str:
 def _prefix6(lab: Lab) -> str:
     """Return the first 64 bits of the lab's private IPv6 network (RFC 4193)."""
     digits = f"fd{hashlib.sha256(lab.id.encode()).hexdigest()[:14]}"
-    return ":".join(digits[at : at + 4] for at in range(0, 16, 4))
+    return ":".join(f"{int(digits[at : at + 4], 16):x}" for at in range(0, 16, 4))
 
 
 def address(network: IPv4Network, host: str) -> str:
