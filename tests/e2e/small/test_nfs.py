@@ -145,7 +145,7 @@ def test_a_server_that_dies_at_each_start_is_reported_and_repaired(served: Small
     served.ssh(in_filesystem("fs.rmdir('/sub')", "files"))
 
     warning = served.orchestrator("plan", documents=documents).text
-    served.ssh(f"systemctl restart {UNIT}")
+    served.ssh(f"systemctl restart {UNIT} || true")  # it may die before systemd calls it started
     status = served.orchestrator("status", documents=documents).text
     served.run(documents)
 
