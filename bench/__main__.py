@@ -51,14 +51,14 @@ def main(folder: str, ceph: str, rounds: int, keep: bool) -> None:  # noqa: FBT0
         print(report.table(numbers), flush=True)
 
     try:
-        with _lab(folder, int(ceph), keep=keep) as hosts:
+        with _lab(folder, int(ceph), keep=False) as hosts:
             turns, in_pods = [], []
             for number in range(1, rounds + 1):
                 turns.append(_round(hosts, number))
                 in_pods.append(nodes.measure())
             keep_and_show(pairs.medians(in_pods) | replacement.measure(hosts))
             keep_and_show(objects.measure(hosts))
-            hosts.wipe()
+        with _lab(folder, int(ceph), keep=keep) as hosts:  # a wipe would leave the gateways
             keep_and_show(objects.measure_users_and_exports(hosts))
         keep_and_show(planning.measure() | operators.measure() | orchestrator.measure_help())
         keep_and_show(fleet.measure(f"{folder}-fleet"))

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Removes all daemons, data and configuration of Ceph from a lab host, and empties its disks.
+# Removes mons, mgrs, OSDs and Ceph's configuration from a lab host, and empties its disks.
 set -u
 systemctl kill --signal=KILL 'ceph-mon@*' 'ceph-mgr@*' 'ceph-osd@*' 2> /dev/null
 systemctl stop 'ceph-mon@*' 'ceph-mgr@*' 'ceph-osd@*' 2> /dev/null
