@@ -398,7 +398,8 @@ def _end_pass_locked_out(
         world.ansible.release(locking.unlock_variables(run_variables))
     world.cache.facts.pop(cluster.key, None)
     blocked = (planning.locks.locked_reason(holder), *plan.blocked)
-    return _finish_pass(cluster, world, Result(plan=replace(plan, steps=(), blocked=blocked)))
+    held = replace(plan, steps=(), later=(), blocked=blocked)
+    return _finish_pass(cluster, world, Result(plan=held))
 
 
 def _end_failed_pass(

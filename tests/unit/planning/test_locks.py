@@ -22,9 +22,9 @@ def test_a_lock_of_somebody_else_blocks_all_steps_and_names_its_owner():
     wanted = planning.plan(facts.spec(mon={"count": 1}), found)
     assert wanted.steps
 
-    held = locks.block_if_locked(wanted, found)
+    held = locks.block_if_locked(replace(wanted, later=wanted.changes), found)
 
-    assert held.steps == ()
+    assert held.steps == held.later == ()
     (reason,) = held.blocked
     assert (reason.code, reason.transient) == ("Locked", True)
     assert reason.message == (
