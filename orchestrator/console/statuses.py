@@ -80,7 +80,7 @@ def _daemons(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[tup
 def _missing(kind: str, count: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[str]:
     down, silent = count.get("down", ()), (status.get(overview.FIELD) or {}).get("silentHosts")
     unseen = count.get("wanted", 0) - count.get("running", 0) - len(down)
-    if silent and unseen > 0 and "running" in count:
+    if silent and unseen > 0 and "running" in count and len(down) < overview.MOST_NAMES:
         yield f"{unseen} not seen, perhaps on {wording.join_limited(silent, _MOST_NAMES)}"
     if kind == "mon" and (mons := (status.get("mon") or {}).get("outOfQuorum")):
         for mon in mons:

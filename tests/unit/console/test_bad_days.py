@@ -84,3 +84,14 @@ def test_daemons_that_no_host_reports_may_be_on_a_silent_one():
     seen = facts.changed(HEALTHY, facts.silent("store-d"))
 
     assert "rgw 0 of 1 serving; 1 not seen, perhaps on store-d" in shown(look(seen, gateways=1))
+
+
+def test_daemons_beyond_the_list_of_those_that_are_down_are_not_called_unseen():
+    stored = look(facts.changed(HEALTHY, facts.silent("store-d")))
+    (osds,) = (row for row in stored[overview.FIELD]["daemons"] if row["type"] == "osd")
+    osds.update(wanted=100, running=40, down=list(map(str, range(overview.MOST_NAMES))))
+
+    text = " ".join(shown(stored))
+
+    assert "40 of 100" in text
+    assert "not seen" not in text
