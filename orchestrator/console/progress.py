@@ -15,6 +15,8 @@ from orchestrator.reconcile import Result
 
 MOST_NAMES = 4
 """The maximum number of changes or hosts that are listed by name. The rest are only counted."""
+SUMMARY_TASK = "Report what could not be made"
+"""The task of objects.yml that repeats the failures before it."""
 
 
 class ProgressView(Protocol):
@@ -82,7 +84,7 @@ class Plain:
         run = progress.playbook.removesuffix(".yml") + (" (check)" if self._check else "")
         if progress.message:
             failure = f"{run}: {progress.host}: {progress.kind}: {_headline(progress)}"
-            if not failure.startswith(tuple(self._failures)):  # a playbook ends with their list
+            if failure not in self._failures and progress.task != SUMMARY_TASK:
                 self._say(failure, "red")
             self._failures.add(failure)
         elif self._verbose and progress.kind == "task":

@@ -2,6 +2,7 @@
 
 import io
 import json
+from pathlib import Path
 
 import pytest
 from rich.console import Console
@@ -98,6 +99,19 @@ def test_a_failure_is_told_once_for_each_step():
         view.on_progress(event("failed", host="store-2", message="busy"))
 
     assert out.getvalue().count("store-2: failed: busy") == 2
+
+
+def test_the_list_of_failures_at_the_end_of_a_playbook_is_not_told():
+    said = []
+    view = progress.Plain(said.append)
+
+    view.on_progress(event("failed", host="a", message="no pool p"))
+    view.on_progress(event("failed", host="a", message="no pool p2"))
+    view.on_progress(event("failed", host="a", message="both", task=progress.SUMMARY_TASK))
+
+    assert said == ["osd: a: failed: no pool p", "osd: a: failed: no pool p2"]
+    playbook = Path(__file__).parents[3] / "playbooks" / "objects.yml"
+    assert f"name: {progress.SUMMARY_TASK}\n" in playbook.read_text()
 
 
 def test_a_terminal_shows_the_step_and_what_failed():
