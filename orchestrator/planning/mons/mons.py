@@ -138,7 +138,7 @@ def _new_cluster_steps(
         Change(
             action=Action.SET,
             subject=Subject(Noun.OPTION, f"{setting.section}/{setting.name}"),
-            reason=f"{option_values.display_value(setting.name, setting.value)} (new cluster)",
+            reason=f"{option_values.display_value(setting.name, setting.value)}, new cluster",
         )
         for setting in beginning.settings
     )

@@ -44,7 +44,7 @@ def test_the_mons_of_a_new_cluster_are_one_step_with_its_first_options():
         "create mon.a on store-a: new cluster, 192.0.2.1",
         "create mon.b on store-b: new cluster, 192.0.2.2",
         "create mon.c on store-c: new cluster, 192.0.2.3",
-        "set config global/mon_allow_pool_delete on None: true (new cluster)",
+        "set config global/mon_allow_pool_delete on None: true, new cluster",
         "mute health OSD_DOWN on None: spec.healthCheck.muteHealthWarning mutes it",
     ]
     assert step.settings == (SETTING,)

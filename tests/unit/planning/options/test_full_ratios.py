@@ -59,7 +59,7 @@ def test_a_new_cluster_starts_with_the_ratios():
     mons = step.parts[0]
     assert isinstance(mons, MonStep)
     assert dict(mons.full_ratios) == {"full": 0.97}
-    assert "0.97 (new cluster)" in [one.reason for one in step.changes]
+    assert "0.97, new cluster" in [one.reason for one in step.changes]
 
 
 def test_a_ratio_above_the_next_one_is_refused_and_nothing_is_set():
