@@ -69,8 +69,7 @@ def changes(
 ) -> Iterator[Change]:
     for kind, value in ratios.items():
         before = cluster.full_ratios[kind] if cluster else None
-        was = "new cluster" if before is None else f"instead of {before:g}"
-        reason = f"{value:g} ({was})" if before is None else f"{value:g} {was}"
+        reason = f"{value:g}" + (", new cluster" if before is None else f" instead of {before:g}")
         reason += f": {earlier_values.WHY}" if kind in left.back else ""
         yield Change(action=Action.SET, subject=Subject(Noun.RATIO, kind), reason=reason)
     yield from left.releases(lambda kind: Subject(Noun.RATIO, kind))
