@@ -61,12 +61,10 @@ LAW_FILES = {"laws": "tests/e2e/small/test_laws.py", "k8s-laws": "tests/kubernet
 LAW_KINDS = {
     "cluster": ("CephCluster", "CephClient"),
     "pools": ("CephBlockPool", "CephBlockPoolRadosNamespace"),
-    "filesystems": ("CephFilesystem", "CephFilesystemSubVolumeGroup"),
-    "nfs": ("CephNFS",),
+    "files": ("CephFilesystem", "CephFilesystemSubVolumeGroup", "CephNFS"),
     "daemons": ("CephRBDMirror", "CephFilesystemMirror", "CephCOSIDriver", "CephNVMeOFGateway"),
-    "stores": ("CephObjectStore", "CephObjectStoreUser"),
-    "buckets": ("CephObjectStoreAccount", "ObjectBucketClaim"),
-    "notifications": ("CephBucketTopic", "CephBucketNotification"),
+    "stores": ("CephObjectStore", "CephObjectStoreUser", "CephObjectStoreAccount"),
+    "buckets": ("ObjectBucketClaim", "CephBucketTopic", "CephBucketNotification"),
     "sites": ("CephObjectRealm", "CephObjectZoneGroup", "CephObjectZone"),
 }
 PARTS = FILES | {
