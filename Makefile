@@ -5,6 +5,10 @@ CEPH ?= 20
 PYTHON ?= /usr/bin/python3
 # How many labs the tests use at the same time. A lab mostly waits, so it needs little processor time.
 LABS ?= 2
+# For `make image`: its name, the program that builds it with more options, and the Python of its base.
+IMAGE ?= localhost/ceph-orchestrator:$(shell sed -n 's/^version: //p' galaxy.yml)
+BUILD ?= podman build
+IMAGE_PYTHON ?= 3.11
 
 # Debian packages for the lab and the tools.
 PACKAGES := conmon iproute2 iptables mmdebstrap mount netavark nftables openssh-client podman \
@@ -42,7 +46,7 @@ QUICK_LINTERS := $(filter-out lint-ansible,$(LINTERS:%=lint-%))
 
 .PHONY: help demo demo-kubernetes demo-down test test-fast test-hosts test-kubernetes test-long lint bench molecule \
   reliability test-oldest test-parts format crds docs reference picture clean clean-cache packages venv kubernetes \
-  test-packaging test-without-hosts $(LINTERS:%=lint-%)
+  image test-packaging test-without-hosts $(LINTERS:%=lint-%)
 
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' Makefile
@@ -65,6 +69,18 @@ demo-down: venv ## remove the demo: its hosts, disks, network and state
 	@[ -z "$${KUBECONFIG:-}" ] || python -m lab kubernetes demo-down
 	python -m lab down
 	rm -rf "$${XDG_STATE_HOME:-$$HOME/.local/state}/orchestrator/rook-ceph/demo"
+
+# This is for users on any system, so it installs nothing outside of dist/.
+image: ## build the operator's image (IMAGE=registry.example/ceph-orchestrator:TAG)
+	rm -rf dist/image
+	$(PYTHON) -m venv dist/pip
+	dist/pip/bin/pip wheel --quiet --no-deps --wheel-dir dist/image/own .
+	dist/pip/bin/pip download --quiet --only-binary=:all: --python-version $(IMAGE_PYTHON) --dest dist/image/wheels \
+	  --platform=manylinux{_2_28,_2_17,2014}_$$(uname -m | sed s/arm64/aarch64/) \
+	  "$$(ls dist/image/own/*.whl)[kubernetes]" ansible pip
+	rm dist/image/wheels/ceph_orchestrator-*.whl
+	$(BUILD) --file deploy/Containerfile --tag $(IMAGE) --build-arg WHEELS="$$(ls dist/image/wheels | cksum)" \
+	  --build-arg OWN="$$(cksum dist/image/own/*.whl)" dist/image
 
 test: ## run all checks except test-long: linters, unit tests and real clusters
 	@$(MAKE) packages PACKAGES='$(PACKAGES) $(TEST_PACKAGES) $(KUBERNETES_PACKAGES)'
