@@ -70,7 +70,7 @@ metadata:
   name: rook-ceph-mgr
   namespace: rook-ceph
 rules:
-  # A pod labels itself. The pods of mgrs that Rook made need list and update for it.
+  # A pod labels itself. Those that an older operator made use patch for it.
   - apiGroups: [""]
     resources: [pods]
     verbs: [list, update, patch]

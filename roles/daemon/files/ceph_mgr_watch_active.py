@@ -31,22 +31,32 @@ def active(cluster: rados.Rados) -> str:
 
 
 def label(role: str) -> None:
-    """Set the mgr's role (active or standby) as a label on this pod."""
+    """Set the mgr's role (active or standby) as a label on this pod.
+
+    It lists and updates, because our Role and that of Rook's chart have only these verbs in common.
+    """
+    name = os.environ["POD_NAME"]
+    (pod,) = json.loads(request_pods("GET", f"?fieldSelector=metadata.name={name}"))["items"]
+    pod["metadata"]["labels"]["mgr_role"] = role
+    request_pods("PUT", f"/{name}", json.dumps(pod).encode())
+
+
+def request_pods(method: str, path: str, body: bytes = b"") -> bytes:
     host, port = os.environ["KUBERNETES_SERVICE_HOST"], os.environ["KUBERNETES_SERVICE_PORT"]
     host = f"[{host}]" if ":" in host else host
-    pod = f"namespaces/{os.environ['POD_NAMESPACE']}/pods/{os.environ['POD_NAME']}"
     request = urllib.request.Request(
-        f"https://{host}:{port}/api/v1/{pod}",
-        data=json.dumps({"metadata": {"labels": {"mgr_role": role}}}).encode(),
-        method="PATCH",
+        f"https://{host}:{port}/api/v1/namespaces/{os.environ['POD_NAMESPACE']}/pods{path}",
+        data=body or None,
+        method=method,
         headers={
             "Authorization": f"Bearer {(ACCOUNT / 'token').read_text()}",
-            "Content-Type": "application/merge-patch+json",
+            "Content-Type": "application/json",
         },
     )
     context = ssl.create_default_context(cafile=str(ACCOUNT / "ca.crt"))
     context.verify_flags &= ~ssl.VERIFY_X509_STRICT  # older certificates don't pass this check
-    urllib.request.urlopen(request, timeout=10, context=context).close()  # noqa: S310
+    with urllib.request.urlopen(request, timeout=10, context=context) as answer:  # noqa: S310
+        return bytes(answer.read())
 
 
 def connect(options: argparse.Namespace) -> rados.Rados:
