@@ -8,7 +8,7 @@ metadata:
 data:
   # DEBUG, INFO, WARNING or ERROR.
   ROOK_LOG_LEVEL: INFO
-  # rbac/ gives rights in one namespace only. The operator needs the Role in each other one too.
+  # rbac/ gives rights in one namespace only. all-namespaces/ adds the others.
   ROOK_CURRENT_NAMESPACE_ONLY: "true"
   # Only for tests: loop devices are gone after a reboot of the node.
   ROOK_CEPH_ALLOW_LOOP_DEVICES: "false"

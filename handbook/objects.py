@@ -26,6 +26,7 @@ def made() -> dict[str, str]:
         "kustomization.yaml": _kustomization(),
         "rbac/operator.yaml": _rights(),
         "rbac/tenants.yaml": _rights_in_all_namespaces(),
+        "all-namespaces/rbac.yaml": _rights_for_other_clusters(),
         "../examples/kubernetes-1.20/without-rules.yaml": _patch_without_rules(),
     }
 
@@ -59,6 +60,13 @@ def _rights_in_all_namespaces() -> str:
     """Return rbac/tenants.yaml with the RBAC rules for the kinds that may be in any namespace."""
     anywhere = [kind for kind in CHILDREN if kind.cluster_namespace]
     return _with_rules("tenants.yaml", _rules_to_keep(anywhere))
+
+
+def _rights_for_other_clusters() -> str:
+    """Return all-namespaces/rbac.yaml with the rules of the operator's Role."""
+    lines = _rights().partition("\nrules:\n")[2].partition("---\n")[0].splitlines(keepends=True)
+    rules = (line for line in lines if not line.startswith("  #"))
+    return _with_rules("../all-namespaces/rbac.yaml", rules)
 
 
 def _rules_to_keep(kinds: list[Kind]) -> Iterator[str]:

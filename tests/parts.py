@@ -51,6 +51,8 @@ FILES = {
     "k8s-claims": _files("kubernetes", "claim_examples claims"),
     "k8s-encryption": _files("kubernetes", "encryption"),
     "k8s-molecule": _files("kubernetes", "molecule"),
+    "k8s-namespaces": _files("kubernetes", "other_namespace"),
+    "k8s-plugin": _files("kubernetes", "plugin"),
     "k8s-rook": _files("kubernetes", "rook_made"),
     "k8s-stretch": _files("kubernetes", "stretch"),
     "k8s-deletion": _files("kubernetes", "second_cluster teardown"),

@@ -138,3 +138,11 @@ def test_the_admission_policy_is_for_the_release_s_namespace():
     made = rendered({"admissionPolicy": True}, "storage")
     matched = made["ValidatingAdmissionPolicy", "rook-ceph-daemons"]["spec"]["matchConstraints"]
     assert list(matched["namespaceSelector"]["matchLabels"].values()) == ["storage"]
+
+
+def test_one_value_gives_the_setting_and_the_rights_for_all_namespaces():
+    settings = ("ConfigMap", "rook-ceph-operator-config")
+    wanted = rendered() | objects([(ROOT / "deploy" / "all-namespaces" / "rbac.yaml").read_text()])
+    wanted[settings]["data"]["ROOK_CURRENT_NAMESPACE_ONLY"] = "false"
+
+    assert rendered({"allNamespaces": True}) == wanted

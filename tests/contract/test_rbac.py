@@ -35,19 +35,18 @@ def test_the_operator_may_watch_only_what_it_needs() -> None:
     assert watched == {resource_of(kind) for kind in WATCHED}
 
 
-def test_the_page_has_the_rights_of_an_operator_of_all_namespaces() -> None:
-    text = (ROOT / "docs" / "kubernetes.md").read_text()
-    block = text.partition("```yaml\napiVersion: rbac.")[2].partition("```")[0]
-    found = {
-        (*rule["apiGroups"], resource)
-        for rule in yaml.safe_load("apiVersion: rbac." + block)["rules"]
-        for resource in rule["resources"]
-        if rule["verbs"] == ["list", "watch"]
-    }
-    others = {
-        resource_of(kind) for kind in WATCHED if kind not in {NODE, CEPH_CLUSTER, *CHILD_KINDS}
-    }
-    assert found == {("ceph.rook.io", "*"), *others}
+def test_an_operator_of_all_namespaces_watches_everywhere_and_writes_only_where_bound() -> None:
+    text = (ROOT / "deploy" / "all-namespaces" / "rbac.yaml").read_text()
+    watching, binding, managing = yaml.safe_load_all(text)
+    (role,) = (body for body in yaml.safe_load_all(RBAC.read_text()) if body["kind"] == "Role")
+    rules = watching["rules"]
+    allowed = {(*rule["apiGroups"], resource) for rule in rules for resource in rule["resources"]}
+    needed = (resource_of(kind) for kind in WATCHED if kind != NODE)
+
+    assert allowed == {(group, "*" if group == "ceph.rook.io" else name) for group, name in needed}
+    assert all(rule["verbs"] == ["list", "watch"] for rule in rules)
+    assert binding["roleRef"]["name"] == watching["metadata"]["name"]
+    assert managing["rules"] == role["rules"]
 
 
 def test_kinds_that_may_be_watched_may_be_listed() -> None:

@@ -27,9 +27,10 @@ class Site:
 
     kubeconfig: Path
     cluster: Cluster | None
+    namespace: str = demo.NAMESPACE
 
     def kubectl(self, *words: str, stdin: str | None = None, timeout: float = 120) -> str:
-        within = ("--namespace", demo.NAMESPACE)
+        within = ("--namespace", self.namespace)
         return kubectl.run(self.kubeconfig, *within, *words, stdin=stdin, timeout=timeout)
 
     def get(self, *words: str) -> dict[str, Any]:

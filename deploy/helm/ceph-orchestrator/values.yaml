@@ -19,6 +19,8 @@ config:
   ROOK_ENFORCE_HOST_NETWORK: "false"
   ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS: maxObjects,maxSize
 
+# Look after the clusters of all namespaces. The operator can then read all Secrets.
+allNamespaces: false
 # Rights in all namespaces, for bucket claims and other objects of tenants. They include all Secrets.
 serveTenants: true
 # The account of the COSI driver. Its rights include all Secrets too. auto: if COSI's CRDs are installed.

@@ -6,7 +6,8 @@ metadata:
   name: rook-ceph-operator-config
   namespace: {{ .Release.Namespace }}
 data:
-  {{- toYaml .Values.config | nindent 2 }}
+  {{- $scope := ternary (dict "ROOK_CURRENT_NAMESPACE_ONLY" "false") (dict) (eq (toString .Values.allNamespaces) "true") }}
+  {{- toYaml (merge $scope .Values.config) | nindent 2 }}
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -18,3 +18,6 @@
 {{- if $limited }}
 {{ .Files.Get "admission.yaml" | replace "metadata.name: rook-ceph" (printf "metadata.name: %q" .Release.Namespace) }}
 {{- end }}
+{{- if .Values.allNamespaces }}
+{{ .Files.Get "all-namespaces.yaml" | replace "namespace: rook-ceph" $namespace }}
+{{- end }}

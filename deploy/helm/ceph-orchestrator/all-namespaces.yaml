@@ -1,0 +1,1 @@
+../../all-namespaces/rbac.yaml

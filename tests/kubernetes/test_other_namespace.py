@@ -1,0 +1,107 @@
+"""The operator builds a cluster in another namespace, and nobody writes rights by hand.
+
+ROOK_CLUSTER_CHART names the folder or archive of Rook's chart rook-ceph-cluster.
+"""
+
+import json
+import os
+from dataclasses import replace
+
+import helm_python as helm
+import pytest
+import yaml
+
+from handbook.shown import blocks
+from lab.kubernetes import demo
+from tests import shown
+from tests.contract.paths import ROOT
+from tests.kubernetes import served
+from tests.kubernetes.deletion import CONFIRMED, apply, gone, until_gone
+from tests.kubernetes.site import TOOLBOX, Site, until
+
+pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
+
+RIGHTS = str(ROOT / "deploy" / "all-namespaces" / "rbac.yaml")
+KINDS = "cephcluster,cephblockpool,cephfilesystem,cephfilesystemsubvolumegroup,cephobjectstore"
+CHART = os.environ.get("ROOK_CLUSTER_CHART", "")
+
+
+def destroy(site: Site) -> None:
+    policy = {**CONFIRMED["cleanupPolicy"], "allowUninstallWithVolumes": True}
+    site.patch({"cleanupPolicy": policy})
+    site.kubectl("delete", KINDS, "--all", "--wait=false")
+    until_gone(site)
+
+
+def watch_only_own_namespace(site: Site, value: str) -> None:
+    patch = json.dumps({"data": {"ROOK_CURRENT_NAMESPACE_ONLY": value}})
+    site.kubectl("patch", "configmap/rook-ceph-operator-config", "--patch", patch)
+
+
+@pytest.fixture(scope="module")
+def everywhere(site: Site):
+    if site.cluster is None:
+        pytest.skip("it needs the disks of the example's cluster")
+    had_example = not gone(site)
+    if had_example:
+        destroy(site)
+    site.kubectl("apply", "--filename", RIGHTS)
+    watch_only_own_namespace(site, "false")
+    yield site
+    watch_only_own_namespace(site, "true")
+    site.kubectl("delete", "--filename", RIGHTS)
+    if had_example:
+        demo.build(site.kubeconfig)
+        site.renew_toolbox()
+
+
+def small_spec() -> dict:
+    spec = yaml.safe_load(demo.EXAMPLE.read_text())["spec"]
+    del spec["storage"]["devices"][1:]
+    spec["storage"]["useAllDevices"] = False
+    spec["mon"]["count"] = 1
+    few = {"osd_pool_default_pg_autoscale_mode": "off", "osd_pool_default_pg_num": "8"}
+    spec["cephConfig"]["global"] |= few
+    return spec
+
+
+def until_served(site: Site) -> None:
+    served.until_ready(site, *site.kubectl("get", KINDS, "--output=name").split())
+    until(lambda: len(site.names("pods", "mgr_role=active")) == 1, 60, "a mgr labels its pod")
+
+
+def test_the_commands_of_the_guide_prepare_a_namespace(everywhere: Site):
+    other = replace(everywhere, namespace="second")
+    commands = [block for block in blocks(ROOT / "docs" / "kubernetes.md") if block.run == "nodes"]
+    shown.run(commands, ROOT, KUBECONFIG=str(other.kubeconfig))
+    example = yaml.safe_load(demo.EXAMPLE.read_text())
+
+    apply(other, example | {"metadata": {"name": "rook-ceph"}, "spec": small_spec()})
+    until_served(other)
+
+    conf = "--conf=/var/lib/rook/second/second.config"
+    assert "3 up" in everywhere.kubectl("exec", demo.OPERATOR, "--", "ceph", "osd", "stat", conf)
+    destroy(other)
+
+
+@pytest.mark.skipif(not CHART, reason="ROOK_CLUSTER_CHART does not name Rook's chart")
+def test_rooks_chart_works_unchanged(everywhere: Site):
+    other, chart = replace(everywhere, namespace="third"), helm.Chart.load(CHART)
+    values = chart.merge_values({"clusterName": "rook-ceph", "toolbox": {"enabled": True}})
+    values["cephClusterSpec"] |= small_spec() | {"resources": None}  # the lab's nodes are small
+    del values["cephClusterSpec"]["cephVersion"]
+    del values["cephFileSystems"][0]["spec"]["metadataServer"]["resources"]
+    del values["cephObjectStores"][0]["spec"]["gateway"]["resources"]
+    files = chart.render(values, name="cluster", namespace=other.namespace)
+    text = "\n---\n".join(text for name, text in files.items() if name.endswith(".yaml"))
+    other.kubectl("create", "namespace", other.namespace)
+
+    other.kubectl("apply", "--namespace=", "--filename=-", stdin=text)
+    until_served(other)
+
+    other.kubectl("rollout", "status", TOOLBOX, timeout=300)
+    image = "ceph-blockpool/greeting"
+    script = f"echo hello | rbd import - {image}; rbd export {image} -; rbd rm {image}"
+    assert other.toolbox("sh", "-ec", script).strip() == "hello"
+    destroy(other)
+    other.kubectl("delete", "--namespace=", "--ignore-not-found", "--filename=-", stdin=text)
