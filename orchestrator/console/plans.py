@@ -14,7 +14,10 @@ from orchestrator.model.subjects import Noun, Subject
 def plan_text(key: ClusterKey, plan: Plan) -> str:
     """Format the whole plan as text. The output is deterministic, so you can diff it."""
     path = ("", *upgrades.progress_lines(plan.upgrade)) if plan.upgrade else ()
-    return "\n".join([_headline(key, plan), *path, *_step_lines(plan), *_reason_lines(plan)])
+    first, second = _step_lines(plan), _reason_lines(plan)
+    if any(change.takes_over for change in plan.changes):  # the old tool can still be kept
+        first, second = second, first
+    return "\n".join([_headline(key, plan), *path, *first, *second])
 
 
 def deletion_text(plan: Plan) -> str:

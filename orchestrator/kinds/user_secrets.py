@@ -78,7 +78,9 @@ def plan_secret(
     if right and not renewed:
         return _plan_secret_removals(child, () if wanted.others_stay else there)
     action, reason = Action.CREATE, wanted.purpose
-    if found:
+    if found and not (found.intact or renewed):
+        action, reason = Action.UPDATE, "somebody else wrote it; it gets its user's present values"
+    elif found:
         action, reason = Action.UPDATE, "it has other values than its user"
     entry = {
         "name": wanted.name,

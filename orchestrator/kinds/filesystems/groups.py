@@ -133,7 +133,9 @@ def _change(child: Child[GroupSpec], facts: Facts) -> Change | None:
     creation = Change(action=Action.CREATE, subject=subject, reason=f"for subvolumes; {limit}")
     if not record and name != CSI:
         return replace(creation, reason=f"{creation.reason}; {takeover.if_exists_message(child)}")
-    if facts.cluster is None or record in ("", takeover.NEW):
+    if not record:
+        return replace(creation, reason=f"{creation.reason}; if it exists, it is taken over")
+    if facts.cluster is None or record == takeover.NEW:
         return creation
     in_ceph = facts.cluster.files.trees.get(filesystem, Tree()).groups
     group = in_ceph.get(name)

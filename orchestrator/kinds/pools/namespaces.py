@@ -210,5 +210,7 @@ def _change(child: Child[NamespaceSpec], cluster: Cluster | None) -> Change:
     )
     record = takeover.stored_record(f"{KIND}/{pool}/{name}", cluster)
     is_there = cluster and name in (cluster.rados_namespaces.get(pool) or ())
+    if is_there and not record:
+        return replace(takeover.announcement(creation.subject), object=child.key)
     is_lost = record and not record.startswith(takeover.NEW) and not is_there
     return losses.mark(creation) if is_lost else creation

@@ -76,6 +76,8 @@ def needed_repair(  # noqa: PLR0913 - all that a daemon is compared with
     # A daemon that is taken over only gets files, so all of them can get them in one step.
     takes_over = action is Action.UPDATE and not daemon.record
     taken = takes_over and (host.adoption.recorded or host.conf.ours == "nothing")
+    if takes_over and not supervisor.shares_ceph_conf(host):
+        reason = "it is taken over; no restart, unless its pod differs from the manifest"
     change = Change(action=action, subject=subject, host=host.name, reason=reason)
     differs = _differences(daemon, record)[1] if action is Action.UPDATE and daemon.record else ()
     changed = bool(daemon.drifted or turn.upgrade_to) or daemon.record != record

@@ -304,6 +304,8 @@ def _change(
     differs = (
         records.compare(desired.record, service.described)[1] if action is Action.UPDATE else ()
     )
+    if action is Action.CREATE and service.running and service.keyring:
+        action, reason = Action.UPDATE, "it is taken over"
     return Change(action=action, subject=subject, host=host.name, reason=reason, differs=differs)
 
 
